@@ -15,7 +15,7 @@ use super::signals::{self, Measured, Reading, Rules};
 use super::text::Document;
 use super::{anchors, conflicts, hints};
 use crate::domain::analysis::{
-    Analysis, Answered, AnsweredLabel, Asks, Conflict, SIGNAL_NAMES, Signal, Status, TimedWord,
+    Analysis, Answered, AnsweredLabel, Asks, Conflict, SIGNAL_NAMES, Status, TimedWord,
 };
 use crate::domain::career::Career;
 use crate::domain::limit;
@@ -249,16 +249,8 @@ impl Engine {
     /// question has; the other fixed names are null.
     pub fn meters(&self, input: &AnswerInput) -> BTreeMap<String, Option<Milli>> {
         let whole = self.call().read(input);
-        let signals: BTreeMap<String, Signal> = signals::measure(whole.measured(self), input);
-        let live = match whole.reading.document.tokens.is_empty() {
-            true => &[],
-            false => signals::live(whole.read.asks),
-        };
-        let value = |name: &str| {
-            let shown = signals.get(name).filter(|_| live.contains(&name));
-            (name.to_owned(), shown.and_then(|signal| signal.value))
-        };
-        SIGNAL_NAMES.into_iter().map(value).collect()
+        let measured = whole.measured(self);
+        SIGNAL_NAMES.into_iter().map(|name| (name.to_owned(), measured.meter(name))).collect()
     }
 }
 

@@ -214,7 +214,7 @@ impl Learned {
         let tells = !document.spoken && document.tokens.len() >= VAGUE_WORDS_MIN;
         let vague = (tells && self.say.contains_key("vague")).then(|| {
             let seen = self.vague.see(&words);
-            (self.vague.outputs(&seen)[0], self.vague.told_by(&seen, 0, true))
+            (self.vague.outputs(&seen)[0], seen.told_by(0, true))
         });
         let features = views::answer(document, &units, asked, &outputs, &self.rarity, words);
         let seen = self.answer.see(&features);
@@ -273,7 +273,7 @@ impl Learned {
             for (part, told) in parts.iter_mut().zip([situation.max(task), action, result]) {
                 *part = told.max(*part);
             }
-            first.push(self.sentence.with_facts(by_words, &seen));
+            first.push(seen.with_facts(by_words));
         }
         let order = |at| {
             let features = views::order(&first, at, Features::default());
@@ -357,24 +357,24 @@ impl Learned {
     pub(super) fn lacks(&self, read: &Read, name: &str) -> bool {
         self.is_sure(&format!("no {name}"), read.lacking[output_of(name)])
     }
-
-    /// Which of these clauses speak most for something, or against it.
-    pub(super) fn clauses_for(
-        &self,
-        read: &Read,
-        (name, adds): (&str, bool),
-        clauses: &[Range<usize>],
-    ) -> Vec<Range<usize>> {
-        self.answer.told_in(&read.seen, output_of(name), adds, clauses)
-    }
-
-    /// The words that speak most for something, as first token and the one behind the last.
-    pub(super) fn words_for(&self, read: &Read, name: &str, adds: bool) -> Vec<(u32, u32)> {
-        self.answer.told_by(&read.seen, output_of(name), adds)
-    }
 }
 
 impl Read {
+    /// Which of these clauses speak most for something, or against it.
+    pub(super) fn clauses_for(
+        &self,
+        name: &str,
+        adds: bool,
+        clauses: &[Range<usize>],
+    ) -> Vec<Range<usize>> {
+        self.seen.told_in(output_of(name), adds, clauses)
+    }
+
+    /// The words that speak most for something, as first token and the one behind the last.
+    pub(super) fn words_for(&self, name: &str, adds: bool) -> Vec<(u32, u32)> {
+        self.seen.told_by(output_of(name), adds)
+    }
+
     /// Whether the question surely asks for something that happened.
     pub(super) fn is_event(&self) -> bool {
         self.is_sure && self.asks == Asks::Story

@@ -14,7 +14,7 @@ mod quantified;
 mod shares;
 mod specificity;
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Range;
 
 pub(super) use amounts::{Amount, Unit, amounts};
@@ -69,9 +69,17 @@ impl Reading {
     }
 }
 
-/// Signals that are learned, and say nothing of a text without words.
-const LEARNED: [&str; 6] =
-    ["structure", "ownership", "trade_off", "causal", "relevance", "wording"];
+/// Signals of what is said; `delivery` has those of how.
+const OF_CONTENT: [&str; 8] = [
+    "quantified_evidence",
+    "specificity",
+    "structure",
+    "ownership",
+    "trade_off",
+    "causal",
+    "relevance",
+    "wording",
+];
 
 /// Whether a question of this kind asks for what a signal measures.
 fn is_asked_for(signal: &str, asks: Asks) -> bool {
@@ -86,7 +94,7 @@ fn is_asked_for(signal: &str, asks: Asks) -> bool {
 }
 
 /// The few that are worth watching while somebody writes an answer to a question of this kind.
-pub(super) fn live(asks: Asks) -> &'static [&'static str] {
+fn live(asks: Asks) -> &'static [&'static str] {
     match asks {
         Asks::Story => &["relevance", "structure", "ownership", "specificity", "length_words"],
         Asks::Design | Asks::Hypothetical => &["relevance", "causal", "trade_off", "length_words"],
@@ -119,23 +127,9 @@ pub(super) struct Measured<'a> {
 
 /// Measures all signals.
 pub(super) fn measure(of: Measured<'_>, input: &AnswerInput) -> BTreeMap<String, Signal> {
-    let Measured { reading, read, .. } = of;
-    let mut signals = BTreeMap::from([
-        ("structure".to_owned(), of.structure()),
-        ("ownership".to_owned(), of.learned("own_part", "ownership.words")),
-        ("quantified_evidence".to_owned(), of.figures()),
-        ("specificity".to_owned(), of.specificity()),
-        ("trade_off".to_owned(), of.learned("alternative", "trade_off.words")),
-        ("causal".to_owned(), of.causal()),
-        ("relevance".to_owned(), of.relevance()),
-        ("wording".to_owned(), of.wording()),
-    ]);
-    delivery::measure(reading, input, of.rules, &mut signals);
-    let silent = reading.document.tokens.is_empty();
-    for (name, signal) in &mut signals {
-        if !is_asked_for(name, read.asks) || silent && LEARNED.contains(&name.as_str()) {
-            *signal = Signal::default();
-        }
+    let mut signals = OF_CONTENT.map(|name| (name.to_owned(), of.content(name))).into();
+    delivery::measure(of.reading, input, of.rules, &mut signals);
+    for signal in signals.values_mut() {
         signal.evidence.sort_by(|a, b| (a.from, a.to, &a.rule).cmp(&(b.from, b.to, &b.rule)));
         signal.evidence.dedup();
         signal.evidence.truncate(EVIDENCE_MAX);
@@ -145,6 +139,34 @@ pub(super) fn measure(of: Measured<'_>, input: &AnswerInput) -> BTreeMap<String,
 }
 
 impl Measured<'_> {
+    /// The value of a signal while somebody writes, if it is worth watching; nothing else is
+    /// measured for it.
+    pub(super) fn meter(&self, name: &str) -> Option<Milli> {
+        let words = self.reading.document.tokens.len();
+        match name {
+            _ if words == 0 || !live(self.read.asks).contains(&name) => None,
+            "length_words" => Some(Milli::whole(words as i64)),
+            _ => self.content(name).value,
+        }
+    }
+
+    /// One of [`OF_CONTENT`], if the question asks for it.
+    fn content(&self, name: &str) -> Signal {
+        match name {
+            _ if !is_asked_for(name, self.read.asks) => Signal::default(),
+            "quantified_evidence" => self.figures(),
+            "specificity" => self.specificity(),
+            // The rest was learned, and says nothing of a text without words.
+            _ if self.reading.document.tokens.is_empty() => Signal::default(),
+            "structure" => self.structure(),
+            "ownership" => self.learned("own_part", "ownership.words"),
+            "trade_off" => self.learned("alternative", "trade_off.words"),
+            "causal" => self.causal(),
+            "relevance" => self.relevance(),
+            _ => self.wording(),
+        }
+    }
+
     /// Something that answers were labelled with, and the words that speak for it.
     fn learned(&self, name: &str, rule: &str) -> Signal {
         /// Below this it does not read as if there were any.
@@ -167,10 +189,10 @@ impl Measured<'_> {
                 if name == "own_part" {
                     clauses.retain(|clause| self.is_own(clause));
                 }
-                self.learned.clauses_for(self.read, (name, adds), &clauses)
+                self.read.clauses_for(name, adds, &clauses)
             }
             _ => {
-                let words = self.learned.words_for(self.read, name, adds).into_iter();
+                let words = self.read.words_for(name, adds).into_iter();
                 words.map(|(from, to)| from as usize..to as usize).collect()
             }
         };
@@ -257,7 +279,7 @@ impl Measured<'_> {
         let Some(question) = self.question else { return Signal::default() };
         const DULL: Bits = Bits::FUNCTION.or(Bits::ASK).or(Bits::FILLER).or(Bits::NUMBER);
         let telling = question.tokens.iter().filter(|token| !token.bits.any(DULL));
-        let mut open: HashSet<u32> = telling.map(|token| token.stem).collect();
+        let mut open: BTreeSet<u32> = telling.map(|token| token.stem).collect();
         let tokens = self.reading.document.tokens.iter().enumerate();
         let met = tokens.filter(|(_, token)| open.remove(&token.stem));
         let met = met.map(|(at, _)| self.reading.evidence(at..at + 1, "relevance.focus_term"));

@@ -302,7 +302,7 @@ impl Document {
     /// Marks every run of eight words that was said before.
     fn mark_repeated_runs(&mut self) {
         const RUN: usize = 8;
-        let mut seen = HashSet::new();
+        let mut seen = HashSet::with_capacity(self.tokens.len());
         for at in 0..(self.tokens.len() + 1).saturating_sub(RUN) {
             if !seen.insert(self.hash(at..at + RUN)) {
                 for token in &mut self.tokens[at..at + RUN] {

@@ -22,11 +22,14 @@ pub(super) struct Unit<'a> {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gram {
     pub(super) key: Key,
-    /// In hundredths.
-    pub(super) value: i64,
+    /// In hundredths, [`GRAM_MAX`] at most.
+    pub(super) value: i16,
     /// Its first token and the one behind its last.
     pub(super) place: (u32, u32),
 }
+
+/// What a word counts for; kinds of words count for less.
+pub(super) const GRAM_MAX: i16 = 100;
 
 /// The hash of a feature's name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
@@ -63,6 +66,7 @@ impl Features {
         Features { names: Some(BTreeMap::new()), ..Features::default() }
     }
 
+    #[inline]
     fn gram(&mut self, gram: Gram, name: impl FnOnce() -> String) {
         if let Some(names) = &mut self.names {
             names.entry(gram.key).or_insert_with(name);
@@ -71,6 +75,7 @@ impl Features {
     }
 
     /// Something that is measured, in thousandths.
+    #[inline]
     pub(super) fn fact(&mut self, parts: &[&str], value: i64) {
         if value == 0 {
             return;
@@ -83,8 +88,9 @@ impl Features {
     }
 
     /// Words, pairs, and kinds of words in rows of these lengths.
-    pub(super) fn rows(&mut self, units: &[Unit<'_>], kinds: Range<usize>, value: i64) {
-        self.words("w ", units, 100);
+    pub(super) fn rows(&mut self, units: &[Unit<'_>], kinds: Range<usize>, value: i16) {
+        self.grams.reserve(units.len() * (2 + kinds.len()) + 2 * OPENING);
+        self.words("w ", units, GRAM_MAX);
         let begin = Key::of(&["k"]);
         for (at, first) in units.iter().enumerate() {
             let mut key = begin;
@@ -106,7 +112,7 @@ impl Features {
         self.words("o ", &units[..units.len().min(OPENING)], 70);
     }
 
-    fn words(&mut self, of: &str, units: &[Unit<'_>], value: i64) {
+    fn words(&mut self, of: &str, units: &[Unit<'_>], value: i16) {
         let begin = Key::of(&[of]);
         for (at, unit) in units.iter().enumerate() {
             let key = begin.and(unit.word);
@@ -123,7 +129,7 @@ impl Features {
     /// The length of the grams as a vector, in hundredths: a long text must not outweigh a short
     /// one.
     pub(super) fn norm(&self) -> i64 {
-        let squares: i64 = self.grams.iter().map(|gram| gram.value * gram.value).sum();
+        let squares: i64 = self.grams.iter().map(|gram| i64::from(gram.value).pow(2)).sum();
         squares.isqrt().max(1)
     }
 }

@@ -65,7 +65,7 @@ impl Learned {
 
     /// What each signal adds to a grade before it is compared with an ordinary answer's.
     pub(super) fn parts(&self, read: &Read) -> [i64; SIGNALS] {
-        let mut parts = self.answer.by_signal(&read.seen, GRADE);
+        let mut parts = read.seen.by_signal(GRADE);
         parts[RELEVANCE] += Worth::of(&self.worth, &read.verdict);
         parts
     }

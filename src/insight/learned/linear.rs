@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::hash::BuildHasherDefault;
 use std::ops::Range;
 
-use super::features::{Features, Gram, Key};
+use super::features::{Features, GRAM_MAX, Key};
 use crate::insight::lexicon::Fnv;
 
 /// Signals that a score is told by.
@@ -31,93 +31,107 @@ pub(super) struct Weights {
 pub(super) struct Linear {
     /// What it says where nothing known is seen.
     pub(super) bias: Outputs,
-    weights: Vec<Weights>,
-    by_key: HashMap<Key, u32, BuildHasherDefault<Fnv>>,
+    /// Each with a number of its own. Weights lie beside their key: reading waits for memory more
+    /// than for anything else.
+    by_key: HashMap<Key, (Weights, u32), BuildHasherDefault<Fnv>>,
 }
 
 /// What a model knows of the features of a text.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Seen {
-    grams: Vec<Known>,
-    facts: Vec<Known>,
+    grams: Vec<Known<i16>>,
+    facts: Vec<Known<i64>>,
     norm: i64,
 }
 
 #[derive(Clone, Copy, Debug)]
-struct Known {
-    weights: u32,
-    value: i64,
+struct Known<Value> {
+    weights: Weights,
+    value: Value,
     place: (u32, u32),
 }
+
+impl Known<i16> {
+    fn adds(&self, output: usize) -> i64 {
+        i64::from(self.weights.of[output]) * i64::from(self.value)
+    }
+}
+
+/// What so many grams add fits into 32 bits, of which a processor adds several at once.
+const GRAMS_AT_ONCE: usize = (i32::MAX / (1 << 15) / GRAM_MAX as i32) as usize;
 
 impl Linear {
     /// Whether nothing was learned.
     pub(super) fn is_empty(&self) -> bool {
-        self.weights.is_empty()
+        self.by_key.is_empty()
     }
 
     /// Takes a feature in.
     pub(super) fn add(&mut self, key: Key, weights: Weights) {
-        self.by_key.insert(key, self.weights.len() as u32);
-        self.weights.push(weights);
+        let number = self.by_key.len() as u32;
+        self.by_key.entry(key).or_insert((weights, number)).0 = weights;
     }
 
     /// Looks features up; a gram counts once, at its first place.
     pub(super) fn see(&self, features: &Features) -> Seen {
-        let mut counted = vec![false; self.weights.len()];
-        let gram = |gram: &Gram| {
-            let weights = *self.by_key.get(&gram.key)?;
-            let again = std::mem::replace(&mut counted[weights as usize], true);
-            (!again).then_some(Known { weights, value: gram.value, place: gram.place })
-        };
-        let grams = features.grams.iter().filter_map(gram).collect();
-        let facts = features.facts.iter();
-        let facts = facts
-            .filter_map(|(key, value)| {
-                let weights = *self.by_key.get(key)?;
-                Some(Known { weights, value: *value, place: (0, 0) })
-            })
-            .collect();
+        let mut counted = vec![0u64; self.by_key.len().div_ceil(64)];
+        // All are asked for before one is looked at, so that they come from memory side by side.
+        let found: Vec<_> = features.grams.iter().map(|gram| self.by_key.get(&gram.key)).collect();
+        let mut grams = Vec::with_capacity(found.len());
+        for (gram, found) in features.grams.iter().zip(found) {
+            let Some(&(weights, number)) = found else { continue };
+            let (marks, mark) = (&mut counted[number as usize / 64], 1 << (number % 64));
+            if *marks & mark == 0 {
+                *marks |= mark;
+                grams.push(Known { weights, value: gram.value, place: gram.place });
+            }
+        }
+        let mut facts = Vec::with_capacity(features.facts.len());
+        facts.extend(features.facts.iter().filter_map(|&(key, value)| {
+            Some(Known { weights: self.by_key.get(&key)?.0, value, place: (0, 0) })
+        }));
         Seen { grams, facts, norm: features.norm() }
     }
 
     /// What it says of what it saw.
     pub(super) fn outputs(&self, seen: &Seen) -> Outputs {
-        self.with_facts(self.by_words(seen), seen)
+        seen.with_facts(self.by_words(seen))
     }
 
-    /// What it says when the facts join what it says by the words alone.
-    pub(super) fn with_facts(&self, mut outputs: Outputs, seen: &Seen) -> Outputs {
-        for known in &seen.facts {
-            let weights = self.weights[known.weights as usize].of;
-            let all = outputs.iter_mut().zip(weights);
+    /// What it says by the words alone, whatever stands around them.
+    pub(super) fn by_words(&self, seen: &Seen) -> Outputs {
+        let mut all = [0; OUTPUTS_MAX];
+        for grams in seen.grams.chunks(GRAMS_AT_ONCE) {
+            let mut sums = [0; OUTPUTS_MAX];
+            for known in grams {
+                let each = sums.iter_mut().zip(known.weights.of);
+                each.for_each(|(sum, of)| *sum += i32::from(of) * i32::from(known.value));
+            }
+            all.iter_mut().zip(sums).for_each(|(all, sum)| *all += i64::from(sum));
+        }
+        std::array::from_fn(|at| self.bias[at] + all[at] * WORDS / seen.norm)
+    }
+}
+
+impl Seen {
+    /// What a model says when the facts join what it says by the words alone.
+    pub(super) fn with_facts(&self, mut outputs: Outputs) -> Outputs {
+        for known in &self.facts {
+            let all = outputs.iter_mut().zip(known.weights.of);
             all.for_each(|(output, of)| *output += i64::from(of) * known.value / 1000);
         }
         outputs
     }
 
-    /// What it says by the words alone, whatever stands around them.
-    pub(super) fn by_words(&self, seen: &Seen) -> Outputs {
-        let mut sums = [0; OUTPUTS_MAX];
-        for known in &seen.grams {
-            let weights = self.weights[known.weights as usize].of;
-            sums.iter_mut().zip(weights).for_each(|(sum, of)| *sum += i64::from(of) * known.value);
-        }
-        std::array::from_fn(|at| self.bias[at] + sums[at] * WORDS / seen.norm)
-    }
-
     /// What each signal adds to one output; with the bias they make it, but for rounding.
-    pub(super) fn by_signal(&self, seen: &Seen, output: usize) -> [i64; SIGNALS] {
+    pub(super) fn by_signal(&self, output: usize) -> [i64; SIGNALS] {
         let mut sums = [0; SIGNALS];
-        for known in &seen.grams {
-            let weights = &self.weights[known.weights as usize];
-            sums[usize::from(weights.signal)] += i64::from(weights.of[output]) * known.value;
+        for known in &self.grams {
+            sums[usize::from(known.weights.signal)] += known.adds(output);
         }
-        let mut parts = sums.map(|sum| sum * WORDS / seen.norm);
-        for known in &seen.facts {
-            let weights = &self.weights[known.weights as usize];
-            parts[usize::from(weights.signal)] +=
-                i64::from(weights.of[output]) * known.value / 1000;
+        let mut parts = sums.map(|sum| sum * WORDS / self.norm);
+        for Known { weights, value, .. } in &self.facts {
+            parts[usize::from(weights.signal)] += i64::from(weights.of[output]) * value / 1000;
         }
         parts
     }
@@ -125,7 +139,6 @@ impl Linear {
     /// The clauses whose words add most to an output, or take most from it.
     pub(super) fn told_in(
         &self,
-        seen: &Seen,
         output: usize,
         adds: bool,
         clauses: &[Range<usize>],
@@ -134,12 +147,15 @@ impl Linear {
         /// More clauses than this say no more.
         const CLAUSES_MAX: usize = 3;
         let mut sums: Vec<(i64, usize)> = (0..clauses.len()).map(|at| (0, at)).collect();
-        for known in &seen.grams {
+        // Grams mostly come in the order of the text.
+        let mut at = 0;
+        for known in &self.grams {
             let (from, to) = (known.place.0 as usize, known.place.1 as usize);
-            let at = clauses.partition_point(|clause| clause.end <= from);
+            if !clauses.get(at).is_some_and(|clause| clause.contains(&from)) {
+                at = clauses.partition_point(|clause| clause.end <= from);
+            }
             if clauses.get(at).is_some_and(|clause| clause.start <= from && to <= clause.end) {
-                let weight = self.weights[known.weights as usize].of[output];
-                sums[at].0 += i64::from(weight) * known.value * sign;
+                sums[at].0 += known.adds(output) * sign;
             }
         }
         sums.retain(|(sum, _)| *sum >= 2 * WORTH_TELLING);
@@ -149,14 +165,11 @@ impl Linear {
 
     /// The words that add most to an output, or take most from it, as first token and the one
     /// behind the last.
-    pub(super) fn told_by(&self, seen: &Seen, output: usize, adds: bool) -> Vec<(u32, u32)> {
+    pub(super) fn told_by(&self, output: usize, adds: bool) -> Vec<(u32, u32)> {
         let sign = if adds { 1 } else { -1 };
-        let weigh = |known: &Known| {
-            let weight = i64::from(self.weights[known.weights as usize].of[output]);
-            (weight * known.value * sign, known.place)
-        };
+        let weigh = |known: &Known<i16>| (known.adds(output) * sign, known.place);
         let mut found: Vec<(i64, (u32, u32))> =
-            seen.grams.iter().map(weigh).filter(|(weight, _)| *weight >= WORTH_TELLING).collect();
+            self.grams.iter().map(weigh).filter(|(weight, _)| *weight >= WORTH_TELLING).collect();
         found.sort_unstable_by_key(|(weight, place)| (-weight, *place));
         let mut told: Vec<(u32, u32)> = Vec::new();
         for (_, place) in found {

@@ -1,7 +1,5 @@
 //! From texts to features: what a question, a sentence, a row of sentences and an answer show.
 
-use std::collections::HashSet;
-
 use super::features::{Features, Units, log2};
 use super::linear::Outputs;
 use super::topics::Near;
@@ -284,9 +282,12 @@ fn on_the_question(
     let content = document.tokens.iter().filter(|token| !token.bits.any(Bits::FUNCTION));
     let said: Vec<u32> = content.map(|token| token.stem).collect();
     let share = |said: &[u32]| {
-        let said: HashSet<u32> = said.iter().copied().collect();
-        let taken: i64 =
-            asked.iter().filter(|(stem, _)| said.contains(stem)).map(|one| one.1).sum();
+        let mut taken = vec![0; asked.len()];
+        for at in said.iter().filter_map(|stem| asked.binary_search_by_key(stem, |one| one.0).ok())
+        {
+            taken[at] = asked[at].1;
+        }
+        let taken: i64 = taken.iter().sum();
         taken * 1000 / asked.iter().map(|one| one.1).sum::<i64>().max(1)
     };
     let whole = share(&said);
@@ -317,11 +318,12 @@ fn of_the_words(
     let fresh = || document.tokens.iter().filter(|token| !token.repeated);
     let count = |wanted: Bits| fresh().filter(|token| token.bits.any(wanted)).count() as i64;
     facts.add("quantified_evidence/figures", figures(document).min(6) * 166);
-    let mut different: HashSet<u32> = HashSet::new();
+    let mut different: Vec<u32> = fresh().map(|token| token.stem).collect();
+    different.sort_unstable();
+    different.dedup();
     let mut rare = 0;
     let mut past = 0;
     for token in fresh() {
-        different.insert(token.stem);
         rare += rarity.of(token.stem);
         past += i64::from(document.fold(token).ends_with("ed"));
     }

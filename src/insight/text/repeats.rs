@@ -20,7 +20,7 @@ const PLAIN: Bits = Bits::FUNCTION.or(Bits::EVERYDAY).or(Bits::FILLER).or(Bits::
 
 /// Marks every sentence whose content was said before.
 pub(super) fn mark_restated(document: &mut Document) {
-    let mut said: HashSet<u32> = HashSet::new();
+    let mut said: HashSet<u32> = HashSet::with_capacity(document.tokens.len());
     for index in 0..document.sentences.len() {
         let range = document.sentences[index].clone();
         let (mut content, mut new, mut news) = (0, 0, false);

@@ -59,7 +59,8 @@ impl Examples {
         let norm = features.norm() as f64;
         features.grams.sort_unstable_by_key(|gram| gram.key);
         features.grams.dedup_by_key(|gram| gram.key);
-        let grams = features.grams.iter().map(|g| (g.key, (g.value * WORDS) as f64 / norm));
+        let grams =
+            features.grams.iter().map(|g| (g.key, (i64::from(g.value) * WORDS) as f64 / norm));
         let facts = features.facts.iter().map(|(key, value)| (*key, *value as f64 / 1000.0));
         let mut row = Vec::with_capacity(features.grams.len() + features.facts.len());
         for (key, value) in grams.chain(facts) {
