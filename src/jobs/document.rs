@@ -221,6 +221,12 @@ fn fit(extract: Extract) -> Said {
     Ok(Extract { text, pages: extract.pages })
 }
 
+/// Whether a character only says where a word may be parted, or which way it is written. Google
+/// Docs puts two of the latter around each word.
+fn is_unseen(c: char) -> bool {
+    matches!(c, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
+}
+
 /// A character as somebody would have typed it: what a printer joins or parts is no other word.
 fn typed(mut line: String, c: char) -> String {
     match c {
@@ -231,8 +237,12 @@ fn typed(mut line: String, c: char) -> String {
         '\u{fb04}' => line.push_str("ffl"),
         '\u{fb05}' | '\u{fb06}' => line.push_str("st"),
         '\u{a0}' | '\u{202f}' => line.push(' '),
-        // A place where a word may be parted, and marks that nobody sees.
-        '\u{ad}' | '\u{200b}' | '\u{feff}' => {}
+        // Letters of a font that has pictures: arrows, dashes and dots mean something.
+        '\u{f0e0}' => line.push('→'),
+        '\u{f02d}' => line.push('–'),
+        '\u{f076}' | '\u{f0a7}' | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => line.push('•'),
+        '\u{e000}'..='\u{f8ff}' => line.push(' '),
+        c if is_unseen(c) => {}
         c if c.is_control() && c != '\t' => {}
         c => line.push(c),
     }

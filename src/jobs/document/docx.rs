@@ -26,9 +26,13 @@ const PARTS: &str = "_rels/.rels";
 const DOCUMENT: &str = "word/document.xml";
 const STYLES: &str = "word/styles.xml";
 
-/// Above the text many people write their name and where they can be reached. Each section may have
-/// three of its own.
-const HEADERS: [&str; 3] = ["word/header1.xml", "word/header2.xml", "word/header3.xml"];
+/// Parts beside the text, each with any number behind its name. Above the text and below it many
+/// people write their name and where they can be reached.
+const ABOVE: [&str; 1] = ["word/header"];
+const BELOW: [&str; 3] = ["word/footnotes", "word/endnotes", "word/footer"];
+
+/// So many parts of each kind are read: a section has three headers, and a CV a few sections.
+const BESIDE_MAX: usize = 9;
 
 pub(super) fn read(bytes: &[u8]) -> Said {
     let mut archive =
@@ -46,8 +50,13 @@ pub(super) fn read(bytes: &[u8]) -> Said {
         None => Styles::default(),
     };
     let mut texts: Vec<String> = Vec::new();
-    for name in HEADERS.into_iter().chain([document]) {
-        let Some(xml) = part(&mut archive, name)? else { continue };
+    let numbered = |kind: &'static str| {
+        let numbers = (1..=BESIDE_MAX).map(move |number| format!("{kind}{number}.xml"));
+        [format!("{kind}.xml")].into_iter().chain(numbers)
+    };
+    let names = ABOVE.into_iter().flat_map(numbered).chain([document.to_owned()]);
+    for name in names.chain(BELOW.into_iter().flat_map(numbered)) {
+        let Some(xml) = part(&mut archive, &name)? else { continue };
         let text = Text { styles: Some(&styles), ..Text::default() };
         let text = text.read(&xml).map_err(|what| broken(&what))?;
         // The header of the first page and that of the others are often the same.
@@ -132,6 +141,9 @@ struct Text<'a> {
     /// next one goes on in its line.
     manner: bool,
     joined: bool,
+    /// Which entry of a form's list was chosen, and how many were read.
+    chosen: Option<usize>,
+    entries: usize,
 }
 
 impl Text<'_> {
@@ -184,6 +196,7 @@ impl Text<'_> {
             "t" => self.letters = true,
             "p" => self.paragraphs.push(self.hides(None)),
             "pPr" => self.manner = true,
+            "ddList" => (self.chosen, self.entries) = (None, 0),
             "r" => (self.styled, self.hidden) = (false, None),
             "tr" => self.rows.push(Vec::new()),
             "tc" | "txbxContent" => self.frames.push(String::new()),
@@ -233,17 +246,25 @@ impl Text<'_> {
         match element.local_name().as_ref() {
             _ if self.skipped.is_some() => {}
             "br" | "cr" => self.push("\n"),
-            "tab" | "ptab" => self.push("\t"),
+            // Elsewhere it is said where tabs stop.
+            "tab" | "ptab" if !self.manner => self.push("\t"),
             "noBreakHyphen" => self.push("-"),
             // Elsewhere words or a row of a table are deleted.
             "del" => self.joined |= self.manner,
-            // Letters of a font that has pictures: arrows, dashes and dots mean something.
-            "sym" => self.push(match attribute(element, "char").as_deref() {
-                Some("F0E0") => "→",
-                Some("F02D") => "–",
-                Some("F0A7" | "F0B7") => "•",
-                _ => " ",
-            }),
+            "sym" => {
+                let code =
+                    attribute(element, "char").and_then(|code| u32::from_str_radix(&code, 16).ok());
+                let picture = code.and_then(|code| char::from_u32(code | 0xf000));
+                self.push(picture.unwrap_or(' ').encode_utf8(&mut [0; 4]));
+            }
+            // A list to choose from shows the entry with the number of its result, or its first.
+            "result" => self.chosen = attribute(element, "val").and_then(|at| at.parse().ok()),
+            "listEntry" => {
+                if self.chosen.unwrap_or(0) == self.entries {
+                    self.push(&attribute(element, "val").unwrap_or_default());
+                }
+                self.entries += 1;
+            }
             "fldChar" => match attribute(element, "fldCharType").as_deref() {
                 Some("begin") => self.fields.push(false),
                 Some("separate") => self.fields.last_mut().into_iter().for_each(|is| *is = true),

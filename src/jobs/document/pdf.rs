@@ -1,16 +1,18 @@
 //! The text of a PDF. A page says where letters stand and not what is a line, so lines are built
-//! from places: in the order in which the page was written, which is the order in which its author
-//! meant it to be read, also in two columns.
+//! from places, and `order` says how they follow each other.
 
 mod from_right;
+mod margins;
+mod order;
 
 use std::collections::{HashMap, HashSet};
 
-use pdfboss_core::{Document, Error};
+use pdfboss_core::{Document, Error, ObjRef, Page};
 use pdfboss_text::{ReadingOrder, TextSpan, extract_spans};
 
-use super::{Extract, INSTEAD, Said};
+use super::{Extract, INSTEAD, Said, is_unseen};
 use from_right::{as_read, as_typed, in_order, is_from_right};
+use order::{Cell, Row};
 
 /// Pages of a CV, academic ones included.
 const PAGES_MAX: usize = 50;
@@ -59,14 +61,63 @@ pub(super) fn read(bytes: &[u8]) -> Said {
             "this PDF has {pages} pages where {PAGES_MAX} are allowed; upload the pages that count"
         ));
     }
-    let mut text = String::new();
-    for page in (0..pages).filter_map(|at| document.page(at).ok()) {
+    let fields = fields(&document);
+    let all = (0..pages).filter_map(|at| document.page(at).ok()).map(|page| {
         // A page that cannot be read is left out: a drawing, mostly. If all are, nothing is left.
-        if let Ok(spans) = extract_spans(&document, &page, ReadingOrder::Content) {
-            dated(&lines(&spans)).iter().for_each(|line| text.push_str(&(line.clone() + "\n")));
-        }
-    }
+        let spans = extract_spans(&document, &page, ReadingOrder::Content).unwrap_or_default();
+        let drawn = lines(&shown(spans, &page)).into_iter().filter_map(Line::row);
+        drawn.chain(filled(&document, &page, &fields)).collect()
+    });
+    let rows = margins::once(all.collect()).into_iter().flat_map(order::read);
+    let text = rows.map(|row| row.text() + "\n").collect();
     Ok(Extract { text, pages: u32::try_from(pages).ok() })
+}
+
+/// Without what nobody sees: words beside the page, and those that leave no ink. Where most leave
+/// none, they are what a scanner has read in the picture above them.
+fn shown(mut spans: Vec<TextSpan>, page: &Page) -> Vec<TextSpan> {
+    let letters = |invisible: bool| -> usize {
+        spans.iter().filter(|span| span.invisible == invisible).map(|span| span.text.len()).sum()
+    };
+    let (edge, scanned) = (page.media_box, letters(true) > letters(false));
+    spans.retain(|TextSpan { bbox: own, invisible, .. }| {
+        let on = own.x1 >= edge.x0 && own.x0 <= edge.x1 && own.y1 >= edge.y0 && own.y0 <= edge.y1;
+        on && (scanned || !invisible)
+    });
+    spans
+}
+
+/// What somebody has typed into the fields of a form, or chosen there, by the box that shows it.
+fn fields(document: &Document) -> HashMap<ObjRef, String> {
+    let fields = document.form_fields().into_iter().filter(|field| !field.flags.password());
+    let boxes = fields.flat_map(|field| {
+        let text = field.text().unwrap_or_else(|| field.selected().join(", "));
+        field.widgets.into_iter().map(move |widget| (widget.object, text.clone()))
+    });
+    boxes.collect()
+}
+
+/// The lines in the fields of a page, and those that somebody has typed onto it.
+fn filled(document: &Document, page: &Page, fields: &HashMap<ObjRef, String>) -> Vec<Row> {
+    /// Fields seldom say how large their letters are.
+    const SIZE: f32 = 10.0;
+    let mut rows = Vec::new();
+    for note in document.annotations(page) {
+        let text = match note.subtype.as_str() {
+            _ if note.flags.hidden() || note.flags.no_view() => None,
+            "FreeText" => note.contents.as_ref(),
+            _ => note.object.and_then(|object| fields.get(&object)),
+        };
+        let Some((text, rect)) = text.zip(note.rect).filter(|(text, _)| !text.trim().is_empty())
+        else {
+            continue;
+        };
+        // Its first line stands at its top.
+        let y = (rect.y1 - 1.2 * SIZE).max(rect.y0);
+        let cells = vec![Cell { from: rect.x0, to: rect.x1, text: text.trim().to_owned() }];
+        rows.push(Row { cells, y, size: SIZE, filled: true });
+    }
+    rows
 }
 
 /// A run of letters, on a page that was turned until it can be read.
@@ -126,58 +177,6 @@ fn lines(spans: &[TextSpan]) -> Vec<Line> {
     lines
 }
 
-/// The text of lines. Where a page has its dates in a column of their own, and draws it by itself,
-/// each goes to the line beside which it stands.
-fn dated(lines: &[Line]) -> Vec<String> {
-    let mut texts: Vec<String> = lines.iter().map(Line::text).collect();
-    let is_date: Vec<bool> = texts.iter().map(|text| is_date(text)).collect();
-    let beside = |at: usize| {
-        let off = |other: usize| (lines[other].y - lines[at].y).abs();
-        let level = (0..lines.len()).filter(|other| !is_date[*other]);
-        let level = level.filter(|other| off(*other) <= 0.5 * lines[at].size);
-        let apart = |other: &usize| {
-            let (one, other) = (&lines[at], &lines[*other]);
-            (one.from - other.to).max(other.from - one.to)
-        };
-        level.min_by(|a, b| apart(a).total_cmp(&apart(b)))
-    };
-    let mut at = 0;
-    while at < lines.len() {
-        let end = (at..lines.len()).find(|at| !is_date[*at]).unwrap_or(lines.len());
-        // One date alone stands above or below what it is about, and so does one in two lines.
-        let is_column =
-            end - at >= DATES_MIN && !(at..end).any(|at| texts[at].ends_with(['-', '–', '—']));
-        let rows = is_column.then(|| (at..end).map(beside).collect::<Option<Vec<usize>>>());
-        if let Some(Some(rows)) = rows {
-            for (date, row) in (at..end).zip(rows) {
-                let date_text = std::mem::take(&mut texts[date]);
-                texts[row] = match lines[date].from < lines[row].from {
-                    true => format!("{date_text}\t{}", texts[row]),
-                    false => format!("{}\t{date_text}", texts[row]),
-                };
-            }
-        }
-        at = end.max(at + 1);
-    }
-    texts.retain(|text| !text.is_empty());
-    texts
-}
-
-/// So many dates in a row are a column.
-const DATES_MIN: usize = 2;
-
-/// Whether a line has a year and hardly anything else: "Mar 2018 – today".
-fn is_date(text: &str) -> bool {
-    const WORDS_MAX: usize = 4;
-    let words = || text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    let is_year = |word: &str| {
-        word.len() == 4 && word.bytes().all(|c| c.is_ascii_digit()) && "12".contains(&word[..1])
-    };
-    words().any(is_year)
-        && words().filter(|word| word.contains(char::is_alphabetic)).count() <= WORDS_MAX
-        && text.chars().filter(|c| c.is_alphabetic()).count() <= 24
-}
-
 /// Some programs draw words twice, a hair apart, to make them bold; so many runs may lie between.
 const DRAWN_BEFORE: usize = 64;
 
@@ -217,10 +216,16 @@ impl Run {
         Run { x, end, y, size: span.size, drawn, text: typed(span) }
     }
 
-    /// Whether the same words stand in the same place.
+    /// Where it ends, if what stands before it ends here.
+    fn behind(&self, end: f32) -> f32 {
+        if self.drawn { end.max(self.x) + self.size * LETTER } else { self.end }
+    }
+
+    /// Whether the same words stand in the same place. Letters without a width all do.
     fn is_under(&self, run: &Run) -> bool {
         let near = |one: f32, other: f32| (one - other).abs() < 0.15 * run.size;
-        near(self.x, run.x) && near(self.y, run.y) && self.text == run.text && run.text != " "
+        let same = self.text == run.text && run.text != " " && !run.drawn;
+        same && near(self.x, run.x) && near(self.y, run.y)
     }
 }
 
@@ -249,6 +254,29 @@ impl Line {
         self.runs.push(run);
     }
 
+    /// The line in its cells, if anything stands on it. One that is read from the right is one cell.
+    fn row(self) -> Option<Row> {
+        let whole = self.runs.iter().any(|run| is_from_right(&run.text));
+        let mut parts: Vec<Line> = Vec::new();
+        for run in self.runs {
+            // Programs put a space at both ends of a tab, so gaps are measured between letters.
+            let letters = run.text != " ";
+            match parts.last_mut() {
+                Some(part) if whole || !letters || run.x - part.to <= TAB * self.size => {
+                    if letters {
+                        (part.from, part.to) = (part.from.min(run.x), run.behind(part.to));
+                    }
+                    part.runs.push(run);
+                }
+                _ => parts.push(Line { from: run.x, to: run.end, runs: vec![run], ..self }),
+            }
+        }
+        let cells =
+            parts.iter().map(|part| Cell { from: part.from, to: part.to, text: part.text() });
+        let cells: Vec<Cell> = cells.filter(|cell| !cell.text.is_empty()).collect();
+        (!cells.is_empty()).then_some(Row { cells, y: self.y, size: self.size, filled: false })
+    }
+
     /// How far letters are set apart, as headings have them: "S K I L L S".
     fn apart(&self, runs: &[Run]) -> f32 {
         let letters: Vec<&Run> = runs.iter().filter(|run| run.text != " ").collect();
@@ -269,7 +297,6 @@ impl Line {
         if from_right {
             runs.sort_by(|a, b| a.x.total_cmp(&b.x));
         }
-        // Programs put a space at both ends of a tab, so gaps are measured between letters.
         let (mut text, mut end, mut spaced) = (String::new(), self.from, false);
         let apart = self.apart(&runs);
         for (at, run) in runs.iter().enumerate() {
@@ -300,7 +327,7 @@ impl Line {
             }
             let whole = text.ends_with([' ', '\t']);
             text.push_str(if whole { run.text.trim_start() } else { &run.text });
-            end = if run.drawn { end.max(run.x) + run.size * LETTER } else { run.end };
+            end = run.behind(end);
             spaced = false;
         }
         if from_right { as_typed(&in_order(text.trim())) } else { text.trim().to_owned() }
@@ -348,8 +375,9 @@ fn typed(span: &TextSpan) -> String {
     for c in span.text.replace("-\u{ad}\u{2010}", "-").chars() {
         match c {
             '\u{ad}' => text.push('-'),
-            // Pictures in a font of their own: an envelope, a telephone. Places to break a line.
-            '\u{e000}'..='\u{f8ff}' | '\u{200b}' | '\u{feff}' => {}
+            // Pictures in a font of their own: an envelope, a telephone.
+            '\u{e000}'..='\u{f8ff}' => {}
+            c if is_unseen(c) => {}
             c if c.is_control() || c.is_whitespace() => spaces += 1,
             c => {
                 if spaces > 0 {

@@ -1,6 +1,8 @@
 //! CVs as PDF and DOCX: real files are read, hostile ones are refused in words, and the node goes
 //! on.
 
+mod layouts;
+
 use std::io::{Cursor, Write};
 
 use serde_json::Value;
@@ -12,6 +14,7 @@ use crate::api::{Api, text};
 use crate::org::{Org, shared};
 
 const DOCUMENT: &str = "word/document.xml";
+const HELVETICA: &str = "/Subtype/Type1/BaseFont/Helvetica";
 
 fn file(name: &str) -> Vec<u8> {
     let path = format!("{}/tests/documents/{name}", env!("CARGO_MANIFEST_DIR"));
@@ -44,21 +47,36 @@ fn paragraph(words: &str) -> Vec<u8> {
 
 /// A PDF of so many pages with the same words, and these lines in its trailer.
 fn pdf(pages: usize, words: &str, trailer: &str) -> Vec<u8> {
-    pdf_in("/Subtype/Type1/BaseFont/Helvetica", pages, words, trailer)
+    pdf_in(HELVETICA, pages, words, trailer)
 }
 
 fn pdf_in(font: &str, pages: usize, words: &str, trailer: &str) -> Vec<u8> {
     let content = format!("BT /F 12 Tf 72 720 Td ({words}) Tj ET");
-    let kids: Vec<String> = (0..pages).map(|n| format!("{} 0 R", n + 5)).collect();
+    pdf_of(font, &vec![content; pages], &[], trailer)
+}
+
+/// A PDF with what each page draws, and the fields of a form on its first.
+fn pdf_of(font: &str, pages: &[String], fields: &[&str], trailer: &str) -> Vec<u8> {
+    let named = |first: usize, count: usize| -> String {
+        (first..first + count).map(|n| format!("{n} 0 R ")).collect()
+    };
+    let (count, form) = (pages.len(), named(4 + 2 * pages.len(), fields.len()));
     let mut objects = vec![
-        "<</Type/Catalog/Pages 2 0 R>>".to_owned(),
-        format!("<</Type/Pages/Count {pages}/Kids[{}]>>", kids.join(" ")),
+        format!("<</Type/Catalog/Pages 2 0 R/AcroForm<</Fields[{form}]>>>>"),
+        format!("<</Type/Pages/Count {count}/Kids[{}]>>", named(4, count)),
         format!("<</Type/Font{font}/Encoding/WinAnsiEncoding>>"),
-        format!("<</Length {}>>stream\n{content}\nendstream", content.len()),
     ];
-    let page = "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R\
-        /Resources<</Font<</F 3 0 R>>>>>>";
-    objects.extend((0..pages).map(|_| page.to_owned()));
+    objects.extend((0..count).map(|n| {
+        format!(
+            "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents {} 0 R/Annots[{}]\
+            /Resources<</Font<</F 3 0 R>>>>>>",
+            4 + count + n,
+            if n == 0 { &form } else { "" }
+        )
+    }));
+    let stream = |page: &String| format!("<</Length {}>>stream\n{page}\nendstream", page.len());
+    objects.extend(pages.iter().map(stream));
+    objects.extend(fields.iter().map(|field| format!("<</Type/Annot{field}>>")));
     let mut bytes = b"%PDF-1.4\n".to_vec();
     let mut places = Vec::new();
     for (n, object) in (1..).zip(&objects) {

@@ -1,0 +1,260 @@
+//! In which order the lines of a page are read.
+//!
+//! Word processors draw a page as it is read; design programs draw its boxes in the order in which
+//! somebody made them. So the page is cut where columns stand side by side (the XY cut of Nagy and
+//! Seth 1984), and each column is read from the top, a paragraph at a time.
+
+/// Words that stand together on a line.
+#[derive(Clone, Debug)]
+pub(super) struct Cell {
+    pub(super) from: f32,
+    pub(super) to: f32,
+    pub(super) text: String,
+}
+
+/// Cells that were drawn beside each other, at least one.
+#[derive(Clone, Debug)]
+pub(super) struct Row {
+    pub(super) cells: Vec<Cell>,
+    /// Its baseline, from the foot of the page, and the size of its letters.
+    pub(super) y: f32,
+    pub(super) size: f32,
+    /// It was typed into a form, and belongs to the words beside it.
+    pub(super) filled: bool,
+}
+
+/// Each row is held against each; a page with more is no CV's, and is read as it was drawn.
+const ROWS_MAX: usize = 600;
+
+/// Columns within columns.
+const DEPTH_MAX: usize = 6;
+
+/// Baselines of one line lie so many sizes apart at most, and those of a paragraph.
+const LEVEL: f32 = 0.55;
+const LEADING: f32 = 1.9;
+
+/// A column has so many lines that go on from the one above; headings and dates beside a text have
+/// none.
+const COLUMN_MIN: usize = 4;
+
+/// Where one row in so many was drawn together with the one beside it, they are a table's.
+const TABLE: usize = 4;
+
+/// A date with its place and its length has no more lines, and they no more letters.
+const NOTE_ROWS_MAX: usize = 4;
+const NOTE_LETTERS_MAX: usize = 32;
+
+/// The lines of a page in the order in which people read them, from rows as they were drawn.
+pub(super) fn read(rows: Vec<Row>) -> Vec<Row> {
+    if rows.len() > ROWS_MAX { rows } else { cut(rows, DEPTH_MAX) }
+}
+
+impl Row {
+    pub(super) fn text(&self) -> String {
+        self.cells.iter().map(|cell| cell.text.as_str()).collect::<Vec<_>>().join("\t")
+    }
+
+    fn from(&self) -> f32 {
+        self.cells[0].from
+    }
+
+    fn to(&self) -> f32 {
+        self.cells[self.cells.len() - 1].to
+    }
+
+    /// How far to the side another row stands; less than nothing above or below this one.
+    fn aside(&self, other: &Row) -> f32 {
+        (self.from() - other.to()).max(other.from() - self.to())
+    }
+
+    fn is_level(&self, other: &Row) -> bool {
+        (self.y - other.y).abs() <= LEVEL * self.size.max(other.size)
+    }
+
+    fn is_above(&self, next: &Row) -> bool {
+        let down = self.y - next.y;
+        !self.is_level(next) && (0.0..=LEADING * self.size.max(next.size)).contains(&down)
+    }
+
+    fn is_date(&self) -> bool {
+        is_date(&self.text())
+    }
+
+    /// What of it stands to one side of a gutter.
+    fn side(&self, gutter: f32, right: bool) -> Option<Row> {
+        let cells = self.cells.iter().filter(|cell| (cell.from >= gutter) == right);
+        let cells: Vec<Cell> = cells.cloned().collect();
+        (!cells.is_empty()).then_some(Row { cells, ..*self })
+    }
+}
+
+/// Whether a line has a year and hardly anything else: "Mar 2018 – today".
+fn is_date(text: &str) -> bool {
+    const WORDS_MAX: usize = 4;
+    let words = || text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let is_year = |word: &str| {
+        word.len() == 4 && word.bytes().all(|c| c.is_ascii_digit()) && "12".contains(&word[..1])
+    };
+    words().any(is_year)
+        && words().filter(|word| word.contains(char::is_alphabetic)).count() <= WORDS_MAX
+        && text.chars().filter(|c| c.is_alphabetic()).count() <= 24
+}
+
+/// An empty strip between two columns, with the baselines of its first and its last row.
+#[derive(Clone, Copy, Debug)]
+struct Gutter {
+    x: f32,
+    top: f32,
+    foot: f32,
+}
+
+fn cut(rows: Vec<Row>, depth: usize) -> Vec<Row> {
+    let Some(Gutter { x, top, foot }) = gutter(&rows).filter(|_| depth > 0) else {
+        return column(rows);
+    };
+    let [mut above, mut left, mut right, mut below] = [const { Vec::new() }; 4];
+    for row in rows {
+        match () {
+            () if row.y > top => above.push(row),
+            () if row.y < foot => below.push(row),
+            () => {
+                left.extend(row.side(x, false));
+                right.extend(row.side(x, true));
+            }
+        }
+    }
+    [above, left, right, below].into_iter().flat_map(|rows| cut(rows, depth - 1)).collect()
+}
+
+/// The gutter that has most text in the smaller of its columns.
+fn gutter(rows: &[Row]) -> Option<Gutter> {
+    let mut down: Vec<usize> = (0..rows.len()).collect();
+    down.sort_by(|a, b| rows[*b].y.total_cmp(&rows[*a].y));
+    let dates: Vec<bool> = rows.iter().map(Row::is_date).collect();
+    let reaches: Vec<_> = rows.iter().map(|row| reaches(row, rows)).collect();
+    let mut edges: Vec<f32> = rows.iter().map(|row| row.from().floor()).collect();
+    edges.sort_by(f32::total_cmp);
+    edges.dedup();
+    let mut best = (COLUMN_MIN - 1, None);
+    for x in edges {
+        let crosses = |at: &usize| reaches[*at].iter().any(|(from, to)| *from < x && x < *to);
+        for band in down.split(crosses).filter(|band| band.len() > 2 * COLUMN_MIN) {
+            let side = |is: &dyn Fn(&Row) -> bool| -> Vec<usize> {
+                band.iter().copied().filter(|at| is(&rows[*at])).collect()
+            };
+            let sides = [side(&|row| row.from() < x), side(&|row| row.to() > x)];
+            let goes_on = |two: &&[usize]| {
+                rows[two[0]].is_above(&rows[two[1]]) && !dates[two[0]] && !dates[two[1]]
+            };
+            let [left, right] = sides.each_ref().map(|all| all.windows(2).filter(goes_on).count());
+            let fewer = sides[0].len().min(sides[1].len());
+            if left.min(right) > best.0 && drawn_together(rows, band, x) * TABLE < fewer {
+                let (top, foot) = (rows[band[0]].y, rows[band[band.len() - 1]].y);
+                best = (left.min(right), Some(Gutter { x, top, foot }));
+            }
+        }
+    }
+    best.1
+}
+
+/// From where to where no gutter goes through a row: through no cell, and not between a date and
+/// what it belongs to. One that has no text above or below it belongs to what stands beside it.
+fn reaches(row: &Row, rows: &[Row]) -> Vec<(f32, f32)> {
+    /// Fewer letters are a town or a grade, and what is so many sizes away is another paragraph.
+    const TEXT_MIN: usize = 15;
+    const NEAR: f32 = 4.0;
+    if !row.cells.iter().any(|cell| is_date(&cell.text)) {
+        return row.cells.iter().map(|cell| (cell.from, cell.to)).collect();
+    }
+    let is_text = |other: &Row| {
+        let near = row.aside(other) < 0.0 && (row.y - other.y).abs() < NEAR * row.size;
+        near && other.text().len() >= TEXT_MIN && !other.is_date()
+    };
+    let alone = row.cells.len() == 1 && !rows.iter().any(is_text);
+    let level = rows.iter().filter(|other| alone && row.is_level(other) && row.aside(other) > 0.0);
+    // A column to its right is another matter than a title to its left.
+    let beside = level.min_by(|a, b| {
+        (a.from() > row.from())
+            .cmp(&(b.from() > row.from()))
+            .then(row.aside(a).total_cmp(&row.aside(b)))
+    });
+    let beside = beside.unwrap_or(row);
+    vec![(row.from().min(beside.from()), row.to().max(beside.to()))]
+}
+
+/// How often the page goes from the left of a gutter to what stands level with it on the right.
+fn drawn_together(rows: &[Row], band: &[usize], x: f32) -> usize {
+    let mut drawn = band.to_vec();
+    drawn.sort_unstable();
+    let (mut count, mut first) = (0, None);
+    for row in drawn.into_iter().map(|at| &rows[at]) {
+        if row.from() < x {
+            first = first.or(Some(row));
+        }
+        if row.to() > x {
+            count += usize::from(first.take().is_some_and(|first| first.is_level(row)));
+        }
+    }
+    count
+}
+
+/// The rows of one column: paragraphs from the top, and dates at the line beside which they stand.
+fn column(rows: Vec<Row>) -> Vec<Row> {
+    let goes_on = |one: &Row, next: &Row| {
+        one.is_above(next) && one.aside(next) < 0.0 && !one.filled && !next.filled
+    };
+    let mut paragraphs: Vec<&[Row]> = rows.chunk_by(goes_on).collect();
+    paragraphs.sort_by(|a, b| b[0].y.total_cmp(&a[0].y));
+    for level in paragraphs.chunk_by_mut(|one, next| one[0].is_level(&next[0])) {
+        level.sort_by(|a, b| a[0].from().total_cmp(&b[0].from()));
+    }
+    let is_note = |rows: &[Row]| {
+        let short = |row: &Row| row.text().chars().count() <= NOTE_LETTERS_MAX;
+        let dated =
+            rows.len() <= NOTE_ROWS_MAX && rows.iter().all(short) && rows.iter().any(Row::is_date);
+        dated || rows[0].filled || rows.iter().all(Row::is_date)
+    };
+    let mut read: Vec<Row> =
+        paragraphs.iter().filter(|rows| !is_note(rows)).flat_map(|rows| rows.to_vec()).collect();
+    for note in paragraphs.into_iter().filter(|rows| is_note(rows)) {
+        let note = unwrapped(note);
+        // Dates that follow each other are each one's own.
+        let each = if note.iter().all(Row::is_date) { 1 } else { note.len() };
+        note.chunks(each).for_each(|note| place(note, &mut read));
+    }
+    read
+}
+
+/// A time that took two lines, in one: "Mar 2018 –" above "today".
+fn unwrapped(rows: &[Row]) -> Vec<Row> {
+    let mut whole: Vec<Row> = Vec::new();
+    for row in rows {
+        let open = whole.last_mut().filter(|last| last.is_date() && row.cells.len() == 1);
+        match open
+            .and_then(|last| last.cells.last_mut())
+            .filter(|last| last.text.ends_with(['-', '–', '—']))
+        {
+            Some(last) => last.text = format!("{} {}", last.text, row.text()),
+            None => whole.push(row.clone()),
+        }
+    }
+    whole
+}
+
+/// Puts a note to the line beside which it begins, or below the last one above it.
+fn place(note: &[Row], read: &mut Vec<Row>) {
+    let first = &note[0];
+    let level = (0..read.len()).filter(|at| read[*at].is_level(first));
+    let beside = level.min_by(|a, b| first.aside(&read[*a]).total_cmp(&first.aside(&read[*b])));
+    let at = match beside {
+        Some(at) if note.len() == 1 => {
+            let cells = &mut read[at].cells;
+            let place = cells.iter().take_while(|cell| cell.from < first.from()).count();
+            cells.splice(place..place, first.cells.clone());
+            return;
+        }
+        Some(at) => at + usize::from(first.from() > read[at].from()),
+        None => read.iter().rposition(|row| row.y > first.y).map_or(0, |at| at + 1),
+    };
+    read.splice(at..at, note.to_vec());
+}

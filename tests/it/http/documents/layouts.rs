@@ -1,0 +1,146 @@
+//! Pages as designers, forms and other programs than word processors draw them.
+
+use super::{DOCUMENT, HELVETICA, archive, paragraph, pdf_of, upload};
+use crate::api::text;
+use crate::org::shared;
+
+/// Words with their places, in the order in which they are drawn.
+fn page(words: &[(u32, u32, &str)]) -> String {
+    let one =
+        |(x, y, words): &(u32, u32, &str)| format!("BT /F 10 Tf {x} {y} Td ({words}) Tj ET\n");
+    words.iter().map(one).collect()
+}
+
+/// The text of a file, and its posts.
+async fn read(bytes: &[u8]) -> (String, Vec<String>) {
+    let person = shared().await.person("candidate").await;
+    upload(&person.api, "cv", "", bytes).send().await.ok(200);
+    let cv = text(&person.api.get("/api/v1/me/context").await.ok(200)["cv_text"]);
+    let profile = person.api.get("/api/v1/me/profile").await.ok(200);
+    let post = |stage: &serde_json::Value| {
+        let all = [&stage["role"]["text"], &stage["employer"]["text"], &stage["begun"]];
+        all.map(|part| part.as_str().unwrap_or("-")).join(" | ")
+    };
+    (cv, profile["stages"].as_array().unwrap().iter().map(post).collect())
+}
+
+#[tokio::test]
+async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
+    let drawn = page(&[
+        (250, 600, "Baker"),
+        (250, 588, "Rye House"),
+        (250, 576, "Made sourdough and trained two apprentices"),
+        (250, 564, "Opened the shop at five each morning"),
+        (480, 680, "2018 - 2022"),
+        (40, 640, "LANGUAGES"),
+        (40, 628, "Portuguese at home"),
+        (40, 616, "English at work"),
+        (250, 700, "EXPERIENCE"),
+        (480, 600, "2014 - 2018"),
+        (40, 700, "SKILLS"),
+        (40, 688, "Laminated doughs"),
+        (40, 676, "Ordering and stock"),
+        (40, 664, "Food safety"),
+        (250, 680, "Head Baker"),
+        (250, 668, "Crumb and Company"),
+        (250, 656, "Ran the night shift of six bakers"),
+    ]);
+    let (cv, posts) = read(&pdf_of(HELVETICA, &[drawn], &[], "")).await;
+    assert_eq!(
+        cv,
+        "SKILLS\nLaminated doughs\nOrdering and stock\nFood safety\n\
+         LANGUAGES\nPortuguese at home\nEnglish at work\n\
+         EXPERIENCE\nHead Baker\t2018 - 2022\nCrumb and Company\nRan the night shift of six bakers\n\
+         Baker\t2014 - 2018\nRye House\nMade sourdough and trained two apprentices\n\
+         Opened the shop at five each morning"
+    );
+    assert_eq!(posts, ["Head Baker | Crumb and Company | 2018", "Baker | Rye House | 2014"]);
+}
+
+#[tokio::test]
+async fn what_runs_along_the_margins_stands_once_and_parts_no_post() {
+    let first = page(&[
+        (72, 760, "Ada Moor, Curriculum Vitae"),
+        (72, 700, "Experience"),
+        (72, 100, "Omni Works, Leeds"),
+        (72, 40, "ada@example.org"),
+        (280, 25, "Page 1 of 2"),
+    ]);
+    let second = page(&[
+        (72, 760, "Ada Moor, Curriculum Vitae"),
+        (72, 700, "Architect, 2017 - 2021"),
+        (72, 688, "Drew 2 schools"),
+        (72, 40, "ada@example.org"),
+        (280, 25, "Page 2 of 2"),
+    ]);
+    let (cv, posts) = read(&pdf_of(HELVETICA, &[first, second], &[], "")).await;
+    assert_eq!(
+        cv,
+        "Ada Moor, Curriculum Vitae\nExperience\nOmni Works, Leeds\nArchitect, 2017 - 2021\n\
+         Drew 2 schools\nada@example.org"
+    );
+    assert_eq!(posts, ["Architect | Omni Works | 2017"]);
+}
+
+#[tokio::test]
+async fn what_was_typed_into_a_form_stands_beside_its_label() {
+    let labels = page(&[(72, 700, "Employer:"), (72, 684, "Position:"), (72, 668, "Period:")]);
+    let fields = [
+        "/Subtype/Widget/FT/Tx/T(when)/V(2015 - 2020)/Rect[160 664 400 680]",
+        "/Subtype/Widget/FT/Tx/T(firm)/V(Hillside Clinic)/Rect[160 696 400 712]",
+        "/Subtype/Widget/FT/Ch/T(post)/Opt[(Porter)(Staff Nurse)]/V(Staff Nurse)/Rect[160 680 400 696]",
+        "/Subtype/Widget/FT/Tx/T(pin)/Ff 8192/V(secret)/Rect[160 640 400 656]",
+        "/Subtype/Widget/FT/Tx/T(note)/F 2/V(Astronaut)/Rect[160 620 400 636]",
+        "/Subtype/FreeText/Contents(Nights are fine)/Rect[72 580 400 596]",
+    ];
+    let (cv, posts) = read(&pdf_of(HELVETICA, &[labels], &fields, "")).await;
+    assert_eq!(
+        cv,
+        "Employer:\tHillside Clinic\nPosition:\tStaff Nurse\nPeriod:\t2015 - 2020\nNights are fine"
+    );
+    assert_eq!(posts, ["Staff Nurse | Hillside Clinic | 2015"]);
+}
+
+#[tokio::test]
+async fn words_without_ink_or_beside_the_page_are_read_only_of_a_scan() {
+    const WORDS: &str = "Baker in Lisbon since 2011, leads a team of five";
+    let inkless = |words: &str| format!("3 Tr {}", page(&[(72, 600, words)]));
+    let stuffed = page(&[(72, 700, WORDS), (700, 700, "Astronaut")]) + &inkless("Kubernetes");
+    assert_eq!(read(&pdf_of(HELVETICA, &[stuffed], &[], "")).await.0, WORDS);
+    assert_eq!(read(&pdf_of(HELVETICA, &[inkless(WORDS)], &[], "")).await.0, WORDS);
+}
+
+/// Figma's fonts tell no width, so all letters of a line seem to stand in one place.
+#[tokio::test]
+async fn letters_without_a_width_are_not_taken_for_drawn_twice() {
+    const WORDS: &str = "Illustrator at Little Bookshelf since 2011";
+    let font = format!(
+        "/Subtype/TrueType/BaseFont/Drawn/FirstChar 32/LastChar 126/Widths[{}]",
+        "1 ".repeat(95)
+    );
+    let letters: Vec<String> = WORDS.chars().map(String::from).collect();
+    let drawn = page(&[(72, 700, &letters.join(") Tj ("))]);
+    assert_eq!(read(&pdf_of(&font, &[drawn], &[], "")).await.0, WORDS);
+}
+
+#[tokio::test]
+async fn headers_notes_footers_and_lists_of_a_word_file_are_read() {
+    // Where tabs stop is no tab; Google Docs marks the direction of each word.
+    const BODY: &str = "<w:document><w:p><w:pPr><w:tabs><w:tab w:pos='9000'/></w:tabs></w:pPr>\
+        <w:r><w:t>\u{202d}Nurse\u{202c}, Oak Ward, 2014 \u{f02d} 2019</w:t></w:r></w:p>\
+        <w:p><w:r><w:t xml:space='preserve'>Hours: </w:t></w:r><w:r>\
+        <w:fldChar w:fldCharType='begin'><w:ffData><w:ddList><w:result w:val='1'/>\
+        <w:listEntry w:val='full time'/><w:listEntry w:val='part time'/></w:ddList></w:ffData>\
+        </w:fldChar></w:r><w:r><w:fldChar w:fldCharType='end'/></w:r></w:p></w:document>";
+    let file = archive(&[
+        (DOCUMENT, BODY.as_bytes()),
+        ("word/footer2.xml", &paragraph("dana@example.org")),
+        ("word/footnotes.xml", &paragraph("The ward closed since.")),
+        ("word/header4.xml", &paragraph("Dana Reyes")),
+    ]);
+    assert_eq!(
+        read(&file).await.0,
+        "Dana Reyes\nNurse, Oak Ward, 2014 – 2019\nHours: part time\nThe ward closed since.\n\
+         dana@example.org"
+    );
+}
