@@ -7,7 +7,7 @@ use axum::body::Bytes;
 use axum::extract::{FromRequest, FromRequestParts, Request};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use serde::de::DeserializeOwned;
+use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 use std::time::{Duration, Instant};
 
@@ -295,7 +295,18 @@ fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Error> {
     let mut deserializer = serde_json::Deserializer::from_slice(bytes);
     let value = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
         let field = error.path().to_string();
-        unreadable(&field, &error.into_inner())
+        let error = error.into_inner();
+        // Where one of some names is due, the parser takes a number for broken JSON.
+        if error.is_syntax()
+            && serde_json::from_slice::<IgnoredAny>(bytes).is_ok()
+            && error.to_string().starts_with("expected value")
+        {
+            return Refusal::field(
+                &field,
+                "must be a name in quotes; /api/openapi.json lists them",
+            );
+        }
+        unreadable(&field, &error)
     })?;
     deserializer.end().map_err(|error| unreadable(".", &error))?;
     Ok(value)

@@ -180,6 +180,9 @@ async fn an_answer_is_read_by_what_the_kit_says_that_its_question_asks_for() {
         let answer = scene::answer(&ann.api, &practice, n, scene::ANSWER).await;
         assert_eq!(answer["analysis"]["asks"], kind);
     }
+    whole["questions"][1]["asks"] = json!(3);
+    let wrong = ann.api.post("/api/v1/kits", whole.clone()).await;
+    assert!(wrong.text().contains("asks: must be a name in quotes"), "{}", wrong.text());
     whole["questions"][1]["asks"] = json!("poem");
     let wrong = ann.api.post("/api/v1/kits", whole).await;
     assert!(wrong.text().contains("`story`, `intro`, `motivation`"), "{}", wrong.text());
