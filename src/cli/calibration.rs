@@ -207,13 +207,14 @@ fn unlearnable(path: &Path, why: String, form: &str) -> Error {
 }
 
 fn careers(files: &[PathBuf], judge: bool) -> Result<(), Error> {
-    let (mut cvs, mut stays) = (Vec::new(), String::new());
+    let (mut cvs, mut stays, mut grammar) = (Vec::new(), String::new(), String::new());
     for path in files {
         let wrong = |why| unlearnable(path, why, "assets/careers/README.md");
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
-        match path.extension().is_some_and(|of| of == "tsv") {
-            true => stays += &text,
-            false => cvs.extend(careers::parse(&text).map_err(wrong)?),
+        match path.extension().and_then(|of| of.to_str()) {
+            Some("tsv") => stays += &text,
+            Some("rules") => grammar += &text,
+            _ => cvs.extend(careers::parse(&text).map_err(wrong)?),
         }
     }
     if judge {
@@ -225,6 +226,9 @@ fn careers(files: &[PathBuf], judge: bool) -> Result<(), Error> {
     }
     let wrong = |why| Error::refused(why).next("assets/careers/README.md tells the form");
     let stays = careers::learn_stays(&stays).map_err(wrong)?;
+    if !grammar.is_empty() {
+        cvs.extend(careers::made(&grammar, &cvs).map_err(wrong)?);
+    }
     output::text(&(careers::learn(&cvs) + &stays))
 }
 

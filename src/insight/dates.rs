@@ -79,7 +79,7 @@ fn period_at(document: &Document, start: usize) -> Option<Period> {
     }
     // "Present - 2019"
     let word = document.fold_at(start);
-    if NOW.has(word) && word != "date" && document.tokens[start].after == Mark::Break {
+    if is_now(word) && document.tokens[start].after == Mark::Break {
         let (from, end) = date_at(document, start + 1)?;
         return Some(Period { tokens: start..end, from, to: End::Now });
     }
@@ -106,7 +106,7 @@ fn period_at(document: &Document, start: usize) -> Option<Period> {
     };
     let last = &document.tokens[after - 1];
     let word = document.fold_at(after);
-    let joined = matches!(last.after, Mark::Joint | Mark::Break);
+    let joined = is_dash(last.after);
     let next = match word {
         "and" if start > 0 && document.fold_at(start - 1) == "between" => after + 1,
         // "2018 - till date", "a la fecha"
@@ -118,7 +118,7 @@ fn period_at(document: &Document, start: usize) -> Option<Period> {
         // Two cells of a table.
         _ if from.month.is_some() && last.after != Mark::Comma => {
             let to = ending(after).filter(|(to, _)| to.month.is_some() && *to > from);
-            let now = NOW.has(word) && word != "date";
+            let now = is_now(word);
             return match to {
                 Some((to, end)) => Some(Period { tokens: start..end, from, to: End::At(to) }),
                 None => now.then(|| Period { tokens: start..after + 1, from, to: End::Now }),
@@ -139,6 +139,11 @@ fn period_at(document: &Document, start: usize) -> Option<Period> {
     let joined = document.tokens[next].from == last.to + 1;
     let fits = joined && from.month.is_none() && year >= from.year;
     fits.then(|| Period { tokens: start..next + 1, from, to: End::At(Date { year, month: None }) })
+}
+
+/// Whether a mark may stand between two dates; "2018- 2019" and "2018 ~ 2019" have a mere sign.
+fn is_dash(mark: Mark) -> bool {
+    matches!(mark, Mark::Joint | Mark::Sign | Mark::Break)
 }
 
 /// A month before a dash whose year stands behind the next one: "5 - 11/2012".
@@ -213,6 +218,13 @@ pub(super) fn date_at(document: &Document, at: usize) -> Option<(Date, usize)> {
     if cut && let Some((year, month)) = short_year(behind).zip(month_number(word)) {
         return Some((in_year(year, month), at + 2));
     }
+    // "03. 2021"
+    if let Some((year, month)) = year(behind)
+        .zip(month_number(word))
+        .filter(|_| token.after == Mark::Stop && word.len() == 2)
+    {
+        return Some((in_year(year, month), at + 2));
+    }
     if token.after == Mark::Joint && word.len() <= 2 {
         if let Some(year) = year(behind) {
             return Some((in_year(year, month_number(word)?), at + 2));
@@ -226,12 +238,17 @@ pub(super) fn date_at(document: &Document, at: usize) -> Option<(Date, usize)> {
     match year(word) {
         Some(year) => Some(year_first(document, at, year)),
         None => {
-            // "12 March 2019"
-            let day = word.parse().is_ok_and(|day: u32| (1..=31).contains(&day));
-            let named = day && token.after == Mark::Space && month(behind).is_some();
+            // "12 March 2019", "1st June 2016"
+            let named = is_day(word) && token.after == Mark::Space && month(behind).is_some();
             named.then(|| date_at(document, at + 1))?
         }
     }
+}
+
+fn is_day(word: &str) -> bool {
+    let endings = ["st", "nd", "rd", "th"];
+    let number = endings.iter().find_map(|ending| word.strip_suffix(ending)).unwrap_or(word);
+    number.parse().is_ok_and(|day: u32| (1..=31).contains(&day))
 }
 
 fn in_year(year: i64, month: i64) -> Date {
@@ -257,18 +274,29 @@ fn named_date(document: &Document, at: usize) -> Option<(Date, usize)> {
         let year = year(document.fold_at(next)).or_else(short)?;
         return Some((Date { year, month: None }, next + 1));
     }
-    // "July2018"
-    if let Some((name, number)) = word.split_at_checked(word.len().saturating_sub(4))
-        && let Some((year, month)) = year(number).zip(month(name))
-    {
-        return Some((in_year(year, month), at + 1));
+    // "July2018", "Dec25, 2008", "Jun16 - Present"
+    let (name, number) =
+        word.split_at(word.find(|c: char| c.is_ascii_digit()).unwrap_or(word.len()));
+    let month = month(name)?;
+    if !number.is_empty() {
+        if let Some(year) = year(behind).filter(|_| is_day(number) && token.after == Mark::Comma) {
+            return Some((in_year(year, month), at + 2));
+        }
+        return Some((in_year(year(number).or_else(|| short_year(number))?, month), at + 1));
     }
-    let month = month(word)?;
     let next = document.tokens.get(at + 1)?;
-    // "March 1, 2018", "diciembre de 2016"
-    let day = next.number && behind.len() <= 2 && next.after == Mark::Comma;
-    if day || matches!(behind, "de" | "of" | "del") {
-        return Some((in_year(year(document.fold_at(at + 2))?, month), at + 3));
+    // "March 30,2017"
+    if let Some((_, last)) = behind.split_once(',').filter(|(day, _)| is_day(day)) {
+        return Some((in_year(year(last)?, month), at + 2));
+    }
+    // "March 1, 2018", "March 1st 2018", "diciembre de 2016"
+    let far = year(document.fold_at(at + 2));
+    let day =
+        is_day(behind) && (next.after == Mark::Comma || next.after == Mark::Space && far.is_some());
+    if day && !spans(document, at)
+        || far.is_some() && (day || matches!(behind, "de" | "of" | "del"))
+    {
+        return Some((in_year(far?, month), at + 3));
     }
     // "Jan 2022", "Jan '22", "Jan-22"; "Jan 22 - Mar 23" are no days, as "Jan 22" is one.
     let short = matches!(token.after, Mark::Sign | Mark::Joint) || spans(document, at);
@@ -302,7 +330,7 @@ fn year_first(document: &Document, at: usize, year: i64) -> (Date, usize) {
 /// Whether a month and a number are one end of a period in a CV.
 fn spans(document: &Document, at: usize) -> bool {
     let dash = |at: usize| {
-        document.tokens.get(at).is_some_and(|token| token.number && token.after == Mark::Break)
+        document.tokens.get(at).is_some_and(|token| token.number && is_dash(token.after))
     };
     let named = |at: usize| month(document.fold_at(at)).is_some();
     // "Feb 18 – till now"
@@ -322,6 +350,11 @@ fn short_range(document: &Document, at: usize) -> Option<Period> {
     // "2001-05-12" is a day.
     let day = document.tokens[at + 1].after == Mark::Joint;
     (year > from && !day).then(|| Period { tokens: at..at + 2, from: date(from), to })
+}
+
+/// Whether a word says that something goes on.
+pub(super) fn is_now(word: &str) -> bool {
+    NOW.has(word) && word != "date"
 }
 
 fn year(word: &str) -> Option<i64> {

@@ -108,7 +108,12 @@ fn read(lexicon: &Lexicon, skills: &skills::Skills, text: &str) -> Profile {
     let mut found: Vec<Skill> = Vec::new();
     let amounts = amounts(&document);
     let hits = skills.find(&document, text);
-    for hit in hits.iter().filter(|hit| !skills::is_vague(&document, hit)) {
+    // Whoever served coffee at "Java House" need not know Java.
+    let employers = || career.iter().filter_map(|stage| stage.employer.as_ref());
+    let is_skill = |hit: &&skills::Hit| {
+        !skills::is_vague(&document, hit) && !employers().any(|name| name.contains(&hit.first))
+    };
+    for hit in hits.iter().filter(is_skill) {
         let name = skills.name(hit.skill);
         // "Rust (6 years)", "6 years of Rust"
         let near = |at: &Range<usize>| {

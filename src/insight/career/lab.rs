@@ -1,6 +1,7 @@
 //! Learning to read careers from labelled CVs, and judging what was learned.
 
 mod fit;
+mod grammar;
 mod posts;
 mod stays;
 mod truth;
@@ -14,10 +15,11 @@ use crate::insight::dates::{Date, End};
 use crate::insight::lexicon::Lexicon;
 use crate::insight::text::Document;
 
+pub use grammar::made;
 pub use stays::learn as learn_stays;
 
 /// A stage as its file tells it.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 struct Told {
     kind: Kind,
     role: Option<String>,

@@ -108,7 +108,7 @@ pub(super) fn widest(units: &[Unit], piece: &Range<usize>) -> Gap {
 fn can_be(unit: &Unit, what: What) -> bool {
     match what {
         What::Other => true,
-        What::Role(_) | What::Employer(_) => unit.time.is_none(),
+        What::Role(_) | What::Employer(_) => unit.shape != 't',
         What::Time(_) => unit.time.is_some(),
         What::Begin(_) | What::End(_) => matches!(unit.time, Some(Time::One(_))),
     }
@@ -139,7 +139,7 @@ pub(super) fn cut(units: &[Unit], said: &Said) -> Vec<Piece> {
         for start in (last.saturating_sub(WORDS_MAX - 1)..=last).rev() {
             if start < last {
                 within = within.max(units[start + 1].gap);
-                let timed = units[start].time.is_some() || units[last].time.is_some();
+                let timed = units[start].shape == 't' || units[last].shape == 't';
                 if timed || within == Gap::Blank {
                     break;
                 }

@@ -100,7 +100,9 @@ impl Names {
             let towns = units.take_while(|at| page.units[*at].kinds & words::PLACE > 0);
             all.extend(towns.take(TOWNS_MAX).map(|at| (part.units.start..at, None)));
         }
-        all.retain(|(units, _)| (1..=WORDS_MAX).contains(&units.len()));
+        let is_name =
+            |units: &Range<usize>| page.units[units.clone()].iter().all(|unit| unit.shape != 't');
+        all.retain(|(units, _)| (1..=WORDS_MAX).contains(&units.len()) && is_name(units));
         // What was tagged stands before the same words untagged.
         all.sort_unstable_by_key(|(units, tag)| (units.start, units.end, tag.is_none()));
         all.dedup_by(|next, one| next.0 == one.0);

@@ -6,6 +6,7 @@ use std::ops::Range;
 use super::words;
 use crate::domain::limit;
 use crate::insight::dates::{self, Date, End, Period};
+use crate::insight::lexicon::List;
 use crate::insight::text::Document;
 
 /// A time as somebody wrote it.
@@ -26,12 +27,10 @@ pub(super) struct Unit {
     pub(super) part: usize,
     /// What the word is, as a set.
     pub(super) kinds: u32,
-    /// Capital, all capitals, small, number or time.
+    /// Capital, all capitals, small, number, or time; the end of a time in the next line is one too.
     pub(super) shape: char,
     /// What stands before it.
     pub(super) gap: Gap,
-    /// It is a time with nothing but a dash behind it on its line: "2021 –".
-    pub(super) open: bool,
 }
 
 /// What stands between two words, the strongest last.
@@ -95,6 +94,9 @@ pub(super) struct Page<'a> {
     blanks: Vec<usize>,
 }
 
+/// What kind of firm something is.
+const LEGAL: List = List::of("inc llc llp ltd plc gmbh corp pvt pte");
+
 /// Nothing belongs to a time that is further away.
 const NEAR: usize = 5;
 
@@ -135,7 +137,7 @@ impl Gap {
         match () {
             () if lines > 1 => Gap::Blank,
             () if lines == 1 => Gap::Line,
-            () if apart(' ') || apart('/') || has("\t|·•@▪◦♦") => Gap::Cell,
+            () if apart(' ') || apart('/') || has("\t|·•@▪◦♦・∙⋅●│") => Gap::Cell,
             () if has(":") => Gap::Colon,
             () if apart('-') || has("–—") => Gap::Dash,
             () if has("()[]") => Gap::Bracket,
@@ -194,19 +196,40 @@ impl<'a> Page<'a> {
             page.push(&text, tokens, time);
         }
         for at in page.times.clone() {
-            let behind = page.between(&text, page.units[at].tokens.end);
-            let end = behind.iter().position(|c| *c == '\n');
-            let end = end.or_else(|| page.units.get(at + 1).is_none().then_some(behind.len()));
-            let next = page.units.get(at + 1).and_then(|next| next.time.as_ref());
-            let dash = |end| {
-                let mut own = behind[..end].iter().filter(|c| **c != ' ');
-                own.next().is_some_and(|c| matches!(c, '-' | '–' | '—')) && own.next().is_none()
-            };
-            // Below it may stand when it ended.
-            page.units[at].open = end.is_some_and(dash) && !matches!(next, Some(Time::One(_)));
+            page.go_on(&text, at);
         }
+        page.times.retain(|at| page.units[*at].time.is_some());
         page.measure(&text);
         page
+    }
+
+    /// Reads on behind a date that has nothing but a dash behind it in its cell: "2021 –". When it
+    /// ended may stand in the next line, at the same side of the page.
+    fn go_on(&mut self, text: &[char], at: usize) {
+        let unit = &self.units[at];
+        let Some(Time::One(from)) = unit.time else { return };
+        let behind = self.between(text, unit.tokens.end).iter();
+        let cell: Vec<char> = behind.take_while(|c| !"\n\t".contains(**c)).copied().collect();
+        let ends = cell.len() < self.between(text, unit.tokens.end).len()
+            || cell.ends_with(&[' '; 3])
+            || at + 1 == self.units.len();
+        if !ends || !matches!(cell.iter().collect::<String>().trim(), "-" | "–" | "—") {
+            return;
+        }
+        let end = |at: usize| match self.units[at].time {
+            Some(Time::One(to)) if to >= from => Some((at, End::At(to))),
+            None if dates::is_now(self.word(Some(at))) => Some((at, End::Now)),
+            _ => None,
+        };
+        let below = self.lines.get(unit.line + 1).map(|line| &line.units);
+        let right = self.gap(at + 1) >= Gap::Line;
+        let found = below
+            .and_then(|below| end(below.start).or_else(|| end(below.end - 1).filter(|_| right)));
+        let to = found.map_or(End::Now, |(_, to)| to);
+        self.units[at].time = Some(Time::Period(Period { tokens: unit.tokens.clone(), from, to }));
+        if let Some((rest, _)) = found {
+            (self.units[rest].time, self.units[rest].shape) = (None, 't');
+        }
     }
 
     /// How many of some units are times.
@@ -250,6 +273,9 @@ impl<'a> Page<'a> {
     fn push(&mut self, text: &[char], tokens: Range<usize>, time: Option<Time>) {
         let before = self.between(text, tokens.start);
         let gap = if self.units.is_empty() { Gap::Blank } else { Gap::of(before) };
+        let word = self.document.fold_at(tokens.start);
+        // "Acme, Inc." is one name.
+        let gap = if gap == Gap::Comma && LEGAL.has(word) { Gap::Space } else { gap };
         let (units, parts) = (self.units.len(), self.parts.len());
         self.times.extend(time.is_some().then_some(units));
         self.blanks.extend((gap == Gap::Blank).then_some(units));
@@ -277,13 +303,25 @@ impl<'a> Page<'a> {
         }
         let (line, part) = (self.lines.len() - 1, self.parts.len() - 1);
         let shape = self.shape_of(text, &tokens, time.is_some());
-        let word = self.document.fold_at(tokens.start);
         let kinds = if time.is_some() { 0 } else { words::kinds(word) };
-        self.units.push(Unit { tokens, time, line, part, kinds, shape, gap, open: false });
+        self.units.push(Unit { tokens, time, line, part, kinds, shape, gap });
         self.parts[part].units.end = units + 1;
         self.parts[part].kinds |= kinds;
         self.lines[line].units.end = units + 1;
         self.lines[line].parts.end = part + 1;
+        self.name_together(part);
+    }
+
+    /// The last words of a part may be something that none of them is: "Mountain View".
+    fn name_together(&mut self, part: usize) {
+        const WORDS_MAX: usize = 3;
+        let Range { start, end } = self.parts[part].units;
+        for first in start.max(end.saturating_sub(WORDS_MAX))..end - 1 {
+            let words: Vec<&str> = (first..end).map(|at| self.word(Some(at))).collect();
+            let kinds = words::kinds(&words.join(" "));
+            self.units[first..end].iter_mut().for_each(|unit| unit.kinds |= kinds);
+            self.parts[part].kinds |= kinds;
+        }
     }
 
     fn shape_of(&self, text: &[char], tokens: &Range<usize>, timed: bool) -> char {
@@ -308,13 +346,23 @@ impl<'a> Page<'a> {
 
     /// What is known of lines and parts once all are read.
     fn measure(&mut self, text: &[char]) {
-        let mut section = 'n';
+        let (mut section, mut large) = ('n', false);
         for at in 0..self.lines.len() {
             let line = &self.lines[at];
             let units = &self.units[line.units.clone()];
             let tokens = units[0].tokens.start..units[units.len() - 1].tokens.end;
-            let heading = words::heading(self.document, &tokens).filter(|_| !line.item);
-            section = heading.unwrap_or(section);
+            // In the margin beside a text stand the large headings only.
+            let cell = units.iter().skip(1).position(|unit| unit.gap == Gap::Cell);
+            let first = &units[..cell.map_or(units.len(), |at| at + 1)];
+            let capitals = first.iter().all(|unit| unit.shape == 'A');
+            let heading =
+                words::heading(self.document, &(tokens.start..first[first.len() - 1].tokens.end));
+            let heading = heading.filter(|kind| cell.is_none() || capitals || "WS".contains(*kind));
+            let heading = heading.filter(|_| !line.item || capitals);
+            // "Achievements" below "EXPERIENCE" are a post's.
+            if let Some(kind) = heading.filter(|kind| capitals || !large || "WS".contains(*kind)) {
+                (section, large) = (kind, capitals);
+            }
             let mut behind = self.between(text, tokens.end).iter().take_while(|c| **c != '\n');
             let closed = behind.any(|c| matches!(c, '.' | ';'));
             let personal = tokens.clone().any(|at| words::is_personal(self.document, at));
@@ -335,7 +383,7 @@ impl<'a> Page<'a> {
                 time: time.map(|at| line.units.start + at),
                 kinds: units.iter().fold(0, |all, unit| all | unit.kinds),
                 section,
-                heading: heading.is_some(),
+                heading: heading.is_some() && cell.is_none(),
                 contact,
                 ..*line
             };

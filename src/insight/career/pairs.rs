@@ -189,7 +189,20 @@ impl Posts<'_> {
         let (personal, length) = (u8::from(line.personal), line.units.len().min(30) / 5);
         see(format_args!("post line {item}{closed}{personal} {length}"));
         see(format_args!("post {tag} lines {} {}", lines[0], lines[1]));
-        see(format_args!("post period {}", u8::from(matches!(unit.time, Some(Time::Period(_))))));
+        let period = u8::from(matches!(unit.time, Some(Time::Period(_))));
+        see(format_args!("post period {period} {}", line.section));
+        // Among posts that are written alike, so is this one.
+        let beside = [at.checked_sub(1), Some(at + 1)].map(|other| {
+            let other = other.and_then(|at| self.anchors.get(at));
+            other.map_or(0, |other| {
+                let time = &self.page.units[other.times[0]];
+                let alike =
+                    time.gap == unit.gap && self.page.lines[time.line].section == line.section;
+                1 + u8::from(other.tagged) + 2 * u8::from(alike)
+            })
+        });
+        see(format_args!("post {tag} beside {} {} {period}", beside[0], beside[1]));
+        see(format_args!("post beside {} {title} {employer}", beside[0].max(beside[1])));
         let others = self.anchors.iter().filter(|anchor| anchor.tagged).count() - usize::from(tag);
         see(format_args!("post {tag} others {}", others.min(3)));
     }

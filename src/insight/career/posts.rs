@@ -12,7 +12,8 @@ use super::names::{Names, Slot, level};
 use super::page::Page;
 use super::seen::See;
 use crate::domain::career::Kind;
-use crate::insight::dates::{Date, End};
+use crate::insight::dates::{Date, End, is_now};
+use crate::insight::lexicon::List;
 
 /// A time that may be a post's.
 #[derive(Clone, Debug)]
@@ -264,6 +265,17 @@ impl<'a> Posts<'a> {
     }
 }
 
+/// Whether no word says of a date that something began then: "2019" alone is all of the time.
+fn is_bare(page: &Page<'_>, at: usize) -> bool {
+    const BEGINS: List = List::of("from start started starting joined joining in ab");
+    let mut near = at.saturating_sub(3)..at + 4;
+    let says = |near: usize| {
+        let word = page.word(Some(near));
+        is_now(word) || near < at && BEGINS.has(word)
+    };
+    !page.lines[page.units[at].line].personal && !near.any(says)
+}
+
 /// The times of a page; a beginning and the end behind it are one.
 fn anchors(page: &Page<'_>, said: &Said, pieces: &[Piece]) -> Vec<Anchor> {
     let mut anchors: Vec<Anchor> = Vec::new();
@@ -292,7 +304,7 @@ fn anchors(page: &Page<'_>, said: &Said, pieces: &[Piece]) -> Vec<Anchor> {
             tagged: piece.what > 0,
             likely: [likely(5..8), likely(8..11)],
             begun: (!ends).then(|| time.from()),
-            ended: (open.is_none() && !page.units[at].open).then(|| time.to()),
+            ended: (open.is_none() || is_bare(page, at)).then(|| time.to()),
             names: 0..0,
             ends: [0; 2],
         });

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use crate::insight::lexicon::Bits;
+use crate::insight::lexicon::{Bits, List};
 use crate::insight::profile::titles;
-use crate::insight::text::Document;
+use crate::insight::text::{Document, Mark};
 
 /// Words with letters for what they are: in a name a job, a firm, a school, a degree, a place; in
 /// a heading, as a capital, what stands below it.
@@ -34,16 +34,27 @@ pub(super) fn kinds(word: &str) -> u32 {
     bits.fold(job, |all, bit| all | bit)
 }
 
-/// What the lines below this one are about, if it is a heading: work, studies, volunteering,
+/// What the lines below these words are about, if they are a heading: work, studies, volunteering,
 /// projects, courses or anything else.
 pub(super) fn heading(document: &Document, line: &Range<usize>) -> Option<char> {
     const WORDS_MAX: usize = 5;
-    let kind = |at: usize| letters(document.fold_at(at)).chars().find(char::is_ascii_uppercase);
-    let whole = line.len() <= WORDS_MAX && line.clone().all(|at| kind(at).is_some());
-    let mut kinds = line.clone().rev().filter_map(kind).filter(|kind| whole && *kind != 'B');
+    /// Any word or two may stand before these: "Software Engineering Experience".
+    const HEADS: List = List::of("experience experiences projects skills");
+    let word = |at: usize| letters(document.fold_at(at));
+    let kind = |at: usize| word(at).chars().find(char::is_ascii_uppercase);
+    let named = line.len() <= 3
+        && HEADS.has(document.fold_at(line.end - 1))
+        && !line.clone().any(|at| matches!(document.fold_at(at), "customer" | "user"))
+        && document.tokens[line.start].capital
+        && document.tokens[line.start..line.end - 1].iter().all(|token| token.after < Mark::Comma);
+    if line.len() > WORDS_MAX || !named && line.clone().any(|at| kind(at).is_none()) {
+        return None;
+    }
     // "Volunteer work", "projects and experience": work counts where nothing else does.
-    let last = kinds.next();
-    last.filter(|kind| *kind != 'W').or_else(|| kinds.find(|kind| *kind != 'W')).or(last)
+    let work = line.clone().any(|at| kind(at) == Some('W'));
+    let others = line.clone().rev().filter(|at| !(work && word(*at).contains('y')));
+    let mut others = others.filter_map(kind).filter(|kind| !"BW".contains(*kind));
+    others.next().or(work.then_some('W'))
 }
 
 pub(super) fn is_personal(document: &Document, at: usize) -> bool {

@@ -80,6 +80,13 @@ fn periods_are_read_in_the_forms_that_people_write() {
         ("10.16 – today Foreman", 2016, 10, "now"),
         ("Feb 18 – till now", 2018, 2, "now"),
         ("Since 08/19: Test Lead", 2019, 8, "now"),
+        ("2018- 2019 Porter", 2018, 0, "2019"),
+        ("Sep12 – May16", 2012, 9, "2016-05"),
+        ("Jul 14- Dec 14", 2014, 7, "2014-12"),
+        ("Oct 97-May 98, Accountant", 1997, 10, "1998-05"),
+        ("Dec25, 2008 – March 30,2017", 2008, 12, "2017-03"),
+        ("1st June 2016 to July 5th 2017", 2016, 6, "2017-07"),
+        ("09. 2020 – 12. 2020", 2020, 9, "2020-12"),
     ] {
         assert_eq!(told(text), [(year, month, to.to_owned())], "{text}");
     }

@@ -9,11 +9,11 @@ pub(super) const MONTHS: [List; 12] = [
         gen styczeń stycznia ianuarie ocak leden ledna",
     ),
     List::of(
-        "feb febr february febuary februar februari février fév febrero fevereiro fev \
+        "feb febr february febuary febraury februar februari février fév febrero fevereiro fev \
         febbraio luty lutego februarie şubat únor února",
     ),
     List::of(
-        "mar march märz mär mars marts maart mrt marzo março marzec marca martie mart březen \
+        "mar marc march märz mär mars marts maart mrt marzo março marzec marca martie mart březen \
         března",
     ),
     List::of(

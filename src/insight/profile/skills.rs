@@ -41,7 +41,7 @@ const TOOLS: &[&str] = &[
     "System design|API design|Unit testing|Test automation|Selenium|!Cypress|!!!Playwright|\
      Debugging|Code review|Performance tuning|Load testing|Penetration testing=pen testing|\
      Cryptography|Network security|Incident response|Firewalls=firewall|OAuth|Embedded systems|\
-     FPGA|PLC|SCADA|Robotics|Blockchain|iOS|Android|!Flutter|!!Unity|Game design",
+     FPGA|!PLC|SCADA|Robotics|Blockchain|iOS|Android|!Flutter|!!Unity|Game design",
     // Office.
     "!Excel=microsoft excel=ms excel|!Word=microsoft word=ms word|PowerPoint|!Outlook|\
      !!Access=ms access|SharePoint|Google Sheets|Jira|!Confluence|!Slack|Trello|!Asana|!Notion|\
@@ -243,7 +243,7 @@ fn fits(document: &Document, chars: &[char], at: usize, alias: &Alias) -> bool {
 /// "Go-to-market", "Access to care", "Word of mouth", "Spring 2019": what follows makes an everyday
 /// word of it.
 fn goes_on(document: &Document, end: usize) -> bool {
-    const AFTER: List = List::of("to of at on off up by live getter ahead");
+    const AFTER: List = List::of("to of at on off up by live getter ahead control protocol");
     let open = document.tokens[end - 1].after < Mark::Comma;
     open && AFTER.has(document.fold_at(end)) || date_at(document, end - 1).is_some()
 }
@@ -255,8 +255,11 @@ fn is_meant(document: &Document, chars: &[char], hit: &Hit, alias: &Alias) -> bo
     let (first, last) = (&document.tokens[hit.first], &document.tokens[hit.end - 1]);
     let before = hit.first.checked_sub(1).map_or(Mark::Line, |at| document.tokens[at].after);
     let item = before >= Mark::Comma && last.after >= Mark::Comma;
-    if alias.everyday == 0 || item && is_skill(document, hit) {
+    if item && is_skill(document, hit) {
         return true;
+    }
+    if alias.everyday == 0 {
+        return !is_namesake(document, hit);
     }
     if alias.shouted {
         return chars[first.from as usize..last.to as usize].iter().all(|c| c.is_uppercase());
@@ -269,6 +272,27 @@ fn is_meant(document: &Document, chars: &[char], hit: &Hit, alias: &Alias) -> bo
         || last.after >= Mark::Comma && !goes_on
         || next.is_none_or(|next| next.number || TOLD.has(document.fold(next)));
     alias.everyday < 3 && first.capital && (!opens || alone)
+}
+
+/// Whether the words around a name make an animal or an island of it, or a firm: "at Java House".
+fn is_namesake(document: &Document, hit: &Hit) -> bool {
+    const NEAR: usize = 6;
+    const ANIMALS: List = List::of(
+        "zoo zookeeper keeper fed animals reptile reptiles enclosure enclosures snake snakes lizards \
+        giant cared monty",
+    );
+    const ISLAND: List = List::of("west east central indonesia island coffee cafe café barista");
+    let sentence = document.sentence_at(hit.first);
+    let mut near =
+        sentence.start.max(hit.first.saturating_sub(NEAR))..sentence.end.min(hit.end + NEAR);
+    let goes_on = document.tokens[hit.end - 1].after == Mark::Space
+        && document.tokens.get(hit.end).is_some_and(|next| next.capital);
+    let firm = goes_on && hit.first > 0 && document.fold_at(hit.first - 1) == "at";
+    firm || match document.fold_at(hit.first) {
+        "python" | "pandas" => near.any(|at| ANIMALS.has(document.fold_at(at))),
+        "java" => near.any(|at| ISLAND.has(document.fold_at(at))),
+        _ => false,
+    }
 }
 
 /// Whether a heading such as "Skills" opens the line that a word stands in, or is the line above.
@@ -351,11 +375,15 @@ mod tests {
             "Summer '15 to Spring '18: Ski Instructor",
             "Chef, Cafe Sole, 2019 - 2021\nIllustrator, Penguin Street Books",
             "I excel at what I access in SQL-free rooms, and react to it.",
+            "I waited at Java House, and before that in Bandung, West Java.",
+            "Fed the red pandas and cleaned the python enclosure",
+            "Role-Based Access Control for the Harbour Group Plc",
         ] {
             assert!(found(text).iter().all(|name| *name == "SQL"), "{text}: {:?}", found(text));
         }
         assert_eq!(found("I wrote it in python, flask and react."), ["Python", "Flask", "React"]);
         assert_eq!(found("IT skills: excel, sage, outlook"), ["Excel", "Sage", "Outlook"]);
+        assert_eq!(found("I wrote the coffee shop's site in Java and Python."), ["Java", "Python"]);
         assert_eq!(found("Tools\nword\nsketch, Figma"), ["Word", "Sketch", "Figma"]);
         assert_eq!(found("Ansible, Chef, Puppet"), ["Ansible", "Chef", "Puppet"]);
         assert_eq!(found("- Rust experience\n- Access databases with SQL"), ["Rust", "SQL"]);

@@ -187,6 +187,42 @@ fn a_time_with_an_open_end_goes_on() {
 }
 
 #[test]
+fn a_time_may_end_in_the_next_line_and_a_year_alone_has_ended() {
+    let cv = "Experience\nApr 2016 –\tArchitect, Omni Ltd\nPresent\tDraws schools and halls.\n\
+        Dec 2013 –\tDraughtsman, Bell Ltd\nMar 2016\tDrew the stairs of a station.\n\
+        2012\tSite Assistant, Quay Builders";
+    assert_eq!(
+        read(cv),
+        [
+            "architect | omni ltd | 2016-04 | now",
+            "draughtsman | bell ltd | 2013-12 | 2016-03",
+            "site assistant | quay builders | 2012 | 2012",
+        ]
+    );
+}
+
+#[test]
+fn towns_departments_and_lesser_headings_are_no_employers() {
+    let cv = "EXPERIENCE\nQuorra | Software Engineering Intern\n\
+        June 2021 – Sep 2021 | Elk Hollow, CA\nAchievements\n• Halved the time of a build\n\
+        Blimp, Inc. | Cook & Cleaner\nMay 2019 – Aug 2020 | Mountain View, CA\n\
+        OUTSIDE WORK\nTreasurer, Harbour Choir, 2018 – 2022";
+    assert_eq!(
+        read(cv),
+        [
+            "software engineering intern | quorra | 2021-06 | 2021-09",
+            "cook & cleaner | blimp, inc. | 2019-05 | 2020-08",
+        ]
+    );
+}
+
+#[test]
+fn the_name_of_an_employer_is_no_skill() {
+    let profile = profile("Experience\nWaiter, Java House, 2019 - 2021\nSkills: Excel");
+    assert_eq!(profile.skills.iter().map(|skill| &skill.name).collect::<Vec<_>>(), ["Excel"]);
+}
+
+#[test]
 fn the_day_at_the_edge_of_a_page_is_no_stage() {
     let page = |of: &str| format!("February 10, 2026\tAda Moor · {of}\n");
     let cv = "Experience\nArchitect, Omni Ltd, Jun 2017 – May 2018\n\

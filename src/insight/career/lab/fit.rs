@@ -2,6 +2,8 @@
 //! same CVs give the same weights on every machine.
 
 use std::collections::HashMap;
+use std::panic::resume_unwind;
+use std::thread;
 
 use super::posts;
 use super::truth::Marked;
@@ -13,14 +15,14 @@ use crate::insight::career::seen::See;
 const FOLDS: usize = 5;
 
 /// How many times weights are learned, and those that are made without a part.
-const SEVERAL: u64 = 8;
-const SEVERAL_APART: u64 = 3;
+const SEVERAL: u64 = 6;
+const SEVERAL_APART: u64 = 2;
 
 /// Rounds over all CVs.
-const ROUNDS: usize = 12;
+const ROUNDS: usize = 7;
 
 /// What is seen less often is left out.
-const SEEN_MIN: u32 = 50;
+const SEEN_MIN: u32 = 100;
 
 /// Of what is seen so many parts in 100 are left out each time.
 const LEFT_OUT: u64 = 40;
@@ -176,10 +178,17 @@ pub(super) struct Learner {
     pub(super) step: i64,
 }
 
-/// The mean of several weights that differ by chance only.
-pub(super) fn mean(several: u64, fit: impl Fn(u64) -> Vec<Sums>) -> Vec<Sums> {
+/// The mean of several weights that differ by chance only, each from a thread of its own.
+pub(super) fn mean(several: u64, fit: impl Fn(u64) -> Vec<Sums> + Sync) -> Vec<Sums> {
     let mut mean: Vec<Sums> = Vec::new();
-    for weights in (1..=several).map(fit) {
+    let fit = &fit;
+    let all: Vec<Vec<Sums>> = thread::scope(|scope| {
+        let each: Vec<_> = (1..=several).map(|start| scope.spawn(move || fit(start))).collect();
+        each.into_iter()
+            .map(|one| one.join().unwrap_or_else(|panic| resume_unwind(panic)))
+            .collect()
+    });
+    for weights in all {
         mean.resize(weights.len(), Sums::default());
         for (sum, weights) in mean.iter_mut().zip(weights) {
             sum.iter_mut().zip(weights).for_each(|(sum, weight)| *sum += weight);

@@ -1,0 +1,235 @@
+//! CVs that are put together by chance, from the ways in which people lay a post out.
+//!
+//! Who writes CVs to learn from writes tidy ones, and few for each layout. A grammar gives each
+//! layout names that say nothing, towns that nobody knows, and departments where an employer could
+//! stand. `assets/careers/README.md` tells its form.
+
+use std::collections::HashMap;
+
+use super::fit::Chance;
+use super::{Labelled, Told};
+use crate::domain::career::Kind;
+
+/// Half as many more taught nothing more.
+const CVS: usize = 6_000;
+
+/// Rules within rules; one that goes deeper never ends.
+const DEPTH_MAX: usize = 200;
+
+/// Letters in a line: of a word processor, which breaks none, of a page and of its columns.
+const WIDTHS: [usize; 6] = [usize::MAX, usize::MAX, 115, 95, 70, 45];
+
+/// What a name stands for.
+#[derive(Debug, Default)]
+struct Rule {
+    /// Each as often as it weighs.
+    ways: Vec<String>,
+    /// People keep to one way throughout.
+    once: bool,
+}
+
+/// A CV while it is written.
+struct Writer<'a> {
+    rules: &'a HashMap<String, Rule>,
+    chance: Chance,
+    kept: HashMap<&'a str, &'a str>,
+    width: usize,
+    /// Whether headings are in capitals.
+    loud: bool,
+    /// Months since year 0 at which the last stage began; CVs go back in time.
+    month: u64,
+    stage: Told,
+    told: Vec<Told>,
+}
+
+/// CVs by a grammar, with the names and sentences of labelled ones besides its own.
+///
+/// # Errors
+/// The rule that is missing, or that never ends.
+pub fn made(grammar: &str, labelled: &[Labelled]) -> Result<Vec<Labelled>, String> {
+    let rules = rules(grammar, labelled);
+    let one = |number: usize| {
+        let mut chance = Chance(number as u64 * 7_919);
+        let width = WIDTHS[chance.below(WIDTHS.len() as u64) as usize];
+        let loud = chance.below(5) < 3;
+        let (kept, stage, told) = Default::default();
+        let mut writer =
+            Writer { rules: &rules, chance, kept, width, loud, month: NOW, stage, told };
+        let text = writer.say("cv", DEPTH_MAX)?;
+        Ok(Labelled { name: format!("made {number}"), told: writer.told, text })
+    };
+    (0..CVS).map(one).collect()
+}
+
+/// Where each CV begins to go back from.
+const NOW: u64 = 2026 * 12;
+
+fn rules(grammar: &str, labelled: &[Labelled]) -> HashMap<String, Rule> {
+    let mut rules: HashMap<String, Rule> = HashMap::new();
+    let mut add = |name: &str, once: bool, way: &str, times: usize| {
+        let rule = rules.entry(name.to_owned()).or_insert(Rule { ways: Vec::new(), once });
+        rule.ways.extend(std::iter::repeat_n(way.to_owned(), times));
+    };
+    let mut rule = ("", false);
+    for line in grammar.lines().filter(|line| !line.is_empty() && !line.starts_with("# ")) {
+        if let Some((name, how)) = line.strip_prefix('[').and_then(|line| line.split_once(']')) {
+            rule = (name, how.trim() == "once");
+            continue;
+        }
+        let weighed =
+            line.split_once('\t').and_then(|(times, way)| Some((times.parse().ok()?, way)));
+        let (times, way) = weighed.unwrap_or((1, line));
+        add(
+            rule.0,
+            rule.1,
+            &way.replace("\\n", "\n").replace("\\t", "\t").replace("\\s", " "),
+            times,
+        );
+    }
+    let plain = |words: &&str| !words.contains(['{', '}']);
+    for cv in labelled {
+        for told in &cv.told {
+            let names = match told.kind {
+                Kind::Work => ["labelled title", "labelled employer"],
+                Kind::Study => ["labelled degree", "labelled school"],
+            };
+            for (name, words) in names.into_iter().zip([&told.role, &told.employer]) {
+                words
+                    .as_deref()
+                    .filter(plain)
+                    .into_iter()
+                    .for_each(|words| add(name, false, words, 1));
+            }
+        }
+        let items = cv.text.lines().filter_map(|line| line.strip_prefix("• ")).filter(plain);
+        let tells = |line: &&str| line.len() > 40 && !line.contains("20") && !line.contains("19");
+        items.filter(tells).for_each(|line| add("labelled deed", false, line, 1));
+    }
+    rules
+}
+
+impl<'a> Writer<'a> {
+    /// What stands for something in braces.
+    fn say(&mut self, name: &'a str, depth: usize) -> Result<String, String> {
+        let depth = depth.checked_sub(1).ok_or_else(|| format!("[{name}] never ends"))?;
+        if let Some((how, name)) = name.split_once(':') {
+            let words = self.say(name, depth)?;
+            match how {
+                "title" => self.stage.role = Some(words.clone()),
+                "employer" => self.stage.employer = Some(words.clone()),
+                "capitals" => return Ok(words.to_uppercase()),
+                "heading" if self.loud => return Ok(words.to_uppercase()),
+                "heading" => {}
+                "broken" => return Ok(broken(&words, self.width)),
+                _ => {
+                    return Err(format!(
+                        "{how}: is none of title, employer, capitals, heading, broken"
+                    ));
+                }
+            }
+            return Ok(words);
+        }
+        match name {
+            "" => {}
+            "period" | "date" | "end" => return Ok(self.time(name)),
+            "anew" => self.stage = Told::default(),
+            "post" | "study" => {
+                let kind = if name == "post" { Kind::Work } else { Kind::Study };
+                let next = Told { employer: self.stage.employer.clone(), ..Told::default() };
+                self.told.push(Told { kind, ..std::mem::replace(&mut self.stage, next) });
+            }
+            _ => return self.follow(name, depth),
+        }
+        Ok(String::new())
+    }
+
+    fn follow(&mut self, name: &'a str, depth: usize) -> Result<String, String> {
+        let rule = self
+            .rules
+            .get(name)
+            .filter(|rule| !rule.ways.is_empty())
+            .ok_or_else(|| format!("there is no rule [{name}]"))?;
+        let drawn = &rule.ways[self.chance.below(rule.ways.len() as u64) as usize];
+        let mut rest: &str = if rule.once { self.kept.entry(name).or_insert(drawn) } else { drawn };
+        let mut text = String::new();
+        while let Some((before, inner)) = rest.split_once('{') {
+            let open = || format!("[{name}] has a brace that is not closed");
+            let (inner, behind) = inner.split_once('}').ok_or_else(open)?;
+            text = text + before + &self.say(inner, depth)?;
+            rest = behind;
+        }
+        Ok(text + rest)
+    }
+
+    /// A time before all others. How it is spelled is nothing that is learned.
+    fn time(&mut self, kind: &str) -> String {
+        let goes_on = self.month == NOW && kind == "period" && self.chance.below(2) == 0;
+        let end = self.month.saturating_sub(1);
+        self.month = end.saturating_sub(1 + self.chance.below(20));
+        let [from, to] = [self.month, end].map(|at| (at / 12, at % 12 + 1));
+        let told = |(year, month): (u64, u64)| Some(format!("{year}-{month:02}"));
+        let said = |(year, month): (u64, u64)| format!("{month:02}/{year}");
+        let (begun, ended, text) = match kind {
+            "date" => (told(to), told(to), said(to)),
+            "end" => (None, told(to), said(to)),
+            _ if goes_on => (told(from), Some("now".to_owned()), said(from) + " – Present"),
+            _ => (told(from), told(to), format!("{} – {}", said(from), said(to))),
+        };
+        (self.stage.begun, self.stage.ended) = (begun, ended);
+        text
+    }
+}
+
+/// Words in lines of some width.
+fn broken(words: &str, width: usize) -> String {
+    let (mut text, mut line) = (String::new(), 0usize);
+    for word in words.split_inclusive(' ') {
+        if line > 0 && line + word.len() > width {
+            text = text.trim_end().to_owned() + "\n";
+            line = 0;
+        }
+        text.push_str(word);
+        line += word.len();
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_made_cv_tells_what_was_put_into_it_and_keeps_to_one_way() {
+        let grammar = "[cv]\n{employer:firm}\\n{step}{step}\n[firm]\nOak Ward\n\
+            [step]\n{title:job}{between}{date}\\n{post}\n[job]\nNurse\n[between] once\n,\\s\n\\t";
+        let all = made(grammar, &[]).unwrap();
+        let tabs = |cv: &Labelled| cv.text.matches('\t').count();
+        assert!(all.iter().all(|cv| tabs(cv) != 1) && all.iter().any(|cv| tabs(cv) == 2));
+        let [_, second] = &all[0].told[..] else { panic!("{:?}", all[0]) };
+        assert_eq!(second.employer.as_deref(), Some("Oak Ward"));
+        let (year, month) = second.begun.as_ref().unwrap().split_once('-').unwrap();
+        assert!(all[0].text.ends_with(&format!("{month}/{year}\n")), "{:?}", all[0]);
+    }
+
+    #[test]
+    fn a_grammar_that_cannot_be_followed_is_refused_with_its_rule() {
+        for (grammar, why) in [
+            ("[cv]\n{head}", "there is no rule [head]"),
+            ("[cv]\n{cv}", "[cv] never ends"),
+            ("[cv]\n{head", "[cv] has a brace that is not closed"),
+        ] {
+            assert_eq!(made(grammar, &[]).unwrap_err(), why);
+        }
+    }
+
+    #[test]
+    fn ours_can_be_followed() {
+        let grammar = concat!(
+            include_str!("../../../../assets/careers/layouts.rules"),
+            include_str!("../../../../assets/careers/names.rules")
+        );
+        let labelled = super::super::parse(include_str!("../../../../assets/careers/pages-1.txt"));
+        let all = made(grammar, &labelled.unwrap()).unwrap();
+        assert!(all.iter().all(|cv| !cv.told.is_empty()));
+    }
+}
