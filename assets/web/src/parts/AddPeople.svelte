@@ -6,7 +6,7 @@
   import { api } from '../api/routes.ts';
   import { type InviteLink, type Person, type Role, ROLES } from '../api/types.ts';
   import { type Listed, peopleOf } from '../positions/lines.ts';
-  import { positions } from '../strings/positions.ts';
+  import WrongLines from '../positions/WrongLines.svelte';
   import { t } from '../strings.ts';
   import Field from './Field.svelte';
   import { Form, needed } from './form.svelte.ts';
@@ -81,16 +81,7 @@
 <form class="stack" novalidate onsubmit={send}>
   <FormTrouble {form} />
   {#if added > 0 && !form.busy}<Notice kind="good" text={t.people.addedMany(added)} />{/if}
-  {#if wrong.length > 0}
-    <Notice kind="warn">
-      <p>{positions.adding.wrong(wrong.length)}</p>
-      <ul class="small">
-        {#each wrong as one (one.line)}
-          <li>{positions.adding.wrongLine(one.line, one.text, one.detail)}</li>
-        {/each}
-      </ul>
-    </Notice>
-  {/if}
+  <WrongLines {wrong} />
   <Field
     name="people"
     label={t.people.list}
@@ -130,9 +121,6 @@
 </form>
 
 <style>
-  ul {
-    overflow-wrap: anywhere;
-  }
   .end {
     justify-content: flex-end;
   }

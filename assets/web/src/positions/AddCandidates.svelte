@@ -8,6 +8,7 @@
   import Notice from '../parts/Notice.svelte';
   import { positions as s } from '../strings/positions.ts';
   import { decoded, lineFor, linesOf } from './lines.ts';
+  import WrongLines from './WrongLines.svelte';
 
   interface Props {
     position: string;
@@ -89,16 +90,7 @@
 <form class="stack" novalidate onsubmit={send}>
   <FormTrouble {form} />
   {#if said}<Notice kind="good" text={said} />{/if}
-  {#if wrong.length > 0}
-    <Notice kind="warn">
-      <p>{s.adding.wrong(wrong.length)}</p>
-      <ul class="small">
-        {#each wrong as one (one.line)}
-          <li>{s.adding.wrongLine(one.line, one.text, one.detail)}</li>
-        {/each}
-      </ul>
-    </Notice>
-  {/if}
+  <WrongLines {wrong} />
   {#if several}
     <Field
       name="csv"
@@ -164,9 +156,3 @@
     </div>
   </div>
 </form>
-
-<style>
-  ul {
-    overflow-wrap: anywhere;
-  }
-</style>
