@@ -4,6 +4,7 @@
 //! from labelled CVs (`assets/careers`): a linear model over the word, those beside it, the marks
 //! around it and the place of its line. `posts` and `pairs` put titles and employers to times.
 
+mod gap;
 pub mod lab;
 mod model;
 mod names;

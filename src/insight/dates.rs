@@ -335,7 +335,11 @@ fn spans(document: &Document, at: usize) -> bool {
     let named = |at: usize| month(document.fold_at(at)).is_some();
     // "Feb 18 – till now"
     let next = at + 2 + usize::from(TO.has(document.fold_at(at + 2)));
-    let begins = dash(at + 1) && (named(at + 2) || NOW.has(document.fold_at(next)));
+    // "June 10-August 15 2019" are days.
+    let days = year(document.fold_at(at + 4)).is_some()
+        && document.tokens[at + 3].after <= Mark::Comma
+        && is_day(document.fold_at(at + 3));
+    let begins = dash(at + 1) && (named(at + 2) && !days || NOW.has(document.fold_at(next)));
     begins || at > 1 && dash(at - 1) && named(at - 2)
 }
 

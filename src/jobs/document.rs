@@ -224,7 +224,8 @@ fn fit(extract: Extract) -> Said {
 /// Whether a character only says where a word may be parted, or which way it is written. Google
 /// Docs puts two of the latter around each word.
 fn is_unseen(c: char) -> bool {
-    matches!(c, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
+    let direction = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    direction || matches!(c, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{feff}')
 }
 
 /// A character as somebody would have typed it: what a printer joins or parts is no other word.

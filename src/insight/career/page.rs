@@ -1,8 +1,8 @@
 //! The page of a CV: its words and times, its lines and what stands between marks in them.
 
-use std::fmt;
 use std::ops::Range;
 
+pub(super) use super::gap::Gap;
 use super::words;
 use crate::domain::limit;
 use crate::insight::dates::{self, Date, End, Period};
@@ -27,25 +27,10 @@ pub(super) struct Unit {
     pub(super) part: usize,
     /// What the word is, as a set.
     pub(super) kinds: u32,
-    /// Capital, all capitals, small, number, or time; the end of a time in the next line is one too.
+    /// Capital, all capitals, small, number, or time, of which the next line may have the end.
     pub(super) shape: char,
     /// What stands before it.
     pub(super) gap: Gap,
-}
-
-/// What stands between two words, the strongest last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Gap {
-    Space,
-    Joint,
-    Stop,
-    Comma,
-    Bracket,
-    Dash,
-    Colon,
-    Cell,
-    Line,
-    Blank,
 }
 
 /// A line with words.
@@ -116,57 +101,10 @@ impl Time {
     }
 }
 
-impl Gap {
-    pub(super) const ALL: [Gap; 10] = [
-        Gap::Space,
-        Gap::Joint,
-        Gap::Stop,
-        Gap::Comma,
-        Gap::Bracket,
-        Gap::Dash,
-        Gap::Colon,
-        Gap::Cell,
-        Gap::Line,
-        Gap::Blank,
-    ];
-
-    fn of(between: &[char]) -> Gap {
-        let lines = between.iter().filter(|c| **c == '\n').count();
-        let has = |marks: &str| between.iter().any(|c| marks.contains(*c));
-        let apart = |mark: char| between.windows(3).any(|three| three == [' ', mark, ' ']);
-        match () {
-            () if lines > 1 => Gap::Blank,
-            () if lines == 1 => Gap::Line,
-            () if apart(' ') || apart('/') || has("\t|·•@▪◦♦・∙⋅●│") => Gap::Cell,
-            () if has(":") => Gap::Colon,
-            () if apart('-') || has("–—") => Gap::Dash,
-            () if has("()[]") => Gap::Bracket,
-            () if has(",;") => Gap::Comma,
-            () if has(".!?") => Gap::Stop,
-            () if between == [' '] => Gap::Space,
-            () => Gap::Joint,
-        }
-    }
-
-    /// Whether it parts a line.
-    fn parts(self) -> bool {
-        self >= Gap::Comma
-    }
-}
-
 /// How many of these sorted places lie in a range.
 fn within(places: &[usize], range: Range<usize>) -> usize {
     let before = |at: usize| places.partition_point(|place| *place < at);
     before(range.end).saturating_sub(before(range.start))
-}
-
-impl fmt::Display for Gap {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const NAMES: [&str; Gap::ALL.len()] = [
-            "space", "joint", "stop", "comma", "bracket", "dash", "colon", "cell", "line", "blank",
-        ];
-        f.write_str(NAMES[*self as usize])
-    }
 }
 
 impl<'a> Page<'a> {
@@ -221,10 +159,11 @@ impl<'a> Page<'a> {
             None if dates::is_now(self.word(Some(at))) => Some((at, End::Now)),
             _ => None,
         };
-        let below = self.lines.get(unit.line + 1).map(|line| &line.units);
-        let right = self.gap(at + 1) >= Gap::Line;
-        let found = below
-            .and_then(|below| end(below.start).or_else(|| end(below.end - 1).filter(|_| right)));
+        // In a cell of its own: "Won the award in 2021" ends nothing.
+        let alone = |at: &usize| self.gap(*at) >= Gap::Cell && self.gap(at + 1) >= Gap::Cell;
+        let below =
+            self.lines.get(unit.line + 1).map(|line| [line.units.start, line.units.end - 1]);
+        let found = below.into_iter().flatten().filter(alone).find_map(end);
         let to = found.map_or(End::Now, |(_, to)| to);
         self.units[at].time = Some(Time::Period(Period { tokens: unit.tokens.clone(), from, to }));
         if let Some((rest, _)) = found {

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use super::model::{Model, Piece, Said, What};
 use super::names::{Names, Slot, level};
-use super::page::Page;
+use super::page::{Page, Time};
 use super::seen::See;
 use crate::domain::career::Kind;
 use crate::insight::dates::{Date, End, is_now};
@@ -280,6 +280,11 @@ fn is_bare(page: &Page<'_>, at: usize) -> bool {
 fn anchors(page: &Page<'_>, said: &Said, pieces: &[Piece]) -> Vec<Anchor> {
     let mut anchors: Vec<Anchor> = Vec::new();
     let mut open: Option<(Kind, Date)> = None;
+    let is_period = |piece: &Piece| {
+        let time = &page.units[piece.units.start].time;
+        piece.is() == What::Time(Kind::Work) && matches!(time, Some(Time::Period(_)))
+    };
+    let periods = pieces.iter().any(is_period);
     for piece in pieces {
         let at = piece.units.start;
         let Some(time) = &page.units[at].time else { continue };
@@ -299,12 +304,15 @@ fn anchors(page: &Page<'_>, said: &Said, pieces: &[Piece]) -> Vec<Anchor> {
         }
         let sum = |what: usize| said.own[at][what] + said.begins[at][what] + said.ends[at][what];
         let likely = |whats: Range<usize>| whats.map(sum).max().unwrap_or(0) - sum(0);
+        // Whoever gives no periods gives the years in which posts began.
+        let one = matches!(time, Time::One(_)) && piece.is() != What::Time(Kind::Study) && !ends;
+        let begins = one && (!periods || open.is_some() && !is_bare(page, at));
         anchors.push(Anchor {
             times: vec![at],
             tagged: piece.what > 0,
             likely: [likely(5..8), likely(8..11)],
             begun: (!ends).then(|| time.from()),
-            ended: (open.is_none() || is_bare(page, at)).then(|| time.to()),
+            ended: (!begins).then(|| time.to()),
             names: 0..0,
             ends: [0; 2],
         });

@@ -85,6 +85,8 @@ impl Posts {
         for stint in stints {
             let Some(from) = stint.begun else { continue };
             let to = match stint.ended {
+                // One date may be all of the time there, or when it began.
+                Some(End::At(date)) if date == from => continue,
                 Some(End::At(date)) => Some(last(date)),
                 _ if goes_on(document, stints, stint) => None,
                 _ => continue,
@@ -316,7 +318,11 @@ fn times(document: &Document) -> Vec<(Range<usize>, What)> {
         // "At 2015 Main Street"
         let address = at > 0 && document.fold_at(at - 1) == "at";
         let (date, end) = date_at(document, at).filter(|_| !address)?;
-        Some((at..end, What::In(date)))
+        // "March 10-April 12" are days, where a CV would mean years.
+        let is_year = |at: usize| {
+            document.tokens[at].cut || document.fold_at(at).contains(&date.year.to_string())
+        };
+        (at..end).any(is_year).then_some((at..end, What::In(date)))
     };
     let mut found: Vec<(Range<usize>, What)> = Vec::new();
     for at in 0..document.tokens.len() {

@@ -106,6 +106,7 @@ fn what_is_no_period_is_left_alone() {
         "phased out 12/2019",
         "from 2.15 – 3.20 euros",
         "NVQ Level 3 - 09/2012",
+        "June 10-August 15 2019",
     ] {
         assert_eq!(told(text), [], "{text}");
     }

@@ -243,7 +243,7 @@ fn fits(document: &Document, chars: &[char], at: usize, alias: &Alias) -> bool {
 /// "Go-to-market", "Access to care", "Word of mouth", "Spring 2019": what follows makes an everyday
 /// word of it.
 fn goes_on(document: &Document, end: usize) -> bool {
-    const AFTER: List = List::of("to of at on off up by live getter ahead control protocol");
+    const AFTER: List = List::of("to of at on off up by live getter ahead");
     let open = document.tokens[end - 1].after < Mark::Comma;
     open && AFTER.has(document.fold_at(end)) || date_at(document, end - 1).is_some()
 }
@@ -258,8 +258,11 @@ fn is_meant(document: &Document, chars: &[char], hit: &Hit, alias: &Alias) -> bo
     if item && is_skill(document, hit) {
         return true;
     }
+    if is_namesake(document, hit) {
+        return false;
+    }
     if alias.everyday == 0 {
-        return !is_namesake(document, hit);
+        return true;
     }
     if alias.shouted {
         return chars[first.from as usize..last.to as usize].iter().all(|c| c.is_uppercase());
@@ -274,23 +277,24 @@ fn is_meant(document: &Document, chars: &[char], hit: &Hit, alias: &Alias) -> bo
     alias.everyday < 3 && first.capital && (!opens || alone)
 }
 
-/// Whether the words around a name make an animal or an island of it, or a firm: "at Java House".
+/// Whether the words around a name make something else of it: an animal, an island, a firm.
 fn is_namesake(document: &Document, hit: &Hit) -> bool {
     const NEAR: usize = 6;
-    const ANIMALS: List = List::of(
-        "zoo zookeeper keeper fed animals reptile reptiles enclosure enclosures snake snakes lizards \
-        giant cared monty",
-    );
-    const ISLAND: List = List::of("west east central indonesia island coffee cafe café barista");
+    const ZOO: List =
+        List::of("zoo zookeeper animals reptile reptiles enclosure enclosures snakes");
+    const BEFORE: List = List::of("red giant ball monty west east central");
+    const BEHIND: List = List::of("house cafe café coffee hotel restaurant bar island indonesia");
     let sentence = document.sentence_at(hit.first);
     let mut near =
         sentence.start.max(hit.first.saturating_sub(NEAR))..sentence.end.min(hit.end + NEAR);
-    let goes_on = document.tokens[hit.end - 1].after == Mark::Space
-        && document.tokens.get(hit.end).is_some_and(|next| next.capital);
-    let firm = goes_on && hit.first > 0 && document.fold_at(hit.first - 1) == "at";
-    firm || match document.fold_at(hit.first) {
-        "python" | "pandas" => near.any(|at| ANIMALS.has(document.fold_at(at))),
-        "java" => near.any(|at| ISLAND.has(document.fold_at(at))),
+    let before = hit.first.checked_sub(1).filter(|at| document.tokens[*at].after == Mark::Space);
+    match document.fold_at(hit.first) {
+        "python" | "pandas" | "java" => {
+            before.is_some_and(|at| BEFORE.has(document.fold_at(at)))
+                || hit.end < sentence.end && BEHIND.has(document.fold_at(hit.end))
+                || near.any(|at| ZOO.has(document.fold_at(at)))
+        }
+        "access" => matches!(document.fold_at(hit.end), "control" | "protocol"),
         _ => false,
     }
 }
@@ -383,7 +387,10 @@ mod tests {
         }
         assert_eq!(found("I wrote it in python, flask and react."), ["Python", "Flask", "React"]);
         assert_eq!(found("IT skills: excel, sage, outlook"), ["Excel", "Sage", "Outlook"]);
-        assert_eq!(found("I wrote the coffee shop's site in Java and Python."), ["Java", "Python"]);
+        assert_eq!(
+            found("The central service in Java fed our Python pipelines."),
+            ["Java", "Python"]
+        );
         assert_eq!(found("Tools\nword\nsketch, Figma"), ["Word", "Sketch", "Figma"]);
         assert_eq!(found("Ansible, Chef, Puppet"), ["Ansible", "Chef", "Puppet"]);
         assert_eq!(found("- Rust experience\n- Access databases with SQL"), ["Rust", "SQL"]);

@@ -202,6 +202,18 @@ fn a_time_may_end_in_the_next_line_and_a_year_alone_has_ended() {
 }
 
 #[test]
+fn years_alone_are_beginnings_and_a_sentence_ends_no_time() {
+    let ended = |cv: &str| -> Vec<bool> {
+        profile(cv).stages.iter().map(|stage| stage.ended.is_some()).collect()
+    };
+    assert_eq!(ended("Experience\n2019 Nurse, Oak Ward\n2015 Carer, Elm House"), [false, false]);
+    assert_eq!(
+        ended("Experience\nNurse, Oak Ward\t2019 -\nWon the nursing award in 2021"),
+        [false]
+    );
+}
+
+#[test]
 fn towns_departments_and_lesser_headings_are_no_employers() {
     let cv = "EXPERIENCE\nQuorra | Software Engineering Intern\n\
         June 2021 – Sep 2021 | Elk Hollow, CA\nAchievements\n• Halved the time of a build\n\

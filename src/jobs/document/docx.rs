@@ -27,9 +27,10 @@ const DOCUMENT: &str = "word/document.xml";
 const STYLES: &str = "word/styles.xml";
 
 /// Parts beside the text, each with any number behind its name. Above the text and below it many
-/// people write their name and where they can be reached.
-const ABOVE: [&str; 1] = ["word/header"];
-const BELOW: [&str; 3] = ["word/footnotes", "word/endnotes", "word/footer"];
+/// people write their name and where they can be reached; behind the last post it would seem to be
+/// part of that.
+const ABOVE: [&str; 2] = ["word/header", "word/footer"];
+const BELOW: [&str; 2] = ["word/footnotes", "word/endnotes"];
 
 /// So many parts of each kind are read: a section has three headers, and a CV a few sections.
 const BESIDE_MAX: usize = 9;
@@ -64,7 +65,7 @@ pub(super) fn read(bytes: &[u8]) -> Said {
             texts.push(text);
         }
     }
-    Ok(Extract { text: texts.concat(), pages: None })
+    Ok(Extract { text: texts.join("\n"), pages: None })
 }
 
 /// The name of the document's part; most programs take the usual one.

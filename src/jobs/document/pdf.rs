@@ -80,8 +80,10 @@ fn shown(mut spans: Vec<TextSpan>, page: &Page) -> Vec<TextSpan> {
         spans.iter().filter(|span| span.invisible == invisible).map(|span| span.text.len()).sum()
     };
     let (edge, scanned) = (page.media_box, letters(true) > letters(false));
+    // A page that does not tell its size is taken for Letter, and may be A4.
+    let top = edge.y1.max(842.0);
     spans.retain(|TextSpan { bbox: own, invisible, .. }| {
-        let on = own.x1 >= edge.x0 && own.x0 <= edge.x1 && own.y1 >= edge.y0 && own.y0 <= edge.y1;
+        let on = own.x1 >= edge.x0 && own.x0 <= edge.x1 && own.y1 >= edge.y0 && own.y0 <= top;
         on && (scanned || !invisible)
     });
     spans
@@ -254,7 +256,7 @@ impl Line {
         self.runs.push(run);
     }
 
-    /// The line in its cells, if anything stands on it. One that is read from the right is one cell.
+    /// The line in its cells, if anything stands on it; read from the right it has one.
     fn row(self) -> Option<Row> {
         let whole = self.runs.iter().any(|run| is_from_right(&run.text));
         let mut parts: Vec<Line> = Vec::new();

@@ -219,14 +219,10 @@ const LINES: &[(&str, &str)] = &[
     // A table, cell by cell, with a time in two lines.
     (
         "table-cells.pdf",
-        "Mar 2018 -\n\
-         Aug 2022\n\
-         Night Porter\n\
+        "Mar 2018 - Aug 2022\tNight Porter\n\
          Looked after 80 rooms\n\
          Grand Hotel, Bath\n\
-         Jan 2014 -\n\
-         Feb 2018\n\
-         Kitchen Porter\n\
+         Jan 2014 - Feb 2018\tKitchen Porter\n\
          Kept the kitchen clean\n\
          The Anchor, Wells",
     ),
@@ -319,7 +315,7 @@ async fn hostile_documents_are_refused_in_words_and_change_nothing() {
     let lock = "/Encrypt<</Filter/Standard/V 1/R 2/O(00000000000000000000000000000000)\
         /U(00000000000000000000000000000000)/P -4>>/ID[<00><00>]";
     refused(api, "e.pdf", &pdf(1, WORDS, lock), "password").await;
-    let looped = String::from_utf8(good.clone()).unwrap().replace("/Kids[5 0 R]", "/Kids[2 0 R]");
+    let looped = String::from_utf8(good.clone()).unwrap().replace("/Kids[4 0 R", "/Kids[2 0 R");
     let reply = upload(api, "f.pdf", "", looped.as_bytes()).send().await;
     reply.refused(422, "input.unreadable");
     let deep = format!("1 0 obj\n{}\nendobj\n", "[".repeat(200_000));

@@ -2,8 +2,6 @@
 //! same CVs give the same weights on every machine.
 
 use std::collections::HashMap;
-use std::panic::resume_unwind;
-use std::thread;
 
 use super::posts;
 use super::truth::Marked;
@@ -178,17 +176,10 @@ pub(super) struct Learner {
     pub(super) step: i64,
 }
 
-/// The mean of several weights that differ by chance only, each from a thread of its own.
-pub(super) fn mean(several: u64, fit: impl Fn(u64) -> Vec<Sums> + Sync) -> Vec<Sums> {
+/// The mean of several weights that differ by chance only.
+pub(super) fn mean(several: u64, fit: impl Fn(u64) -> Vec<Sums>) -> Vec<Sums> {
     let mut mean: Vec<Sums> = Vec::new();
-    let fit = &fit;
-    let all: Vec<Vec<Sums>> = thread::scope(|scope| {
-        let each: Vec<_> = (1..=several).map(|start| scope.spawn(move || fit(start))).collect();
-        each.into_iter()
-            .map(|one| one.join().unwrap_or_else(|panic| resume_unwind(panic)))
-            .collect()
-    });
-    for weights in all {
+    for weights in (1..=several).map(fit) {
         mean.resize(weights.len(), Sums::default());
         for (sum, weights) in mean.iter_mut().zip(weights) {
             sum.iter_mut().zip(weights).for_each(|(sum, weight)| *sum += weight);

@@ -2,7 +2,7 @@
 //!
 //! Word processors draw a page as it is read; design programs draw its boxes in the order in which
 //! somebody made them. So the page is cut where columns stand side by side (the XY cut of Nagy and
-//! Seth 1984), and each column is read from the top, a paragraph at a time.
+//! Seth 1984), and in each column no paragraph is read before one that stands above it.
 
 /// Words that stand together on a line.
 #[derive(Clone, Debug)]
@@ -113,15 +113,21 @@ fn cut(rows: Vec<Row>, depth: usize) -> Vec<Row> {
         return column(rows);
     };
     let [mut above, mut left, mut right, mut below] = [const { Vec::new() }; 4];
+    // Columns are read as most of their lines were drawn: from the right in some languages.
+    let mut pairs = 0;
     for row in rows {
         match () {
             () if row.y > top => above.push(row),
             () if row.y < foot => below.push(row),
             () => {
+                pairs += if row.from() < x { right.len() } else { 0 };
                 left.extend(row.side(x, false));
                 right.extend(row.side(x, true));
             }
         }
+    }
+    if 2 * pairs > left.len() * right.len() {
+        std::mem::swap(&mut left, &mut right);
     }
     [above, left, right, below].into_iter().flat_map(|rows| cut(rows, depth - 1)).collect()
 }
@@ -198,25 +204,36 @@ fn drawn_together(rows: &[Row], band: &[usize], x: f32) -> usize {
     count
 }
 
-/// The rows of one column: paragraphs from the top, and dates at the line beside which they stand.
+/// The rows of one column, with dates at the line beside which they stand.
 fn column(rows: Vec<Row>) -> Vec<Row> {
     let goes_on = |one: &Row, next: &Row| {
         one.is_above(next) && one.aside(next) < 0.0 && !one.filled && !next.filled
     };
-    let mut paragraphs: Vec<&[Row]> = rows.chunk_by(goes_on).collect();
-    paragraphs.sort_by(|a, b| b[0].y.total_cmp(&a[0].y));
-    for level in paragraphs.chunk_by_mut(|one, next| one[0].is_level(&next[0])) {
-        level.sort_by(|a, b| a[0].from().total_cmp(&b[0].from()));
-    }
     let is_note = |rows: &[Row]| {
         let short = |row: &Row| row.text().chars().count() <= NOTE_LETTERS_MAX;
-        let dated =
-            rows.len() <= NOTE_ROWS_MAX && rows.iter().all(short) && rows.iter().any(Row::is_date);
-        dated || rows[0].filled || rows.iter().all(Row::is_date)
+        let dated = rows.len() <= NOTE_ROWS_MAX && rows.iter().all(short);
+        dated && rows.iter().any(Row::is_date) || rows.iter().all(Row::is_date)
     };
-    let mut read: Vec<Row> =
-        paragraphs.iter().filter(|rows| !is_note(rows)).flat_map(|rows| rows.to_vec()).collect();
-    for note in paragraphs.into_iter().filter(|rows| is_note(rows)) {
+    let (mut down, mut notes): (Vec<&[Row]>, Vec<&[Row]>) = Default::default();
+    let mut last: Option<&Row> = None;
+    for own in rows.chunk_by(goes_on) {
+        // Studies below their heading in a sidebar are no note to what stands beside them.
+        let follows =
+            last.take().is_some_and(|last| last.y > own[0].y && last.aside(&own[0]) < 0.0);
+        if own[0].filled || is_note(own) && !(follows && own.len() > 1) {
+            notes.push(own);
+            continue;
+        }
+        last = own.last();
+        // As they were drawn, but none behind one that stands below it.
+        let is_below = |other: &&[Row]| {
+            let under = |row: &Row| own.iter().any(|own| own.aside(row) < 0.0);
+            other[0].y < own[0].y && !other[0].is_level(&own[0]) && other.iter().any(under)
+        };
+        down.insert(down.iter().position(is_below).unwrap_or(down.len()), own);
+    }
+    let mut read = down.concat();
+    for note in notes {
         let note = unwrapped(note);
         // Dates that follow each other are each one's own.
         let each = if note.iter().all(Row::is_date) { 1 } else { note.len() };

@@ -21,12 +21,14 @@ async fn read(bytes: &[u8]) -> (String, Vec<String>) {
         let all = [&stage["role"]["text"], &stage["employer"]["text"], &stage["begun"]];
         all.map(|part| part.as_str().unwrap_or("-")).join(" | ")
     };
-    (cv, profile["stages"].as_array().unwrap().iter().map(post).collect())
+    (cv, profile["cv"]["stages"].as_array().unwrap().iter().map(post).collect())
 }
 
 #[tokio::test]
 async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
     let drawn = page(&[
+        (40, 676, "Ordering and stock"),
+        (40, 664, "Food safety"),
         (250, 600, "Baker"),
         (250, 588, "Rye House"),
         (250, 576, "Made sourdough and trained two apprentices"),
@@ -39,8 +41,6 @@ async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
         (480, 600, "2014 - 2018"),
         (40, 700, "SKILLS"),
         (40, 688, "Laminated doughs"),
-        (40, 676, "Ordering and stock"),
-        (40, 664, "Food safety"),
         (250, 680, "Head Baker"),
         (250, 668, "Crumb and Company"),
         (250, 656, "Ran the night shift of six bakers"),
@@ -50,7 +50,8 @@ async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
         cv,
         "SKILLS\nLaminated doughs\nOrdering and stock\nFood safety\n\
          LANGUAGES\nPortuguese at home\nEnglish at work\n\
-         EXPERIENCE\nHead Baker\t2018 - 2022\nCrumb and Company\nRan the night shift of six bakers\n\
+         EXPERIENCE\nHead Baker\t2018 - 2022\nCrumb and Company\n\
+         Ran the night shift of six bakers\n\
          Baker\t2014 - 2018\nRye House\nMade sourdough and trained two apprentices\n\
          Opened the shop at five each morning"
     );
@@ -83,12 +84,41 @@ async fn what_runs_along_the_margins_stands_once_and_parts_no_post() {
 }
 
 #[tokio::test]
+async fn the_first_and_last_lines_of_pages_are_no_margins_and_a_small_sidebar_stays_whole() {
+    let one = |dates: &'static str| {
+        page(&[
+            (72, 700, "Staff Nurse"),
+            (72, 688, "Oak Ward"),
+            (72, 676, "Leeds"),
+            (72, 100, dates),
+        ])
+    };
+    let pages = [one("01/15 - 02/18"), one("03/11 - 12/14")];
+    assert_eq!(
+        read(&pdf_of(HELVETICA, &pages, &[], "")).await.0,
+        "Staff Nurse\nOak Ward\nLeeds\n01/15 - 02/18\nStaff Nurse\nOak Ward\nLeeds\n03/11 - 12/14"
+    );
+    let drawn = page(&[
+        (40, 700, "Wound care"),
+        (40, 650, "Triage"),
+        (250, 700, "Staff Nurse, Oak Ward"),
+        (250, 675, "Ran the night shift"),
+        (250, 640, "Carer, Elm House"),
+    ]);
+    assert_eq!(
+        read(&pdf_of(HELVETICA, &[drawn], &[], "")).await.0,
+        "Wound care\nTriage\nStaff Nurse, Oak Ward\nRan the night shift\nCarer, Elm House"
+    );
+}
+
+#[tokio::test]
 async fn what_was_typed_into_a_form_stands_beside_its_label() {
     let labels = page(&[(72, 700, "Employer:"), (72, 684, "Position:"), (72, 668, "Period:")]);
     let fields = [
         "/Subtype/Widget/FT/Tx/T(when)/V(2015 - 2020)/Rect[160 664 400 680]",
         "/Subtype/Widget/FT/Tx/T(firm)/V(Hillside Clinic)/Rect[160 696 400 712]",
-        "/Subtype/Widget/FT/Ch/T(post)/Opt[(Porter)(Staff Nurse)]/V(Staff Nurse)/Rect[160 680 400 696]",
+        "/Subtype/Widget/FT/Ch/T(post)/Opt[(Porter)(Staff Nurse)]/V(Staff Nurse)\
+         /Rect[160 680 400 696]",
         "/Subtype/Widget/FT/Tx/T(pin)/Ff 8192/V(secret)/Rect[160 640 400 656]",
         "/Subtype/Widget/FT/Tx/T(note)/F 2/V(Astronaut)/Rect[160 620 400 636]",
         "/Subtype/FreeText/Contents(Nights are fine)/Rect[72 580 400 596]",
@@ -140,7 +170,7 @@ async fn headers_notes_footers_and_lists_of_a_word_file_are_read() {
     ]);
     assert_eq!(
         read(&file).await.0,
-        "Dana Reyes\nNurse, Oak Ward, 2014 – 2019\nHours: part time\nThe ward closed since.\n\
-         dana@example.org"
+        "Dana Reyes\n\ndana@example.org\n\nNurse, Oak Ward, 2014 – 2019\nHours: part time\n\n\
+         The ward closed since."
     );
 }

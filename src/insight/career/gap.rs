@@ -1,0 +1,65 @@
+//! What stands between two words of a CV.
+
+use std::fmt;
+
+/// What stands between two words, the strongest last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gap {
+    Space,
+    Joint,
+    Stop,
+    Comma,
+    Bracket,
+    Dash,
+    Colon,
+    Cell,
+    Line,
+    Blank,
+}
+
+impl Gap {
+    pub(super) const ALL: [Gap; 10] = [
+        Gap::Space,
+        Gap::Joint,
+        Gap::Stop,
+        Gap::Comma,
+        Gap::Bracket,
+        Gap::Dash,
+        Gap::Colon,
+        Gap::Cell,
+        Gap::Line,
+        Gap::Blank,
+    ];
+
+    pub(super) fn of(between: &[char]) -> Gap {
+        let lines = between.iter().filter(|c| **c == '\n').count();
+        let has = |marks: &str| between.iter().any(|c| marks.contains(*c));
+        let apart = |mark: char| between.windows(3).any(|three| three == [' ', mark, ' ']);
+        match () {
+            () if lines > 1 => Gap::Blank,
+            () if lines == 1 => Gap::Line,
+            () if apart(' ') || apart('/') || has("\t|·•@▪◦♦・∙⋅●│") => Gap::Cell,
+            () if has(":") => Gap::Colon,
+            () if apart('-') || has("–—") => Gap::Dash,
+            () if has("()[]") => Gap::Bracket,
+            () if has(",;") => Gap::Comma,
+            () if has(".!?") => Gap::Stop,
+            () if between == [' '] => Gap::Space,
+            () => Gap::Joint,
+        }
+    }
+
+    /// Whether it parts a line.
+    pub(super) fn parts(self) -> bool {
+        self >= Gap::Comma
+    }
+}
+
+impl fmt::Display for Gap {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        const NAMES: [&str; Gap::ALL.len()] = [
+            "space", "joint", "stop", "comma", "bracket", "dash", "colon", "cell", "line", "blank",
+        ];
+        f.write_str(NAMES[*self as usize])
+    }
+}
