@@ -7,7 +7,8 @@ use std::io::{self, BufRead, BufReader, BufWriter, IsTerminal, Read, Write};
 use std::num::NonZero;
 use std::panic::resume_unwind;
 use std::path::PathBuf;
-use std::thread;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::{iter, thread};
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -154,27 +155,24 @@ fn stream(
 /// The results of some lines in their order, from all cores.
 fn score_all(engine: &Engine, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
-    let part = lines.len().div_ceil(cores).max(1);
-    let score = |engine: Engine, part: &[Vec<u8>]| -> Vec<(String, bool)> {
-        part.iter().map(|line| score_line(&engine, line)).collect()
+    // Each takes the next line when it is free: answers differ tenfold in length.
+    let next = AtomicUsize::new(0);
+    let score = || {
+        let engine = engine.clone();
+        let all = iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        let own = all.map_while(|at| Some((at, score_line(&engine, lines.get(at)?))));
+        own.collect::<Vec<_>>()
     };
-    if part == lines.len() {
-        return score(engine.clone(), lines);
-    }
-    thread::scope(|scope| {
-        let parts: Vec<_> = lines
-            .chunks(part)
-            .map(|part| {
-                let engine = engine.clone();
-                scope.spawn(move || score(engine, part))
-            })
-            .collect();
-        let told = |part: thread::ScopedJoinHandle<'_, _>| match part.join() {
-            Ok(results) => results,
-            Err(panic) => resume_unwind(panic),
-        };
-        parts.into_iter().flat_map(told).collect()
-    })
+    let mut results = thread::scope(|scope| {
+        let others: Vec<_> = (1..cores.min(lines.len())).map(|_| scope.spawn(score)).collect();
+        let mut results = score();
+        for other in others {
+            results.extend(other.join().unwrap_or_else(|panic| resume_unwind(panic)));
+        }
+        results
+    });
+    results.sort_unstable_by_key(|(at, _)| *at);
+    results.into_iter().map(|(_, result)| result).collect()
 }
 
 impl Reader {

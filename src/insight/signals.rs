@@ -27,13 +27,11 @@ use super::text::{Document, Mark, Token};
 use crate::domain::analysis::{Asks, Evidence, SIGNAL_NAMES, Sentence, Signal, Star, TimedWord};
 use crate::domain::number::Milli;
 
-/// A text with its numbers.
+/// A text that evidence is taken from.
 #[derive(Debug)]
 pub(super) struct Reading {
     /// Words, sentences and cues.
     pub(super) document: Document,
-    /// Numbers with their units.
-    pub(super) amounts: Vec<Amount>,
 }
 
 /// A stretch of evidence is quoted at most this often per signal: a page shows no more, and a
@@ -49,17 +47,12 @@ const LONG_SENTENCE_WORDS: usize = 40;
 impl Reading {
     /// Reads a text without times.
     pub(super) fn new(lexicon: &Lexicon, text: &str) -> Reading {
-        Reading::of(Document::read(lexicon, text))
+        Reading { document: Document::read(lexicon, text) }
     }
 
     /// Reads an answer whose words were heard at these times.
     pub(super) fn spoken(lexicon: &Lexicon, text: &str, words: &[TimedWord]) -> Reading {
-        Reading::of(Document::spoken(lexicon, text, words))
-    }
-
-    fn of(document: Document) -> Reading {
-        let amounts = amounts::amounts(&document);
-        Reading { document, amounts }
+        Reading { document: Document::spoken(lexicon, text, words) }
     }
 
     /// Evidence for a rule from the first to the last token of a range.

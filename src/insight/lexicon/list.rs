@@ -7,14 +7,17 @@
 #[derive(Clone, Copy, Debug)]
 pub(in crate::insight) struct List {
     words: &'static str,
-    marks: [u64; 4],
+    marks: [u64; MARKS / 64],
 }
+
+/// With so many, few words that are not in a long list look like one that is.
+const MARKS: usize = 2_048;
 
 impl List {
     /// Reads a list, when the program is built.
     pub(in crate::insight) const fn of(words: &'static str) -> List {
         let bytes = words.as_bytes();
-        let mut marks = [0; 4];
+        let mut marks = [0; MARKS / 64];
         let (mut start, mut at) = (0, 0);
         while at <= bytes.len() {
             if at == bytes.len() || bytes[at] == b' ' {
@@ -74,7 +77,7 @@ impl Phrases {
 }
 
 const fn mark(first: u8, last: u8, length: usize) -> usize {
-    (first as usize * 31 + last as usize * 7 + length * 53) % 256
+    (first as usize * 211 + last as usize * 31 + length * 401) % MARKS
 }
 
 #[cfg(test)]

@@ -18,7 +18,7 @@ const DAY: List = List::of("am pm o'clock morning afternoon evening night noon m
 /// Counts them; as `core-4` did, if asked to.
 pub(super) fn measure(reading: &Reading, older: bool) -> Signal {
     let known = older.then(|| amounts_with(&reading.document, share_at));
-    let amounts = known.as_ref().unwrap_or(&reading.amounts);
+    let amounts = &known.unwrap_or_else(|| super::amounts(&reading.document));
     let mut evidence: Vec<Evidence> = Vec::new();
     let mut seen: BTreeSet<(i64, Unit)> = BTreeSet::new();
     let mut points = 0;

@@ -30,8 +30,9 @@ const ABOUT: List = List::of("about around under just only nearly almost roughly
 pub(super) fn measure(reading: &Reading) -> Signal {
     let mut evidence: Vec<Evidence> = Vec::new();
     let mut seen: BTreeSet<(i64, Unit)> = BTreeSet::new();
-    for (at, amount) in reading.amounts.iter().enumerate() {
-        let before = at.checked_sub(1).map(|before| &reading.amounts[before]);
+    let amounts = super::amounts(&reading.document);
+    for (at, amount) in amounts.iter().enumerate() {
+        let before = at.checked_sub(1).map(|before| &amounts[before]);
         let range = before.and_then(|before| range(reading, before, amount));
         let end = range == Some(true);
         if end || range.is_none() && measures(reading, amount, !seen.is_empty()) {
