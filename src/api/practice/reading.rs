@@ -147,12 +147,25 @@ pub(crate) async fn ask(
     };
     let content = chat.complete(task, &chat.readings).await.map_err(|trouble| trouble.code())?;
     let written: Written = serde_json::from_str(object_in(&content)).map_err(|_| "unreadable")?;
+    if repeats_an_example(&written, question) {
+        return Err("unreadable");
+    }
     let mut reading = checked(written, &chat.model, answer);
     // Some models invent codes, or write words of the answer there.
     reading.taken_back.retain(|code| hints.iter().any(|hint| hint.code == *code));
     // What is read is kept for good. Small models write `[]`, or repeat a hint: that is no reading.
     let nothing = checked(Written::default(), &chat.model, answer);
     if reading == nothing { Err("empty") } else { Ok(reading) }
+}
+
+/// Whether a model has read its task's examples instead of the question, as very small ones do.
+fn repeats_an_example(written: &Written, question: &str) -> bool {
+    const EXAMPLES: [&str; 2] = ["delivery that went wrong", "coffee machine"];
+    let names = |text: &str, words: &str| text.to_lowercase().contains(words);
+    let is_asked =
+        |words: &str| words.split(' ').next().is_some_and(|first| names(question, first));
+    let repeats = |words: &&str| written.parts.iter().any(|part| names(&part.asked, words));
+    EXAMPLES.iter().filter(|words| !is_asked(words)).any(repeats)
 }
 
 /// The form of a reading.
@@ -213,6 +226,14 @@ fn checked(written: Written, model: &str, answer: &str) -> Reading {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn what_the_examples_ask_is_not_open_of_another_question() {
+        let written = json!({"parts": [{"asked": "how to clean a coffee machine?"}]});
+        let written: Written = serde_json::from_value(written).unwrap();
+        assert!(repeats_an_example(&written, "Tell me about an outage."));
+        assert!(!repeats_an_example(&written, "How do you keep the coffee machine clean?"));
+    }
 
     #[test]
     fn only_what_rests_on_words_of_the_answer_holds() {
