@@ -94,6 +94,8 @@ step('setup refuses a short password and focuses it, then makes the admin', asyn
   assert.equal(new URL(admin.url()).hash, '', 'the token must leave the address');
   await admin.getByRole('heading', { name: 'Your server is ready' }).waitFor();
   await browser.look(admin, 'people-first');
+  await admin.getByRole('link', { name: 'Practise myself' }).click();
+  await button(admin, 'Start practice').waitFor();
 });
 
 step('signing out and in again works, a wrong password is told calmly', async () => {

@@ -24,9 +24,27 @@ def main(kit, greenroom):
     spec = importlib.util.spec_from_file_location("truth", Path(kit) / "truth.py")
     truth = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(truth)
+    teach(truth)
     own = measured(truth, greenroom, [HELD_OUT])
     known = measured(truth, greenroom, sorted((Path(kit) / "data" / "truth").glob("[a-z].ndjson")))
     print(json.dumps({name: known[name] if name.startswith("T5") else value for name, value in own.items()}))
+
+
+def teach(truth):
+    """Teaches the kit's scorer the hints that came after it."""
+    known = truth.wrong_statements
+    is_wrong = {
+        # "Did you answer this too?"
+        "answered.part": lambda row: row["answered"] == "clear",
+        # "Say a little more."
+        "answered.more": lambda row: row["grade"] >= 4,
+    }
+
+    def wrong_statements(row, got):
+        codes = [hint["code"] for hint in got.get("hints") or [] if hint["code"] in is_wrong]
+        return known(row, got) + [("hint", f"{code}: asks for what is there") for code in codes if is_wrong[code](row)]
+
+    truth.wrong_statements = wrong_statements
 
 
 def measured(truth, greenroom, files):

@@ -675,8 +675,9 @@ export const t = {
     toWords: 'Show the words',
     answered: {
       clear: 'The question is answered.',
-      partial: 'The question is answered in part.',
-      declined: 'The question is declined.',
+      // Questions: these two are right less often than nine times in ten.
+      partial: 'Is a part of the question still open?',
+      declined: 'Does this get to what was asked?',
     },
     met: 'Taken up',
     missed: 'Left out',

@@ -32,8 +32,9 @@ pub const EARLIER: [(&str, &str, &str); 1] = [(
     include_str!("../../../assets/calibration/core-1.toml"),
 )];
 
-/// Learned weights by name, as `build.rs` packed them.
-const READINGS: [(&str, &[u8]); 9] = [
+/// Learned weights by name, as `build.rs` packed them. A constant would lie in the binary once for
+/// each place that uses it.
+static READINGS: [(&str, &[u8]); 9] = [
     ("reading-1", include_bytes!(concat!(env!("OUT_DIR"), "/reading-1"))),
     ("reading-2", include_bytes!(concat!(env!("OUT_DIR"), "/reading-2"))),
     ("reading-3", include_bytes!(concat!(env!("OUT_DIR"), "/reading-3"))),

@@ -127,8 +127,8 @@ pub(super) const fn answered_code(label: Option<AnsweredLabel>) -> &'static str 
 pub(super) const fn answered(label: Option<AnsweredLabel>) -> &'static str {
     match label {
         Some(AnsweredLabel::Clear) => "The question is answered.",
-        Some(AnsweredLabel::Partial) => "The question is answered in part.",
-        Some(AnsweredLabel::Declined) => "The question is declined.",
+        Some(AnsweredLabel::Partial) => "Is a part of the question still open?",
+        Some(AnsweredLabel::Declined) => "Does this get to what was asked?",
         None => "Whether the question is answered could not be said.",
     }
 }

@@ -27,8 +27,9 @@
   let open = $state<InterviewSummary>();
   let some = $state(false);
   // Somebody of whom nothing is known yet sees where to tell it, and so does whoever came for that.
-  const came = new URLSearchParams(location.search).has('about');
-  let asking = $state(came);
+  const wanted = new URLSearchParams(location.search);
+  const came = wanted.has('about') || wanted.has('practise');
+  let asking = $state(wanted.has('about'));
   // People who hire come for what others wait for; their own practice is there when they want it.
   let staff = $derived(hires(session.me?.role));
 

@@ -125,7 +125,7 @@
         <button class="button primary" type="button" onclick={() => (adding = true)}
           >{t.people.add}</button
         >
-        <a class="button" href="/">{t.people.welcomePractice}</a>
+        <a class="button" href="/?practise">{t.people.welcomePractice}</a>
       </div>
     </section>
   {/if}

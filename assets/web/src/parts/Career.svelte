@@ -241,6 +241,7 @@
     border-block-end: 1px solid var(--line);
   }
   .told {
+    flex: 1 1 14rem;
     display: grid;
     min-width: 0;
     overflow-wrap: anywhere;
