@@ -3,6 +3,8 @@
 //! Its quotes are looked up; what it says without one is dropped or marked as its own words. It is
 //! never the source of a score, and never reads in a live interview.
 
+use std::collections::HashSet;
+
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use serde::Deserialize;
@@ -213,7 +215,9 @@ fn checked(written: Written, model: &str, answer: &str) -> Reading {
         (false, false) => Some(AnsweredLabel::Partial),
         (false, true) => Some(AnsweredLabel::Clear),
     };
-    let open = open.into_iter().map(|part| part.asked);
+    // Small models say the same again.
+    let mut said = HashSet::new();
+    let open = open.into_iter().map(|part| part.asked).filter(|asked| said.insert(asked.clone()));
     Reading {
         model: model.to_owned(),
         answered,
@@ -257,7 +261,7 @@ mod tests {
         assert_eq!(answered(json!([told, invented])), None, "words that stand nowhere");
         assert_eq!(answered(json!([])), None);
         let linked = json!({"asked": "see http://x.org", "said": "", "told": false});
-        let reading = read(json!([told, open, linked]));
+        let reading = read(json!([told, open, linked, open]));
         assert_eq!(reading.open, ["what"]);
         let strong: Vec<_> =
             reading.strong.iter().map(|one| (&*one.text, one.from, one.to)).collect();

@@ -10,13 +10,13 @@
   {#if reading.open.length > 0}
     <p><strong>{t.model.open}</strong></p>
     <ul>
-      {#each reading.open as open (open)}<li>{open}</li>{/each}
+      {#each reading.open as open, at (at)}<li>{open}</li>{/each}
     </ul>
   {/if}
   {#if reading.strong.length > 0}
     <p><strong>{t.model.strong}</strong></p>
     <ul>
-      {#each reading.strong as one (one.from)}<li>“{one.text}” {one.why}</li>{/each}
+      {#each reading.strong as one, at (at)}<li>“{one.text}” {one.why}</li>{/each}
     </ul>
   {/if}
   <p class="small soft">{t.model.read(reading.model)}</p>
