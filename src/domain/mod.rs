@@ -9,6 +9,7 @@ pub mod id;
 pub mod number;
 pub mod time;
 
+pub mod csv;
 pub mod refusal;
 pub mod text;
 

@@ -15,6 +15,7 @@ mod spans;
 mod waterfall;
 mod wording;
 
+use crate::domain::csv::Writer;
 use crate::domain::refusal::Refusal;
 use crate::insight::report::Report;
 
@@ -77,11 +78,9 @@ pub fn render(report: &Report, format: Format) -> String {
 
 /// A table for spreadsheets, the headings first.
 pub fn table(rows: &[Vec<String>]) -> String {
-    let mut out = String::new();
-    for row in rows {
-        csv::row(&mut out, row.iter().cloned());
-    }
-    out
+    let mut writer = Writer::default();
+    rows.iter().for_each(|row| writer.row(row));
+    writer.finish()
 }
 
 fn json(report: &Report) -> String {

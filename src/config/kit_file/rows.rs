@@ -7,6 +7,7 @@ use super::super::suggest;
 use super::sheet::{self, Row};
 use super::tree::{Node, Place, Value, Wrong, plain};
 use crate::domain::analysis::Asks;
+use crate::domain::csv::Writer;
 use crate::domain::kit::Kit;
 
 /// The heading over names, questions, and what is said of the kit itself.
@@ -193,9 +194,9 @@ fn cells(row: &Row, columns: &[Column], wrong: &mut Vec<Wrong>) -> (String, Cell
     let mut cells = Cells::new();
     for (column, cell) in columns.iter().zip(&row.cells) {
         let text = sheet::meant(cell);
-        let value = if text.is_empty() { Value::Nothing } else { Value::Text(text.to_owned()) };
+        let value = if text.is_empty() { Value::Nothing } else { Value::Text(text.clone()) };
         match column.ours {
-            Some("kind") => kind = text.to_owned(),
+            Some("kind") => kind = text,
             Some(ours) => cells.push((ours, Node { place: place.column(&column.heading), value })),
             None => {}
         }
@@ -267,16 +268,15 @@ fn list(column: &str, cell: &str) -> Vec<String> {
 }
 
 pub(super) fn write(kit: &Kit) -> String {
-    // Without the mark, some spreadsheets take UTF-8 for an older encoding.
-    let mut out = String::from('\u{FEFF}');
-    sheet::write(&mut out, HEADINGS.into_iter().map(str::to_owned));
+    let mut out = Writer::default();
+    out.row(HEADINGS);
     let mut row = |kind: &str, cells: &[(&str, String)]| {
         let cell = |heading| match cells.iter().find(|(column, _)| *column == heading) {
             Some((_, text)) => text.clone(),
             None if heading == "kind" => kind.to_owned(),
             None => String::new(),
         };
-        sheet::write(&mut out, HEADINGS.into_iter().map(cell));
+        out.row(HEADINGS.into_iter().map(cell).map(sheet::exact));
     };
     let version = if kit.version > 0 { kit.version.to_string() } else { String::new() };
     let practice = if kit.practice { "yes" } else { "" }.to_owned();
@@ -308,7 +308,7 @@ pub(super) fn write(kit: &Kit) -> String {
             ],
         );
     }
-    out
+    out.finish()
 }
 
 fn written(column: &str, items: &[String]) -> String {

@@ -1,17 +1,11 @@
 //! A sheet as spreadsheets save it: cells between commas, semicolons or tabs, after RFC 4180.
-//!
-//! **Invariant:** no cell that is written can start a formula. An apostrophe in front says that the
-//! text after it is meant as it stands, and reading takes it off again.
 
 use std::iter::Peekable;
 use std::mem::take;
 use std::str::Chars;
 
 use super::tree::{Place, Wrong};
-
-/// What a spreadsheet may take for the beginning of a formula. The wide forms count too, because
-/// some of them read those as the plain ones.
-const STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
+use crate::domain::csv::unescape;
 
 /// A row with something in it.
 pub(super) struct Row {
@@ -62,37 +56,20 @@ pub(super) fn read(text: &str) -> Result<Vec<Row>, Wrong> {
     }
 }
 
-/// Adds a row.
-pub(super) fn write(out: &mut String, cells: impl Iterator<Item = String>) {
-    for (n, cell) in cells.enumerate() {
-        if n > 0 {
-            out.push(',');
-        }
-        let cell = if is_exact(&cell) { format!("'{cell}") } else { cell };
-        if cell.ends_with(char::is_whitespace) || cell.contains(['"', ',', '\r', '\n']) {
-            out.push_str(&format!("\"{}\"", cell.replace('"', "\"\"")));
-        } else {
-            out.push_str(&cell);
-        }
-    }
-    out.push_str("\r\n");
-}
-
-/// The text that is meant by a cell.
-pub(super) fn meant(cell: &str) -> &str {
-    match cell.strip_prefix('\'') {
-        Some(text) if is_exact(text) => text,
-        _ => cell.trim(),
+/// The text that is meant by a cell. Spaces around it are dropped, unless an apostrophe in front
+/// says that the text is meant exactly.
+pub(super) fn meant(cell: &str) -> String {
+    let text = unescape(cell);
+    match text.strip_prefix('\'') {
+        Some(exact) if exact.ends_with(char::is_whitespace) => exact.to_owned(),
+        _ if text.starts_with('\'') != cell.starts_with('\'') => text,
+        _ => text.trim().to_owned(),
     }
 }
 
-/// Whether a text would become a formula or lose a blank. Apostrophes before that do not matter,
-/// which makes the one that is added reversible.
-fn is_exact(text: &str) -> bool {
-    let rest = text.trim_start_matches('\'');
-    rest.starts_with(STARTS)
-        || rest.starts_with(char::is_whitespace)
-        || text.ends_with(char::is_whitespace)
+/// Marks a text that ends in a space, which [`meant`] would otherwise drop.
+pub(super) fn exact(text: String) -> String {
+    if text.ends_with(char::is_whitespace) { format!("'{text}") } else { text }
 }
 
 /// The rest of a text in quotes, where two of them are one of the text; nothing if it does not end.

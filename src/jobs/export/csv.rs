@@ -1,16 +1,10 @@
 //! One row an answer, after RFC 4180, for spreadsheets and statistics.
-//!
-//! **Invariant:** no cell can start a formula. A text that could gets an apostrophe in front; so
-//! does one that begins with apostrophes before such a sign, which makes the change reversible.
 
 use super::wording;
 use crate::domain::analysis::{Analysis, Driver, SIGNAL_NAMES};
+use crate::domain::csv::Writer;
 use crate::domain::number::Milli;
 use crate::insight::report::{Report, ReportAnswer};
-
-/// What a spreadsheet may take for the beginning of a formula, or skip before one. The wide forms
-/// count too, because some of them read those as the plain ones.
-const STARTS: [char; 11] = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];
 
 /// The columns before the signals.
 const BEFORE: [&str; 15] = [
@@ -44,13 +38,12 @@ const AFTER: [&str; 8] = [
 ];
 
 pub(super) fn render(report: &Report) -> String {
-    let mut out = String::new();
-    let names = BEFORE.iter().chain(&SIGNAL_NAMES).chain(&AFTER);
-    row(&mut out, names.map(|name| (*name).to_owned()));
+    let mut writer = Writer::default();
+    writer.row(BEFORE.iter().chain(&SIGNAL_NAMES).chain(&AFTER));
     for item in &report.answers {
-        row(&mut out, cells(report, item).into_iter());
+        writer.row(cells(report, item));
     }
-    out
+    writer.finish()
 }
 
 fn cells(report: &Report, item: &ReportAnswer) -> Vec<String> {
@@ -104,39 +97,4 @@ fn strongest(analysis: &Analysis, sign: i64) -> Option<&Driver> {
         }
     }
     best
-}
-
-pub(super) fn row(out: &mut String, cells: impl Iterator<Item = String>) {
-    for (n, cell) in cells.enumerate() {
-        if n > 0 {
-            out.push(',');
-        }
-        out.push_str(&quoted(&harmless(&cell)));
-    }
-    out.push_str("\r\n");
-}
-
-/// The cell without the power to be a formula.
-fn harmless(cell: &str) -> String {
-    let starts = cell.trim_start_matches('\'').starts_with(STARTS);
-    if starts && !is_number(cell) { format!("'{cell}") } else { cell.to_owned() }
-}
-
-/// A plain number such as `-12.5`, which a table must keep as one.
-fn is_number(cell: &str) -> bool {
-    let digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let amount = cell.strip_prefix('-').unwrap_or(cell);
-    match amount.split_once('.') {
-        Some((whole, places)) => digits(whole) && digits(places),
-        None => digits(amount),
-    }
-}
-
-fn quoted(cell: &str) -> String {
-    let blank_edge = cell.starts_with(' ') || cell.ends_with(' ');
-    if blank_edge || cell.contains(['"', ',', '\r', '\n']) {
-        format!("\"{}\"", cell.replace('"', "\"\""))
-    } else {
-        cell.to_owned()
-    }
 }
