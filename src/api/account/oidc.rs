@@ -1,8 +1,9 @@
 //! Signing in with an OpenID provider: to it with a challenge, back with a code, and the code for
 //! who it is (OpenID Connect Core, authorization code flow with PKCE, RFC 7636).
 //!
-//! Nothing is kept between the two ways: state, nonce and verifier are derived from an id in a
-//! cookie, so any node can take the way back.
+//! Nothing is stored before the callback: state, nonce and verifier are derived from the provider
+//! and an id in a cookie, so any node can handle it. A successful callback is recorded with its
+//! session, so a state works once.
 //!
 //! **Invariant:** whatever goes wrong on the way back signs nobody in; the person hears that it did
 //! not work, and why stands in the log.
@@ -22,9 +23,11 @@ use crate::auth::outside::{Claims, Expected, role};
 use crate::auth::secret::Purpose;
 use crate::cluster::fresh;
 use crate::config::outside::Provider;
-use crate::domain::command::{Command, Envelope, Outcome};
+use crate::domain::command::{Command, Envelope, Once, Outcome};
 use crate::domain::limit::door as limit;
+use crate::domain::person::Session;
 use crate::domain::refusal::Refusal;
+use crate::store::query;
 
 use crate::api::account::sign_in::{add_cookie_with, new_session, put_login_cookies};
 use crate::http::app::{App, Shared};
@@ -47,7 +50,10 @@ pub(crate) struct Return {
 
 /// One way to a provider and back.
 struct Journey {
+    /// What the cookie holds.
     id: Uuid,
+    /// The same id bound to one provider, so that another provider's callback cannot use it.
+    bound: Uuid,
     /// Minutes since 1970.
     ends: u32,
 }
@@ -55,21 +61,41 @@ struct Journey {
 const COOKIE: &str = "greenroom_oidc";
 const COOKIE_PATH: &str = "/api/v1/auth/oidc";
 
+/// The scope of the idempotency records that mark a state as used. They outlast the state.
+const USED_SCOPE: &str = "oidc";
+
 impl Journey {
-    fn new(app: &App) -> Journey {
-        Journey { id: fresh(), ends: minute(app) + limit::OIDC_MINUTES }
+    fn new(provider: &Provider, id: Uuid, ends: u32) -> Journey {
+        let digest = Sha256::digest(format!("{id}\0{}\0{}", provider.slug(), provider.issuer));
+        let bound = Uuid::from_bytes(std::array::from_fn(|n| digest[n]));
+        Journey { id, bound, ends }
     }
 
-    /// The journey of this browser, if it is the one that the state is of.
-    fn of(app: &App, headers: &HeaderMap, state: &str) -> Option<Journey> {
-        let kept = app.secrets.open_link(Purpose::OidcCookie, cookie(headers, COOKIE)?)?;
+    /// The journey of this browser to this provider, if it is the one that the state is of.
+    fn of(app: &App, provider: &Provider, headers: &HeaderMap, state: &str) -> Option<Journey> {
+        let (id, ends) = app.secrets.open_link(Purpose::OidcCookie, cookie(headers, COOKIE)?)?;
+        let journey = Journey::new(provider, id, ends);
         let sent = app.secrets.open_link(Purpose::OidcState, state)?;
-        let (id, ends) = kept;
-        (kept == sent && minute(app) < ends).then_some(Journey { id, ends })
+        (sent == (journey.bound, ends) && minute(app) < ends).then_some(journey)
     }
 
     fn derive(&self, app: &App, purpose: Purpose) -> String {
-        app.secrets.link(purpose, self.id, self.ends)
+        let id = if purpose == Purpose::OidcCookie { self.id } else { self.bound };
+        app.secrets.link(purpose, id, self.ends)
+    }
+
+    async fn is_used(&self, app: &App) -> Result<bool, Error> {
+        let (key, now) = (self.id.to_string(), app.replica.now());
+        let found = app.replica.read(move |db| query::once::find(db, USED_SCOPE, &key, now));
+        Ok(found.await?.is_some())
+    }
+
+    /// Opens a session and marks the state as used, in one write. The fingerprint differs for each
+    /// callback, so the second of two simultaneous ones is refused and not replayed.
+    fn open_session(&self, app: &App, session: Session) -> Envelope {
+        let (key, fingerprint) = (self.id.to_string(), session.id.to_string());
+        let once = Some(Once { scope: USED_SCOPE.to_owned(), key, fingerprint });
+        Envelope { once, ..Envelope::own(app.replica.now(), Command::OpenSession { session }) }
     }
 }
 
@@ -96,7 +122,7 @@ pub(crate) async fn start(
         Ok(described) => described,
         Err(why) => return Ok(failed("unreachable", &why)),
     };
-    let journey = Journey::new(&app);
+    let journey = Journey::new(&sign_in.provider, fresh(), minute(&app) + limit::OIDC_MINUTES);
     let verifier = journey.derive(&app, Purpose::OidcVerifier);
     let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(verifier.as_bytes()));
     let query = form(&[
@@ -125,10 +151,13 @@ pub(crate) async fn callback(
     headers: HeaderMap,
 ) -> Result<Response, Error> {
     let sign_in = find(&app, &name)?;
-    let Some(journey) = Journey::of(&app, &headers, back.state.as_deref().unwrap_or_default())
-    else {
-        return Ok(failed("stale", "the state is not of a journey of this browser"));
+    let state = back.state.as_deref().unwrap_or_default();
+    let Some(journey) = Journey::of(&app, &sign_in.provider, &headers, state) else {
+        return Ok(failed("stale", "the state is not from this browser, or for another provider"));
     };
+    if journey.is_used(&app).await? {
+        return Ok(failed("stale", "the state was used before"));
+    }
     if let Some(error) = &back.error {
         return Ok(failed("denied", &format!("the provider said {error:?}")));
     }
@@ -148,8 +177,7 @@ pub(crate) async fn callback(
         Err(Error::Refused(refusal)) => return Ok(failed("refused", &refusal.detail)),
         Err(error) => return Err(error),
     };
-    let open = Command::OpenSession { session: new_session(&app, person.id) };
-    match app.replica.propose(Envelope::own(app.replica.now(), open)).await? {
+    match app.replica.propose(journey.open_session(&app, new_session(&app, person.id))).await? {
         Outcome::SignedIn { session, .. } => {
             let mut response = see("/");
             put_login_cookies(&app, response.headers_mut(), &session, None);

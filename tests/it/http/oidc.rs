@@ -114,7 +114,8 @@ impl Stage {
         std::fs::write(&secret, "s3cret &more\n").unwrap();
         let settings = json!([{"name": "Acme ID", "issuer": provider.issuer, "client_id": "rooms",
             "client_secret_file": secret, "role_claim": "groups",
-            "roles": {"hiring": "interviewer"}}]);
+            "roles": {"hiring": "interviewer"}},
+            {"name": "Other", "issuer": Provider::start(&key).await.issuer, "client_id": "x"}]);
         let variable = format!("GREENROOM_AUTH_OIDC={settings}");
         let org = Org::on(Node::start_in(&within(&[variable]), "127.0.0.1:0")).await;
         Stage { org, key, provider, _folder: folder }
@@ -159,7 +160,7 @@ async fn a_journey_there_and_back_signs_somebody_in() {
     let stage = Stage::new().await;
     let list = stage.org.node.api().get("/api/v1/auth/oidc").await.ok(200);
     let start = "/api/v1/auth/oidc/acme-id/start";
-    assert_eq!(list["items"], json!([{"name": "Acme ID", "start": start}]));
+    assert_eq!(list["items"][0], json!({"name": "Acme ID", "start": start}));
     let away = stage.leave().await;
     let line = &away.cookies.lines[0];
     for attribute in ["HttpOnly", "SameSite=Lax", "Path=/api/v1/auth/oidc", "Max-Age=900"] {
@@ -323,4 +324,22 @@ async fn a_provider_that_cannot_be_believed_is_not_gone_to() {
     serve.env("GREENROOM_AUTH_OIDC", lost.to_string());
     let output = run(serve.args(["serve", "--listen", "127.0.0.1:0"]), b"");
     assert_eq!(output.status.code(), Some(2), "{}", String::from_utf8_lossy(&output.stderr));
+}
+
+#[tokio::test]
+async fn a_state_works_once_and_only_at_its_own_provider() {
+    let stage = Stage::new().await;
+    let come_back = async |away: &Away| {
+        stage.gives(&stage.key.sign(&stage.claims(away)));
+        stage.come_back(&away.cookies.pair, &format!("code=c&state={}", away.query["state"])).await
+    };
+    let reply = stage.org.node.api().get("/api/v1/auth/oidc/other/start").await;
+    let at_other = Away { cookies: reply.cookies(), query: query(reply.header("location")) };
+    sent_away(&come_back(&at_other).await, "stale");
+
+    let away = stage.leave().await;
+    let (first, second) = tokio::join!(come_back(&away), come_back(&away));
+    let signed_in = [first, second].into_iter().filter(|reply| reply.header("location") == "/");
+    assert_eq!(signed_in.count(), 1);
+    sent_away(&come_back(&away).await, "stale");
 }
