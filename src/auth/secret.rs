@@ -21,7 +21,7 @@ use uuid::Uuid;
 
 use super::fault::{Fault, LINK_KEY_BYTES};
 use super::ring::{Ring, hex, new_signing_key};
-use crate::domain::id::InterviewId;
+use crate::domain::id::{InterviewId, SessionId};
 use crate::domain::time::Time;
 use crate::store::query::cluster::Identity;
 
@@ -42,6 +42,9 @@ pub enum Purpose {
     Refresh,
     /// An invite or a password reset.
     Invite,
+    /// A link to an interview that only its owner or an admin was given, and that can therefore set
+    /// the account's password.
+    PrivateInvite,
     /// A shared report.
     Share,
     /// The token of a program.
@@ -170,6 +173,22 @@ impl Secrets {
         Some((Uuid::from_bytes(*id), u32::from_be_bytes(*generation), interview))
     }
 
+    /// A token that also names a session, if one is given, for a link that ends with that session.
+    /// The session takes the place of the interview, so a purpose uses one form or the other.
+    pub fn link_bound(&self, purpose: Purpose, id: Uuid, session: Option<SessionId>) -> String {
+        self.link_into(purpose, (id, 0, session.map(|session| InterviewId(session.0))))
+    }
+
+    /// The id and the session in a token from [`Secrets::link_bound`].
+    pub fn open_link_bound(
+        &self,
+        purpose: Purpose,
+        token: &str,
+    ) -> Option<(Uuid, Option<SessionId>)> {
+        let (id, _, session) = self.open_link_into(purpose, token)?;
+        Some((id, session.map(|session| SessionId(session.0))))
+    }
+
     /// The private key of the authority that signs for browsers (P-256; SEC 1 DER, RFC 5915).
     /// Derived, so that every node of the cluster has the same one: what people's machines trust
     /// outlives a node. Once the key for links is another one, the state keeps it.
@@ -206,6 +225,7 @@ impl Purpose {
             Purpose::Cookie => "cookie",
             Purpose::Refresh => "refresh",
             Purpose::Invite => "invite",
+            Purpose::PrivateInvite => "private-invite",
             Purpose::Share => "share",
             Purpose::Calendar => "calendar",
             Purpose::ApiToken => "api-token",
@@ -250,7 +270,8 @@ fn signed(purpose: Purpose, claim: &[u8]) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    const PURPOSES: [Purpose; 14] = [
+    const PURPOSES: [Purpose; 15] = [
+        Purpose::PrivateInvite,
         Purpose::ApiToken,
         Purpose::Cookie,
         Purpose::Refresh,

@@ -1,6 +1,7 @@
 //! Every durable write (law I1), with all that applying it needs (law I2): ids, time, hashes.
 //! **Invariant:** their JSON is stored and sent, so it only grows (`tests/golden/commands.json`).
 
+mod access;
 mod envelope;
 mod hiring;
 mod outcome;
@@ -13,12 +14,11 @@ use serde::{Deserialize, Serialize};
 use super::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
 use super::time::{Day, Time};
 use super::{file, import, interview, kit, minute, person, position, privacy, reading, room, text};
+pub use access::Access;
 pub use envelope::{ENVELOPE_VERSION, Envelope};
 pub use hiring::{Delivery, Hire, Rate, Visit};
 pub use outcome::Outcome;
-pub use terms::{
-    Factor, KeyStep, Locks, NewPerson, Once, Outsider, Rotation, Told, TurnBack, Witnessed,
-};
+pub use terms::*;
 
 /// Every durable write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -225,6 +225,8 @@ pub enum Command {
     },
     /// What people do who hire: positions, appointments, scorecards, decisions.
     Hire(Box<Hire>),
+    /// Records which credential was used, or withdraws access.
+    Access(Box<Access>),
     /// An act in a room.
     Act {
         /// Which room.

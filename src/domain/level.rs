@@ -46,6 +46,10 @@ pub const OPERATIONS: u32 = 13;
 /// The level that keeps what a question asks for, where its kit says so.
 pub const KINDS: u32 = 14;
 
+/// The schema version that records which credential created a share, a consent or a password, and
+/// that keeps the scorecards of erased interviewers.
+pub const ACCESS: u32 = 15;
+
 /// The level at which a command came into being.
 pub fn needed_by(command: &Command) -> u32 {
     // Without a catch-all: a new command does not compile until somebody has said its level.
@@ -91,6 +95,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::PutCalibration { .. } | Command::ActivateCalibration { .. } => CALIBRATIONS,
         Command::KeepFilePart { .. } | Command::KeepCv { .. } => 3,
         Command::SetRateLimits { .. } | Command::Welcome { .. } => DOORS,
+        Command::Access(_) | Command::Witness { what: Witnessed::LinkView, .. } => ACCESS,
         Command::Witness { what: Witnessed::SignInFailed, .. } => SUCCESSORS,
         Command::Consent { .. }
         | Command::SetRetention { .. }

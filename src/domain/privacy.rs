@@ -93,6 +93,14 @@ pub struct Expired {
     pub positions: Vec<PositionId>,
 }
 
+/// Why a person cannot be erased now.
+pub fn under_hold() -> Refusal {
+    Refusal::conflict(
+        "a legal hold keeps this person's data or an interview that they took part in: they cannot \
+         be erased until an admin releases it; nothing was changed",
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -297,6 +297,11 @@ impl App {
         }
     }
 
+    /// Whether the stored data have at least this schema version.
+    pub(crate) async fn has_schema(&self, version: u32) -> Result<bool, Fault> {
+        Ok(self.replica.read(query::level::current).await? >= version)
+    }
+
     /// The engine under the calibration that is in force now.
     pub(crate) async fn engine_in_force(&self) -> Result<Engine, Fault> {
         let calibrations = self.analyst.calibrations.clone();

@@ -25,6 +25,7 @@ use super::error::Error;
 use super::intake::unread;
 use super::keys::{Flight, Kept};
 use super::shown::says_json;
+use super::witness::Origin;
 use key::{Key, Material, mismatch, read_key};
 
 /// A request that writes: its body, who asks, and under which key.
@@ -120,6 +121,11 @@ impl<T> Write<T> {
         self.flight = Some(app.keys.enter(key.name())?);
         self.key = Some(key);
         Ok(self)
+    }
+
+    /// The request's id and the network that it came from, for the audit log.
+    pub(crate) fn origin(&self) -> Origin {
+        Origin { request_id: Some(self.request_id.clone()), from: self.from.clone() }
     }
 
     /// Whether it came with a key.

@@ -114,6 +114,19 @@ impl Caller {
         }
     }
 
+    /// The session, if it was opened with a link to one interview.
+    pub(crate) fn guest_session(&self) -> Option<SessionId> {
+        self.visits().and(self.session())
+    }
+
+    /// The session, if it is an API token's.
+    pub(crate) fn api_token(&self) -> Option<SessionId> {
+        match self {
+            Caller::Person(_, Proof::Token(session, _)) => Some(session.id),
+            _ => None,
+        }
+    }
+
     /// When what they showed ends by itself, where no login does.
     pub(crate) fn ends_at(&self) -> Option<Time> {
         match self {

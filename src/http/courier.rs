@@ -20,6 +20,7 @@ use crate::store::query::{self, appointment::StoredDelivery};
 use super::app::{App, Shared};
 use super::letter::occasion;
 use super::post::{Mail, News, Trouble};
+use super::visit::Audience;
 
 const LOOK: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
 
@@ -124,9 +125,10 @@ async fn write(
     let read = move |db: &query::Connection| {
         let letters = query::appointment::letters(db, interview)?;
         let newest = letters.iter().find(|letter| letter.person == Some(to));
-        Ok((occasion(db, interview)?, newest.is_some_and(|newest| newest.id != id)))
+        let is_hidden = query::applicant::is_hidden(db, interview, to)?;
+        Ok((occasion(db, interview)?, newest.is_some_and(|newest| newest.id != id), is_hidden))
     };
-    let (occasion, is_old) = app.replica.read(read).await?;
+    let (occasion, is_old, is_hidden) = app.replica.read(read).await?;
     let lasting = |why| Ok(Err(Trouble::lasting(why)));
     let Some(occasion) = occasion else { return lasting("this interview has no appointment") };
     // Both would say the same, for words are made from what is stored now.
@@ -138,9 +140,13 @@ async fn write(
     }
     let site = app.public_url.as_ref().unwrap_or(&app.own_url);
     let person = occasion.people.iter().map(|(person, _)| person).find(|person| person.id == to);
-    let (Some(person), Some(letter)) = (person, occasion.letter(app, site, to)) else {
+    let (Some(person), Some(letter)) = (person, occasion.letter(app, site, to, Audience::Private))
+    else {
         return lasting("this person is not in the interview any more");
     };
+    if is_hidden {
+        return lasting("this person has a conflict of interest in the position");
+    }
     if person.disabled {
         return lasting("this account is closed");
     }

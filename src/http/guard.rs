@@ -12,6 +12,7 @@ use crate::domain::rate::Class;
 use crate::pool::{Asker, Network, Who};
 
 use super::address;
+use super::applicant;
 use super::arrival::{Knocks, ThroughOperatorSocket, Welcomed};
 use super::caller::{Caller, Guarded, admit, counted_as, identify, open_yet};
 use super::error::Error;
@@ -104,6 +105,10 @@ async fn check(guarded: &Guarded, head: &Head) -> Result<Checked, Error> {
             }
             Ok(caller)
         }),
+    };
+    let admitted = match admitted.as_ref().ok().and_then(Caller::person_id) {
+        Some(person) => applicant::check(&guarded.app, person, &head.path).await.and(admitted),
+        None => admitted,
     };
     Ok(Checked { who, admitted, counted })
 }

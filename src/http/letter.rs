@@ -4,6 +4,8 @@
 //! **Invariant:** a letter and a file are made for one person. Nobody's link reaches anybody else
 //! by them, and nobody's address but the organiser's.
 
+use std::collections::BTreeMap;
+
 use uuid::{Builder, Uuid};
 
 use crate::domain::command::Delivery;
@@ -18,7 +20,7 @@ use crate::store::Fault;
 use crate::store::query::{self, Connection, appointment::Appointed};
 
 use super::app::App;
-use super::visit;
+use super::visit::{self, Audience};
 
 /// A letter to one person.
 #[derive(Debug)]
@@ -27,6 +29,8 @@ pub(crate) struct Letter {
     pub(crate) subject: String,
     /// The words.
     pub(crate) text: String,
+    /// Whether it contains a link that opens the interview without a password.
+    pub(crate) has_guest_link: bool,
 }
 
 /// What an appointment's letters and its calendar file are made from.
@@ -39,6 +43,8 @@ pub(crate) struct Occasion {
     pub(crate) people: Vec<(Person, Part)>,
     /// Who invites.
     pub(crate) organisation: String,
+    /// The current generation of each member's guest link.
+    link_generations: BTreeMap<PersonId, u32>,
 }
 
 /// Where somebody enters.
@@ -52,13 +58,14 @@ struct Door {
 pub(crate) fn occasion(db: &Connection, interview: InterviewId) -> Result<Option<Occasion>, Fault> {
     let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
     let Some(appointed) = query::appointment::of(db, interview)? else { return Ok(None) };
-    let mut people = Vec::new();
+    let (mut people, mut link_generations) = (Vec::new(), BTreeMap::new());
     for (id, part) in &room.members {
+        link_generations.insert(*id, query::guest::link_generation(db, interview, *id)?);
         people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
     let identity = query::cluster::identity(db)?;
     let organisation = identity.and_then(|one| one.organisation).unwrap_or_default();
-    Ok(Some(Occasion { room, appointed, people, organisation }))
+    Ok(Some(Occasion { room, appointed, people, organisation, link_generations }))
 }
 
 /// A letter to each who is in an interview that was called off before its time, where letters are
@@ -108,21 +115,37 @@ impl Occasion {
     }
 
     /// The letter to one of them.
-    pub(crate) fn letter(&self, app: &App, site: &str, to: PersonId) -> Option<Letter> {
+    pub(crate) fn letter(
+        &self,
+        app: &App,
+        site: &str,
+        to: PersonId,
+        audience: Audience,
+    ) -> Option<Letter> {
         let (person, part) = self.people.iter().find(|(person, _)| person.id == to)?;
-        Some(self.write(person, *part, &self.door(app, site, Some((person, *part)))))
+        Some(self.write(person, *part, &self.door(app, site, Some((person, *part)), audience)))
     }
 
     /// The calendar file for one person, who may be somebody who only looks.
     pub(crate) fn calendar(&self, app: &App, site: &str, viewer: PersonId) -> String {
         let member = self.people.iter().find(|(person, _)| person.id == viewer);
         let member = member.map(|(person, part)| (person, *part));
-        self.file(member, &self.door(app, site, member))
+        // Calendars are shared, and replies carry the event back to the organiser.
+        self.file(member, &self.door(app, site, member, Audience::Staff))
     }
 
-    fn door(&self, app: &App, site: &str, member: Option<(&Person, Part)>) -> Door {
+    fn door(
+        &self,
+        app: &App,
+        site: &str,
+        member: Option<(&Person, Part)>,
+        audience: Audience,
+    ) -> Door {
         let interview = self.room.plan.id;
-        let link = member.and_then(|(person, part)| visit::link(app, interview, person, part));
+        let link = member.and_then(|member| {
+            let generation = *self.link_generations.get(&member.0.id)?;
+            visit::link(app, (interview, generation), member, audience)
+        });
         match link {
             Some(link) => Door { url: format!("{site}/{link}"), is_key: true },
             None => Door { url: format!("{site}/rooms/{interview}"), is_key: false },
@@ -150,7 +173,8 @@ impl Occasion {
             lines.push(String::new());
             lines.push(self.last_words().to_owned());
         }
-        Letter { subject, text: lines.join("\n") + "\n" }
+        let has_guest_link = door.is_key && !self.is_off();
+        Letter { subject, text: lines.join("\n") + "\n", has_guest_link }
     }
 
     /// What subjects and calendars call it.

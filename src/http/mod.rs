@@ -15,6 +15,7 @@ pub mod serve;
 pub mod tls;
 
 pub(crate) mod address;
+mod applicant;
 pub(crate) mod arrival;
 pub(crate) mod body;
 pub(crate) mod caller;

@@ -4,6 +4,7 @@ use crate::auth::secret::Purpose;
 use crate::domain::id::InterviewId;
 use crate::domain::interview::Part;
 use crate::domain::limit;
+use crate::domain::may::{Action, Permission, may};
 use crate::domain::person::{Person, Role};
 use crate::domain::refusal::Refusal;
 use crate::domain::time::Time;
@@ -35,26 +36,53 @@ pub(crate) fn is_open((part, ended): (Part, Option<Time>), now: Time) -> bool {
     part != Part::Interviewer && ended.is_none_or(|end| last(end) > now)
 }
 
-/// The end of the link into one interview for somebody who cannot sign in. Whom an admin has
-/// invited has a link from there.
+/// Who gets to see a guest's link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Audience {
+    /// Staff can copy it, so it opens the interview and cannot set a password.
+    Staff,
+    /// It is emailed to the guest or shown to an admin, so it can also set a password.
+    Private,
+}
+
+impl Audience {
+    /// The audience of a link that is shown to this person.
+    pub(crate) fn of(viewer: &Person) -> Audience {
+        match may(viewer, Action::In(Permission::ManagePeople)) {
+            Ok(()) => Audience::Private,
+            Err(_) => Audience::Staff,
+        }
+    }
+}
+
+/// The path of the link into one interview, for a member who has neither a password nor an
+/// invitation from an admin. `generation` is from [`query::guest::link_generation`].
 pub(crate) fn link(
     app: &App,
-    interview: InterviewId,
-    member: &Person,
-    part: Part,
+    (interview, generation): (InterviewId, u32),
+    (member, part): (&Person, Part),
+    audience: Audience,
 ) -> Option<String> {
     let needed = member.may_visit() && !member.is_invited(app.replica.now());
     if !needed || part == Part::Interviewer {
         return None;
     }
-    let token = app.secrets.link_into(Purpose::Invite, (member.id.0, 0, Some(interview)));
+    let purpose = match audience {
+        Audience::Staff => Purpose::Invite,
+        Audience::Private => Purpose::PrivateInvite,
+    };
+    let token = app.secrets.link_into(purpose, (member.id.0, generation, Some(interview)));
     Some(format!("invite#{token}"))
+}
+
+/// The id in a path below one interview, as it was sent.
+pub(super) fn interview_segment(path: &str) -> Option<&str> {
+    path.strip_prefix(INTERVIEWS).and_then(|rest| rest.split('/').next())
 }
 
 /// Refuses the way to another interview. An id that is written in another way is another one.
 pub(crate) fn stays(interview: InterviewId, path: &str) -> Result<(), Refusal> {
-    let asked = path.strip_prefix(INTERVIEWS).and_then(|rest| rest.split('/').next());
-    match asked.is_none_or(|asked| asked.parse() == Ok(interview)) {
+    match interview_segment(path).is_none_or(|asked| asked.parse() == Ok(interview)) {
         true => Ok(()),
         false => Err(Refusal::not_found("interview")),
     }

@@ -14,20 +14,35 @@ use super::arrival::RequestId;
 use super::caller::Caller;
 use super::error::Error;
 
+/// Where a request came from, as the audit log records it.
+#[derive(Clone)]
+pub(crate) struct Origin {
+    pub(super) request_id: Option<String>,
+    pub(super) from: Option<String>,
+}
+
+impl From<&Extensions> for Origin {
+    fn from(extensions: &Extensions) -> Origin {
+        let request_id = extensions.get::<RequestId>().map(|id| id.0.clone());
+        Origin { request_id, from: address::network(extensions) }
+    }
+}
+
 /// Writes down that somebody has taken something away.
 pub(crate) async fn witness(
     app: &Shared,
     caller: &Caller,
-    extensions: &Extensions,
+    origin: impl Into<Origin>,
     what: Witnessed,
     subject: String,
 ) -> Result<(), Error> {
+    let Origin { request_id, from } = origin.into();
     let envelope = Envelope {
         v: ENVELOPE_VERSION,
         at: app.replica.now(),
         by: caller.person_id(),
-        request_id: extensions.get::<RequestId>().map(|id| id.0.clone()),
-        from: address::network(extensions),
+        request_id,
+        from,
         once: None,
         command: Command::Witness { what, subject },
     };

@@ -10,6 +10,7 @@
 mod findings;
 mod in_words;
 mod judgement;
+mod shared;
 mod timeline;
 
 use std::collections::BTreeMap;
@@ -331,12 +332,14 @@ fn summary(answers: &[AnsweredItem]) -> BTreeMap<String, Option<Milli>> {
         }
     }
     let count: usize = answers.iter().map(|answer| answer.analysis.conflicts.len()).sum();
-    // One answer alone has nothing to be consistent with, unless a conflict with the CV was found.
-    let comparable = answers.len() > 1 || count > 0;
-    let cost = CONFLICT_COST * i64::try_from(count).unwrap_or(i64::MAX / CONFLICT_COST);
-    let consistency = comparable.then(|| Milli::whole((100 - cost.min(100)).max(0)));
-    names.insert("consistency".to_owned(), consistency);
+    names.insert("consistency".to_owned(), consistency(answers.len(), count));
     names
+}
+
+fn consistency(answers: usize, conflicts: usize) -> Option<Milli> {
+    let cost = CONFLICT_COST * conflicts.min(100) as i64;
+    // One answer alone has nothing to be consistent with, unless a conflict with the CV was found.
+    (answers > 1 || conflicts > 0).then(|| Milli::whole((100 - cost).max(0)))
 }
 
 fn conflicts(answers: &[AnsweredItem]) -> Vec<ReportConflict> {

@@ -3,6 +3,8 @@
 //! A room's loop is started by the first who wants in and ends a while after the last has left. The
 //! hub listens to what the log applies and tells the rooms that are here.
 
+mod applied;
+
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Instant;
@@ -11,14 +13,11 @@ use tokio::sync::{mpsc, oneshot};
 
 use crate::auth::ticket::Holder;
 use crate::cluster::{self, Replica};
-use crate::domain::command::{Command, Envelope, Hire, Outcome};
-use crate::domain::event::{Event, Happening};
-use crate::domain::id::{ConnectionId, InterviewId, PersonId, SessionId};
+use crate::domain::event::Event;
+use crate::domain::id::{ConnectionId, InterviewId};
 use crate::domain::limit;
 use crate::pool::{Asker, Who};
-use crate::store::query;
-use crate::store::state::Applied;
-use crate::telemetry::metrics::{Metrics, ShareLink};
+use crate::telemetry::metrics::Metrics;
 
 use super::answer::Analyst;
 use super::gate::{Gate, SharedRate};
@@ -199,96 +198,6 @@ impl Hub {
         }
     }
 
-    /// Called by the log for every command, in order; it must not wait.
-    fn applied(&self, envelope: &Envelope, applied: &Applied) {
-        if let Some((interview, events)) = &applied.events {
-            for event in events {
-                self.metrics().event(event.what.kind());
-                if let (Happening::Finished {}, Some(tell)) =
-                    (&event.what, self.inner.on_finished.get())
-                    && self.replica().seat() == cluster::Seat::Here
-                {
-                    tell(*interview);
-                }
-            }
-            let door = self.open().get(interview).cloned();
-            if let Some(door) = door {
-                // If it is full the room will see the gap and read the store.
-                let _ = door.commits.try_send(Arc::new(events.clone()));
-                let request_id = envelope.request_id.as_deref();
-                tracing::debug!(request_id, %interview, events = events.len(), "a room is told");
-            }
-        }
-        let refused = matches!(applied.outcome, None | Some(Outcome::Refused { .. }));
-        if refused {
-            return;
-        }
-        match &envelope.command {
-            Command::CloseSession { session } => self.end_session(*session),
-            Command::RefreshSession { session, .. } if applied.outcome == Some(Outcome::Done) => {
-                self.end_session(*session);
-            }
-            Command::ChangePerson { person, disabled: Some(true), .. } => {
-                self.end_person(*person, None);
-            }
-            Command::SetContext { person, context } => {
-                let (person, intensity) = (*person, context.assist_intensity);
-                self.tell_all(|| Input::Assist(person, intensity));
-            }
-            Command::Consent { interview, person, given, .. } => {
-                let door = self.open().get(interview).cloned();
-                if let Some(door) = door {
-                    tell(door.inputs, Input::Consent(*person, *given));
-                }
-            }
-            Command::Share { .. } if !is_again(applied) => {
-                self.metrics().share_link(ShareLink::Made);
-            }
-            Command::Unshare { .. } if !is_again(applied) => {
-                self.metrics().share_link(ShareLink::Revoked);
-            }
-            Command::Erase { person, .. } => self.look_again(Some(*person)),
-            Command::Expire(_) => self.look_again(None),
-            // Who is let in reads the time that holds now.
-            Command::Hire(step) if matches!(**step, Hire::Appoint { .. }) => self.look_again(None),
-            Command::ChangePassword { person, keep, .. } => self.end_person(*person, *keep),
-            // A new password ends every older login.
-            Command::AcceptInvite { person, session, .. } => {
-                self.end_person(*person, Some(session.id));
-            }
-            _ => {}
-        }
-    }
-
-    /// Something was erased: each room here is compared with its rows. Who has gone is told before,
-    /// in one go, so that they hear that their login has ended and not that somebody removed them.
-    fn look_again(&self, gone: Option<PersonId>) {
-        for (interview, door) in self.open().iter() {
-            let (interview, inputs) = (*interview, door.inputs.clone());
-            let replica = self.replica().clone();
-            tokio::spawn(async move {
-                if let Some(person) = gone {
-                    let _ = inputs.send(Input::PersonGone(person, None)).await;
-                }
-                let read = move |db: &query::Connection| query::room::load(db, interview);
-                match replica.read(read).await {
-                    Ok(now) => {
-                        let _ = inputs.send(Input::Erased(now.map(Box::new))).await;
-                    }
-                    Err(fault) => tracing::error!(%fault, %interview, "a room was not looked at"),
-                }
-            });
-        }
-    }
-
-    fn end_session(&self, session: SessionId) {
-        self.tell_all(|| Input::SessionEnded(session));
-    }
-
-    fn end_person(&self, person: PersonId, but: Option<SessionId>) {
-        self.tell_all(|| Input::PersonGone(person, but));
-    }
-
     fn tell_all(&self, input: impl Fn() -> Input) {
         for door in self.open().values() {
             tell(door.inputs.clone(), input());
@@ -298,11 +207,6 @@ impl Hub {
     fn open(&self) -> MutexGuard<'_, HashMap<InterviewId, Door>> {
         self.inner.rooms.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-/// Whether it was done before, under the same key.
-fn is_again(applied: &Applied) -> bool {
-    matches!(applied.outcome, Some(Outcome::Replayed { .. }))
 }
 
 /// Rare, and it must arrive: it waits in a task of its own if the room is busy.

@@ -217,6 +217,10 @@ impl Task {
                     self.presence_changed();
                 }
             }
+            Input::Barred(person) => {
+                self.roster.dismiss(Bye::Removed, || None, |c| c.person == person);
+                self.presence_changed();
+            }
             Input::Assist(person, intensity) => self.assist(person, intensity),
             Input::Consent(person, true) => {
                 self.declined.remove(&person);

@@ -136,6 +136,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0014_kinds.down.sql")),
         about: "what questions ask for, where their kits say it",
     },
+    Migration {
+        name: "0015_access",
+        sql: include_str!("../../migrations/state/0015_access.sql"),
+        down: Some(include_str!("../../migrations/state/0015_access.down.sql")),
+        about: "replaceable guest links, shares that end with their token, deleting kits",
+    },
 ];
 
 /// How many of the journal's migrations the last release at each level knew, from level 1 on: as

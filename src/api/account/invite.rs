@@ -1,27 +1,30 @@
 //! Links that let somebody in: an invitation or a reset makes them the person, with a password of
 //! their own; a link into one interview opens that one and nothing else.
+//!
+//! **Invariant:** a link that staff other than admins can copy never sets a password.
 
 use axum::Json;
 use axum::extract::State;
+use axum::http::StatusCode;
 use axum::response::Response;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::auth::password::check_strength;
-use crate::auth::secret::Purpose;
-use crate::domain::command::Command;
+use crate::auth::secret::{Named, Purpose};
+use crate::domain::command::{Command, Outcome};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::person::{BY_INTERVIEW, Person};
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text;
 use crate::store::query;
 
-use crate::api::account::sign_in::{new_session, signed_in_or};
+use crate::api::account::sign_in::{new_session, signed_in_with};
 use crate::http::app::{App, Shared};
 use crate::http::body::Write;
 use crate::http::error::Error;
-use crate::http::visit;
+use crate::http::visit::{self, Audience};
 
 /// The token of a link.
 #[derive(Deserialize, ToSchema)]
@@ -42,6 +45,9 @@ pub(crate) struct AcceptBody {
     display_name: Option<String>,
 }
 
+const PASSWORD_NOT_SET: &str = "the password was not saved, because staff can copy this link; \
+    for an account, use the link in the invitation email or ask an admin for an invitation";
+
 /// Whom a link lets in, and where to.
 struct Opened {
     person: Person,
@@ -49,8 +55,10 @@ struct Opened {
     generation: u32,
     /// The only interview that it opens, with its title.
     only: Option<(InterviewId, String)>,
-    /// Whether they may say who they are and choose a password.
+    /// Whether they may say who they are.
     joins: bool,
+    /// Whether they may choose a password.
+    sets_password: bool,
 }
 
 pub(crate) async fn show(
@@ -58,7 +66,7 @@ pub(crate) async fn show(
     // It writes nothing, but its body is read as strictly as that of a write.
     asked: Write<InviteBody>,
 ) -> Result<Json<Value>, Error> {
-    let Opened { person, only, joins, .. } = opened(&app, &asked.body.token).await?;
+    let Opened { person, only, joins, sets_password, .. } = opened(&app, &asked.body.token).await?;
     let identity = app.replica.read(query::cluster::identity).await?;
     let expires_at = person.invite_expires_at.filter(|_| only.is_none());
     Ok(Json(json!({
@@ -68,6 +76,7 @@ pub(crate) async fn show(
         "expires_at": expires_at,
         "interview": only.map(|(id, title)| json!({"id": id, "title": title})),
         "joins": joins,
+        "sets_password": sets_password,
     })))
 }
 
@@ -76,18 +85,31 @@ pub(crate) async fn accept(
     write: Write<AcceptBody>,
 ) -> Result<Response, Error> {
     // A used link still says whose it is: who asks again with the same password gets in again.
-    let named = app.secrets.open_link_into(Purpose::Invite, &write.body.token);
-    let (write, only) = match named {
-        Some((person, _, only)) => (write.of(&app, PersonId(person))?, only),
+    let (write, only) = match named(&app, &write.body.token) {
+        Some(((person, _, only), _)) => (write.of(&app, PersonId(person))?, only),
         None => (write.without_key(), None),
     };
     let done = write.run(&app, async || come_in(&app, &write).await).await?;
-    signed_in_or(&app, done, only)
+    let Outcome::SignedIn { person, session } = &done.outcome else { return Err(gone().into()) };
+    // Older clients send a password with every link. They get their guest session, and are told.
+    let notes = match write.body.password.is_some() && !person.joined {
+        true => json!({"password_set": false, "notice": PASSWORD_NOT_SET}),
+        false => json!({"password_set": write.body.password.is_some()}),
+    };
+    Ok(signed_in_with(&app, &done, StatusCode::OK, (person, session), only, notes))
+}
+
+/// What a link names, and who could see it.
+fn named(app: &App, token: &str) -> Option<(Named, Audience)> {
+    let open = |purpose, audience| Some((app.secrets.open_link_into(purpose, token)?, audience));
+    open(Purpose::Invite, Audience::Staff)
+        .or_else(|| open(Purpose::PrivateInvite, Audience::Private))
 }
 
 async fn come_in(app: &Shared, write: &Write<AcceptBody>) -> Result<Command, Error> {
     let body = &write.body;
-    let Opened { person, generation, only, joins } = opened(app, &body.token).await?;
+    let Opened { person, generation, only, joins, sets_password } =
+        opened(app, &body.token).await?;
     let session = new_session(app, person.id);
     let display_name = text::optional_name("display_name", body.display_name.as_deref())?;
     if !joins && (body.password.is_some() || display_name.is_some()) {
@@ -96,7 +118,7 @@ async fn come_in(app: &Shared, write: &Write<AcceptBody>) -> Result<Command, Err
                       for an invitation";
         return Err(Refusal::conflict(detail).into());
     }
-    let Some(password) = &body.password else {
+    let Some(password) = body.password.as_ref().filter(|_| sets_password) else {
         if only.is_none() {
             return Err(Refusal::field("password", "choose one").into());
         }
@@ -116,24 +138,25 @@ async fn come_in(app: &Shared, write: &Write<AcceptBody>) -> Result<Command, Err
 
 /// What a link opens, if it holds.
 async fn opened(app: &App, token: &str) -> Result<Opened, Error> {
-    let named = app.secrets.open_link_into(Purpose::Invite, token).ok_or_else(gone)?;
+    let (named, audience) = named(app, token).ok_or_else(gone)?;
     let (id, generation, only) = (PersonId(named.0), named.1, named.2);
     let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
     let person = person.ok_or_else(gone)?;
     if let Some(interview) = only {
-        return into_interview(app, person, interview).await;
+        return into_interview(app, person, (interview, generation), audience).await;
     }
     let holds = person.invite_generation == generation && !person.disabled;
     if !holds || !person.is_invited(app.replica.now()) {
         return Err(gone().into());
     }
-    Ok(Opened { person, generation, only: None, joins: true })
+    Ok(Opened { person, generation, only: None, joins: true, sets_password: true })
 }
 
 async fn into_interview(
     app: &App,
     person: Person,
-    interview: InterviewId,
+    (interview, link_generation): (InterviewId, u32),
+    audience: Audience,
 ) -> Result<Opened, Error> {
     if person.joined && !person.disabled {
         let detail = "you have an account by now: sign in with your e-mail address and password, \
@@ -142,7 +165,8 @@ async fn into_interview(
     }
     let id = person.id;
     let read = move |db: &query::Connection| {
-        let visit = query::person::visit(db, id, interview)?;
+        let is_current = query::guest::link_generation(db, interview, id)? == link_generation;
+        let visit = query::person::visit(db, id, interview)?.filter(|_| is_current);
         let title = query::room::load(db, interview)?.map(|room| room.plan.title);
         Ok((visit, title, query::person::is_elsewhere(db, id, interview)?))
     };
@@ -155,7 +179,8 @@ async fn into_interview(
     // Nobody but the owner of this interview has had to do with the account: it is theirs who come.
     let joins = person.invite_expires_at == Some(BY_INTERVIEW) && !elsewhere;
     let generation = person.invite_generation;
-    Ok(Opened { person, generation, only: Some((interview, title)), joins })
+    let sets_password = joins && audience == Audience::Private;
+    Ok(Opened { person, generation, only: Some((interview, title)), joins, sets_password })
 }
 
 fn gone() -> Refusal {

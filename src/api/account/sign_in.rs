@@ -169,8 +169,20 @@ pub(crate) fn signed_in(
     app: &App,
     done: &Done,
     status: StatusCode,
+    login: (&Person, &Session),
+    only: Option<InterviewId>,
+) -> Response {
+    signed_in_with(app, done, status, login, only, json!({}))
+}
+
+/// The same, with the fields of the object `body` added to the response.
+pub(crate) fn signed_in_with(
+    app: &App,
+    done: &Done,
+    status: StatusCode,
     (person, session): (&Person, &Session),
     only: Option<InterviewId>,
+    mut body: Value,
 ) -> Response {
     let now = app.replica.now();
     let begun = session.expires_at.plus_ms(-app.login_seconds * 1_000);
@@ -179,13 +191,11 @@ pub(crate) fn signed_in(
     let token =
         app.secrets.sign_access(person.id, (session.id, only), person.role, at, &app.issuer);
     let refresh = (session.id.0, session.generation, only);
-    let body = json!({
-        "access_token": token,
-        "token_type": "Bearer",
-        "expires_in": limit::ACCESS_TOKEN_SECONDS,
-        "refresh_token": app.secrets.link_into(Purpose::Refresh, refresh),
-        "person": view(person),
-    });
+    body["access_token"] = json!(token);
+    body["token_type"] = json!("Bearer");
+    body["expires_in"] = json!(limit::ACCESS_TOKEN_SECONDS);
+    body["refresh_token"] = json!(app.secrets.link_into(Purpose::Refresh, refresh));
+    body["person"] = view(person);
     let mut response = done.response(status, Json(body));
     put_login_cookies(app, response.headers_mut(), session, only);
     response
@@ -229,11 +239,7 @@ async fn login_command(app: &Shared, body: &LoginBody) -> Result<Command, Error>
     }
 }
 
-pub(crate) fn signed_in_or(
-    app: &App,
-    done: Done,
-    only: Option<InterviewId>,
-) -> Result<Response, Error> {
+fn signed_in_or(app: &App, done: Done, only: Option<InterviewId>) -> Result<Response, Error> {
     match &done.outcome {
         Outcome::SignedIn { person, session } => {
             Ok(signed_in(app, &done, StatusCode::OK, (person, session), only))

@@ -130,7 +130,11 @@ fn rows(
     kit_id: Option<&str>,
 ) -> Result<Rows, Fault> {
     let mut found = Vec::new();
+    let hidden = query::applicant::hidden_interviews(db, viewer.id)?;
     for interview in query::scorecard::rated(db, period, limit::RATED_INTERVIEWS_MAX)? {
+        if hidden.contains(&interview) {
+            continue;
+        }
         let Some(room) = query::room::load(db, interview)? else { continue };
         let standing = query::scorecard::standing(db, interview)?;
         if may(viewer, Action::Cards(OnCards::Read, &room, &standing)).is_err() {

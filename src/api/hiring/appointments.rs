@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 
 use axum::Json;
-use axum::extract::{Path, State};
-use axum::http::{StatusCode, header};
+use axum::extract::{Path, Query, State};
+use axum::http::{Extensions, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::cluster::fresh;
 use crate::domain::appointment::Appointment;
 use crate::domain::command::{Command, Hire, Outcome};
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
+use crate::domain::id::{InterviewId, PersonId, PositionId, QuestionId};
 use crate::domain::interview::{Kind, Member, Part, Plan, Question};
 use crate::domain::kit::Kit;
-use crate::domain::may::{Action, InRoom, may};
+use crate::domain::may::InRoom;
 use crate::domain::position::Round;
 use crate::domain::refusal::{Code, FieldError, Refusal};
 use crate::domain::room::Act;
@@ -25,10 +25,11 @@ use crate::http::app::Shared;
 use crate::http::body::Write;
 use crate::http::caller::Caller;
 use crate::http::error::Error;
-use crate::http::letter::{Occasion, occasion};
 use crate::http::site::Site;
-use crate::store::query::{self, Connection, appointment::StoredDelivery};
+use crate::http::witness::Origin;
+use crate::store::query::{self, Connection};
 
+use super::appointment_view::{of, view};
 use super::deliveries;
 use super::positions::{existing, position_id};
 use crate::api::interview::appointment::{Wanted, checked, pinned};
@@ -71,15 +72,25 @@ pub(crate) struct ScheduleBody {
     interviewers: Option<Vec<PersonId>>,
 }
 
+/// Which parts of an appointment are wanted.
+#[derive(Deserialize)]
+pub(crate) struct AppointmentQuery {
+    /// `false` leaves out the emails and their guest links, so that no view of a link is audited.
+    letters: Option<bool>,
+}
+
 pub(crate) async fn show(
     State(app): State<Shared>,
     site: Site,
     caller: Caller,
+    extensions: Extensions,
     Path(id): Path<String>,
+    Query(wanted): Query<AppointmentQuery>,
 ) -> Result<Json<Value>, Error> {
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, InRoom::See).await?;
-    Ok(Json(view(&app, &site, &caller, room.plan.id).await?))
+    let origin = wanted.letters.unwrap_or(true).then(|| Origin::from(&extensions));
+    Ok(Json(view(&app, &site, &caller, origin, room.plan.id).await?))
 }
 
 /// The appointment for people's calendars: the same one as long as it lives.
@@ -124,7 +135,10 @@ pub(crate) async fn replace(
     let tell = deliveries::letters(&app, interview, event, room.members.keys().copied());
     let appoint = async || Ok(Command::Hire(Box::new(Hire::Appoint { appointment, tell })));
     let done = write.run(&app, appoint).await?;
-    Ok(done.response(StatusCode::OK, Json(view(&app, &site, &write.caller, interview).await?)))
+    Ok(done.response(
+        StatusCode::OK,
+        Json(view(&app, &site, &write.caller, Some(write.origin()), interview).await?),
+    ))
 }
 
 /// Makes the interview of a candidate in a round, with everybody in it.
@@ -164,7 +178,7 @@ pub(crate) async fn schedule(
     if !app.replica.read(move |db| query::position::has_applicant(db, of, who)).await? {
         unfit.push(wrong("candidate", "is no candidate of this position; add them first"));
     }
-    unfit.extend(unfit_hosts(&app, &hosts).await?);
+    unfit.extend(unfit_hosts(&app, of, &hosts).await?);
     if !unfit.is_empty() {
         return Err(Refusal::fields(unfit).into());
     }
@@ -178,7 +192,7 @@ pub(crate) async fn schedule(
     let Outcome::Interview { interview } = done.outcome else { return Err(strange()) };
     wanted.interview = interview;
     fill(&app, &write, lead, interview, &hosts, checked(wanted)?).await?;
-    let body = Json(view(&app, &site, &write.caller, interview).await?);
+    let body = Json(view(&app, &site, &write.caller, Some(write.origin()), interview).await?);
     Ok(done.response(StatusCode::CREATED, body))
 }
 
@@ -266,124 +280,22 @@ fn of_round(mut kit: Kit, round: &Round) -> Kit {
 
 async fn unfit_hosts(
     app: &Shared,
+    position: PositionId,
     hosts: &BTreeSet<PersonId>,
 ) -> Result<Option<FieldError>, Error> {
     let hosts = hosts.clone();
     let read = move |db: &Connection| {
         let staff: BTreeSet<PersonId> =
             query::person::staff(db)?.iter().map(|one| one.id).collect();
-        Ok(hosts.iter().find(|host| !staff.contains(host)).copied())
+        for host in hosts {
+            if !staff.contains(&host) {
+                return Ok(Some(format!("{host} is nobody who interviews here")));
+            }
+            if query::applicant::hidden_positions(db, host)?.contains(&position) {
+                return Ok(Some(format!("{host} applies for this position; choose another")));
+            }
+        }
+        Ok(None)
     };
-    let strange = app.replica.read(read).await?;
-    Ok(strange.map(|id| wrong("interviewers", format!("{id} is nobody who interviews here"))))
-}
-
-async fn of(app: &Shared, interview: InterviewId) -> Result<Occasion, Error> {
-    let found = app.replica.read(move |db| occasion(db, interview)).await?;
-    let detail = "this interview has no date; a live one gets it by PUT of its appointment, a \
-                  practice by `scheduled_at` when it is made";
-    Ok(found.ok_or_else(|| Refusal::conflict(detail))?)
-}
-
-async fn view(
-    app: &Shared,
-    site: &Site,
-    caller: &Caller,
-    interview: InterviewId,
-) -> Result<Value, Error> {
-    let viewer = caller.person()?;
-    let occasion = of(app, interview).await?;
-    let appointment = occasion.appointed.appointment.clone();
-    // Letters hold links that let their reader in: programs get none.
-    let leads = caller.in_person().is_ok()
-        && may(viewer, Action::Room(InRoom::Arrange, &occasion.room)).is_ok();
-    let staff = occasion.room.part(viewer.id) != Some(Part::Candidate);
-    let read = move |db: &Connection| {
-        let position = match appointment.position.filter(|_| staff) {
-            Some(id) => query::position::by_id(db, id)?,
-            None => None,
-        };
-        Ok((position.map(|one| one.position), query::appointment::letters(db, interview)?))
-    };
-    let (position, sent) = app.replica.read(read).await?;
-    let people: Vec<Value> = occasion
-        .people
-        .iter()
-        .map(|(person, part)| {
-            json!({"person_id": person.id, "display_name": person.display_name, "part": part})
-        })
-        .collect();
-    let appointment = &occasion.appointed.appointment;
-    let round = position.as_ref().and_then(|one| one.round(appointment.round.as_deref()?));
-    let mut view = json!({
-        "interview_id": interview,
-        "title": occasion.room.plan.title,
-        "starts_at": appointment.starts_at,
-        "ends_at": appointment.ends_at(),
-        "minutes": appointment.minutes,
-        "time_zone": appointment.time_zone,
-        "place": appointment.place,
-        "state": occasion.room.state,
-        "sequence": occasion.appointed.sequence,
-        "position": position.as_ref().map(|one| json!({"id": one.id, "title": one.title})),
-        "round": round.map(|round| &round.title),
-        "people": people,
-    });
-    if leads {
-        let others = occasion.people.iter().filter(|(person, _)| person.id != viewer.id);
-        let letters = others.filter_map(|(person, _)| {
-            let letter = occasion.letter(app, &site.0, person.id)?;
-            let (mail, why) = sent_state(app.post.sends_mail(), &sent, person.id);
-            Some(json!({
-                "person_id": person.id, "display_name": person.display_name, "email": person.email,
-                "subject": letter.subject, "text": letter.text, "mail": mail, "why": why,
-            }))
-        });
-        view["letters"] = letters.collect();
-    }
-    Ok(view)
-}
-
-/// What became of the newest letter to somebody.
-fn sent_state(
-    sends: bool,
-    sent: &[StoredDelivery],
-    person: PersonId,
-) -> (&'static str, Option<String>) {
-    match sent.iter().find(|one| one.person == Some(person)) {
-        Some(one) if one.again_at.is_some() => ("waiting", one.error.clone()),
-        Some(StoredDelivery { error: Some(why), .. }) => ("failed", Some(why.clone())),
-        Some(_) => ("sent", None),
-        // The time was set when no letters were sent here, or it has made room for newer ones.
-        None if sends => ("none", None),
-        None => ("off", None),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use uuid::Uuid;
-
-    use super::*;
-    use crate::domain::time::Time;
-
-    #[test]
-    fn only_a_letter_that_there_is_waits() {
-        let person = |n| PersonId(Uuid::from_u128(n));
-        let letter = StoredDelivery {
-            id: Uuid::from_u128(1),
-            interview: InterviewId(Uuid::from_u128(2)),
-            event: "appointment".to_owned(),
-            person: Some(person(3)),
-            hook: None,
-            at: Time(0),
-            attempts: 0,
-            again_at: Some(Time(0)),
-            error: None,
-        };
-        let sent = [letter];
-        assert_eq!(sent_state(true, &sent, person(3)), ("waiting", None));
-        assert_eq!(sent_state(true, &sent, person(4)), ("none", None));
-        assert_eq!(sent_state(false, &sent, person(4)), ("off", None));
-    }
+    Ok(app.replica.read(read).await?.map(|detail| wrong("interviewers", detail)))
 }

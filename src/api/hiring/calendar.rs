@@ -12,13 +12,14 @@ use crate::auth::rate::{Attempt, Network};
 use crate::auth::secret::Purpose;
 use crate::cluster::fresh;
 use crate::domain::command::{Command, Hire};
+use crate::domain::id::SessionId;
 use crate::domain::interview::State as InterviewState;
 use crate::domain::limit;
 use crate::domain::refusal::Refusal;
 use crate::http::address;
 use crate::http::app::{App, Shared};
 use crate::http::body::{Empty, Write};
-use crate::http::caller::Caller;
+use crate::http::caller::{Caller, login};
 use crate::http::error::Error;
 use crate::http::limits;
 use crate::http::site::Site;
@@ -35,7 +36,7 @@ pub(crate) async fn show(
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
-    Ok(Json(json!({"url": id.map(|id| url(&app, &site, id))})))
+    Ok(Json(json!({"url": id.map(|id| url(&app, &site, id, caller.api_token()))})))
 }
 
 /// A new address; an earlier one ends.
@@ -50,7 +51,7 @@ pub(crate) async fn open(
     let done = write.run(&app, open).await?;
     let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
     let id = id.ok_or_else(|| Refusal::not_found("calendar"))?;
-    Ok(done.response(StatusCode::CREATED, Json(json!({"url": url(&app, &site, id)}))))
+    Ok(done.response(StatusCode::CREATED, Json(json!({"url": url(&app, &site, id, None)}))))
 }
 
 pub(crate) async fn close(
@@ -62,8 +63,9 @@ pub(crate) async fn close(
     Ok(done.response(StatusCode::NO_CONTENT, ()))
 }
 
-fn url(app: &App, site: &Site, id: Uuid) -> String {
-    let token = app.secrets.link(Purpose::Calendar, id, 0);
+/// The URL of a feed. An API token gets a URL of its own, which ends when the token does.
+fn url(app: &App, site: &Site, id: Uuid, api_token: Option<SessionId>) -> String {
+    let token = app.secrets.link_bound(Purpose::Calendar, id, api_token);
     format!("{}/api/v1/calendars/{token}", site.0)
 }
 
@@ -78,12 +80,17 @@ pub(crate) async fn read(
     let gone = || Refusal::not_found("calendar");
     // Some programs want a name that ends so.
     let token = token.strip_suffix(".ics").unwrap_or(&token);
-    let (id, _) = app.secrets.open_link(Purpose::Calendar, token).ok_or_else(gone)?;
+    let (id, api_token) = app.secrets.open_link_bound(Purpose::Calendar, token).ok_or_else(gone)?;
+    if let Some(session) = api_token {
+        login(&app, session).await?.ok_or_else(gone)?;
+    }
     let after = app.replica.now().plus_ms(-PAST_MS);
     let read = move |db: &query::Connection| {
         let Some(person) = query::appointment::calendar_of(db, id)? else { return Ok(None) };
         let open = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
-        let ahead = query::appointment::ahead(db, person, after, limit::PAGE_ITEMS_MAX)?;
+        let mut ahead = query::appointment::ahead(db, person, after, limit::PAGE_ITEMS_MAX)?;
+        let hidden = query::applicant::hidden_interviews(db, person)?;
+        ahead.retain(|(one, ..)| !hidden.contains(&one.appointment.interview));
         Ok(open.then_some(ahead))
     };
     let found = app.replica.read(read).await?.ok_or_else(gone)?;

@@ -75,7 +75,9 @@ pub(super) fn decided(
     room: &Room,
     standing: &Standing,
 ) -> Result<Vec<Decided>, Fault> {
-    let open = may(viewer, Action::Cards(OnCards::Read, room, standing)).is_ok();
+    let may = |action| may(viewer, Action::Cards(action, room, standing)).is_ok();
+    // When no card is still due, there is no rating left that a decision could bias.
+    let open = may(OnCards::Read) || (may(OnCards::Decide) && standing.missing(room).is_empty());
     let mut decisions = query::scorecard::decisions(db, room.plan.id)?;
     decisions.retain(|one| open || one.by == viewer.id);
     Ok(decisions)

@@ -10,6 +10,7 @@ use crate::domain::command::Delivery;
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::limit;
 use crate::http::app::{App, Shared};
+use crate::http::caller::Caller;
 use crate::http::error::Error;
 use crate::store::query;
 
@@ -45,8 +46,16 @@ pub(super) fn letters(
     people.into_iter().map(to).collect()
 }
 
-pub(crate) async fn log(State(app): State<Shared>) -> Result<Json<Value>, Error> {
-    let read = |db: &query::Connection| query::appointment::log(db, limit::PAGE_ITEMS_MAX);
+pub(crate) async fn log(State(app): State<Shared>, caller: Caller) -> Result<Json<Value>, Error> {
+    let viewer = caller.person_id();
+    let read = move |db: &query::Connection| {
+        let mut log = query::appointment::log(db, limit::PAGE_ITEMS_MAX)?;
+        if let Some(viewer) = viewer {
+            let hidden = query::applicant::hidden_interviews(db, viewer)?;
+            log.retain(|one| !hidden.contains(&one.interview));
+        }
+        Ok(log)
+    };
     let log = app.replica.read(read).await?;
     let items: Vec<Value> = log
         .iter()

@@ -68,7 +68,8 @@ pub(crate) async fn show(
         Some(id) => Some(existing(&app, caller.person()?, position_id(id)?).await?.position.id),
         None => None,
     };
-    let read = move |db: &Connection| decided(db, position);
+    let viewer = caller.person()?.id;
+    let read = move |db: &Connection| decided(db, viewer, position);
     let (people, unknown) = app.replica.read(read).await?;
     let divisions = [
         divide("sex", "Sex", &people, |one| Some([one.sex?.label(), ""])),
@@ -91,10 +92,20 @@ pub(crate) async fn show(
 /// not.
 fn decided(
     db: &Connection,
+    viewer: PersonId,
     position: Option<PositionId>,
 ) -> Result<(Vec<(Demographics, bool)>, usize), crate::store::Fault> {
     let said: BTreeMap<PersonId, Demographics> = query::visit::all_demographics(db, position)?;
-    let outcomes = query::position::outcomes(db, position)?;
+    let mut outcomes = query::position::outcomes(db, position)?;
+    // The totals over all positions leave out those that the viewer applies for.
+    let hidden = query::applicant::hidden_positions(db, viewer)?;
+    for hidden in hidden.into_iter().filter(|_| position.is_none()) {
+        for outcome in query::position::outcomes(db, Some(hidden))? {
+            if let Some(at) = outcomes.iter().position(|other| *other == outcome) {
+                outcomes.swap_remove(at);
+            }
+        }
+    }
     let all = outcomes.len();
     let known: Vec<(Demographics, bool)> = outcomes
         .into_iter()

@@ -12,9 +12,10 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::cluster::fresh;
-use crate::domain::command::{Command, Hire, Visit};
+use crate::domain::command::{Access, Command, Hire, Visit};
 use crate::domain::id::{ContestId, InterviewId, PersonId};
 use crate::domain::interview::Part;
+use crate::domain::level::ACCESS;
 use crate::domain::limit;
 use crate::domain::may::{InRoom, OnCards};
 use crate::domain::privacy::Kept;
@@ -214,7 +215,7 @@ pub(crate) async fn demographics(
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let room = room_for(&app, interview_id(&id)?, person, InRoom::SpeakForSelf).await?;
-    form(&app, room.plan.id, person).await
+    form(&app, room.plan.id, &caller).await
 }
 
 pub(crate) async fn describe(
@@ -225,20 +226,23 @@ pub(crate) async fn describe(
     let person = write.caller.person()?.id;
     let room = room_for(&app, interview_id(&id)?, person, InRoom::SpeakForSelf).await?;
     let interview = room.plan.id;
-    if form(&app, interview, person).await?.0["asked"] != json!(true) {
+    if form(&app, interview, &write.caller).await?.0["asked"] != json!(true) {
         let detail = "nobody asks this here, and so nothing of it is kept";
         return Err(Refusal::conflict(detail).into());
     }
-    let step = Visit::Describe { demographics: write.body };
-    let (_, done) = say(&app, &id, &write, step).await?;
-    Ok(done.response(StatusCode::OK, form(&app, interview, person).await?))
+    let demographics = write.body;
+    let done = match write.caller.guest_session() {
+        Some(session) if app.has_schema(ACCESS).await? => {
+            let step = Box::new(Access::GuestDemographics { interview, demographics, session });
+            write.run(&app, async || Ok(Command::Access(step))).await?
+        }
+        _ => say(&app, &id, &write, Visit::Describe { demographics }).await?.1,
+    };
+    Ok(done.response(StatusCode::OK, form(&app, interview, &write.caller).await?))
 }
 
-async fn form(
-    app: &Shared,
-    interview: InterviewId,
-    person: PersonId,
-) -> Result<Json<Value>, Error> {
+async fn form(app: &Shared, interview: InterviewId, caller: &Caller) -> Result<Json<Value>, Error> {
+    let (person, guest_session) = (caller.person()?.id, caller.guest_session());
     let read = move |db: &Connection| {
         let appointed = query::appointment::of(db, interview)?;
         let position = match appointed.and_then(|one| one.appointment.position) {
@@ -246,13 +250,14 @@ async fn form(
             None => None,
         };
         let asked = position.is_some_and(|one| one.position.asks_demographics);
-        let answers = match asked {
+        let hidden = asked && query::guest::hides_demographics(db, person, guest_session)?;
+        let answers = match asked && !hidden {
             true => query::visit::demographics(db, person)?,
             false => Demographics::default(),
         };
-        Ok((asked, answers))
+        Ok((asked, hidden, answers))
     };
-    let (asked, answers) = app.replica.read(read).await?;
+    let (asked, hidden, answers) = app.replica.read(read).await?;
     let option = |id: Value, label: &str| json!({"id": id, "label": label});
     let sexes: Vec<Value> = Sex::ALL.iter().map(|one| option(json!(one), one.label())).collect();
     let ethnicities: Vec<Value> =
@@ -265,6 +270,7 @@ async fn form(
             {"id": "ethnicity", "label": "Ethnicity", "options": ethnicities},
         ],
         "answers": answers,
+        "answers_hidden": hidden,
     })))
 }
 

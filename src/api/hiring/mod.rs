@@ -2,6 +2,7 @@
 //! interviews.
 
 pub(super) mod agreement;
+mod appointment_view;
 pub(super) mod appointments;
 pub(super) mod calendar;
 pub(super) mod candidates;
@@ -10,6 +11,7 @@ pub(super) mod deliveries;
 pub(super) mod drafts;
 pub(super) mod evidence;
 pub(super) mod fairness;
+pub(super) mod guest_links;
 pub(super) mod guests;
 pub(super) mod positions;
 pub(super) mod record;

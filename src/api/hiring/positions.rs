@@ -64,17 +64,13 @@ pub(crate) async fn list(
     let viewer = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<PositionId>()?);
     let read = move |db: &Connection| {
-        let found = query::position::list(db, before, limit)?;
-        // A page with hidden ones is shorter than asked for, and still leads to the next one.
-        let last = found.last().filter(|_| found.len() == limit);
-        let next = last.map(|stored| stored.position.id);
-        let mut items = Vec::new();
-        for stored in found {
-            // Who applies for it sees it as a candidate does: not at all.
-            if !applies(db, stored.position.id, viewer)? {
-                items.push(line(db, &stored)?);
-            }
-        }
+        // An applicant sees nothing of the position, not even its id as a cursor.
+        let hidden = query::applicant::hidden_positions(db, viewer)?;
+        let mut found = query::position::list(db, before, limit + hidden.len())?;
+        found.retain(|stored| !hidden.contains(&stored.position.id));
+        found.truncate(limit);
+        let next = found.last().filter(|_| found.len() == limit).map(|stored| stored.position.id);
+        let items = found.iter().map(|stored| line(db, stored)).collect::<Result<Vec<_>, _>>()?;
         Ok(json!({"items": items, "next": next}))
     };
     Ok(Json(app.replica.read(read).await?))
@@ -218,7 +214,7 @@ fn unfit(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault>
 }
 
 fn applies(db: &Connection, position: PositionId, person: PersonId) -> Result<bool, Fault> {
-    query::position::has_applicant(db, position, person)
+    Ok(query::applicant::hidden_positions(db, person)?.contains(&position))
 }
 
 /// The position, unless there is none for this person.

@@ -27,7 +27,13 @@ const AHEAD_MS: i64 = 24 * HOUR_MS;
 
 pub(crate) async fn list(State(app): State<Shared>, caller: Caller) -> Result<Json<Value>, Error> {
     let (viewer, now) = (caller.person()?.clone(), app.replica.now());
-    let items = app.replica.read(move |db| tasks(db, &viewer, now)).await?;
+    let read = move |db: &Connection| {
+        let mut items = tasks(db, &viewer, now)?;
+        let hidden = query::applicant::hidden_interviews(db, viewer.id)?;
+        items.retain(|task| !hidden.iter().any(|id| task["interview_id"] == json!(id)));
+        Ok(items)
+    };
+    let items = app.replica.read(read).await?;
     Ok(Json(json!({"items": items, "next": null})))
 }
 

@@ -11,15 +11,16 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::auth::secret::hash_token;
-use crate::domain::command::Command;
-use crate::domain::id::PersonId;
+use crate::domain::command::{Access, Command};
+use crate::domain::id::{InterviewId, PersonId};
+use crate::domain::level::ACCESS;
 use crate::domain::may::{Action, InRoom, may};
 use crate::domain::refusal::Refusal;
 use crate::http::app::Shared;
 use crate::http::body::Write;
 use crate::http::caller::Caller;
 use crate::http::error::Error;
-use crate::store::query::{self, privacy::Consent};
+use crate::store::query;
 
 use crate::api::interview::{interview_id, room_for, room_of};
 
@@ -43,9 +44,7 @@ pub(crate) async fn show(
     let may = |action| may(person, Action::Room(action, &room)).is_ok();
     let (everybody, asked) = (may(InRoom::SeeConsents), may(InRoom::Consent));
     let only = if everybody { None } else { Some(person.id) };
-    let read = move |db: &query::Connection| query::privacy::consents(db, interview, only);
-    let answers = app.replica.read(read).await?;
-    Ok(Json(sentence(&app, asked, &answers)))
+    Ok(Json(sentence(&app, asked, interview, only).await?))
 }
 
 /// Says yes or no to it.
@@ -62,18 +61,39 @@ pub(crate) async fn answer(
         let detail = "this is not the SHA-256 of the sentence; read it again and answer that one";
         return Err(Refusal::conflict(detail).into());
     }
-    let command = async || Ok(Command::Consent { interview, person, given, text, sha256 });
-    let done = write.run(&app, command).await?;
-    let read = move |db: &query::Connection| query::privacy::consents(db, interview, Some(person));
-    let answers = app.replica.read(read).await?;
-    Ok(done.response(StatusCode::OK, Json(sentence(&app, true, &answers))))
+    let command = match write.caller.guest_session() {
+        Some(session) if app.has_schema(ACCESS).await? => {
+            let step = Access::GuestConsent { interview, person, given, text, sha256, session };
+            Command::Access(Box::new(step))
+        }
+        _ => Command::Consent { interview, person, given, text, sha256 },
+    };
+    let done = write.run(&app, async || Ok(command)).await?;
+    Ok(done.response(StatusCode::OK, Json(sentence(&app, true, interview, Some(person)).await?)))
 }
 
-fn sentence(app: &Shared, asked: bool, answers: &[Consent]) -> Value {
-    let said: BTreeMap<PersonId, bool> =
-        answers.iter().map(|answer| (answer.person, answer.given)).collect();
-    let now: Vec<Value> =
-        said.iter().map(|(person, given)| json!({"person_id": person, "given": given})).collect();
+/// The sentence with the answers of all candidates, or of one.
+async fn sentence(
+    app: &Shared,
+    asked: bool,
+    interview: InterviewId,
+    only: Option<PersonId>,
+) -> Result<Value, Error> {
+    let read = move |db: &query::Connection| {
+        let answers = query::privacy::consents(db, interview, only)?;
+        let latest: BTreeMap<PersonId, bool> =
+            answers.iter().map(|answer| (answer.person, answer.given)).collect();
+        let mut now = Vec::new();
+        for (person, given) in latest {
+            let mut line = json!({"person_id": person, "given": given});
+            if query::guest::consent_reversed(db, interview, person)? {
+                line["reversed_on_another_device"] = json!(true);
+            }
+            now.push(line);
+        }
+        Ok((answers, now))
+    };
+    let (answers, now) = app.replica.read(read).await?;
     let all: Vec<Value> = answers
         .iter()
         .map(|answer| {
@@ -83,11 +103,11 @@ fn sentence(app: &Shared, asked: bool, answers: &[Consent]) -> Value {
             })
         })
         .collect();
-    json!({
+    Ok(json!({
         "asked": asked,
         "text": app.consent_text,
         "sha256": hash_token(&app.consent_text),
         "now": now,
         "answers": all,
-    })
+    }))
 }

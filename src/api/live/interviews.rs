@@ -76,7 +76,13 @@ pub(crate) async fn list(
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<InterviewId>()?);
-    let read = move |db: &query::Connection| query::interview::of_member(db, person, before, limit);
+    let read = move |db: &query::Connection| {
+        let hidden = query::applicant::hidden_interviews(db, person)?;
+        let mut summaries = query::interview::of_member(db, person, before, limit + hidden.len())?;
+        summaries.retain(|summary| !hidden.contains(&summary.id));
+        summaries.truncate(limit);
+        Ok(summaries)
+    };
     let summaries = app.replica.read(read).await?;
     let open = |summary: &&Summary| caller.visits().is_none_or(|only| only == summary.id);
     let items: Vec<Value> = summaries.iter().filter(open).map(line).collect();

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::cluster::fresh;
-use crate::domain::command::{Command, Outcome};
+use crate::domain::command::{Access, Command, Outcome};
 use crate::domain::id::PersonId;
 use crate::domain::kit::{Competency, Kit, KitQuestion};
 use crate::domain::limit;
@@ -18,7 +18,7 @@ use crate::domain::refusal::Refusal;
 use crate::store::query::{self, kit::StoredDraft};
 
 use crate::http::app::Shared;
-use crate::http::body::Write;
+use crate::http::body::{Empty, Write};
 use crate::http::caller::Caller;
 use crate::http::error::Error;
 use crate::http::paging::Paging;
@@ -209,6 +209,18 @@ pub(crate) async fn replace(
     let done = write.run(&app, command).await?;
     let body = stored(&app, &done.outcome).await?;
     Ok(done.response(StatusCode::OK, Json(body)))
+}
+
+pub(crate) async fn remove(
+    State(app): State<Shared>,
+    Path(id): Path<String>,
+    write: Write<Empty>,
+) -> Result<Response, Error> {
+    if app.kits.iter().any(|kit| kit.id == id) {
+        return Err(Refusal::conflict("a built-in kit cannot be deleted").into());
+    }
+    let delete = async || Ok(Command::Access(Box::new(Access::DeleteKit { id })));
+    Ok(write.run(&app, delete).await?.response(StatusCode::NO_CONTENT, ()))
 }
 
 /// The kit with this id, and whether it is a built-in one; none that this role may not see.

@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 
 use crate::auth::secret::Purpose;
 use crate::cluster::fresh;
-use crate::domain::command::{Command, NewPerson, Outcome};
+use crate::domain::command::{Command, NewPerson, Outcome, Witnessed};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::interview::{Kind, Part};
 use crate::domain::limit;
@@ -31,7 +31,8 @@ use crate::http::body::{Empty, Write};
 use crate::http::caller::Caller;
 use crate::http::error::Error;
 use crate::http::site::Site;
-use crate::http::visit;
+use crate::http::visit::{self, Audience};
+use crate::http::witness::witness;
 
 /// A member to be: somebody with an account, or a mail address.
 #[derive(Deserialize, ToSchema)]
@@ -71,6 +72,8 @@ pub(crate) async fn add(
         let person = find_or_make(&app, &write, &wanted, part).await?;
         if part == Part::Candidate {
             shuts_out_nobody(&app, write.caller.person()?, person).await?;
+        } else {
+            refuse_applicant(&app, interview, person).await?;
         }
         Ok(command(interview, Act::AddMember { person, part }))
     };
@@ -80,7 +83,12 @@ pub(crate) async fn add(
         Some(member) => member,
         None => return Err(done.err().unwrap_or_else(|| Refusal::not_found("person").into())),
     };
-    let link = link(&app, &write.caller, interview, (&member, part));
+    // A refused request shows no link, so it must not be audited as if it had.
+    let is_member = done.is_ok() || room.part(member.id) == Some(part);
+    let link = match is_member {
+        true => link(&app, &write, interview, (&member, part)).await?,
+        false => None,
+    };
     let mut body = json!({
         "person_id": member.id, "display_name": member.display_name, "part": part,
     });
@@ -125,20 +133,51 @@ async fn shuts_out_nobody(app: &Shared, caller: &Person, person: PersonId) -> Re
     Err(Refusal::denied(detail).into())
 }
 
-/// The end of the link for somebody who cannot sign in. Programs are given none.
-fn link(
+/// An applicant can be neither interviewer nor observer in any interview for their position.
+async fn refuse_applicant(
     app: &Shared,
-    caller: &Caller,
+    interview: InterviewId,
+    person: PersonId,
+) -> Result<(), Error> {
+    let read = move |db: &query::Connection| {
+        let appointed = query::appointment::of(db, interview)?;
+        let Some(position) = appointed.and_then(|one| one.appointment.position) else {
+            return Ok(false);
+        };
+        Ok(query::applicant::hidden_positions(db, person)?.contains(&position))
+    };
+    let detail = "this person has a conflict of interest in this position; choose another";
+    match app.replica.read(read).await? {
+        true => Err(Refusal::denied(detail).into()),
+        false => Ok(()),
+    }
+}
+
+/// The path of the link for a member who cannot sign in. Showing it is audited, and API tokens are
+/// given none.
+pub(crate) async fn link<T>(
+    app: &Shared,
+    write: &Write<T>,
     interview: InterviewId,
     (member, part): (&Person, Part),
-) -> Option<String> {
-    caller.in_person().ok()?;
-    let invited = !member.joined && member.is_invited(app.replica.now());
-    if part == Part::Interviewer && invited && manages_people(caller) {
-        let token = app.secrets.link(Purpose::Invite, member.id.0, member.invite_generation);
-        return Some(format!("invite#{token}"));
+) -> Result<Option<String>, Error> {
+    let (caller, id) = (&write.caller, member.id);
+    if caller.in_person().is_err() {
+        return Ok(None);
     }
-    visit::link(app, interview, member, part)
+    let invited = !member.joined && member.is_invited(app.replica.now());
+    let link = if part == Part::Interviewer && invited && manages_people(caller) {
+        let token = app.secrets.link(Purpose::Invite, id.0, member.invite_generation);
+        Some(format!("invite#{token}"))
+    } else {
+        let read = move |db: &query::Connection| query::guest::link_generation(db, interview, id);
+        let current = (interview, app.replica.read(read).await?);
+        visit::link(app, current, (member, part), Audience::of(caller.person()?))
+    };
+    if link.is_some() {
+        witness(app, caller, write.origin(), Witnessed::LinkView, id.to_string()).await?;
+    }
+    Ok(link)
 }
 
 fn manages_people(caller: &Caller) -> bool {

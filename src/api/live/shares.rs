@@ -11,12 +11,16 @@ use utoipa::ToSchema;
 use crate::auth::rate::{Attempt, Network};
 use crate::auth::secret::{Purpose, hash_token};
 use crate::cluster::fresh;
-use crate::domain::command::{Command, Outcome};
+use crate::domain::command::{Access, Command, Outcome};
 use crate::domain::id::ShareId;
 use crate::domain::interview::Kind;
+use crate::domain::level::ACCESS;
 use crate::domain::limit;
 use crate::domain::may::InRoom;
 use crate::domain::refusal::Refusal;
+use crate::insight::Stop;
+use crate::insight::report::Report;
+use crate::store::Fault;
 use crate::store::query::{self, share::StoredShare};
 
 use crate::api::interview::{interview_id, room_for};
@@ -79,8 +83,14 @@ pub(crate) async fn create(
     let share = ShareId(fresh());
     let token_hash = hash_token(&app.secrets.link(Purpose::Share, share.0, 0));
     let expires_at = app.replica.now().plus_ms(seconds * 1_000);
-    let command = async || Ok(Command::Share { share, interview, token_hash, expires_at });
-    let done = write.run(&app, command).await?;
+    let command = match write.caller.api_token() {
+        Some(token) if app.has_schema(ACCESS).await? => {
+            let step = Access::TokenShare { share, interview, token_hash, expires_at, token };
+            Command::Access(Box::new(step))
+        }
+        _ => Command::Share { share, interview, token_hash, expires_at },
+    };
+    let done = write.run(&app, async || Ok(command)).await?;
     let Outcome::Shared { share, expires_at } = &done.outcome else {
         return Err(Refusal::not_found("interview").into());
     };
@@ -127,7 +137,13 @@ pub(crate) async fn shared(
     match app.replica.read(read).await? {
         Some((share, body)) if share.revoked_at.is_none() && share.expires_at > now => {
             app.limiter.succeeded(attempt);
-            Ok(reports::as_stored(body))
+            let redact = move |_: &Stop| {
+                let mut report: Report = serde_json::from_str(&body)?;
+                report.keep_to_this_practice();
+                Ok(serde_json::to_string(&report)?)
+            };
+            let body: Result<String, Fault> = app.analyst.desk.compute(None, redact).await?;
+            Ok(reports::as_stored(body?))
         }
         _ => Err(gone().into()),
     }

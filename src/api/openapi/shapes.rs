@@ -136,6 +136,10 @@ fn of_hiring(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value
         ("GET", "/api/v1/positions/{id}/candidates/{person}/record") => {
             vec![("format", "`json` if it is left out", one_of(["json", "csv", "html"])), stale]
         }
+        ("GET", "/api/v1/interviews/{id}/appointment") => {
+            let about = "`false` leaves out the emails and their guest links";
+            vec![("letters", about, json!({"type": "boolean"}))]
+        }
         ("GET", "/api/v1/reliability") => vec![
             ("kit_id", "Only interviews with this kit", text.clone()),
             ("from", "Ended on this day or later", text.clone()),

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::domain::limit;
 use crate::domain::refusal::Refusal;
 use crate::http::app::Shared;
+use crate::http::caller::Caller;
 use crate::http::error::Error;
 use crate::store::query::{self, audit};
 
@@ -29,8 +30,10 @@ pub(crate) struct AuditQuery {
 /// Rows: the newest first, or with `after` in their order.
 pub(crate) async fn show(
     State(app): State<Shared>,
+    caller: Caller,
     Query(wanted): Query<AuditQuery>,
 ) -> Result<Json<Value>, Error> {
+    let viewer = caller.person_id();
     let most = match wanted.limit {
         Some(0) => return Err(Refusal::field("limit", "must be at least 1").into()),
         Some(most) => most.min(limit::AUDIT_PAGE_ITEMS_MAX),
@@ -48,10 +51,14 @@ pub(crate) async fn show(
         let full = entries.len() == most;
         let next = entries.last().filter(|_| full).map(|entry| entry.seq.to_string());
         let mut items = Vec::with_capacity(entries.len());
+        let hidden = viewer.map(|id| query::applicant::hidden_interviews(db, id)).transpose()?;
+        let hidden = hidden.unwrap_or_default();
         for entry in entries {
+            // The row stays, or the hash chain could not be verified; it has ids and no words.
+            let is_hidden = entry.subject.parse().is_ok_and(|id| hidden.contains(&id));
             let mut item = json!(entry);
             // Words cannot be erased from a chain of hashes, so they lie beside it.
-            if let Some(reason) = query::scorecard::why_early(db, &entry)? {
+            if let Some(reason) = query::scorecard::why_early(db, &entry)?.filter(|_| !is_hidden) {
                 item["reason"] = json!(reason);
             }
             items.push(item);

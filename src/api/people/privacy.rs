@@ -10,7 +10,8 @@ use crate::api::account::sign_in;
 use crate::cluster::fresh;
 use crate::domain::command::{Command, Outcome, Witnessed};
 use crate::domain::id::PersonId;
-use crate::domain::level::TRUST;
+use crate::domain::level::{self, ACCESS, TRUST};
+use crate::domain::privacy::under_hold;
 use crate::domain::refusal::Refusal;
 use crate::domain::room::Act;
 use crate::http::app::Shared;
@@ -20,7 +21,7 @@ use crate::http::download::stream_of;
 use crate::http::error::Error;
 use crate::http::witness::witness;
 use crate::jobs::takeout::NotMade;
-use crate::store::query;
+use crate::store::{Fault, query};
 
 /// Everything about the caller as a ZIP file.
 pub(crate) async fn export(
@@ -78,6 +79,7 @@ pub(crate) async fn erase_person(
 
 async fn erase(app: &Shared, write: &Write<Empty>, person: PersonId) -> Result<Done, Error> {
     let command = async || {
+        app.replica.read(move |db| check_records(db, person)).await??;
         // Nobody else could end them afterwards. What cannot be ended is over by now. Where the
         // person has to stay, they go on.
         let read = move |db: &query::Connection| match query::person::by_id(db, person)? {
@@ -97,4 +99,17 @@ async fn erase(app: &Shared, write: &Write<Empty>, person: PersonId) -> Result<D
         Ok(Command::Erase { person, receipt: fresh() })
     };
     write.run(app, command).await
+}
+
+/// Refuses an erasure that would damage hiring records, before any interview is ended for it.
+fn check_records(db: &query::Connection, person: PersonId) -> Result<Result<(), Refusal>, Fault> {
+    if query::hold::blocks_erasure(db, person)? {
+        return Ok(Err(under_hold()));
+    }
+    // An older schema version would delete the scorecards together with their author.
+    let version = query::level::current(db)?;
+    if version < ACCESS && query::scorecard::has_submitted(db, person)? {
+        return Ok(Err(Refusal::conflict(level::too_low(ACCESS, version))));
+    }
+    Ok(Ok(()))
 }

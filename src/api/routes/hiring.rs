@@ -4,7 +4,7 @@ use crate::domain::may::Permission::{ManageHiring, ManageKits, Operate, Person, 
 
 use crate::api::hiring::{
     agreement, appointments, calendar, candidates, decisions, deliveries, drafts, evidence,
-    fairness, guests, positions, record, scorecards, tasks,
+    fairness, guest_links, guests, positions, record, scorecards, tasks,
 };
 use crate::api::live::kits;
 use crate::http::route::{Route, delete, get, post, put};
@@ -26,6 +26,7 @@ fn kit_routes() -> Vec<Route> {
             .unkeyed("it writes nothing"),
         get("/api/v1/kits/{id}", Person, kits::show, "One kit"),
         put("/api/v1/kits/{id}", ManageKits, kits::replace, "Its next version").takes("Kit"),
+        delete("/api/v1/kits/{id}", ManageKits, kits::remove, "Delete an unused kit"),
         get("/api/v1/kits/{id}/versions", ManageKits, drafts::versions, "Its versions"),
         get(
             "/api/v1/kits/{id}/changes",
@@ -98,6 +99,13 @@ fn candidate_routes() -> Vec<Route> {
         put("/api/v1/interviews/{id}/appointment", Visit, appointments::replace, "Set or move it")
             .takes("AppointmentBody"),
         get("/api/v1/interviews/{id}/invite.ics", Visit, appointments::file, "For calendars"),
+        post(
+            "/api/v1/interviews/{id}/members/{person}/link",
+            Person,
+            guest_links::reissue,
+            "Replace a guest's link",
+        )
+        .in_person(),
         get("/api/v1/me/calendar", Person, calendar::show, "The address of the own calendar"),
         post("/api/v1/me/calendar", Person, calendar::open, "A new address").in_person(),
         delete("/api/v1/me/calendar", Person, calendar::close, "No address any more"),

@@ -3,7 +3,7 @@
 //! Whoever has stolen a token must not become its owner, nor outlive it, nor take away what cannot
 //! be given back. This is a property of the act: every route that leads to it asks here.
 
-use super::{Command, Hire, Rate};
+use super::{Access, Command, Hire, Rate};
 use crate::domain::person::Role;
 
 impl Command {
@@ -17,12 +17,8 @@ impl Command {
             }
             Command::ChangePerson { role, email: None, .. } => *role == Some(Role::Admin),
             // A decision is a named person's, and so is looking before everybody has rated.
-            Command::Hire(step) => match &**step {
-                Hire::Rate { card, .. } => {
-                    matches!(**card, Rate::Decide { .. } | Rate::Look { .. })
-                }
-                _ => false,
-            },
+            Command::Hire(step) => decides_or_looks(step),
+            Command::Access(step) => matches!(**step, Access::ReissueLink { .. }),
             Command::ChangePerson { .. } // letters with links go to the address
             | Command::RenewInvite { .. }
             | Command::ChangePassword { .. }
@@ -78,4 +74,9 @@ impl Command {
             | Command::RaiseLevel { .. } => false,
         }
     }
+}
+
+fn decides_or_looks(step: &Hire) -> bool {
+    let Hire::Rate { card, .. } = step else { return false };
+    matches!(**card, Rate::Decide { .. } | Rate::Look { .. })
 }

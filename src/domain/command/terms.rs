@@ -94,6 +94,8 @@ pub enum Witnessed {
     DataExport,
     /// A sign-in that failed, or as many more as there were before.
     SignInFailed,
+    /// A member of staff was shown a guest's link to an interview.
+    LinkView,
 }
 
 impl Witnessed {
@@ -103,6 +105,7 @@ impl Witnessed {
             Witnessed::BackupDownload => "backup.download",
             Witnessed::DataExport => "data.export",
             Witnessed::SignInFailed => "session.fail",
+            Witnessed::LinkView => "link.view",
         }
     }
 }

@@ -1,6 +1,6 @@
 //! What must be possible when hardly anything else is.
 
-use super::Command;
+use super::{Access, Command};
 use crate::domain::id::PersonId;
 use crate::domain::room::Act;
 
@@ -11,6 +11,9 @@ impl Command {
         match self {
             Command::Act { act, .. } => {
                 matches!(**act, Act::Finish {} | Act::Cancel {} | Act::RemoveMember { .. })
+            }
+            Command::Access(step) => {
+                matches!(**step, Access::ReissueLink { .. } | Access::DeleteKit { .. })
             }
             Command::OpenSession { .. }
             | Command::OpenSessionWith { .. }

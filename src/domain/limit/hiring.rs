@@ -38,6 +38,8 @@ pub const QUESTION_MINUTES_MAX: u32 = 120;
 
 /// Open and closed positions of an organisation.
 pub const POSITIONS_MAX: usize = 10_000;
+/// Positions that one person opened: a fifth of all, so that one account cannot block the others.
+pub const POSITIONS_PER_PERSON_MAX: usize = 2_000;
 /// Candidates of a position: beyond, people are chosen before they are interviewed.
 pub const CANDIDATES_MAX: usize = 5_000;
 /// Candidates in one upload: each is an account, and so a write.
@@ -45,6 +47,10 @@ pub const CANDIDATES_PER_UPLOAD_MAX: usize = 500;
 
 /// Kits that are being written.
 pub const KIT_DRAFTS_MAX: usize = 200;
+/// Drafts that one person saved last: a quarter of all, so that others can still write theirs.
+pub const KIT_DRAFTS_PER_PERSON_MAX: usize = 50;
+/// Kits that one person created: a fifth of all, so that others can still add theirs.
+pub const KITS_PER_PERSON_MAX: usize = 200;
 /// A kit, also as a file or a draft: far more than anybody asks in one interview. Ours have 7 KiB.
 pub const KIT_BYTES_MAX: usize = 256 << 10;
 /// Kits that one person wrote last, together: 600 of the usual size. Everybody who practises reads

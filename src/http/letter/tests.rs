@@ -1,7 +1,5 @@
 //! Each gets a letter and a file of their own, and nobody's secrets are in them.
 
-use std::collections::BTreeMap;
-
 use super::*;
 use crate::domain::appointment::Appointment;
 use crate::domain::interview::{Kind, Plan};
@@ -63,6 +61,7 @@ fn scene() -> Occasion {
         appointed: Appointed { appointment, sequence: 0, changed_at: Time(0) },
         people,
         organisation: "Lighthouse".to_owned(),
+        link_generations: BTreeMap::new(),
     }
 }
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{AnsweredItem, Evidence, Signal};
-use crate::domain::analysis::{Driver, Hint};
+use crate::domain::analysis::{Conflict, Driver, Hint};
 use crate::domain::number::Milli;
 
 /// A strength or a risk.
@@ -24,7 +24,7 @@ pub struct Finding {
 }
 
 /// More than this at once is not kept in mind.
-const FINDINGS_MAX: usize = 5;
+pub(super) const FINDINGS_MAX: usize = 5;
 
 /// Less than one point either way is nothing to speak of.
 const POINTS_MIN: Milli = Milli::whole(1);
@@ -99,13 +99,7 @@ pub(super) fn strengths(
 pub(super) fn risks(answers: &[AnsweredItem], drivers: &[Driver]) -> Vec<Finding> {
     let mut found = Vec::new();
     for item in answers {
-        for conflict in &item.analysis.conflicts {
-            let words =
-                Evidence { from: conflict.b.from, to: conflict.b.to, rule: conflict.rule.clone() };
-            let source = if conflict.a.source == "cv" { "CV" } else { "earlier answer" };
-            let text = format!("Please reconcile this with what stands in the {source}.");
-            found.push(finding("consistency", &text, item, Some(&words)));
-        }
+        found.extend(item.analysis.conflicts.iter().map(|one| conflict(&item.answer_id, one)));
     }
     for (_, item, hint) in advice(answers) {
         let signal = match hint.code.split('.').next().unwrap_or_default() {
@@ -133,6 +127,18 @@ pub(super) fn risks(answers: &[AnsweredItem], drivers: &[Driver]) -> Vec<Finding
     }
     found.truncate(FINDINGS_MAX);
     found
+}
+
+/// The risk that points at a conflict in an answer.
+pub(super) fn conflict(answer_id: &str, conflict: &Conflict) -> Finding {
+    let source = if conflict.a.source == "cv" { "CV" } else { "earlier answer" };
+    Finding {
+        signal: "consistency".to_owned(),
+        text: format!("Please reconcile this with what stands in the {source}."),
+        answer_id: answer_id.to_owned(),
+        from: Some(conflict.b.from),
+        to: Some(conflict.b.to),
+    }
 }
 
 /// Each piece of advice once, with how many answers need it and the first of them: what most need

@@ -13,6 +13,9 @@ const NOTABLE: Milli = Milli::whole(10);
 /// A longer question is cut.
 const QUESTION_CHARS_MAX: usize = 90;
 
+/// The second sentence when there is a conflict and no advice.
+pub(super) const CONFLICT: &str = "Something in it does not fit what was said elsewhere.";
+
 /// Two sentences.
 pub(super) fn of(
     answers: &[AnsweredItem],
@@ -52,7 +55,7 @@ fn next(answers: &[AnsweredItem]) -> String {
             format!("What would help most, in {count} answers: {}", hint.text)
         }
         None if answers.iter().any(|item| !item.analysis.conflicts.is_empty()) => {
-            "Something in it does not fit what was said elsewhere.".to_owned()
+            CONFLICT.to_owned()
         }
         None => "Nothing was surely missing.".to_owned(),
     }

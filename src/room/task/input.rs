@@ -27,6 +27,8 @@ pub(in crate::room) enum Input {
     SessionEnded(SessionId),
     /// An account was closed, or only this login of it is left.
     PersonGone(PersonId, Option<SessionId>),
+    /// A member now applies for the position, and may no longer be in this room.
+    Barred(PersonId),
     /// Somebody wants so much help from now on, on every device.
     Assist(PersonId, u8),
     /// Somebody says whether their words may be kept.

@@ -4,18 +4,16 @@ use rusqlite::Connection;
 
 use super::{Applied, Fault, Rooms, Step, Stop};
 use super::{
-    audit, calibrations, careers, clock, doors, factors, files, hiring, imports, interviews, keys,
-    level, locks, minutes, nodes, people, privacy, readings, rooms, shares,
+    access, audit, calibrations, careers, clock, doors, factors, files, hiring, imports,
+    interviews, keys, kits, level, locks, minutes, nodes, people, privacy, readings, rooms, shares,
 };
 use crate::domain::command::{Command, Envelope, Outcome, Witnessed};
 
 pub(super) fn dispatch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) -> Step<Applied> {
     level::suffices(db, &envelope.command)?;
     let outcome = match &envelope.command {
-        Command::Act { interview, act } => {
-            return rooms::act(db, rooms, envelope, *interview, act);
-        }
-        Command::PutKit { kit } => interviews::put_kit(db, envelope, kit)?,
+        Command::Act { interview, act } => return rooms::act(db, rooms, envelope, *interview, act),
+        Command::PutKit { kit } => kits::put(db, envelope, kit)?,
         Command::PutCalibration { version, sha256, toml, golden } => {
             calibrations::put(db, envelope, version, sha256, toml, golden)?
         }
@@ -33,7 +31,8 @@ pub(super) fn dispatch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) 
         Command::KeepCv { person, file, text } => {
             files::keep_cv(db, envelope, *person, file, text)?
         }
-        Command::TellCareer(_)
+        Command::Access(_)
+        | Command::TellCareer(_)
         | Command::KeepReading(_)
         | Command::KeepMinute(_)
         | Command::Import(_) => beside(db, envelope)?,
@@ -83,6 +82,7 @@ pub(super) fn dispatch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) 
 /// What stands beside the rest, and leaves that as it is.
 fn beside(db: &Connection, envelope: &Envelope) -> Step<Outcome> {
     match &envelope.command {
+        Command::Access(step) => access::apply(db, envelope, step),
         Command::TellCareer(told) => careers::tell(db, envelope, told),
         Command::KeepReading(read) => readings::keep(db, envelope, read),
         Command::KeepMinute(minute) => minutes::keep(db, minute),

@@ -7,7 +7,7 @@ use crate::domain::person::{Person, Role};
 use crate::domain::rate::{self, Rule};
 
 use super::super::query;
-use super::{Step, audit, people};
+use super::{Step, access, audit, people};
 
 pub(super) fn set_rate_limits(
     db: &Connection,
@@ -96,7 +96,7 @@ fn reassign(db: &Connection, envelope: &Envelope, person: Person, role: Role) ->
     db.prepare_cached("UPDATE person SET role = ?2 WHERE id = ?1")?
         .execute(params![person.id.to_string(), role.as_str()])?;
     audit::record(db, envelope, "person.change", &person.id.to_string())?;
-    Ok(Person { role, ..person })
+    access::account_changed(db, envelope.at, &person, Person { role, ..person.clone() })
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 //!
 //! What is about somebody goes with its row. Where a row has to stay because others need it, the
 //! words in it go and [`GONE`] stands in their place. What names only an id stays: the audit log,
-//! who asked a question, whose kit it was.
+//! who asked a question, whose kit it was. Submitted scorecards and decisions stay (`anonymise`).
 //!
 //! **Invariant:** works on a state of any level, because backups of older levels are cleaned with
 //! it too (`backup::shelf`).
@@ -10,17 +10,20 @@
 use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::domain::id::PersonId;
+use crate::domain::level::ACCESS;
 use crate::domain::privacy::Counts;
 use crate::domain::time::Time;
 
 use super::super::Fault;
 use super::super::query::{self, privacy::NOBODY};
+use super::anonymise;
 
 /// What stands where words were that somebody took back.
 pub(super) const GONE: &str = "[erased]";
 
 /// Tables that are about one interview, in an order in which their rows can go.
-const OF_INTERVIEW: [&str; 19] = [
+const OF_INTERVIEW: [&str; 20] = [
+    "guest_link",
     "consent",
     "hold",
     "feedback",
@@ -43,7 +46,8 @@ const OF_INTERVIEW: [&str; 19] = [
 ];
 
 /// Tables that are about one person and nobody else, with their columns.
-const OF_PERSON: [(&str, &str); 22] = [
+const OF_PERSON: [(&str, &str); 23] = [
+    ("guest_link", "person"),
     ("api_token", "person"),
     ("totp", "person"),
     ("consent", "person"),
@@ -89,6 +93,10 @@ pub(in crate::store) fn person(
     files(db, &id, &mut counts)?;
     note_removal(db, &id, at)?;
     probably_theirs(db, &id, &mut counts)?;
+    // Older nodes delete these records, and all nodes must agree. A backup has no peers.
+    if has(db, "scorecard")? && (at.is_none() || query::level::current(db)? >= ACCESS) {
+        anonymise::keep_records(db, &id)?;
+    }
     for (table, column) in OF_PERSON {
         delete(db, table, column, &id, &mut counts)?;
     }
@@ -205,7 +213,7 @@ fn hand_over(db: &Connection, person: &str) -> Result<(), Fault> {
     if has(db, "decision")? {
         db.execute("UPDATE kit_draft SET by = ?2 WHERE by = ?1", [person, NOBODY])?;
         db.execute("UPDATE position SET owner = ?2 WHERE owner = ?1", [person, NOBODY])?;
-        // What was decided stays; the words for it were theirs.
+        // Only below `ACCESS` are any left: the outcome stays, without its reason.
         let decided = "UPDATE decision SET by = ?2, reason = ?3,
                        anyway = CASE WHEN anyway IS NOT NULL THEN ?3 END WHERE by = ?1";
         db.execute(decided, [person, NOBODY, GONE])?;

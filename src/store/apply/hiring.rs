@@ -5,6 +5,7 @@ use rusqlite::{Connection, params};
 use crate::domain::appointment::Appointment;
 use crate::domain::command::{Delivery, Envelope, Hire, Outcome};
 use crate::domain::id::{InterviewId, PersonId, PositionId};
+use crate::domain::level::ACCESS;
 use crate::domain::limit;
 use crate::domain::position::{PinnedKit, Position};
 use crate::domain::refusal::Refusal;
@@ -30,7 +31,7 @@ pub(super) fn apply(
         Hire::Keep { position, kit } => keep(db, envelope, position, kit.as_ref())?,
         Hire::Close { position } => close(db, envelope, *position)?,
         Hire::Enter { position, people } => return enter(db, *position, people, at),
-        Hire::Withdraw { position, person } => withdraw(db, *position, *person)?,
+        Hire::Withdraw { position, person } => withdraw(db, envelope, *position, *person)?,
         Hire::Appoint { appointment, tell } => {
             // Rooms in memory know the time that was planned.
             rooms.forget();
@@ -70,6 +71,21 @@ fn author(envelope: &Envelope) -> String {
     envelope.by.map_or_else(|| NOBODY.to_owned(), |by| by.to_string())
 }
 
+/// Whether the author has used up their quota. `count` takes the author and the new row's id.
+fn over_quota(
+    db: &Connection,
+    envelope: &Envelope,
+    (count, id): (&str, &str),
+    quota: usize,
+) -> Step<bool> {
+    // Older nodes have no quotas, and all nodes must decide alike.
+    if query::level::current(db)? < ACCESS {
+        return Ok(false);
+    }
+    let used: i64 = db.query_row(count, [&author(envelope), id], |row| row.get(0))?;
+    Ok(used as usize >= quota)
+}
+
 /// Keeps the text of a kit once, however many interviews go by it.
 pub(super) fn pin(db: &Connection, kit: &PinnedKit) -> Step<()> {
     db.prepare_cached("INSERT OR IGNORE INTO pinned_kit (sha256, body) VALUES (?1, ?2)")?
@@ -94,6 +110,12 @@ fn keep(
     let known = query::position::by_id(db, position.id)?;
     if known.is_none() && query::position::count(db)? >= limit::POSITIONS_MAX {
         let detail = format!("an organisation has at most {} positions", limit::POSITIONS_MAX);
+        return Err(Refusal::conflict(detail).into());
+    }
+    let owned = "SELECT count(*) FROM position WHERE owner = ?1 AND id <> ?2";
+    let most = limit::POSITIONS_PER_PERSON_MAX;
+    if known.is_none() && over_quota(db, envelope, (owned, &position.id.to_string()), most)? {
+        let detail = format!("one person can open {most} positions; ask another manager");
         return Err(Refusal::conflict(detail).into());
     }
     if known.is_some_and(|known| known.closed_at.is_some()) {
@@ -148,12 +170,21 @@ fn enter(db: &Connection, position: PositionId, people: &[PersonId], at: Time) -
     Ok(Outcome::Entered { added: added as u64, known: (people.len() - added) as u64 })
 }
 
-fn withdraw(db: &Connection, position: PositionId, person: PersonId) -> Step<()> {
+fn withdraw(
+    db: &Connection,
+    envelope: &Envelope,
+    position: PositionId,
+    person: PersonId,
+) -> Step<()> {
     let gone = db
         .prepare_cached("DELETE FROM applicant WHERE position = ?1 AND person = ?2")?
         .execute([position.to_string(), person.to_string()])?;
     if gone == 0 {
         return Err(Refusal::not_found("candidate").into());
+    }
+    // The deleted row was the only record of the application, which a legal hold may need.
+    if query::level::current(db)? >= ACCESS {
+        audit::record(db, envelope, "candidate.remove", &format!("{person} from {position}"))?;
     }
     Ok(())
 }
@@ -196,6 +227,12 @@ fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> Step
         let detail = format!("at most {} kits can be drafts", limit::KIT_DRAFTS_MAX);
         return Err(Refusal::conflict(detail).into());
     }
+    let others = "SELECT count(*) FROM kit_draft WHERE by = ?1 AND id <> ?2";
+    let most = limit::KIT_DRAFTS_PER_PERSON_MAX;
+    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), most)? {
+        let detail = format!("one person can have {most} drafts; publish or discard one first");
+        return Err(Refusal::conflict(detail).into());
+    }
     db.prepare_cached(
         "INSERT OR REPLACE INTO kit_draft (id, body, by, at) VALUES (?1, ?2, ?3, ?4)",
     )?
@@ -204,7 +241,7 @@ fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> Step
 }
 
 /// Takes what is to be told. What is over makes room for it.
-fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> Step<()> {
+pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> Step<()> {
     if deliveries.is_empty() {
         return Ok(());
     }

@@ -1,43 +1,12 @@
-//! Kits and new interviews.
+//! New interviews.
 
 use rusqlite::{Connection, params};
 
-use crate::domain::command::{Envelope, Outcome};
+use crate::domain::command::Outcome;
 use crate::domain::interview::{Member, Plan, Question, State};
-use crate::domain::kit::Kit;
-use crate::domain::limit;
 use crate::domain::position::PinnedKit;
-use crate::domain::refusal::Refusal;
 
-use super::super::query;
-use super::{Step, erase, hiring};
-
-pub(super) fn put_kit(db: &Connection, envelope: &Envelope, kit: &Kit) -> Step<Outcome> {
-    // The row has a place for an author only; a fault here would stop every node of the cluster.
-    let Some(by) = envelope.by else {
-        return Err(Refusal::denied("only a person writes a kit").into());
-    };
-    let newest = query::kit::newest_version(db, &kit.id)?;
-    if newest.is_none() && query::kit::count(db)? >= limit::KITS_MAX {
-        let detail = format!("an organisation has at most {} kits", limit::KITS_MAX);
-        return Err(Refusal::conflict(detail).into());
-    }
-    let mut kit = kit.clone();
-    kit.version = newest.unwrap_or(0) + 1;
-    db.prepare_cached("INSERT INTO kit (id, version, body, by, at) VALUES (?1, ?2, ?3, ?4, ?5)")?
-        .execute(params![
-        kit.id,
-        kit.version,
-        serde_json::to_string(&kit)?,
-        by.to_string(),
-        envelope.at.0
-    ])?;
-    // What was being written is this.
-    if erase::has(db, "kit_draft")? {
-        db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([&kit.id])?;
-    }
-    Ok(Outcome::Kit { id: kit.id, version: kit.version })
-}
+use super::{Step, hiring};
 
 pub(super) fn create(
     db: &Connection,

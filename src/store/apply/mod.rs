@@ -5,6 +5,8 @@
 //! **Invariant:** a refused command leaves no trace, so its idempotency key stays free.
 //! **Invariant:** the record under a key is written in the same transaction as the effect (law I4).
 
+mod access;
+mod anonymise;
 pub mod audit;
 mod calibrations;
 mod candidates;
@@ -20,6 +22,7 @@ mod hiring;
 mod imports;
 mod interviews;
 mod keys;
+mod kits;
 mod level;
 mod locks;
 mod minutes;

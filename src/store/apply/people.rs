@@ -11,7 +11,7 @@ use crate::domain::time::Time;
 use crate::domain::{level, limit, limit::door::LOGINS_PER_PERSON_MAX};
 
 use super::super::query;
-use super::{Step, audit, careers};
+use super::{Step, access, audit, careers};
 
 pub(super) fn found(
     db: &Connection,
@@ -67,7 +67,8 @@ pub(super) fn change(
     role: Option<Role>,
     disabled: Option<bool>,
 ) -> Step<Outcome> {
-    let mut person = existing(db, id)?;
+    let before = existing(db, id)?;
+    let mut person = before.clone();
     let was_last_admin = query::person::is_last_admin(db, &person)?;
     if let Some(name) = display_name {
         person.display_name = name.to_owned();
@@ -107,6 +108,7 @@ pub(super) fn change(
     if person.disabled {
         revoke_all(db, id, envelope.at)?;
     }
+    let person = access::account_changed(db, envelope.at, &before, person)?;
     audit::record(db, envelope, "person.change", &id.to_string())?;
     Ok(Outcome::Person { person: Box::new(person) })
 }
@@ -151,6 +153,7 @@ pub(super) fn accept(
     if !holds {
         return Err(Refusal::not_found("invitation").into());
     }
+    access::password_set_by_link(db, &person)?;
     if let Some(name) = display_name {
         person.display_name = name.to_owned();
     }
@@ -221,6 +224,9 @@ pub(super) fn refresh_session(
 pub(super) fn close_session(db: &Connection, envelope: &Envelope, id: SessionId) -> Step<Outcome> {
     revoke(db, id, envelope.at)?;
     if query::keys::token(db, id)?.is_some() {
+        if let Some(session) = query::person::session(db, id)? {
+            access::end_token_shares(db, session.person, envelope.at)?;
+        }
         audit::record(db, envelope, "token.remove", &id.to_string())?;
     }
     Ok(Outcome::Done)
@@ -338,10 +344,11 @@ fn revoke(db: &Connection, id: SessionId, at: Time) -> Step<()> {
     Ok(())
 }
 
-fn revoke_all(db: &Connection, person: PersonId, at: Time) -> Step<()> {
+/// Ends every session, API token and link of a person.
+pub(super) fn revoke_all(db: &Connection, person: PersonId, at: Time) -> Step<()> {
     db.prepare_cached(
         "UPDATE session SET revoked_at = ?2 WHERE person = ?1 AND revoked_at IS NULL",
     )?
     .execute(params![person.to_string(), at.0])?;
-    Ok(())
+    access::end_links(db, person, at)
 }

@@ -5,6 +5,7 @@ use uuid::Uuid;
 
 use crate::domain::command::{Command, Envelope, Outcome};
 use crate::domain::id::{InterviewId, PersonId};
+use crate::domain::level::ACCESS;
 use crate::domain::limit;
 use crate::domain::may::{Action, InRoom, may};
 use crate::domain::privacy::{self, Counts, Subject};
@@ -38,7 +39,7 @@ pub(super) fn apply(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) -> 
     }
 }
 
-fn consent(
+pub(super) fn consent(
     db: &Connection,
     envelope: &Envelope,
     interview: InterviewId,
@@ -146,10 +147,10 @@ fn erase_person(
     if query::person::is_last_admin(db, &person)? {
         return Err(people::last_admin().into());
     }
-    if query::privacy::is_held(db, id)? {
-        let detail = "a legal hold keeps this person's data: they cannot be erased until an admin \
-                      releases it; nothing was changed";
-        return Err(Refusal::conflict(detail).into());
+    // Older nodes look at current members only, and all nodes must decide alike.
+    let protects_more = query::level::current(db)? >= ACCESS;
+    if query::privacy::is_held(db, id)? || (protects_more && query::hold::blocks_erasure(db, id)?) {
+        return Err(privacy::under_hold().into());
     }
     let counts = erase::person(db, id, Some(envelope.at))?;
     audit::record(db, envelope, "person.erase", &id.to_string())?;

@@ -78,7 +78,10 @@ pub(super) fn joined(db: &Connection, before: &Room, person: PersonId, at: Time)
     let may = |action| may(&account, Action::Cards(action, before, &standing)).is_ok();
     let were_open = query::scorecard::were_open(db, interview)?;
     let was_there = were_open.is_some_and(|until| account.created_at <= until);
-    if may(OnCards::Read) || (was_there && may(OnCards::Look)) {
+    // A former manager, or one who took another part here in between, could read them too.
+    let could_read = (was_there || standing.is_complete(before))
+        && query::scorecard::was_manager_since_first_card(db, interview, person)?;
+    if may(OnCards::Read) || (was_there && may(OnCards::Look)) || could_read {
         look(db, interview, person, at, "could read the scorecards before interviewing")?;
     }
     // Nodes of releases below this level do not keep it, and all nodes have the same rows.

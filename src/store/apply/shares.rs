@@ -26,7 +26,7 @@ pub(super) fn apply(db: &Connection, envelope: &Envelope) -> Step<Outcome> {
     }
 }
 
-fn share(
+pub(super) fn share(
     db: &Connection,
     envelope: &Envelope,
     share: ShareId,

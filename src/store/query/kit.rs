@@ -54,6 +54,35 @@ pub fn count(db: &Connection) -> Result<usize, Fault> {
     Ok(count as usize)
 }
 
+/// How many kits a person created.
+pub fn created_by(db: &Connection, person: PersonId) -> Result<usize, Fault> {
+    let count: i64 = db
+        .prepare_cached("SELECT count(*) FROM kit WHERE version = 1 AND by = ?1")?
+        .query_row([person.to_string()], |row| row.get(0))?;
+    Ok(count as usize)
+}
+
+/// The author of a kit's first version.
+pub fn creator(db: &Connection, kit: &str) -> Result<Option<PersonId>, Fault> {
+    let creator = db
+        .prepare_cached("SELECT by FROM kit WHERE id = ?1 ORDER BY version LIMIT 1")?
+        .query_row([kit], |row| super::id(row, "by"))
+        .optional()?;
+    Ok(creator)
+}
+
+/// Whether an interview or a position refers to a kit.
+pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
+    let used = db
+        .prepare_cached(
+            "SELECT EXISTS (SELECT 1 FROM interview WHERE kit_id = ?1)
+                 OR EXISTS (SELECT 1 FROM pinned_kit WHERE sha256 IN (SELECT kit FROM position)
+                            AND json_extract(body, '$.id') = ?1)",
+        )?
+        .query_row([kit], |row| row.get(0))?;
+    Ok(used)
+}
+
 /// Bytes of the kits that somebody wrote last, but for one of them.
 pub fn bytes_by(db: &Connection, person: PersonId, but: &str) -> Result<usize, Fault> {
     let bytes: i64 = db

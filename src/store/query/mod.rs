@@ -1,6 +1,7 @@
 //! Reading the state, one file a noun. All functions take a connection, so that several of them see
 //! one state, and so that applying and reading share them.
 
+pub mod applicant;
 pub mod appointment;
 pub mod calibration;
 pub mod cluster;
@@ -8,6 +9,8 @@ pub mod doors;
 pub mod event;
 pub mod feedback;
 pub mod file;
+pub mod guest;
+pub mod hold;
 pub mod imported;
 pub mod interview;
 pub mod keys;

@@ -2,7 +2,6 @@
 
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use super::privacy::NOBODY;
 use super::{Fault, id, level, optional_time, time, word};
 use crate::domain::career::Career;
 use crate::domain::id::{InterviewId, PersonId, SessionId};
@@ -11,11 +10,19 @@ use crate::domain::level::{CAREERS, HIRING, LOCKS, OPERATIONS};
 use crate::domain::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
 use crate::domain::time::Time;
 
-/// The account with this id. The row that stands for erased people is none.
+/// Ids up to this one are reserved for placeholders: the rows that erased people's records refer
+/// to. They are not accounts.
+pub const LAST_PLACEHOLDER: &str = "00000000-0000-0000-0000-ffffffffffff";
+
+/// The condition that a row of `person` is an account and not a placeholder.
+pub(super) const IS_ACCOUNT: &str =
+    "NOT (id <= '00000000-0000-0000-0000-ffffffffffff' AND email LIKE '%@erased.invalid')";
+
+/// The account with this id.
 pub fn by_id(db: &Connection, id: PersonId) -> Result<Option<Person>, Fault> {
     let found = db
-        .prepare_cached("SELECT * FROM person WHERE id = ?1 AND id <> ?2")?
-        .query_row(params![id.to_string(), NOBODY], person)
+        .prepare_cached(&format!("SELECT * FROM person WHERE id = ?1 AND {IS_ACCOUNT}"))?
+        .query_row([id.to_string()], person)
         .optional()?;
     Ok(found)
 }
@@ -35,10 +42,10 @@ pub fn list(
     after: Option<PersonId>,
     items_max: usize,
 ) -> Result<Vec<Person>, Fault> {
-    // The row that stands for erased people comes before all others.
-    let after = after.map_or_else(|| NOBODY.to_owned(), |id| id.to_string());
+    let after = after.map(|id| id.to_string()).unwrap_or_default();
+    let sql = format!("SELECT * FROM person WHERE id > ?1 AND {IS_ACCOUNT} ORDER BY id LIMIT ?2");
     let people = db
-        .prepare_cached("SELECT * FROM person WHERE id > ?1 ORDER BY id LIMIT ?2")?
+        .prepare_cached(&sql)?
         .query_map(params![after, items_max as i64], person)?
         .collect::<Result<_, _>>()?;
     Ok(people)
@@ -71,8 +78,8 @@ pub fn only_visited(db: &Connection, person: PersonId) -> Result<bool, Fault> {
 
 /// How many accounts there are.
 pub fn count(db: &Connection) -> Result<usize, Fault> {
-    let count = "SELECT count(*) FROM person WHERE id <> ?1";
-    let count: i64 = db.query_row(count, [NOBODY], |row| row.get(0))?;
+    let count = format!("SELECT count(*) FROM person WHERE {IS_ACCOUNT}");
+    let count: i64 = db.query_row(&count, [], |row| row.get(0))?;
     Ok(count as usize)
 }
 

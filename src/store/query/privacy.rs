@@ -178,6 +178,10 @@ pub fn left_alone(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>,
 /// What goes now, of each kind so many at most.
 pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Due, Fault> {
     let mut due = Due { positions: super::position::due(db, now)?, ..Due::default() };
+    let held = super::hold::interviews(db)?;
+    let held_positions = super::hold::positions(db, &held)?;
+    due.positions.retain(|position| !held_positions.contains(position));
+    let held = serde_json::to_string(&held)?;
     let most = i64::try_from(items_max).unwrap_or(i64::MAX);
     for rule in retention(db)? {
         let before = now.plus_ms(-i64::from(rule.days) * DAY_MS).0;
@@ -195,10 +199,11 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Due, Fault> {
                        AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL
                            AND (interview = i.id OR person IN
                                (SELECT person FROM member WHERE interview = i.id)))
+                       AND id NOT IN (SELECT value FROM json_each(?4))
                      ORDER BY id LIMIT ?3",
                 )?;
-                let kind = rule.kind.as_str();
-                for row in statement.query_map(params![kind, before, most], |row| id(row, "id"))? {
+                let values = params![rule.kind.as_str(), before, most, held];
+                for row in statement.query_map(values, |row| id(row, "id"))? {
                     due.interviews.push(row?);
                 }
             }

@@ -6,7 +6,7 @@ use super::privacy::NOBODY;
 use super::{Fault, id, level, optional_time, time, word};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::kit::Kit;
-use crate::domain::level::{HIRING, OPERATIONS};
+use crate::domain::level::{ACCESS, HIRING, OPERATIONS};
 use crate::domain::may::Standing;
 use crate::domain::scorecard::{Amendment, Card, Outcome, State};
 use crate::domain::time::Time;
@@ -104,6 +104,26 @@ pub fn were_open(db: &Connection, interview: InterviewId) -> Result<Option<Time>
     Ok(until)
 }
 
+/// Whether a person was a manager or an admin at any time since the first card of an interview was
+/// submitted.
+pub fn was_manager_since_first_card(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+) -> Result<bool, Fault> {
+    if level::current(db)? < ACCESS {
+        return Ok(false);
+    }
+    let found = db
+        .prepare_cached(
+            "SELECT EXISTS (SELECT 1 FROM person AS p, scorecard AS s
+                 WHERE p.id = ?2 AND s.interview = ?1 AND s.state = 'submitted'
+                 AND (p.role IN ('manager', 'admin') OR p.demoted_at >= s.submitted_at))",
+        )?
+        .query_row([interview.to_string(), person.to_string()], |row| row.get(0))?;
+    Ok(found)
+}
+
 /// All cards of an interview.
 pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, Fault> {
     let mut cards = Vec::new();
@@ -119,7 +139,13 @@ pub fn all(db: &Connection, interview: InterviewId) -> Result<Vec<StoredCard>, F
     Ok(cards)
 }
 
-/// One of them.
+/// Whether a person has submitted a card in any interview.
+pub fn has_submitted(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT EXISTS (SELECT 1 FROM scorecard WHERE person = ?1 AND state = 'submitted')";
+    Ok(known(db)? && db.query_row(sql, [person.to_string()], |row| row.get(0))?)
+}
+
+/// One card of an interview.
 pub fn of(
     db: &Connection,
     interview: InterviewId,

@@ -36,10 +36,13 @@ pub fn list(
     Ok(shares)
 }
 
-/// The link with this token's hash, whether it still holds or not.
+/// The link with this token's hash, whether it still holds or not; none of a disabled account.
 pub fn by_token_hash(db: &Connection, hash: &str) -> Result<Option<StoredShare>, Fault> {
     let found = db
-        .prepare_cached("SELECT * FROM share WHERE token_hash = ?1")?
+        .prepare_cached(
+            "SELECT * FROM share WHERE token_hash = ?1
+             AND NOT EXISTS (SELECT 1 FROM person WHERE id = share.by AND disabled)",
+        )?
         .query_row([hash], share)
         .optional()?;
     Ok(found)

@@ -47,10 +47,11 @@ pub fn stats(db: &Connection) -> Result<Stats, Fault> {
         Ok(counted)
     };
     Ok(Stats {
-        people: by_name(
+        people: by_name(&format!(
             "SELECT CASE WHEN disabled THEN 'disabled' ELSE role END AS name, count(*)
-             FROM person GROUP BY name",
-        )?,
+             FROM person WHERE {} GROUP BY name",
+            super::person::IS_ACCOUNT
+        ))?,
         interviews: by_name(
             "SELECT kind || '.' || state AS name, count(*) FROM interview GROUP BY name",
         )?,

@@ -15,7 +15,8 @@ use crate::domain::time::{Day, Time};
 pub type Part = (&'static str, Vec<Value>);
 
 /// Columns that open something, or count only for the machine.
-const SECRETS: [&str; 4] = ["password_hash", "token_hash", "invite_generation", "secret"];
+const SECRETS: [&str; 6] =
+    ["password_hash", "token_hash", "invite_generation", "secret", "reader", "password_by_link"];
 
 /// Columns that come from a question kit and say nothing about the person. Kits of live interviews
 /// are for interviewers.
@@ -85,7 +86,21 @@ pub fn account(db: &Connection, person: PersonId) -> Result<Vec<Part>, Fault> {
     let level = level::current(db)?;
     let id = person.to_string();
     let known = ACCOUNT.into_iter().filter(|(_, _, since)| *since <= level);
-    known.map(|(name, sql, _)| Ok((name, rows(db, sql, &[&id])?))).collect()
+    let hides_answers = super::guest::hides_demographics(db, person, None)?;
+    let hidden = super::applicant::hidden_interviews(db, person)?;
+    let is_hidden = |row: &Value| {
+        let interview = row["interview"].as_str().and_then(|id| id.parse().ok());
+        interview.is_some_and(|id| hidden.contains(&id))
+    };
+    let part = |(name, sql, _): (&'static str, &str, u32)| {
+        let mut rows = rows(db, sql, &[&id])?;
+        rows.retain(|row| !is_hidden(row));
+        if name == "demographics" && hides_answers {
+            rows.iter_mut().for_each(|row| row["body"] = Value::Null);
+        }
+        Ok((name, rows))
+    };
+    known.map(part).collect()
 }
 
 /// The interviews that somebody is in, the oldest first.
@@ -93,7 +108,10 @@ pub fn interviews(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>,
     let mut statement =
         db.prepare_cached("SELECT interview FROM member WHERE person = ?1 ORDER BY interview")?;
     let found = statement.query_map([person.to_string()], |row| super::id(row, "interview"))?;
-    Ok(found.collect::<Result<_, _>>()?)
+    let mut found: Vec<InterviewId> = found.collect::<Result<_, _>>()?;
+    let hidden = super::applicant::hidden_interviews(db, person)?;
+    found.retain(|interview| !hidden.contains(interview));
+    Ok(found)
 }
 
 /// What is kept of one of them.

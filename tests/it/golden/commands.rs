@@ -381,6 +381,7 @@ fn place(command: &Command) -> usize {
         Command::KeepReading(_) => 62,
         Command::Hire(step) => super::hiring::place(step),
         Command::KeepMinute(_) => 84,
+        Command::Access(step) => super::access::place(step),
         Command::Import(step) => super::imports::place(step),
     }
 }
@@ -459,9 +460,9 @@ fn every_command_is_read_as_it_was_written() {
     commands.push(Command::KeepMinute(Box::new(minute())));
     commands.extend(super::imports::commands());
     commands.push(change(Some(Email::parse("email", "ada.l@example.org").unwrap())));
-    commands.extend(kind_commands());
+    commands.extend(kind_commands().into_iter().chain(super::access::commands()));
     let places: BTreeSet<usize> = commands.iter().map(place).collect();
-    assert!(places.into_iter().eq(0..=87), "one of each command at least");
+    assert!(places.into_iter().eq(0..=92), "one of each command at least");
     let once = Once { scope: text("person:1"), key: text("k"), fingerprint: "0f".repeat(32) };
     let envelope = |(n, command): (usize, Command)| Envelope {
         v: ENVELOPE_VERSION,

@@ -1,11 +1,16 @@
 //! What organisations do that hire: kits, positions and appointments, scorecards and decisions, and
 //! figures over many interviews; and what candidates have of it.
 
+mod applicants;
+mod erased_staff;
 mod figures;
+mod guest_links;
 mod guests;
+mod kit_quota;
 mod kits;
 mod leaks;
 mod positions;
+mod role_changes;
 mod scorecards;
 mod staff;
 

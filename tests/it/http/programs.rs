@@ -14,7 +14,7 @@ use crate::socket::Socket;
 const TOKENS: &str = "/api/v1/me/tokens";
 
 /// A token by this path, and the client that shows it.
-pub(super) async fn token(api: &Api, path: &str, more: Value) -> (Api, Value) {
+pub(crate) async fn token(api: &Api, path: &str, more: Value) -> (Api, Value) {
     let mut body = json!({"name": "Nightly"});
     for (field, value) in more.as_object().unwrap() {
         body[field] = value.clone();

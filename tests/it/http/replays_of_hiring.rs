@@ -16,6 +16,14 @@ pub(super) async fn case(org: &Org, path: &str) -> Option<Case> {
         let someone = org.person("interviewer").await.api;
         return Some(Case::new(&someone, path, json!({})).watch(path));
     }
+    if path == "/api/v1/interviews/{id}/members/{person}/link" {
+        let owner = org.person("interviewer").await.api;
+        let live = owner.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+        let guest = json!({"email": fresh_email("guest"), "part": "candidate"});
+        let guest = owner.post(&scene::path(&live, "/members"), guest).await.ok(201);
+        let path = scene::path(&live, &format!("/members/{}/link", text(&guest["person_id"])));
+        return Some(Case::new(&owner, &path, json!({})));
+    }
     of_a_scorecard(org, path.strip_prefix("/api/v1/interviews/{id}")?).await
 }
 

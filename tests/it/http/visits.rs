@@ -155,9 +155,9 @@ async fn nobody_takes_over_an_account_that_an_import_or_a_position_has_made() {
 }
 
 #[tokio::test]
-async fn a_password_with_the_link_makes_an_account_and_the_login_stays_in_the_interview() {
+async fn a_password_with_an_admins_link_makes_an_account_and_the_login_stays_in_the_interview() {
     let org = shared().await;
-    let owner = org.person("interviewer").await.api;
+    let owner = org.person("admin").await.api;
     let interview = live(&owner).await;
     let email = fresh_email("guest");
     let member = add(&owner, &interview, json!({"email": email}), "candidate").await;

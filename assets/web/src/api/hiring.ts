@@ -176,6 +176,7 @@ export interface Appointment extends AppointmentText {
 }
 
 export interface Letter {
+  has_guest_link: boolean;
   person_id: Id;
   display_name: string;
   email: string;
@@ -230,6 +231,8 @@ export interface DemographicForm {
   about: string;
   questions: { id: 'sex' | 'ethnicity'; label: string; options: { id: string; label: string }[] }[];
   answers: { sex: string | null; ethnicity: string | null };
+  // Answers exist, but were saved on another device and are not shown.
+  answers_hidden: boolean;
 }
 
 export type Recommendation = 'strong_no' | 'no' | 'yes' | 'strong_yes';
@@ -397,6 +400,7 @@ export const hiring = {
   kitDraft: (id: string) => get<KitDraft>(`/kits/${enc(id)}/draft`),
   saveKitDraft: (id: string, kit: Partial<KitText>) =>
     put<KitDraft>(`/kits/${enc(id)}/draft`, { kit }),
+  deleteKit: (id: string) => del(`/kits/${enc(id)}`),
   dropKitDraft: (id: string) => del(`/kits/${enc(id)}/draft`),
   // The first version, or the next one; the draft goes.
   publishNewKit: (kit: KitText) => post<WholeKit>('/kits', kit),
@@ -425,6 +429,11 @@ export const hiring = {
     `/api/v1/positions/${enc(position)}/candidates/${enc(person)}/record?format=${format}`,
 
   appointment: (id: Id) => get<Appointment>(`/interviews/${enc(id)}/appointment`),
+  // Without the emails: showing a guest's link is written to the audit log.
+  appointmentFacts: (id: Id) =>
+    get<Appointment>(`/interviews/${enc(id)}/appointment?letters=false`),
+  reissueLink: (id: Id, person: Id) =>
+    post<{ invite_url: string | null }>(`/interviews/${enc(id)}/members/${enc(person)}/link`, {}),
   move: (id: Id, text: AppointmentText) =>
     put<Appointment>(`/interviews/${enc(id)}/appointment`, text),
   cancel: (id: Id) => post<object>(`/interviews/${enc(id)}/cancel`),

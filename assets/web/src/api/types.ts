@@ -82,8 +82,10 @@ export interface Invitation {
   // Null for a link into one interview, which ends with it.
   expires_at: Time | null;
   interview: { id: Id; title: string } | null;
-  // Whether they may say who they are and choose a password.
+  // Whether they may say who they are.
   joins: boolean;
+  // False for a link that staff can copy.
+  sets_password: boolean;
 }
 
 export interface Person {
@@ -578,7 +580,7 @@ export interface Consent {
   asked: boolean;
   text: string;
   sha256: string;
-  now: { person_id: Id; given: boolean }[];
+  now: { person_id: Id; given: boolean; reversed_on_another_device?: true }[];
 }
 
 // One practice on the way, oldest first; `summary` has the report's numbers by name.

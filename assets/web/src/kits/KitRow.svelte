@@ -2,13 +2,15 @@
 <script lang="ts">
   import { hiring, type KitFormat, type WholeKit } from '../api/hiring.ts';
   import Menu from '../parts/Menu.svelte';
+  import { access } from '../strings/access.ts';
   import { kits as s } from '../strings/kits.ts';
 
   interface Props {
     kit: WholeKit;
     onduplicate: () => void;
+    ondelete: () => void;
   }
-  let { kit, onduplicate }: Props = $props();
+  let { kit, onduplicate, ondelete }: Props = $props();
   const FORMATS: readonly KitFormat[] = ['toml', 'yaml', 'csv'];
 </script>
 
@@ -49,6 +51,9 @@
           >{s.list.download(s.formats[format])}</a
         >
       {/each}
+      <button class="item" type="button" onclick={() => (close(), ondelete())}
+        >{access.kit.remove}</button
+      >
     {/snippet}
   </Menu>
 {/snippet}

@@ -59,7 +59,7 @@
   }
 
   async function readHead(): Promise<void> {
-    const found = await allowed(hiring.appointment(id));
+    const found = await allowed(hiring.appointmentFacts(id));
     if (!found) {
       // An interview without an appointment has a title all the same.
       head = { name: (await api.interview(id)).title, about: '', position: null };

@@ -111,7 +111,7 @@
             <input {...wiring} class="input" autocomplete="name" bind:value={name} />
           {/snippet}
         </Field>
-        {#if interview}
+        {#if interview && invitation.sets_password}
           <details bind:open={later}>
             <summary>{visit.invite.later}</summary>
             <div class="stack tight">
@@ -119,7 +119,7 @@
               {@render ownPassword(invitation.email)}
             </div>
           </details>
-        {:else}
+        {:else if !interview}
           {@render ownPassword(invitation.email)}
         {/if}
       {/if}

@@ -6,6 +6,7 @@
   import { filterOf, keepFilters } from '../debrief/address.ts';
   import { dateTime } from '../formats.ts';
   import { duplicated } from '../kits/begin.ts';
+  import DeleteKit from '../kits/DeleteKit.svelte';
   import ImportKit from '../kits/ImportKit.svelte';
   import KitRow from '../kits/KitRow.svelte';
   import { announce } from '../parts/announce.svelte.ts';
@@ -21,6 +22,7 @@
   let list = $state.raw<KitList | null>(null);
   let trouble = $state('');
   let importing = $state(false);
+  let deleting = $state.raw<WholeKit | null>(null);
   let busy = $state(false);
   let wanted = $state(filterOf('find'));
 
@@ -132,12 +134,13 @@
     {#if about}<p class="small soft">{about}</p>{/if}
     <ul class="card kits">
       {#each kits as kit (kit.id)}
-        <KitRow {kit} onduplicate={() => void duplicate(kit)} />
+        <KitRow {kit} onduplicate={() => void duplicate(kit)} ondelete={() => (deleting = kit)} />
       {/each}
     </ul>
   </section>
 {/snippet}
 
+<DeleteKit bind:kit={deleting} ondeleted={read} />
 {#if list}<ImportKit bind:open={importing} {list} />{/if}
 
 <style>

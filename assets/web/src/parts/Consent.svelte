@@ -7,6 +7,7 @@
   import type { Consent, Interview } from '../api/types.ts';
   import { session } from '../session.svelte.ts';
   import { t } from '../strings.ts';
+  import { access } from '../strings/access.ts';
   import { announce } from './announce.svelte.ts';
   import { isRead, together } from './consent.ts';
   import CopyField from './CopyField.svelte';
@@ -40,6 +41,7 @@
   let told = $state<HTMLElement>();
   let answers = $derived(new Map(consent?.now.map((answer) => [answer.person_id, answer.given])));
   let given = $derived(answers.get(session.me?.id ?? '') ?? null);
+  let reversed = $derived(consent?.now.some((answer) => answer.reversed_on_another_device));
   let part = $derived(
     interview?.members.find((member) => member.person_id === session.me?.id)?.part,
   );
@@ -141,6 +143,7 @@
   <!-- What is answered makes room, and can be read and changed all the same. -->
   <section class="stack tight" aria-label={t.consent.title}>
     {#if trouble}<Notice kind="bad" text={trouble} />{/if}
+    {#if reversed}<Notice kind="warn" text={access.consentReversed} />{/if}
     <div class="answered">
       <details>
         <summary class="small" bind:this={told}
@@ -174,6 +177,7 @@
         </li>
       {/each}
     </ul>
+    {#if reversed}<Notice kind="warn" text={access.consentReversedForStaff} />{/if}
     {#if trouble}<Notice kind="bad" text={trouble} />{/if}
     {#if shown?.link}
       <CopyField label={t.consent.linkLabel(shown.name)} value={shown.link} />

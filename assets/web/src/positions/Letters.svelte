@@ -3,12 +3,15 @@
   import { type Appointment, hiring, type Letter } from '../api/hiring.ts';
   import CopyText from '../parts/CopyText.svelte';
   import { positions as s } from '../strings/positions.ts';
+  import ReplaceLink from './ReplaceLink.svelte';
   import { isGuest, isToSend } from './appointment.ts';
 
   // `fresh`: they were written a moment ago, and sending them is the next step.
   let { appointment, fresh = false }: { appointment: Appointment; fresh?: boolean } = $props();
   const rank = (letter: Letter): number => (isGuest(letter, appointment) ? 0 : 1);
-  let letters = $derived([...(appointment.letters ?? [])].sort((a, b) => rank(a) - rank(b)));
+  // Overwritten when a link is replaced.
+  let current = $derived(appointment);
+  let letters = $derived([...(current.letters ?? [])].sort((a, b) => rank(a) - rank(b)));
   let first = $derived(fresh ? letters.find((one) => isToSend(one, appointment)) : undefined);
   // Said once, not once for everybody.
   let noMail = $derived(letters.length > 0 && letters.every((one) => one.mail === 'off'));
@@ -48,6 +51,13 @@
               aria-label={s.letters.writeTo(letter.display_name)}>{s.letters.write}</a
             >
           </CopyText>
+          {#if letter.has_guest_link && !fresh}
+            <ReplaceLink
+              interview={appointment.interview_id}
+              guest={letter}
+              onreplaced={(replaced) => (current = replaced)}
+            />
+          {/if}
         </details>
       </li>
     {/each}

@@ -48,6 +48,8 @@ export const audit = {
     'person.add': (who, whom) => `${who} added ${whom}.`,
     'person.import': (who, whom) => `${who} brought ${whom} over from the former system.`,
     'person.invite': (who, whom) => `${who} made a new link for ${whom}.`,
+    'link.view': (who, whom) => `${who} viewed the interview link of ${whom}.`,
+    'link.reissue': (who, whom) => `${who} replaced the interview link of ${whom}.`,
     'person.change': (who, whom, self) =>
       self ? `${who} changed their own account.` : `${who} changed the account of ${whom}.`,
     'person.erase': (who, whom, self) =>
@@ -66,6 +68,10 @@ export const audit = {
     'share.revoke': (who) => `${who} took back a link to a report.`,
     'consent.give': (who) => `${who} said that their words in an interview may be kept.`,
     'consent.decline': (who) => `${who} said that their words in an interview may not be kept.`,
+    'consent.reverse': (who) =>
+      `Consent that ${who} had declined was given from another device, through their link.`,
+    'kit.delete': (who, kit) => `${who} deleted the kit ${kit}.`,
+    'candidate.remove': (who) => `${who} removed a candidate from a position.`,
     'interview.members': (who) => `${who} changed who takes part in an interview.`,
     'interview.lapsed': (who) => `${who} ended an interview that was forgotten.`,
     'scorecard.submit': (who) => `${who} submitted a scorecard.`,

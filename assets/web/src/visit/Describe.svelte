@@ -9,6 +9,7 @@
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
   import { t } from '../strings.ts';
+  import { access } from '../strings/access.ts';
   import { visit } from '../strings/visit.ts';
 
   let { id }: { id: string } = $props();
@@ -62,6 +63,7 @@
       onsubmit={(event) => form.submit(event, {}, save)}
     >
       <FormTrouble {form} />
+      {#if asked.answers_hidden}<Notice kind="info" text={access.answersHidden} />{/if}
       {#each asked.questions as question (question.id)}
         <Field name={question.id} label={question.label} error={form.errors[question.id]} optional>
           {#snippet children(wiring)}

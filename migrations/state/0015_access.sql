@@ -1,0 +1,37 @@
+-- Schema version 15: which credential created a share, a consent or a password.
+
+-- The API token that created a share. The share ends with it.
+ALTER TABLE share ADD COLUMN token TEXT;
+CREATE INDEX share_by_author ON share (by);
+UPDATE share SET revoked_at = coalesce((SELECT newest_at FROM clock), created_at)
+WHERE revoked_at IS NULL AND by IN (SELECT id FROM person WHERE disabled);
+
+-- The guest session that answered; NULL for a sign-in to an account.
+ALTER TABLE consent ADD COLUMN guest_session TEXT;
+
+-- The only session that may read the answers back. NULL: any sign-in to the account; '': none.
+ALTER TABLE demographics ADD COLUMN reader TEXT;
+
+-- How often a guest's link to an interview was replaced. Without a row: never.
+CREATE TABLE guest_link (
+    interview  TEXT NOT NULL REFERENCES interview (id),
+    person     TEXT NOT NULL REFERENCES person (id),
+    generation INTEGER NOT NULL,
+    PRIMARY KEY (interview, person)
+) STRICT, WITHOUT ROWID;
+CREATE INDEX guest_link_of_person ON guest_link (person);
+
+-- When the person last stopped being a manager or an admin. They may have read scorecards before.
+ALTER TABLE person ADD COLUMN demoted_at INTEGER;
+
+-- 1 if the password was chosen through a link to an interview. It does not survive a promotion.
+ALTER TABLE person ADD COLUMN password_by_link INTEGER;
+UPDATE person SET password_by_link = 1
+WHERE password_hash IS NOT NULL AND role IN ('candidate', 'observer')
+  AND id IN (SELECT subject FROM audit WHERE action = 'person.add' AND by IS NOT NULL
+             AND by NOT IN (SELECT id FROM person WHERE role = 'admin'))
+  AND id NOT IN (SELECT subject FROM audit WHERE action = 'person.invite');
+
+-- For legal holds and erasure, which ask where a person took part.
+CREATE INDEX decision_by_author ON decision (by);
+CREATE INDEX note_by_author ON note (by);

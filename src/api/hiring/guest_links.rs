@@ -1,0 +1,42 @@
+//! Replaces a guest's link to an interview, for when the old one may be in the wrong hands.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use axum::response::Response;
+use serde_json::json;
+
+use crate::domain::command::{Access, Command};
+use crate::domain::id::PersonId;
+use crate::domain::may::InRoom;
+use crate::domain::refusal::Refusal;
+use crate::http::app::Shared;
+use crate::http::body::{Empty, Write};
+use crate::http::error::Error;
+use crate::http::site::Site;
+use crate::store::query;
+
+use super::deliveries;
+use crate::api::interview::{interview_id, room_for};
+use crate::api::live::members::link;
+
+pub(crate) async fn reissue(
+    State(app): State<Shared>,
+    site: Site,
+    Path((id, person)): Path<(String, String)>,
+    write: Write<Empty>,
+) -> Result<Response, Error> {
+    let interview = interview_id(&id)?;
+    let room = room_for(&app, interview, write.caller.person()?, InRoom::Arrange).await?;
+    let absent = || Refusal::not_found("member");
+    let person: PersonId = person.parse().map_err(|_| absent())?;
+    let part = room.part(person).ok_or_else(absent)?;
+    let scheduled = room.plan.scheduled_at.map(|_| person);
+    let tell = deliveries::letters(&app, interview, "appointment", scheduled);
+    let step = Box::new(Access::ReissueLink { interview, person, tell });
+    let done = write.run(&app, async || Ok(Command::Access(step))).await?;
+    let member = app.replica.read(move |db| query::person::by_id(db, person)).await?;
+    let link = link(&app, &write, interview, (&member.ok_or_else(absent)?, part)).await?;
+    let url = link.map(|link| format!("{}/{link}", site.0));
+    Ok(done.response(StatusCode::CREATED, Json(json!({"person_id": person, "invite_url": url}))))
+}

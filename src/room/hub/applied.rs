@@ -1,0 +1,155 @@
+//! Passes each applied command on to the open rooms that it affects.
+
+use std::sync::Arc;
+
+use super::super::task::Input;
+use super::{Hub, tell};
+use crate::cluster;
+use crate::domain::command::{Access, Command, Envelope, Hire, Outcome};
+use crate::domain::event::Happening;
+use crate::domain::id::{InterviewId, PersonId, SessionId};
+use crate::store::query;
+use crate::store::state::Applied;
+use crate::telemetry::metrics::ShareLink;
+
+impl Hub {
+    /// Called by the log for every command, in order; it must not wait.
+    pub(super) fn applied(&self, envelope: &Envelope, applied: &Applied) {
+        if let Some((interview, events)) = &applied.events {
+            for event in events {
+                self.metrics().event(event.what.kind());
+                if let (Happening::Finished {}, Some(tell)) =
+                    (&event.what, self.inner.on_finished.get())
+                    && self.replica().seat() == cluster::Seat::Here
+                {
+                    tell(*interview);
+                }
+            }
+            let door = self.open().get(interview).cloned();
+            if let Some(door) = door {
+                // If it is full the room will see the gap and read the store.
+                let _ = door.commits.try_send(Arc::new(events.clone()));
+                let request_id = envelope.request_id.as_deref();
+                tracing::debug!(request_id, %interview, events = events.len(), "a room is told");
+            }
+        }
+        let refused = matches!(applied.outcome, None | Some(Outcome::Refused { .. }));
+        if !refused {
+            self.command_applied(envelope, applied);
+        }
+    }
+
+    fn command_applied(&self, envelope: &Envelope, applied: &Applied) {
+        match &envelope.command {
+            Command::CloseSession { session } => self.end_session(*session),
+            Command::RefreshSession { session, .. } if applied.outcome == Some(Outcome::Done) => {
+                self.end_session(*session);
+            }
+            Command::ChangePerson { person, disabled: Some(true), .. } => {
+                self.end_person(*person, None);
+            }
+            Command::SetContext { person, context } => {
+                let (person, intensity) = (*person, context.assist_intensity);
+                self.tell_all(|| Input::Assist(person, intensity));
+            }
+            Command::Consent { interview, person, given, .. } => {
+                self.consent(*interview, *person, *given);
+            }
+            Command::Access(step) if !is_again(applied) => self.access_changed(step),
+            // A promotion or a new address can end the sessions of a guest.
+            Command::ChangePerson { role, email, .. } if role.is_some() || email.is_some() => {
+                if let Some(Outcome::Person { person }) = &applied.outcome
+                    && !person.joined
+                {
+                    self.end_person(person.id, None);
+                }
+            }
+            Command::Hire(step) if matches!(**step, Hire::Enter { .. }) => self.remove_applicants(),
+            Command::Share { .. } if !is_again(applied) => {
+                self.metrics().share_link(ShareLink::Made);
+            }
+            Command::Unshare { .. } if !is_again(applied) => {
+                self.metrics().share_link(ShareLink::Revoked);
+            }
+            Command::Erase { person, .. } => self.look_again(Some(*person)),
+            Command::Expire(_) => self.look_again(None),
+            // Who is let in reads the time that holds now.
+            Command::Hire(step) if matches!(**step, Hire::Appoint { .. }) => self.look_again(None),
+            Command::ChangePassword { person, keep, .. } => self.end_person(*person, *keep),
+            // A new password ends every older login.
+            Command::AcceptInvite { person, session, .. } => {
+                self.end_person(*person, Some(session.id));
+            }
+            _ => {}
+        }
+    }
+
+    /// Something was erased: each room here is compared with its rows. Who has gone is told before,
+    /// in one go, so that they hear that their login has ended and not that somebody removed them.
+    fn look_again(&self, gone: Option<PersonId>) {
+        for (interview, door) in self.open().iter() {
+            let (interview, inputs) = (*interview, door.inputs.clone());
+            let replica = self.replica().clone();
+            tokio::spawn(async move {
+                if let Some(person) = gone {
+                    let _ = inputs.send(Input::PersonGone(person, None)).await;
+                }
+                let read = move |db: &query::Connection| query::room::load(db, interview);
+                match replica.read(read).await {
+                    Ok(now) => {
+                        let _ = inputs.send(Input::Erased(now.map(Box::new))).await;
+                    }
+                    Err(fault) => tracing::error!(%fault, %interview, "a room was not looked at"),
+                }
+            });
+        }
+    }
+
+    fn end_session(&self, session: SessionId) {
+        self.tell_all(|| Input::SessionEnded(session));
+    }
+
+    fn end_person(&self, person: PersonId, but: Option<SessionId>) {
+        self.tell_all(|| Input::PersonGone(person, but));
+    }
+
+    fn access_changed(&self, step: &Access) {
+        match step {
+            Access::TokenShare { .. } => self.metrics().share_link(ShareLink::Made),
+            Access::GuestConsent { interview, person, given, .. } => {
+                self.consent(*interview, *person, *given);
+            }
+            Access::ReissueLink { person, .. } => self.end_person(*person, None),
+            Access::GuestDemographics { .. } | Access::DeleteKit { .. } => {}
+        }
+    }
+
+    fn consent(&self, interview: InterviewId, person: PersonId, given: bool) {
+        let door = self.open().get(&interview).cloned();
+        if let Some(door) = door {
+            tell(door.inputs, Input::Consent(person, given));
+        }
+    }
+
+    /// Disconnects members of open rooms who have just become applicants for the same position.
+    fn remove_applicants(&self) {
+        for (interview, door) in self.open().iter() {
+            let (interview, inputs) = (*interview, door.inputs.clone());
+            let replica = self.replica().clone();
+            tokio::spawn(async move {
+                match replica.read(move |db| query::applicant::barred_members(db, interview)).await
+                {
+                    Ok(members) => {
+                        members.into_iter().for_each(|id| tell(inputs.clone(), Input::Barred(id)));
+                    }
+                    Err(fault) => tracing::error!(%fault, %interview, "members were not checked"),
+                }
+            });
+        }
+    }
+}
+
+/// Whether it was done before, under the same key.
+fn is_again(applied: &Applied) -> bool {
+    matches!(applied.outcome, Some(Outcome::Replayed { .. }))
+}

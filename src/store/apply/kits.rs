@@ -1,0 +1,69 @@
+//! Publishing and deleting the organisation's kits.
+
+use rusqlite::{Connection, params};
+
+use crate::domain::command::{Envelope, Outcome};
+use crate::domain::kit::Kit;
+use crate::domain::level::ACCESS;
+use crate::domain::limit;
+use crate::domain::may::{Action, Permission, may};
+use crate::domain::refusal::Refusal;
+
+use super::super::query;
+use super::{Step, audit, erase, people};
+
+pub(super) fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> Step<Outcome> {
+    // The row has a place for an author only; a fault here would stop every node of the cluster.
+    let Some(by) = envelope.by else {
+        return Err(Refusal::denied("only a person writes a kit").into());
+    };
+    let newest = query::kit::newest_version(db, &kit.id)?;
+    if newest.is_none() && query::kit::count(db)? >= limit::KITS_MAX {
+        let most = limit::KITS_MAX;
+        let detail = format!("an organisation has at most {most} kits; delete an unused one first");
+        return Err(Refusal::conflict(detail).into());
+    }
+    if newest.is_none()
+        && query::level::current(db)? >= ACCESS
+        && query::kit::created_by(db, by)? >= limit::KITS_PER_PERSON_MAX
+    {
+        let most = limit::KITS_PER_PERSON_MAX;
+        let detail = format!("one person can create {most} kits; delete one that is unused first");
+        return Err(Refusal::conflict(detail).into());
+    }
+    let mut kit = kit.clone();
+    kit.version = newest.unwrap_or(0) + 1;
+    db.prepare_cached("INSERT INTO kit (id, version, body, by, at) VALUES (?1, ?2, ?3, ?4, ?5)")?
+        .execute(params![
+        kit.id,
+        kit.version,
+        serde_json::to_string(&kit)?,
+        by.to_string(),
+        envelope.at.0
+    ])?;
+    // What was being written is this.
+    if erase::has(db, "kit_draft")? {
+        db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([&kit.id])?;
+    }
+    Ok(Outcome::Kit { id: kit.id, version: kit.version })
+}
+
+/// Deletes every version of a kit and its draft, unless an interview or a position uses it.
+pub(super) fn delete(db: &Connection, envelope: &Envelope, id: &str) -> Step<Outcome> {
+    let creator = query::kit::creator(db, id)?.ok_or_else(|| Refusal::not_found("kit"))?;
+    let by = envelope.by.ok_or_else(|| Refusal::denied("only a person deletes a kit"))?;
+    let caller = people::existing(db, by)?;
+    if by != creator && may(&caller, Action::In(Permission::ManageHiring)).is_err() {
+        let detail = "only its creator, a manager or an admin can delete a kit";
+        return Err(Refusal::denied(detail).into());
+    }
+    if query::kit::is_used(db, id)? {
+        let detail = "an interview or a position uses this kit, so it cannot be deleted; to hide \
+                      it from candidates, turn off practice for it";
+        return Err(Refusal::conflict(detail).into());
+    }
+    db.prepare_cached("DELETE FROM kit WHERE id = ?1")?.execute([id])?;
+    db.prepare_cached("DELETE FROM kit_draft WHERE id = ?1")?.execute([id])?;
+    audit::record(db, envelope, "kit.delete", id)?;
+    Ok(Outcome::Done)
+}

@@ -1,0 +1,72 @@
+//! Conflicts of interest: an applicant sees nothing of their position except their own interviews,
+//! whatever their role.
+
+use std::collections::BTreeSet;
+
+use rusqlite::Connection;
+
+use super::{Fault, id, scorecard};
+use crate::domain::id::{InterviewId, PersonId, PositionId};
+
+/// The positions that person `?1` applies for, or was interviewed for before being withdrawn.
+const APPLIED_FOR: &str = "SELECT position FROM applicant WHERE person = ?1
+    UNION SELECT a.position FROM member AS m JOIN appointment AS a ON a.interview = m.interview
+    WHERE m.person = ?1 AND m.part = 'candidate' AND a.position IS NOT NULL";
+
+/// The condition that person `?1` is not the candidate of appointment `own`.
+const IS_NOT_OWN: &str = "NOT EXISTS (SELECT 1 FROM member
+    WHERE interview = own.interview AND person = ?1 AND part = 'candidate')";
+
+/// The positions that are hidden from a person.
+pub fn hidden_positions(db: &Connection, person: PersonId) -> Result<BTreeSet<PositionId>, Fault> {
+    if !scorecard::known(db)? {
+        return Ok(BTreeSet::new());
+    }
+    let found = db
+        .prepare_cached(APPLIED_FOR)?
+        .query_map([person.to_string()], |row| id(row, "position"))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// The interviews that are hidden from a person: those of their rivals.
+pub fn hidden_interviews(
+    db: &Connection,
+    person: PersonId,
+) -> Result<BTreeSet<InterviewId>, Fault> {
+    if !scorecard::known(db)? {
+        return Ok(BTreeSet::new());
+    }
+    let sql = format!(
+        "SELECT interview FROM appointment AS own
+         WHERE position IN ({APPLIED_FOR}) AND {IS_NOT_OWN}"
+    );
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map([person.to_string()], |row| id(row, "interview"))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Whether one interview is hidden from a person.
+pub fn is_hidden(db: &Connection, interview: InterviewId, person: PersonId) -> Result<bool, Fault> {
+    let sql = format!(
+        "SELECT EXISTS (SELECT 1 FROM appointment AS own WHERE interview = ?2
+             AND position IS NOT NULL AND {IS_NOT_OWN} AND position IN ({APPLIED_FOR}))"
+    );
+    let values = [person.to_string(), interview.to_string()];
+    Ok(scorecard::known(db)? && db.prepare_cached(&sql)?.query_row(values, |row| row.get(0))?)
+}
+
+/// The interviewers and observers of an interview who apply for its position.
+pub fn barred_members(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>, Fault> {
+    let found = db
+        .prepare_cached(
+            "SELECT m.person FROM member AS m JOIN appointment AS a ON a.interview = m.interview
+             JOIN applicant AS c ON c.position = a.position AND c.person = m.person
+             WHERE m.interview = ?1 AND m.part <> 'candidate'",
+        )?
+        .query_map([interview.to_string()], |row| id(row, "person"))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
