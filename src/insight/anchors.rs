@@ -6,8 +6,8 @@ use crate::domain::number::Milli;
 /// From this value on, this is how the answer reads.
 type Anchor = (i64, &'static str);
 
-// Each says what was counted or what the words are like, and no more: "Reasons are hard to find"
-// was wrong every other time on answers that strangers wrote.
+// Each says what was counted or what the words are like, and no more: a claim that something is
+// missing is often wrong on real answers (`docs/evaluation.md`).
 const STRUCTURE: &[Anchor] = &[
     (0, "Little of it reads like a setting, something done or an outcome."),
     (45, "Some of it reads like a setting, something done or an outcome."),

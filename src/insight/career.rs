@@ -1,8 +1,9 @@
 //! The career that a CV tells: posts and studies with title, employer and dates.
 //!
 //! People lay a CV out in more ways than anybody can write rules for, so what a word is was learned
-//! from labelled CVs (`assets/careers`): a linear model over the word, those beside it, the marks
-//! around it and the place of its line. `posts` and `pairs` put titles and employers to times.
+//! from model-written, model-labelled CVs (`assets/careers`): a linear model over the word, those
+//! beside it, the marks around it and the place of its line. `posts` and `pairs` put titles and
+//! employers to times.
 
 mod gap;
 pub mod lab;

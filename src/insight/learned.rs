@@ -1,8 +1,8 @@
-//! What was learned from labelled answers: the kind of a question, the part that each sentence
-//! plays, whether the question was answered, and the grade that an interviewer would give.
+//! What was learned from model-written, model-labelled answers: the kind of a question, the part
+//! that each sentence plays, whether the question was answered, and a grade from 1 to 5.
 //!
 //! Linear models over words, kinds of words and plain facts. Their weights are whole numbers in a
-//! file that can be read; `lab` makes it from the labelled text in `assets/reading`.
+//! file that can be read; `lab` makes it from the model-labelled text in `assets/reading`.
 //!
 //! **Invariant:** what is said is a sum over what stands in the text: the same on every machine.
 //! **Invariant:** a statement is made only from the threshold on at which it was right often enough
@@ -124,7 +124,7 @@ pub(super) struct Learned {
     topics: Topics,
     /// What each signal adds to the grade of an ordinary answer to a kind of question.
     usual: HashMap<Asks, [i64; SIGNALS]>,
-    /// How far eight of ten interviewers' grades lie from ours, at most.
+    /// The distance from the predicted grade within which 80% of model-labelled grades lie.
     apart: HashMap<Asks, i64>,
     /// From which output on a statement is made.
     say: HashMap<String, i64>,

@@ -160,7 +160,7 @@ impl Measured<'_> {
         }
     }
 
-    /// Something that answers were labelled with, and the words that speak for it.
+    /// A feature that training answers were model-labelled with, and the words that speak for it.
     fn learned(&self, name: &str, rule: &str) -> Signal {
         /// Below this it does not read as if there were any.
         const SOME: i64 = 400;
@@ -279,7 +279,7 @@ impl Measured<'_> {
         signal(of_100(self.learned.answers(self.read)), met.collect())
     }
 
-    /// How near the words are to those of answers that were graded high; 50 is usual.
+    /// Similarity to the words of training answers with a high model-labelled grade; 50 is usual.
     fn wording(&self) -> Signal {
         let [wording, ..] = self.learned.grade(self.read).parts;
         // What bears the value out: nobody need hear of the worst words of a good answer.

@@ -3,7 +3,7 @@
 
     python3 tests/insight/same.py target/release/greenroom score        with `--reading FILE`: by other weights
 
-`same.ndjson` has answers of many trades, each in plain English and four other ways. Nothing was learned from them.
+`same.ndjson` has model-written answers of many trades, each in plain English and four other ways. None is used for training.
 """
 import json
 import statistics

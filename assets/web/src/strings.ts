@@ -671,11 +671,11 @@ export const t = {
       `This answer reads weaker than most to such questions, above all in one point: ${signal}.`,
     weaker: 'This answer reads weaker than most to such questions, and no single reason stands out.',
     whole: 'Score, reasons and all marks',
-    between: (low: string, high: string): string => `an interviewer may say ${low} to ${high}`,
+    between: (low: string, high: string): string => `a language model might grade it ${low} to ${high}`,
     toWords: 'Show the words',
     answered: {
       clear: 'The question is answered.',
-      // Questions: these two are right less often than nine times in ten.
+      // Questions: these two have the lowest precision thresholds.
       partial: 'Is a part of the question still open?',
       declined: 'Does this get to what was asked?',
     },
@@ -710,8 +710,8 @@ export const t = {
     'specificity.hedge': 'hedge',
     'trade_off.words': 'reads like another way',
     'causal.words': 'reads like a reason',
-    'wording.for': 'as in answers that were graded high',
-    'wording.against': 'as in answers that were graded low',
+    'wording.for': 'as in model-written answers that a language model graded high',
+    'wording.against': 'as in model-written answers that a language model graded low',
     'relevance.focus_term': 'taken from the question',
     'filler_rate.sound': 'filler',
     'number.team_size': 'team size',

@@ -2,7 +2,7 @@
 //! long they stayed.
 //!
 //! A name and a year in one breath mean that mostly, and else a customer, a visit or a friend.
-//! Which it is was learned from labelled sentences.
+//! Which it is was learned from model-written, model-labelled sentences.
 
 use std::ops::Range;
 

@@ -162,8 +162,8 @@ fn the_end_of_an_answer_does_not_contradict_its_beginning() {
     }
 }
 
-/// People with a CV, what each says that fits it, and what does not; written by others, who knew no
-/// rule of this module.
+/// Fictional people with a CV, answers that fit it and answers that do not; model-written and
+/// model-labelled without access to the rules of this module.
 const PEOPLE: &str = include_str!("../../../tests/insight/people.ndjson");
 
 #[derive(serde::Deserialize)]

@@ -1,4 +1,4 @@
-//! The grade that an interviewer would give, with what makes it.
+//! The predicted grade and its components, trained on model-labelled grades.
 
 use super::linear::{Outputs, SIGNALS};
 use super::{ANSWERED, GRADE, Learned, OPEN_END, Read};
@@ -31,7 +31,7 @@ pub(in crate::insight) struct Grade {
     pub(in crate::insight) usual: i64,
     /// What each signal adds, in the order of [`super::TOLD_BY`].
     pub(in crate::insight) parts: [i64; SIGNALS],
-    /// How far an interviewer's grade may lie from it.
+    /// The distance from it within which 80% of model-labelled grades lie.
     pub(in crate::insight) apart: i64,
 }
 

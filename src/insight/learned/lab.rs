@@ -30,8 +30,8 @@ use together::{added, learn_lacking, learn_verdict};
 /// judged by.
 pub const FOLDS: u64 = 5;
 
-/// How often an answer counts that was labelled by others than most: what is said must be right for
-/// them too.
+/// Training weight of the `truth*` files. They were model-labelled separately from the rest, and
+/// the engine's statements must hold under those labels too.
 pub const OTHERS: usize = 3;
 
 const QUESTION: Plan = Plan { price: 1.0, least: 80.0 };

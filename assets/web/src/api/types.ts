@@ -268,7 +268,7 @@ export interface Calibration {
 export interface Analysis {
   status: 'scored' | 'insufficient';
   score: number | null;
-  // Between which scores an interviewer's grade lies, eight times in ten.
+  // The score range that contains 80% of model-labelled grades.
   between?: [number, number];
   baseline: number | null;
   calibration: Calibration;

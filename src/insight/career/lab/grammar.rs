@@ -10,7 +10,7 @@ use super::fit::Chance;
 use super::{Labelled, Told};
 use crate::domain::career::Kind;
 
-/// Half as many more taught nothing more.
+/// Accuracy does not improve with more generated CVs than this.
 const CVS: usize = 6_000;
 
 /// Rules within rules; one that goes deeper never ends.

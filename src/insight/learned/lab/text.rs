@@ -1,4 +1,5 @@
-//! The labelled text: answers with what an experienced interviewer would rightly say about them.
+//! Parses training data: answers and their labels. The bundled data is model-written and
+//! model-labelled.
 //! `assets/reading/README.md` tells the form.
 
 use crate::domain::analysis::{Asks, Star};

@@ -9,8 +9,8 @@ use crate::insight::text::Document;
 
 const PLAN: Plan = Plan { price: 10.0, least: 20.0 };
 
-/// How much surer a statement has to be than what was ever wrong here: people write less alike than
-/// those who wrote this. Chosen on 319 answers of strangers, none of whom was told so wrongly.
+/// Margin above the highest-scoring false positive in training: real answers vary more than
+/// model-written ones. Tuned to give no false positive on 319 real, model-labelled answers.
 const SURER: i64 = 130;
 
 impl Labelled {

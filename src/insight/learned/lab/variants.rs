@@ -112,7 +112,7 @@ fn hesitant(text: &str, at: usize) -> String {
     }
 }
 
-/// An interviewer thinks at least one grade less of it.
+/// The answer with a retraction added, labelled at least one grade lower.
 fn taken_back(row: &Row, around: &Around, at: usize) -> Option<Row> {
     let back = pick(&around.retractions, at / TAKEN_BACK_EVERY)?;
     let sentences = row.sentences.iter().cloned().chain([back]).collect();
