@@ -1,7 +1,7 @@
 //! What people ask for: the routes on one page, and what answers them, by area.
 //!
 //! **Invariant:** every route stands in `routes::table` with the permission that it needs; what is
-//! not there does not exist (law I5). The router and the OpenAPI document are made from that table.
+//! not there does not exist. The router and the OpenAPI document are made from that table.
 
 mod account;
 mod hiring;

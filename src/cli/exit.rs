@@ -205,7 +205,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn codes_are_those_of_the_contract() {
+    fn exit_codes_are_stable() {
         let all = [Exit::Done, Exit::Refused, Exit::Usage, Exit::Unavailable, Exit::Fault];
         assert_eq!(all.map(Exit::code), [0, 1, 2, 3, 4]);
     }

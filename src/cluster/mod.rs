@@ -2,7 +2,7 @@
 //!
 //! **Invariant:** no openraft name leaves this folder; its API still changes from release to
 //! release.
-//! **Invariant:** nothing is acknowledged before the journal's fsync on a majority (law I3).
+//! **Invariant:** nothing is acknowledged before the journal's fsync on a majority.
 
 mod runtime;
 

@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn issuers_are_read_as_the_contract_has_them() {
+    fn issuer_settings_are_parsed() {
         let base = json!({"issuer": "https://id.example.org", "audience": "greenroom",
             "jwks_file": "/etc/keys.json", "algorithms": ["ES256"], "role_claim": "groups",
             "roles": {"staff": "interviewer"}});

@@ -1,7 +1,7 @@
 //! Idempotency keys on this node: which requests run now, results that are no part of the state,
 //! and how many results people have in it.
 //!
-//! The state keeps what commands led to (law I4). Here is what may be forgotten with the process:
+//! The state stores each outcome with its effect. Here is what may be forgotten with the process:
 //! if this node stops, nothing runs on it any more, and its tickets are void.
 //!
 //! **Invariant:** a result that is kept is never pushed out by another one: where there is no more

@@ -1,4 +1,4 @@
-//! The report on one interview, from its stored answers alone (section 4 of the contract).
+//! The report on one interview, from its stored answers alone.
 //!
 //! Nothing is measured again here: numbers are means over stored analyses, texts point into stored
 //! answers, so that each can be traced.

@@ -201,7 +201,7 @@ impl Metrics {
         self.frames.get_or_create(&labels).clone()
     }
 
-    /// An event was written; `kind` is its name in the contract.
+    /// An event was written; `kind` is its dotted name in the API.
     pub fn event(&self, kind: &'static str) {
         self.counted.events.inc(kind);
     }

@@ -1,4 +1,4 @@
-//! A typed HTTP client: a request is made of what the contract names, a reply is taken apart by it.
+//! A typed HTTP client: builds requests and parses responses of the public API.
 
 use std::error::Error;
 use std::net::SocketAddr;
@@ -180,7 +180,7 @@ impl Reply {
         if self.body.is_empty() { Value::Null } else { self.json() }
     }
 
-    /// The problem of a reply that must be refused so, whole as the contract says it.
+    /// The problem of a reply that must be refused so, checked for all required fields.
     #[track_caller]
     pub(crate) fn refused(&self, status: u16, code: &str) -> Value {
         assert_eq!(self.status, status, "{}: {}", self.what, self.text());

@@ -82,7 +82,7 @@ pub(crate) async fn events(member: &Api, interview: &Value) -> Vec<Value> {
     all
 }
 
-/// Checks that an analysis says what section 5 of the contract promises.
+/// Checks that an analysis is scored and has exact drivers, every signal and its calibration.
 pub(crate) fn check_analysis(analysis: &Value) {
     let milli = |value: &Value| (value.as_f64().expect("a number") * 1_000.0).round() as i64;
     assert_eq!(analysis["status"], "scored", "{analysis}");

@@ -49,7 +49,7 @@ struct Room<'a> {
     replay: Replay,
 }
 
-/// The longest silence: the report may take 5 seconds by contract.
+/// The longest silence: well above the 5 seconds that a report may take.
 const SILENCE_SECONDS: u64 = 20;
 
 /// The whole of it, typed text and all.

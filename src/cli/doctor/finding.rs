@@ -39,7 +39,7 @@ pub(super) enum Mend {
 pub(super) struct Board(Mutex<BTreeMap<&'static str, Finding>>);
 
 impl Status {
-    /// As the contract has it.
+    /// The stable name used in JSON output.
     pub(super) const fn as_str(self) -> &'static str {
         match self {
             Status::Fail => "fail",

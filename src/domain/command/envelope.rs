@@ -25,7 +25,7 @@ pub struct Envelope {
     /// The network that it came from, for the audit log; a whole address could not be erased there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub from: Option<String>,
-    /// How a retry of the same request is recognised (law I4).
+    /// How a retry of the same request is recognised; stored atomically with the effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub once: Option<Once>,
     /// What to do.

@@ -1,9 +1,9 @@
 //! Applying commands: the one place where the domain's rows change.
 //!
-//! **Invariant:** the result depends on the rows and the command only (law I2): no clock, no
+//! **Invariant:** the result depends on the rows and the command only: no clock, no
 //! randomness, no order of a hash map. Applying the same journal twice gives equal databases.
 //! **Invariant:** a refused command leaves no trace, so its idempotency key stays free.
-//! **Invariant:** the record under a key is written in the same transaction as the effect (law I4).
+//! **Invariant:** the record under a key is written in the same transaction as the effect.
 
 pub mod audit;
 mod calibrations;

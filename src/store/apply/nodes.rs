@@ -1,6 +1,6 @@
 //! The cluster's own authority, its nodes, and the tokens that let machines in.
 //!
-//! **Invariant:** a node's id is given once, for good: rows of `node` are never removed (law I9).
+//! **Invariant:** a node's id is given once, for good: rows of `node` are never removed.
 
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;

@@ -1,4 +1,4 @@
-//! The rules of a room once more, from the contract: whatever anybody tries, `decide` and the model
+//! An independent model of the rules of a room: for any sequence of actions, `decide` and the model
 //! say the same.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,7 +28,7 @@ const MOVES: [&str; 29] = [
     "cancel", "report", "skip", "skip", "skip", "lapse", "correct",
 ];
 
-/// What the contract knows of a room, in its own words.
+/// The state of a room in the reference model.
 #[derive(Clone, Debug)]
 struct Model {
     practice: bool,
@@ -77,7 +77,7 @@ impl Model {
         if self.over() { Err(Code::RoomClosed) } else { Ok(()) }
     }
 
-    /// The "who" columns of sections 2 and 3; a room that is not yours does not exist for you.
+    /// Which part may do which action; a room that is not yours does not exist for you.
     fn allowed(&self, made: &Try) -> Result<(), Code> {
         let Some(by) = made.by else {
             let own = matches!(made.verb, "report" | "lapse");
@@ -409,7 +409,7 @@ proptest! {
     })]
 
     #[test]
-    fn a_room_accepts_what_the_contract_accepts(
+    fn a_room_accepts_what_the_model_accepts(
         shape in any::<u8>(),
         planned in 0_u8..4,
         draws in prop::collection::vec(any::<Draw>(), 1..80),

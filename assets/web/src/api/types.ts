@@ -1,4 +1,4 @@
-// The shapes that cross the wire, as the contract states them. Optional fields are those that may
+// The shapes that cross the wire, as the HTTP API defines them. Optional fields are those that may
 // be absent.
 
 export type Id = string;
