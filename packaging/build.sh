@@ -54,7 +54,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 root=$work/root
 # The handbook with what its pages lead to.
-handbook=(docs/handbook docs/reference docs/settings.md docs/evaluation.md)
+handbook=(docs/handbook docs/reference docs/settings.md docs/evaluation.md docs/performance.md)
 level=$(find migrations/state -name '*.sql' ! -name '*.down.sql' | wc -l)
 package_version=${version/-/\~}
 deb_effort=(-Zxz) rpm_effort=w19 gzip_effort=-9

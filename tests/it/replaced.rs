@@ -1,5 +1,5 @@
-//! Faults of the replaced system that no other test has by name. `docs/reference/threats.md` lists
-//! them all, each with its test.
+//! Guarantees under misuse that no other test covers. `docs/reference/threats.md` lists them all,
+//! each with its test.
 
 use bytes::Bytes;
 use futures_util::future::join_all;
@@ -12,7 +12,7 @@ use crate::socket::Socket;
 
 const CONTEXT: &str = "/api/v1/me/context";
 
-/// A body as large as the one that was measured, and how many come at once.
+/// A body far above the limit, and how many come at once.
 const LARGE_BYTES: usize = 20 << 20;
 const AT_ONCE: usize = 16;
 
