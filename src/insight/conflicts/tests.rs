@@ -204,6 +204,6 @@ fn who_tells_their_cv_in_their_own_words_is_never_asked_about_it() {
             .filter(|(question, answer, _)| told(question, answer, Some(&person.cv), None))
             .count();
     }
-    // 24 of 100 when this was written.
+    // A floor just below the recall in `docs/evaluation.md`.
     assert!(found * 100 >= all * 22, "{found} of {all}");
 }
