@@ -1,7 +1,7 @@
 //! `seed-v1`: the index of the system that this one replaces, for its old sessions.
 //!
 //! A team that moves sees the same figures as before. It was called a chance of an offer there and
-//! is a hand-weighted practice index; it is kept as it was, with its compressed range.
+//! is a fixed-weight practice index; it is kept as it was, with its compressed range.
 //!
 //! Fixed point with nine places, so that it is equal on every machine.
 
