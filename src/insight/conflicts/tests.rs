@@ -162,8 +162,8 @@ fn the_end_of_an_answer_does_not_contradict_its_beginning() {
     }
 }
 
-/// People with a CV, what each says that fits it, and what does not; written by others, who knew no
-/// rule of this module.
+/// Fictional people with a CV, answers that fit it and answers that do not; model-written and
+/// model-labelled without access to the rules of this module.
 const PEOPLE: &str = include_str!("../../../tests/insight/people.ndjson");
 
 #[derive(serde::Deserialize)]
@@ -204,6 +204,6 @@ fn who_tells_their_cv_in_their_own_words_is_never_asked_about_it() {
             .filter(|(question, answer, _)| told(question, answer, Some(&person.cv), None))
             .count();
     }
-    // 24 of 100 when this was written.
+    // A floor just below the recall in `docs/evaluation.md`.
     assert!(found * 100 >= all * 22, "{found} of {all}");
 }
