@@ -43,7 +43,7 @@ fn main() {
         }
         Err(why) => panic!(
             "the web app cannot be built: {why}\n\
-             Install Node 20 or newer, or set GREENROOM_UI=skip to build the server alone."
+             Install Node 20.19 or newer, or set GREENROOM_UI=skip to build the server alone."
         ),
     }
 }

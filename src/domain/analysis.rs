@@ -1,4 +1,4 @@
-//! What the engine says about one answer: the nouns of section 5 of the contract.
+//! What the engine says about one answer: score, drivers, signals, evidence and hints.
 //!
 //! The engine (`insight`) fills these, commands carry them, events and reports show them. A stored
 //! analysis is never recomputed: it names the calibration that made it.
@@ -275,7 +275,7 @@ pub struct Analysis {
     pub status: Status,
     /// 0 to 100, or `None` with [`Status::Insufficient`].
     pub score: Option<Milli>,
-    /// Between which scores an interviewer's grade lies, eight times in ten.
+    /// The score range that contains 80% of model-labelled grades.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub between: Option<[Milli; 2]>,
     /// What an ordinary answer to this kind of question gets.

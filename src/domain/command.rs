@@ -1,4 +1,4 @@
-//! Every durable write (law I1), with all that applying it needs (law I2): ids, time, hashes.
+//! Every durable write is a command, which carries all that applying it needs: ids, time, hashes.
 //! **Invariant:** their JSON is stored and sent, so it only grows (`tests/golden/commands.json`).
 
 mod access;

@@ -1,4 +1,4 @@
-//! Every bound of the product in one place, each with its reason (law I6).
+//! Shared limits, each with its reason. A limit local to one module is defined in that module.
 //!
 //! Units stand last in the names. Sizes of text count bytes of UTF-8.
 
@@ -27,11 +27,10 @@ pub use request::*;
 pub use text::*;
 
 /// One JSON body. Far above any form of ours (a CV and a job description at their limits are 300
-/// KiB), far below what would slow everybody's writes: the replaced system took 20 MB here and
-/// stalled.
+/// KiB), far below what would slow everybody's writes.
 pub const BODY_BYTES_MAX: usize = 1 << 20;
 
-/// One frame of a room, in either direction as the contract says it in `welcome.limits`.
+/// One frame of a room, in either direction; clients read it from `welcome.limits`.
 pub const FRAME_BYTES_MAX: usize = 65_536;
 
 /// Frames a second of one socket; a fast typist's partials and answers stay under 10.
@@ -59,7 +58,7 @@ pub const MEMBERS_MAX: usize = 500;
 /// Sockets of one person in one room: tabs and devices of one human.
 pub const SOCKETS_PER_PERSON_MAX: usize = 32;
 
-/// Sockets of one node; the task and buffers of one idle socket take about 14 KiB.
+/// Sockets of one node; bounds their memory (`docs/performance.md` has the cost of one).
 pub const SOCKETS_MAX: usize = 20_000;
 
 /// How long a socket may stay silent before its `hello`, so that half-open ones do not pile up.
@@ -128,7 +127,7 @@ pub const RING_BYTES_MAX: usize = 1 << 20;
 /// Durable acts of one room that wait for their turn.
 pub const ACTS_WAITING_MAX: usize = 256;
 
-/// How long a finished room waits for its report before it says goodbye; the contract allows 10 s.
+/// How long a finished room waits for its report before closing; clients expect `bye` within 10 s.
 pub const GOODBYE_SECONDS: u64 = 8;
 
 /// Events of one page from the store, on resume and over HTTP if the caller does not say.

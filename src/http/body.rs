@@ -1,4 +1,4 @@
-//! Bodies of requests: JSON, strict, bounded; and writes, each at most once under a key (law I4).
+//! Bodies of requests: JSON, strict, bounded; and writes, each at most once per idempotency key.
 
 mod key;
 mod upload;

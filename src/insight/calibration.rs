@@ -74,7 +74,7 @@ pub struct Weighed {
     pub baseline: Milli,
     /// What each signal adds.
     pub drivers: Vec<Driver>,
-    /// Between which scores an interviewer's grade lies, eight times in ten.
+    /// The score range that contains 80% of model-labelled grades.
     pub between: [Milli; 2],
 }
 

@@ -146,7 +146,7 @@ impl Engine {
         &self.lexicon
     }
 
-    /// What was learned from labelled answers.
+    /// What was learned from model-written, model-labelled answers.
     pub(super) fn learned(&self) -> &Learned {
         self.learned.get_or_init(|| {
             let learned = Learned::parse(&self.lexicon, self.calibration.learned());

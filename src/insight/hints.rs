@@ -1,7 +1,7 @@
 //! Hints: what would make this answer stronger, the one that helps most first.
 //!
-//! A hint is given only where answers that the models had not seen lacked just that often enough,
-//! mostly nine times in ten; many things that an answer may lack are therefore not said. Only
+//! A hint is given only if it was precise enough (mostly 90%) on held-out model-written answers;
+//! precision on real answers is lower (`docs/evaluation.md`). Many gaps go unreported. Only
 //! whoever stops after a few words is asked for more without that measure. A hint never judges a
 //! person.
 

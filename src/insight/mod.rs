@@ -1,8 +1,8 @@
 //! Insight: what the words of an answer show, with the words themselves as evidence.
 //!
 //! The way of one answer: `text` reads it once (words and sentences, by the `lexicon`), `learned`
-//! says what the question asks for, what each sentence is and what an interviewer would think of
-//! the whole, `signals` measures, `calibration` turns a grade into points, `conflicts` compares
+//! says what the question asks for, what each sentence is and which grade a language model would
+//! give, `signals` measures, `calibration` turns a grade into points, `conflicts` compares
 //! with what was said before and with the posts that `career` reads in a CV, `hints` says what
 //! would help, `engine` puts it together. `score_line` is the engine as a line protocol, `report`
 //! sums an interview up, `readiness` a person's practices, `coach` hints while somebody answers and

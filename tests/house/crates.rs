@@ -53,7 +53,7 @@ const HOMES: &[Home] = &[
     ("argon2", &["src/auth"]),
     ("governor", &["src/auth"]),
     ("aws_lc_rs", &["src/auth"]),
-    // Settings and kits; beside them, calibrations and the demo's script are written by people too.
+    // Settings and kits; beside them, calibrations and the demo's script are editable text too.
     ("toml", &["src/config", "src/insight/calibration", "src/cli/demo"]),
     // `jobs/export` has a module of this name.
     ("csv", &["src/config/people_file.rs", "src/jobs/export.rs"]),

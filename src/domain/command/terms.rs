@@ -17,7 +17,7 @@ pub struct Once {
     /// The `Idempotency-Key`, or a frame's `id` with its room.
     pub key: String,
     /// SHA-256 over method, route and body; empty where the same key is the same request by
-    /// contract (frames).
+    /// definition (frames).
     pub fingerprint: String,
 }
 

@@ -8,7 +8,7 @@ use super::Calibration;
 /// What a new organisation begins with.
 pub const NEWEST: &str = include_str!("../../../assets/calibration/core-10.toml");
 
-/// What is in force where nobody ever activated anything: nobody's scores change by an upgrade.
+/// The fallback if no usable calibration was activated. An upgrade from `core-1` lands here.
 pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml");
 
 /// All that this engine can use, oldest first.

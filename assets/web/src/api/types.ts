@@ -1,4 +1,4 @@
-// The shapes that cross the wire, as the contract states them. Optional fields are those that may
+// The shapes that cross the wire, as the HTTP API defines them. Optional fields are those that may
 // be absent.
 
 export type Id = string;
@@ -270,7 +270,7 @@ export interface Calibration {
 export interface Analysis {
   status: 'scored' | 'insufficient';
   score: number | null;
-  // Between which scores an interviewer's grade lies, eight times in ten.
+  // The score range that contains 80% of model-labelled grades.
   between?: [number, number];
   baseline: number | null;
   calibration: Calibration;
