@@ -346,7 +346,7 @@ export const t = {
         points: [
           'Their account, CV, practices and reports.',
           'Interviews in which they are the only candidate, with all scorecards and decisions.',
-          'What they said in other interviews, and the scorecards and notes that they wrote.',
+          'What they said in other interviews, and their notes and draft scorecards.',
           'All this in the files and backups of this server too, usually within a minute.',
         ],
       },
@@ -354,7 +354,7 @@ export const t = {
         title: 'What stays',
         points: [
           'Interviews with other candidates. One that nobody else can lead ends now.',
-          'Kits, positions and decisions that they made, without their name and reasons.',
+          'Their kits, positions, submitted scorecards and decisions, without their name.',
           'An id without a name, in the audit log and in a receipt.',
           'Copies of backups that you keep elsewhere.',
         ],
