@@ -2,7 +2,7 @@
 """Reads answers only by models that have never seen their questions; speaks the protocol of `greenroom score`.
 
     python3 tests/insight/unseen.py learn target/release/greenroom      five models, each without a fifth of the questions
-    python3 ../shared/eval/truth.py --cmd 'python3 tests/insight/unseen.py score target/release/greenroom'
+    python3 tests/eval/truth.py --cmd 'python3 tests/insight/unseen.py score target/release/greenroom'
 """
 import json
 import subprocess
