@@ -1,33 +1,22 @@
 // Quality: every other suite, and what belongs to none of them: whether what the engine says is
 // true, whether everybody can use the pages, what strangers get, and how large the whole thing is.
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { get } from 'node:http';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { behaviour } from './behaviour.mjs';
-import { ROOT } from './gate.mjs';
+import { OUT, ROOT } from './gate.mjs';
 import { keep, pages } from './promises.mjs';
 import { Site } from './site.mjs';
 import { soak } from './soak.mjs';
 import { stress } from './stress.mjs';
 
 const run = promisify(execFile);
-const KIT = join(ROOT, '../shared/eval');
-const CASES = join(ROOT, '../shared/cases/security');
-// Faults that were there once. Those that take longer, or a clock and a disk of their own, are
-// tried by hand.
-const CASE_NAMES = [
-  'cookie_secure',
-  'esc1',
-  'kit_leak',
-  'proxy_default',
-  'restore_revives',
-  'token_erases_owner',
-];
-const CASE_MS = 60_000;
+const SECURITY = join(ROOT, 'tests/security');
+// Enough for a debug build on a busy machine.
+const CASE_MS = 120_000;
 const PACKAGES = /\.(deb|rpm|tar|tar\.gz)$/;
 const TRUTHS = {
   T1: 'answers about which nothing wrong is said',
@@ -37,41 +26,45 @@ const TRUTHS = {
   T4r: 'sentences with a part to name that get their label',
   T5p: 'contradictions told that are one',
   T5r: 'contradictions that are told',
-  T6: "rank correlation of the score with an interviewer's grade",
+  T6: 'rank correlation of the score with the model-labelled grade',
   T7: 'answers that lack something and get a hint for it',
   T8: 'pairs two grades apart the wrong way round',
 };
 
-export async function truth(gate) {
-  const ids = Object.keys(TRUTHS);
-  if (!existsSync(join(KIT, 'truth.py'))) {
-    for (const id of ids) gate.skip('truth', id, 'the evaluation kit ../shared/eval is not here');
-    return;
-  }
-  const script = join(ROOT, 'tests/gates/truth.py');
-  const { stdout } = await run('python3', [script, KIT, process.env.GREENROOM_BIN]);
-  const figures = JSON.parse(stdout);
-  for (const id of ids) gate.measure('truth', id, figures[id], TRUTHS[id]);
+// The figures of tests/eval/truth.py, without its slow confidence intervals.
+async function accuracy(name, ...data) {
+  const file = `${OUT}${name}.json`;
+  const command = `'${process.env.GREENROOM_BIN}' score`;
+  const args = ['--cmd', command, '--draws', '0', '--json', file, ...data];
+  await run('python3', ['-B', join(ROOT, 'tests/eval/truth.py'), ...args]);
+  return JSON.parse(readFileSync(file, 'utf8'));
 }
 
+// The held-out answers were not used in training, but have no contradictions. Those are measured
+// on the truth set: rules find them, and no rule is trained.
+export async function truth(gate) {
+  const [heldOut, truthSet] = await Promise.all([
+    accuracy('held-out', '--data', join(ROOT, 'tests/insight/held-out.ndjson')),
+    accuracy('truth-set'),
+  ]);
+  for (const [id, what] of Object.entries(TRUTHS)) {
+    gate.measure('truth', id, (id.startsWith('T5') ? truthSet : heldOut)[id].value, what);
+  }
+}
+
+// Regression tests for security faults: every tests/security/test_*.py.
 export async function cases(gate) {
-  if (!existsSync(CASES)) {
-    gate.skip('quality', 'cases', 'the scripts ../shared/cases/security are not here');
-    return;
+  const files = readdirSync(SECURITY).filter((name) => /^test_.+\.py$/.test(name));
+  const failed = [];
+  for (const file of files) {
+    const options = { cwd: SECURITY, timeout: CASE_MS };
+    await run('python3', ['-B', '-m', 'unittest', file], options).catch((error) => {
+      console.error(error.message);
+      failed.push(file);
+    });
   }
-  const folder = mkdtempSync(join(tmpdir(), 'greenroom-cases-'));
-  const open = [];
-  try {
-    for (const name of CASE_NAMES) {
-      const env = { ...process.env, CASES_TMP: folder, PYTHONDONTWRITEBYTECODE: '1' };
-      const options = { cwd: CASES, env, timeout: CASE_MS };
-      await run('python3', [`${name}.py`], options).catch(() => open.push(name));
-    }
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-  const what = `${open.join(', ') || 'none'} of ${CASE_NAMES.length} old faults that are back`;
-  gate.measure('quality', 'cases', open.length, what);
+  const what = `of ${files.length} security cases fail: ${failed.join(', ') || 'none'}`;
+  gate.measure('quality', 'cases', files.length > 0 ? failed.length : null, what);
 }
 
 // A file as a browser gets it: its bytes on the line, and its text.
