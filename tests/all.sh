@@ -1,119 +1,188 @@
 #!/usr/bin/env bash
-# Every test of Greenroom: format, lints, Rust tests, the web app's checks, a real browser, the engine's exactness.
-# Works on a fresh machine with Rust and Node; installs Chromium from the distribution if there is none.
+# Runs Greenroom's tests. Needs Rust and Node; installs the rest with apt-get, pip and npm.
+#
+#   bash tests/all.sh              every step
+#   bash tests/all.sh lint rust    only these steps
+#
+#   format      cargo fmt
+#   lint        ESLint, ruff, mypy and shellcheck (tests/lint.sh)
+#   clippy      Rust lints
+#   web         types and unit tests of the web app, unit tests of the JavaScript test tools
+#   eval        determinism and exactness of the scoring engine (tests/eval)
+#   advisories  known vulnerabilities in dependencies, if cargo-deny and its database are available
+#   rust        Rust tests
+#   browser     the pages in Chromium, also behind nginx, Caddy and Apache
+#   schema      requests generated from the OpenAPI document
+#   handbook    the commands in the handbook
+#   packages    install, upgrade, roll back and remove the packages; needs root or sudo
+#   gates       accuracy, behaviour, stress, security cases, sizes and a soak (tests/gates)
+#
+# A failed step does not stop the others. The last lines list each step's result and every check
+# that this machine could not run. The output of each step is kept in target/steps.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export CARGO_TERM_COLOR=never CI="${CI:-}"
-# The tests start nodes of their own; settings of this shell must not reach them.
+. tests/install.sh
+
+export CARGO_TERM_COLOR=never CI="${CI:-}" PYTHONDONTWRITEBYTECODE=1
+# CI builds once, so recording incremental state only costs time.
+if [ -n "$CI" ]; then export CARGO_INCREMENTAL=0; fi
+# The tests start their own nodes; settings of this shell must not reach them.
 for name in $(compgen -e | grep '^GREENROOM_' || true); do unset "$name"; done
 
-step() { printf '\n== %s (%ss)\n' "$1" "$SECONDS"; }
+steps=(format lint clippy web eval advisories rust browser schema handbook packages gates)
+binary_steps=(eval rust browser schema handbook packages gates)
+binary=$PWD/target/debug/greenroom
+logs=target/steps
 
-need() {
-  command -v "$1" >/dev/null 2>&1 || { echo "$1 is needed: $2" >&2; exit 1; }
-}
-
-install_chromium() {
-  for browser in chromium chromium-browser google-chrome; do
-    if command -v "$browser" >/dev/null 2>&1; then
-      CHROMIUM_BIN="$(command -v "$browser")"; export CHROMIUM_BIN
-      return
-    fi
+# Whether any of these steps is selected.
+wanted() {
+  local step
+  for step in "$@"; do
+    if [[ " ${selected[*]} " == *" $step "* ]]; then return; fi
   done
-  local sudo=""
-  [ "$(id -u)" = 0 ] || sudo="sudo"
-  $sudo apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends chromium fonts-dejavu-core ||
-    DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends --fix-missing chromium fonts-dejavu-core
-  CHROMIUM_BIN="$(command -v chromium)"; export CHROMIUM_BIN
+  return 1
 }
 
-# Makes a browser trust the authority of a site of its own, in a throw-away home.
-install_certutil() {
-  if command -v certutil >/dev/null 2>&1; then return; fi
-  local sudo=""
-  [ "$(id -u)" = 0 ] || sudo="sudo"
-  $sudo apt-get update -qq
-  DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends libnss3-tools ||
-    DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends --fix-missing libnss3-tools
+find_chromium() { command -v chromium || command -v chromium-browser || command -v google-chrome; }
+
+# What the build itself needs. The rest is installed while it runs.
+install_toolchain() {
+  has cargo || fail "install Rust with rustup"
+  require_node
+  install_commands cc:build-essential
+  install_python
+  if wanted format && ! cargo fmt --version >/dev/null 2>&1; then rustup component add rustfmt; fi
+  if wanted clippy && ! cargo clippy -V >/dev/null 2>&1; then rustup component add clippy; fi
+  cargo --version
+  node --version
 }
 
-# In front of a node, as the docs show them; a machine that has none of them skips those tests.
-install_proxies() {
-  local sudo=""
-  [ "$(id -u)" = 0 ] || sudo="sudo"
-  for pair in nginx:nginx-light caddy:caddy apache2:apache2-bin; do
-    if command -v "${pair%%:*}" >/dev/null 2>&1; then continue; fi
-    DEBIAN_FRONTEND=noninteractive $sudo apt-get install -y -qq --no-install-recommends "${pair#*:}" ||
-      echo "${pair%%:*} cannot be installed here; its tests are skipped" >&2
-  done
-}
-
-step "Tools"
-# What is there of an earlier run says nothing about this one.
-rm -rf target/gates
-mkdir -p target/gates
-need cargo "install Rust with rustup"
-need node "install Node 20 or newer"
-need npm "it comes with Node"
-need python3 "install Python 3.10 or newer, with venv"
-install_chromium
-install_certutil
-install_proxies
-cargo --version; node --version
-
-step "Rust format"
-cargo fmt --check
-
-step "Web app: packages, types, unit tests, build"
-(cd assets/web && npm ci --no-audit --no-fund --silent && npm run --silent check && npm test --silent)
-node --test tests/speech/words.test.mjs tests/gates/gates.test.mjs
-
-step "Rust lints"
-cargo clippy --all-targets --quiet -- -D warnings
-
-step "Rust tests"
-# The gates read from these logs which promises have held.
-cargo test --no-fail-fast | tee target/gates/rust.log
-
-step "Known faults of dependencies"
-bash tests/supply.sh
-
-step "The API, asked whatever its document allows"
-[ -d target/venv ] || python3 -m venv target/venv
-target/venv/bin/pip install --quiet --requirement tests/schema/requirements.txt
-python3 tests/schema/run.py target/debug/greenroom target/venv/bin/schemathesis 2
-
-step "Browser tests"
-(cd tests/browser && npm ci --no-audit --no-fund --silent &&
-  GREENROOM_BIN="$PWD/../../target/debug/greenroom" npm test --silent) | tee target/gates/browser.log
-
-step "What the handbook says, typed"
-GREENROOM_BIN="$PWD/target/debug/greenroom" node tests/handbook/run.mjs
-
-step "The engine's exactness and determinism"
-if [ -d ../shared/eval ]; then
-  if ! python3 -c 'import numpy' 2>/dev/null; then
-    [ -d target/venv ] || python3 -m venv target/venv
-    target/venv/bin/pip install --quiet numpy
-    export PATH="$PWD/target/venv/bin:$PATH"
+step_install() {
+  local commands=()
+  if wanted lint; then commands+=(shellcheck:shellcheck); fi
+  if wanted rust gates; then commands+=(ip:iproute2 setpriv:util-linux mount:mount); fi
+  if wanted handbook; then commands+=(curl:curl); fi
+  if wanted browser gates; then
+    commands+=(certutil:libnss3-tools openssl:openssl nginx:nginx-light caddy:caddy)
+    commands+=(apache2:apache2-bin)
+    find_chromium >/dev/null || commands+=("chromium:chromium,fonts-dejavu-core")
   fi
-  python3 ../shared/eval/evaluate.py --cmd "$PWD/target/debug/greenroom score" --only M9,M10 --json target/eval.json
-  python3 - <<'PY'
-import json
-rows = json.load(open("target/eval.json"))["measures"]
-missed = [r["id"] for r in rows if r["id"].startswith(("M9", "M10")) and r.get("value") != 1.0]
-assert rows and not missed, f"not exact: {missed}"
-print(f"{len(rows)} passed, 0 failed")
-PY
-else
-  echo "skipped: the evaluation kit ../shared/eval is not here"
-fi
+  if wanted packages; then
+    commands+=("mmdebstrap:mmdebstrap,debian-archive-keyring" rpmbuild:rpm lintian:lintian)
+    commands+=(ssh-keygen:openssh-client objdump:binutils pgrep:procps curl:curl)
+  fi
+  install_commands "${commands[@]}"
+  if wanted browser gates; then install_npm tests/browser; fi
+  if wanted schema; then install_pip target/venv tests/schema/requirements.txt; fi
+}
 
-step "Gates: behaviour, stress, rooms, truth, sizes, and a soak of three minutes"
-bash tests/gates/run.sh quality --minutes 3 --tested
+# build.rs installs and builds the web app. `cargo build` would resolve other features than the
+# tests do and compile the crate a second time, so the binary always comes from `cargo test`.
+step_build() {
+  if wanted rust; then cargo test --no-run; else cargo test --no-run --test house; fi
+}
 
-step "Packages: installed, upgraded, taken back and removed on a Debian that boots"
-bash tests/packages/run.sh
+step_format() { cargo fmt --check; }
 
-step "All passed"
+step_lint() {
+  bash tests/lint.sh
+  python3 -m unittest discover --start-directory tests/lint
+}
+
+step_clippy() { cargo clippy --all-targets --quiet -- -D warnings; }
+
+step_web() {
+  install_npm assets/web
+  (cd assets/web && npm run --silent check && npm test --silent)
+  node --test tests/speech/words.test.mjs tests/gates/gates.test.mjs
+}
+
+step_eval() {
+  GREENROOM_BIN=$binary python3 -m unittest discover --start-directory tests/eval
+  python3 tests/eval/exactness.py --cmd "'$binary' score"
+}
+
+step_advisories() { bash tests/supply.sh; }
+
+# A test that needs root prints "skipped: …" and passes. Of the output of passing tests, only those
+# lines are kept. The gates read the log.
+step_rust() {
+  local end='failures:$|test result:'
+  cargo test --no-fail-fast -- --show-output |
+    sed -uE "/^successes:\$/,/^($end)/{/^(skipped:|$end)/!d}" | tee target/gates/rust.log
+}
+
+step_browser() {
+  (cd tests/browser && CHROMIUM_BIN=$(find_chromium) GREENROOM_BIN=$binary npm test --silent) |
+    tee target/gates/browser.log
+}
+
+step_schema() { python3 tests/schema/run.py "$binary" target/venv/bin/schemathesis 2; }
+
+step_handbook() { GREENROOM_BIN=$binary node tests/handbook/run.mjs; }
+
+step_packages() { bash tests/packages/run.sh; }
+
+# Unless the steps that they depend on have run, the gates run those tests themselves.
+step_gates() {
+  local options=()
+  if wanted rust && wanted browser; then options=(--tested); fi
+  CHROMIUM_BIN=$(find_chromium) bash tests/gates/run.sh quality --minutes 3 "${options[@]}"
+}
+
+# Runs the selected ones of these steps in order and records their results. Never call it in a
+# condition: bash would then ignore `set -e` inside the steps.
+in_order() {
+  local step started result
+  for step in "$@"; do
+    wanted "$step" || continue
+    printf '\n== %s (%ss)\n' "$step" "$SECONDS"
+    started=$SECONDS result=ok
+    set +e
+    (set -e && "step_$step") 2>&1 </dev/null | tee "$logs/$step.log"
+    [ "${PIPESTATUS[0]}" = 0 ] || result=FAIL
+    set -e
+    printf '%-5s %-10s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
+  done
+}
+
+# Runs two lists of steps at once and prints the output of the second afterwards. A pipeline rather
+# than a background job, so that Ctrl-C stops both.
+side_by_side() {
+  local first second
+  read -ra first <<<"$1"
+  read -ra second <<<"$2"
+  { in_order "${second[@]}" >"$logs/second"; } | in_order "${first[@]}"
+  cat "$logs/second"
+}
+
+finish() {
+  printf '\n== Results (%ss)\n' "$SECONDS"
+  cat "$logs/results"
+  grep -E '^ *(skipped|SKIPPED): |^\*\*\* ADVISORIES' "$logs"/*.log | sort -u || true
+  if grep -q '^FAIL' "$logs/results"; then fail "a step failed; its output is in $logs"; fi
+  echo "All passed"
+}
+
+selected=("$@")
+if [ $# = 0 ]; then selected=("${steps[@]}"); fi
+for step in "${selected[@]}"; do
+  [[ " ${steps[*]} " == *" $step "* ]] || fail "unknown step '$step'; choose from: ${steps[*]}"
+done
+selected+=(install)
+# Side by side, clippy and web would both install the web app's packages unless the build has.
+if wanted "${binary_steps[@]}" || { wanted clippy && wanted web; }; then selected+=(build); fi
+
+# Results of an earlier run say nothing about this one.
+rm -rf target/gates "$logs"
+mkdir -p target/gates "$logs"
+install_toolchain
+
+side_by_side "format build" "install lint"
+if grep -qE '^FAIL +(build|install) ' "$logs/results"; then finish; fi
+side_by_side "clippy" "web eval advisories"
+# The Rust tests use every core, and the gates measure time and its growth, so both run alone.
+in_order rust
+side_by_side "browser" "schema handbook packages"
+in_order gates
+finish
