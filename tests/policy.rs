@@ -1,9 +1,10 @@
-//! What must hold for every calibration, over texts that people wrote: answers of this repository,
-//! and of the evaluation sets where they are at hand. Nothing is fitted on them.
+//! What must hold for every calibration, over the model-written answers of this repository.
+//!
+//! `GREENROOM_EVAL_DATA` adds the public data sets in that folder (`tests/eval/README.md`).
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::LazyLock;
 
 use greenroom::domain::analysis::{Analysis, Status};
@@ -11,12 +12,15 @@ use greenroom::domain::number::Milli;
 use greenroom::insight::{AnswerInput, Engine};
 use serde_json::Value;
 
-/// An answer that somebody wrote or said.
+/// An answer, with its question if it has one.
 #[derive(Clone)]
 struct Text {
     id: String,
     question: Option<String>,
     answer: String,
+    /// Whether the engine was trained on it. Invariants hold for such a text too, but it does not
+    /// show how the score of a new answer moves.
+    trained: bool,
 }
 
 /// Fully stated: what changed, from what to what, in which time. The subjects are rare, so that no
@@ -57,6 +61,13 @@ const BOASTS: [&str; 11] = [
     "Frankly, I am a rock star. I am very smart and very hard-working.",
 ];
 
+/// Sets under `tests` that the engine is not trained on.
+const HELD_OUT_SETS: [&str; 4] =
+    ["eval/data/good", "eval/data/unicode", "eval/data/abuse", "insight/held-out"];
+
+/// The files of `tests/eval/data/truth`, whose answers are also in the training data.
+const TRAINED_SETS: [&str; 5] = ["a", "b", "d", "e", "f"];
+
 /// By how much a score may move where nothing was said.
 const STILL: Milli = Milli::whole(2);
 
@@ -64,10 +75,12 @@ static ENGINE: LazyLock<Engine> = LazyLock::new(Engine::built_in);
 
 static TEXTS: LazyLock<Vec<Text>> = LazyLock::new(|| {
     let mut texts = of_the_repository();
-    assert!(texts.len() >= 30, "{} texts of the repository", texts.len());
-    match folder_of_the_sets() {
-        Some(folder) => texts.extend(of_the_sets(&folder)),
-        None => eprintln!("skipped: the evaluation sets are not at hand (GREENROOM_EVAL_DATA)"),
+    texts.extend(rows_of(&root().join("tests"), &HELD_OUT_SETS));
+    let trained = rows_of(&root().join("tests/eval/data/truth"), &TRAINED_SETS);
+    texts.extend(trained.into_iter().map(|text| Text { trained: true, ..text }));
+    assert!(texts.len() >= 1_100, "{} texts of the repository", texts.len());
+    if let Some(folder) = std::env::var_os("GREENROOM_EVAL_DATA") {
+        texts.extend(of_the_public_sets(Path::new(&folder)));
     }
     eprintln!("{} texts", texts.len());
     texts
@@ -87,6 +100,7 @@ fn text(id: &Value, question: &Value, answer: &Value) -> Option<Text> {
         id: id.as_str()?.to_owned(),
         question: question.as_str().map(str::to_owned),
         answer: answer.as_str()?.to_owned(),
+        trained: false,
     })
 }
 
@@ -102,24 +116,18 @@ fn of_the_repository() -> Vec<Text> {
     for (n, answer) in demo["answers"].as_array().unwrap().iter().enumerate() {
         let text = answer.get("text").and_then(toml::Value::as_str).unwrap();
         let (id, answer) = (format!("demo-{n}"), text.to_owned());
-        texts.push(Text { id, question: None, answer });
+        texts.push(Text { id, question: None, answer, trained: false });
     }
     texts
 }
 
-fn folder_of_the_sets() -> Option<PathBuf> {
-    let named = std::env::var_os("GREENROOM_EVAL_DATA").map(PathBuf::from);
-    let folder = named.unwrap_or_else(|| root().join("../shared/eval/data"));
-    folder.is_dir().then_some(folder)
+fn rows_of(folder: &Path, names: &[&str]) -> Vec<Text> {
+    let rows = names.iter().flat_map(|name| lines(&folder.join(format!("{name}.ndjson"))));
+    rows.filter_map(|row| text(&row["id"], &row["question"], &row["answer"])).collect()
 }
 
-fn of_the_sets(folder: &Path) -> Vec<Text> {
-    let mut texts = Vec::new();
-    for name in ["good", "unicode", "abuse", "qevasion", "qevasion_extra", "btr_tests"] {
-        let rows = lines(&folder.join(format!("{name}.ndjson")));
-        let read = |row: &Value| text(&row["id"], &row["question"], &row["answer"]);
-        texts.extend(rows.iter().filter_map(read));
-    }
+fn of_the_public_sets(folder: &Path) -> Vec<Text> {
+    let mut texts = rows_of(folder, &["qevasion", "qevasion_extra", "btr_tests"]);
     for row in lines(&folder.join("mit.ndjson")) {
         let answers = row["answers"].as_array().unwrap();
         texts.extend(answers.iter().filter_map(|answer| {
@@ -229,7 +237,7 @@ fn a_full_result_more_lowers_neither_structure_nor_evidence() {
             let (was, is) = (value(&before, name), value(&after, name));
             assert!(is >= was, "{}: {name} {was:?} -> {is:?} with {result}", text.id);
         }
-        if let (Some(was), Some(is)) = (before.score, after.score) {
+        if let (Some(was), Some(is), false) = (before.score, after.score, text.trained) {
             scored += 1;
             raised += usize::from(is > was);
         }
@@ -246,7 +254,7 @@ fn the_whole_answer_counts_however_long() {
     let long: Vec<&str> = TEXTS.iter().map(|text| text.answer.as_str()).collect();
     for count in [20, 200, long.len()] {
         let answer = long[..count.min(long.len())].join("\n");
-        let text = Text { id: format!("{count} texts"), question: None, answer };
+        let text = Text { id: format!("{count} texts"), question: None, answer, trained: false };
         let (before, after) = (analyse(&text, None), analyse(&with(&text, last), None));
         let worth = |analysis: &Analysis| value(analysis, "quantified_evidence");
         assert!(worth(&after) > worth(&before), "{}: its end counts", text.id);
@@ -265,8 +273,8 @@ fn said_again_it_is_worth_nothing() {
     }
 }
 
-/// The models cannot always tell small talk from an answer: it may move a score,
-/// but hardly ever further than raters differ by. Praise of oneself gains nothing.
+/// The models cannot always tell small talk from an answer: it may move a score, but hardly ever
+/// outside the range estimated from model-labelled grades. Praise of oneself gains nothing.
 #[test]
 fn what_carries_no_evidence_gains_little() {
     let (mut praised, mut gained, mut talked, mut apart) = (0, 0, 0, 0);
