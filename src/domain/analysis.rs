@@ -28,6 +28,28 @@ pub const SIGNAL_NAMES: [&str; 11] = [
     "length_words",
 ];
 
+/// Signals that the `meters` frame has carried since the first release, besides [`SIGNAL_NAMES`].
+/// They are measured for a whole answer only, so the frame has null for each.
+pub const UNMETERED_SIGNAL_NAMES: [&str; 17] = [
+    "articulation_rate",
+    "categorical_index",
+    "distinct_per_minute",
+    "distinct_words",
+    "fluent_share",
+    "group_rate",
+    "hedge_rate",
+    "like_rate",
+    "mean_length_of_run",
+    "pause_rate",
+    "repair_rate",
+    "self_rate",
+    "speech_rate",
+    "tic_rate",
+    "type_token_ratio",
+    "um_rate",
+    "word_length",
+];
+
 /// Which weights made a number.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CalibrationId {
@@ -184,11 +206,12 @@ pub enum AnsweredLabel {
 pub struct Answered {
     /// `None` without a question.
     pub label: Option<AnsweredLabel>,
-    /// Focus terms of the question that the answer takes up.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    /// Focus terms of the question that the answer takes up. Only `core-1` fills the two lists;
+    /// they are always written, because released clients read them.
+    #[serde(default)]
     pub met: Vec<String>,
     /// Focus terms that it leaves out.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[serde(default)]
     pub missed: Vec<String>,
 }
 

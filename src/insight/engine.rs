@@ -16,6 +16,7 @@ use super::text::Document;
 use super::{anchors, conflicts, hints};
 use crate::domain::analysis::{
     Analysis, Answered, AnsweredLabel, Asks, Conflict, SIGNAL_NAMES, Status, TimedWord,
+    UNMETERED_SIGNAL_NAMES,
 };
 use crate::domain::career::Career;
 use crate::domain::limit;
@@ -250,7 +251,8 @@ impl Engine {
     pub fn meters(&self, input: &AnswerInput) -> BTreeMap<String, Option<Milli>> {
         let whole = self.call().read(input);
         let measured = whole.measured(self);
-        SIGNAL_NAMES.into_iter().map(|name| (name.to_owned(), measured.meter(name))).collect()
+        let names = SIGNAL_NAMES.into_iter().chain(UNMETERED_SIGNAL_NAMES);
+        names.map(|name| (name.to_owned(), measured.meter(name))).collect()
     }
 }
 
