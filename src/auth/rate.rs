@@ -23,6 +23,7 @@ use sha2::{Digest, Sha256};
 use crate::domain::id::PersonId;
 use crate::domain::limit::door as limit;
 use crate::domain::rate::{Class, Policy, Rule, Tier, by_default};
+use crate::domain::text::Email;
 
 pub use crate::pool::{Network, Who};
 
@@ -134,7 +135,7 @@ impl Attempt {
     /// A password for the account with this address.
     pub fn password(from: Network, email: &str) -> Attempt {
         // Hashed, so that a long made-up address takes no more memory than a short one.
-        let hash: [u8; 32] = Sha256::digest(email.trim().to_lowercase().as_bytes()).into();
+        let hash: [u8; 32] = Sha256::digest(Email::normalize(email).as_bytes()).into();
         let mut name = [0; 16];
         name.copy_from_slice(&hash[..16]);
         Attempt::Password(from, name)

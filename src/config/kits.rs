@@ -56,7 +56,7 @@ mod tests {
         assert!(kits.len() >= 8);
         for (kit, (name, _)) in kits.iter().zip(FILES) {
             assert_eq!(kit.id, *name);
-            assert_eq!(kit.check(), Ok(()), "{name}");
+            assert_eq!(kit.problems(), [], "{name}");
             assert!(kit.questions.len() >= 6, "{name}");
         }
     }

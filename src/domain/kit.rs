@@ -1,6 +1,7 @@
 //! Question kits: competencies with anchored levels, and questions that ask for them.
 
 pub mod changes;
+mod warnings;
 
 use serde::{Deserialize, Serialize};
 
@@ -87,21 +88,18 @@ impl Kit {
                 wrong.push(error);
             }
         };
-        note(text::slug("id", &self.id));
+        note(warnings::check_id("id", &self.id));
         note(text::name("title", &self.title));
         note(text::name("role", &self.role));
         note(text::optional_prose("description", &self.description, limit::QUESTION_BYTES_MAX));
         for (n, competency) in self.competencies.iter().enumerate() {
-            note(text::slug(&format!("competencies[{n}].id"), &competency.id));
+            note(warnings::check_id(&format!("competencies[{n}].id"), &competency.id));
             note(text::name(&format!("competencies[{n}].name"), &competency.name));
             let about = format!("competencies[{n}].about");
-            note(text::optional_prose(&about, &competency.about, limit::QUESTION_BYTES_MAX));
-            if self.competencies[..n].iter().any(|before| before.id == competency.id) {
-                note(Err(text::wrong(&format!("competencies[{n}].id"), "is there twice")));
-            }
+            note(text::optional_prose(&about, &competency.about, limit::KIT_BYTES_MAX));
             for (m, anchor) in competency.anchors.iter().enumerate() {
                 let field = format!("competencies[{n}].anchors[{m}]");
-                note(text::prose(&field, anchor, limit::QUESTION_BYTES_MAX));
+                note(text::optional_prose(&field, anchor, limit::KIT_BYTES_MAX));
             }
             if competency.anchors.len() != 5 {
                 note(Err(text::wrong(
@@ -112,11 +110,8 @@ impl Kit {
         }
         for (n, question) in self.questions.iter().enumerate() {
             let field = |name: &str| format!("questions[{n}].{name}");
-            note(text::slug(&field("id"), &question.id));
+            note(warnings::check_id(&field("id"), &question.id));
             note(text::prose(&field("text"), &question.text, limit::QUESTION_BYTES_MAX));
-            if self.questions[..n].iter().any(|before| before.id == question.id) {
-                note(Err(text::wrong(&field("id"), "is there twice")));
-            }
             if !self.competencies.iter().any(|c| c.id == question.competency) {
                 let detail = "must name a competency of this kit";
                 note(Err(text::wrong(&field("competency"), detail)));
@@ -124,7 +119,7 @@ impl Kit {
             for (name, texts) in [("looks_for", &question.looks_for), ("focus", &question.focus)] {
                 for (m, text) in texts.iter().enumerate() {
                     let field = field(&format!("{name}[{m}]"));
-                    note(text::optional_prose(&field, text, limit::QUESTION_BYTES_MAX));
+                    note(text::optional_prose(&field, text, limit::KIT_BYTES_MAX));
                 }
             }
             for (m, probe) in question.probes.iter().enumerate() {

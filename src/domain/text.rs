@@ -1,10 +1,13 @@
 //! Text that came from outside, checked once at the edge and typed from then on.
 
 use serde::{Deserialize, Serialize};
-use unicode_properties::{GeneralCategoryGroup, UnicodeGeneralCategory};
+use unicode_properties::{GeneralCategory, GeneralCategoryGroup, UnicodeGeneralCategory};
 
 use super::limit;
 use super::refusal::FieldError;
+
+/// The longest id that a caller may choose for a kit, a competency, a question or a round.
+pub const SLUG_CHARS_MAX: usize = 64;
 
 /// A mail address: lower case, for it names an account.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -14,7 +17,7 @@ pub struct Email(String);
 impl Email {
     /// Takes what a mail server would take at all; only a mail can prove more.
     pub fn parse(field: &str, text: &str) -> Result<Email, FieldError> {
-        let text = text.trim().to_lowercase();
+        let text = Email::normalize(text);
         let good = text.len() <= limit::EMAIL_BYTES_MAX
             && !text.chars().any(|c| c.is_whitespace() || !is_seen(c) && !is_mark(c))
             && text.split_once('@').is_some_and(|(local, host)| {
@@ -30,14 +33,23 @@ impl Email {
         }
     }
 
+    /// The text as an address is stored: in lower case, and without direction marks and other
+    /// invisible format characters, which come along when an address is copied.
+    pub fn normalize(text: &str) -> String {
+        let is_format = |c: char| c.general_category() == GeneralCategory::Format;
+        text.replace(is_format, "").trim().to_lowercase()
+    }
+
     /// The address.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 }
 
-/// A one-line name that can be seen, and that leaves the text around it as it is.
+/// A one-line name that can be seen, and that leaves the text around it as it is: direction marks
+/// are removed, so callers store the result and not their input.
 pub fn name(field: &str, text: &str) -> Result<String, FieldError> {
+    let text = without_direction_marks(text);
     let text = text.trim();
     if text.is_empty() {
         return Err(wrong(field, "must not be empty"));
@@ -47,6 +59,11 @@ pub fn name(field: &str, text: &str) -> Result<String, FieldError> {
     }
     one_line(field, text)?;
     Ok(text.to_owned())
+}
+
+/// The text without direction marks, and with a space for each Unicode line or paragraph separator.
+pub fn without_direction_marks(text: &str) -> String {
+    text.replace(turns_text, "").replace(['\u{2028}', '\u{2029}'], " ")
 }
 
 /// Refuses what would break the line, turn the direction of the text around it, or show nothing.
@@ -146,7 +163,7 @@ pub fn key(field: &str, text: &str, chars_max: usize) -> Result<String, FieldErr
 
 /// The same for a name that people see in addresses and lists.
 pub fn slug(field: &str, text: &str) -> Result<String, FieldError> {
-    let key = key(field, text, 64)?;
+    let key = key(field, text, SLUG_CHARS_MAX)?;
     one_line(field, &key)?;
     Ok(key)
 }
@@ -203,9 +220,12 @@ mod tests {
             assert!(slug("n", text).is_err(), "{what}");
             assert!(Email::parse("n", &format!("{text}@x.org")).is_err() || what.starts_with('M'));
         }
+        for c in ['\0', '\t', '\n', '\r', '\u{1B}', '\u{7F}', '\u{85}', '\u{9F}'] {
+            assert!(name("n", &format!("Ada{c}Bo")).is_err(), "{c:?}");
+            assert!(Email::parse("n", &format!("Ada{c}Bo@x.org")).is_err(), "{c:?}");
+        }
+        assert_eq!(name("n", "Ada\u{2028}Bo\u{2029}").as_deref(), Ok("Ada Bo"));
         let anywhere = [
-            ("Cc", vec!['\0', '\t', '\n', '\r', '\u{1B}', '\u{7F}', '\u{85}', '\u{9F}']),
-            ("Zl and Zp", vec!['\u{2028}', '\u{2029}']),
             ("marks", vec!['\u{61C}', '\u{200E}', '\u{200F}']),
             ("embeddings and overrides", ('\u{202A}'..='\u{202E}').collect()),
             ("isolates", ('\u{2066}'..='\u{2069}').collect()),
@@ -213,8 +233,10 @@ mod tests {
         for (what, characters) in anywhere {
             for c in characters {
                 let text = format!("Ada{c}Bo");
-                assert!(name("n", &text).is_err(), "{what} {c:?}");
-                assert!(Email::parse("n", &format!("{text}@x.org")).is_err(), "{what} {c:?}");
+                assert_eq!(name("n", &text).as_deref(), Ok("AdaBo"), "{what} {c:?}");
+                assert!(name("n", &c.to_string()).is_err(), "{what} {c:?}");
+                let email = Email::parse("n", &format!("{text}@x.org")).unwrap();
+                assert_eq!(email.as_str(), "adabo@x.org", "{what} {c:?}");
             }
         }
         let names = [

@@ -16,6 +16,7 @@ use crate::domain::id::{InterviewId, PersonId, SessionId};
 use crate::domain::limit;
 use crate::domain::person::{Person, Session};
 use crate::domain::refusal::{Code, Refusal};
+use crate::domain::text::Email;
 use crate::store::query;
 use crate::telemetry::metrics::LoginResult;
 
@@ -227,7 +228,12 @@ pub(crate) fn view(person: &Person) -> Value {
 
 async fn login_command(app: &Shared, body: &LoginBody) -> Result<Command, Error> {
     let email = body.email.trim().to_lowercase();
-    let found = app.replica.read(move |db| query::person::by_email(db, &email)).await?;
+    // The first release stored addresses with their invisible characters.
+    let read = move |db: &query::Connection| match query::person::by_email(db, &email)? {
+        None if !email.is_ascii() => query::person::by_email(db, &Email::normalize(&email)),
+        found => Ok(found),
+    };
+    let found = app.replica.read(read).await?;
     let (person, hash) = found.map_or((None, None), |(person, hash)| (Some(person), hash));
     // The same work whether the account exists or not, so that the time tells nothing.
     let right = app.passwords.verify(factors::bounded(&body.password), hash).await?;

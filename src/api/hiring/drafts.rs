@@ -41,22 +41,16 @@ pub(crate) struct KitFileBody {
 
 /// Which form.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct FileQuery {
     format: Option<String>,
     version: Option<u32>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// Two versions.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ChangesQuery {
     from: u32,
     to: u32,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// What a file would become. Nothing is stored.
@@ -188,7 +182,7 @@ fn missing(draft: &StoredDraft) -> Vec<FieldError> {
         }
     }
     match serde_json::from_value::<KitBody>(kit) {
-        Ok(body) => body.kit(draft.id.clone()).check().err().unwrap_or_default(),
+        Ok(body) => body.kit(draft.id.clone()).problems(),
         Err(error) => vec![wrong("kit", error.to_string())],
     }
 }

@@ -20,7 +20,7 @@ use crate::domain::person::{Person, Role};
 use crate::domain::position::{Position, Round};
 use crate::domain::refusal::{FieldError, Refusal};
 use crate::domain::scorecard::Outcome;
-use crate::domain::text::wrong;
+use crate::domain::text::{without_direction_marks, wrong};
 use crate::http::app::Shared;
 use crate::http::body::{Empty, Write};
 use crate::http::caller::Caller;
@@ -160,10 +160,12 @@ async fn keep(
         },
     };
     let competencies = kit.as_ref().map(|kit| kit.competencies.clone()).unwrap_or_default();
+    let mut rounds = body.rounds.clone().unwrap_or_else(|| vec![only_round(kit.as_ref())]);
+    rounds.iter_mut().for_each(|round| round.title = without_direction_marks(&round.title));
     let position = Position {
         id,
-        title: body.title.trim().to_owned(),
-        rounds: body.rounds.clone().unwrap_or_else(|| vec![only_round(kit.as_ref())]),
+        title: without_direction_marks(&body.title).trim().to_owned(),
+        rounds,
         deciders: body.deciders.clone().unwrap_or_else(|| vec![viewer.id]),
         retention_days: body.retention_days,
         asks_demographics: body.asks_demographics,

@@ -25,13 +25,10 @@ use crate::http::paging::Paging;
 
 /// A mode or a mix of them to describe.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ModesQuery {
     mode: Option<String>,
     limit: Option<usize>,
     cursor: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 pub(crate) async fn modes(
@@ -90,11 +87,8 @@ pub(crate) async fn list(
 
 /// Which version; the newest, if none is named.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct KitQuery {
     version: Option<u32>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 pub(crate) async fn show(
@@ -149,6 +143,9 @@ pub(crate) struct KitBody {
     _version: Option<u32>,
     #[serde(rename = "built_in")]
     _built_in: Option<bool>,
+    /// Part of the response to a write, which a client may edit and send back.
+    #[serde(rename = "warnings")]
+    _warnings: Option<Value>,
 }
 
 impl KitBody {
@@ -181,10 +178,10 @@ pub(crate) async fn create(
         if find(&app, &kit.id, author.role).await?.is_some() {
             return Err(Refusal::conflict("there is a kit with this id; PUT changes it").into());
         }
-        put(&app, author.id, kit).await
+        put(&app, author.id, kit.clone()).await
     };
     let done = write.run(&app, command).await?;
-    let body = stored(&app, &done.outcome).await?;
+    let body = stored(&app, &done.outcome, &kit).await?;
     Ok(done.response(StatusCode::CREATED, Json(body)))
 }
 
@@ -204,10 +201,10 @@ pub(crate) async fn replace(
         Some((_, false)) if kit.id != id => {
             Err(Refusal::field("id", "must be the id in the path").into())
         }
-        Some((_, false)) => put(&app, author.id, kit).await,
+        Some((_, false)) => put(&app, author.id, kit.clone()).await,
     };
     let done = write.run(&app, command).await?;
-    let body = stored(&app, &done.outcome).await?;
+    let body = stored(&app, &done.outcome, &kit).await?;
     Ok(done.response(StatusCode::OK, Json(body)))
 }
 
@@ -238,6 +235,7 @@ pub(crate) async fn find(app: &Shared, id: &str, role: Role) -> Result<Option<(K
 
 async fn put(app: &Shared, author: PersonId, kit: Kit) -> Result<Command, Error> {
     kit.check().map_err(Refusal::fields)?;
+    let kit = kit.normalized();
     let (id, bytes) = (kit.id.clone(), json!(kit).to_string().len());
     if bytes > limit::KIT_BYTES_MAX {
         let detail = format!("a kit has at most {} bytes", limit::KIT_BYTES_MAX);
@@ -259,13 +257,19 @@ async fn put(app: &Shared, author: PersonId, kit: Kit) -> Result<Command, Error>
     Ok(Command::PutKit { kit: Box::new(kit) })
 }
 
-async fn stored(app: &Shared, outcome: &Outcome) -> Result<Value, Error> {
+/// The stored kit, with warnings about the kit that was sent.
+async fn stored(app: &Shared, outcome: &Outcome, sent: &Kit) -> Result<Value, Error> {
     let gone = || Refusal::not_found("kit");
     let Outcome::Kit { id, version } = outcome else { return Err(gone().into()) };
     let (id, version) = (id.clone(), *version);
     // This version and not the newest: a repeated request is told what it made.
     let kit = app.replica.read(move |db| query::kit::version(db, &id, version)).await?;
-    Ok(view(&kit.ok_or_else(gone)?, false))
+    let mut view = view(&kit.ok_or_else(gone)?, false);
+    let warnings = sent.warnings();
+    if !warnings.is_empty() {
+        view["warnings"] = json!(warnings);
+    }
+    Ok(view)
 }
 
 fn view(kit: &Kit, built_in: bool) -> Value {

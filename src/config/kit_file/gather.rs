@@ -305,7 +305,7 @@ impl Told {
 
     /// The rules that every kit must keep, unless the same was said more exactly before.
     fn rules(&mut self, kit: &Kit) {
-        for error in kit.check().err().into_iter().flatten() {
+        for error in kit.problems() {
             // Without a title there is nothing to make an id from, and the title is missed already.
             let follows = error.field == "id" && kit.id.is_empty();
             if !follows && !self.paths.contains(&error.field) {

@@ -148,8 +148,8 @@ async fn nobody_makes_the_list_of_kits_endless() {
         whole
     };
     let long = "l".repeat(QUESTION_BYTES_MAX);
-    let wrong = ann.api.post("/api/v1/kits", with(vec![format!("{long}l")])).await;
-    assert_eq!(wrong.wrong_fields("input.invalid"), ["questions[0].looks_for[0]"]);
+    let kept = ann.api.post("/api/v1/kits", with(vec![format!("{long}l")])).await.ok(201);
+    assert_eq!(kept["warnings"][0]["field"], "questions[0].looks_for[0]");
     let most = KIT_BYTES_MAX / QUESTION_BYTES_MAX;
     let wrong = ann.api.post("/api/v1/kits", with(vec![long.clone(); most + 1])).await;
     assert_eq!(wrong.wrong_fields("input.invalid"), ["questions"]);

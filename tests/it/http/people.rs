@@ -123,7 +123,7 @@ async fn an_address_names_one_account() {
     let reply = org.admin.api.post("/api/v1/people", wrong).await;
     let fields = reply.wrong_fields("input.invalid");
     assert_eq!(fields, ["email", "display_name", "role", "password"], "all at once");
-    for name in ["\u{200B}", "\u{3164}", "Ada\u{202E}nimdA", "\u{2067}Ada"] {
+    for name in ["\u{200B}", "\u{3164}", "\u{202E}", "\u{2067} "] {
         let person = json!({"email": fresh_email("n"), "display_name": name, "role": "admin"});
         let reply = org.admin.api.post("/api/v1/people", person).await;
         assert_eq!(reply.wrong_fields("input.invalid"), ["display_name"], "{name:?}");

@@ -1,0 +1,90 @@
+//! Flaws that do not stop a kit from being stored: the first release accepted them, so the API
+//! still does and reports them as warnings. Drafts and kit files list them with the errors.
+
+use std::collections::BTreeSet;
+
+use super::Kit;
+use crate::domain::limit;
+use crate::domain::refusal::FieldError;
+use crate::domain::text;
+
+impl Kit {
+    /// What the author should correct, although [`Kit::check`] accepts it.
+    pub fn warnings(&self) -> Vec<FieldError> {
+        let mut found = Vec::new();
+        found.extend(text::slug("id", &self.id).err());
+        for (n, competency) in self.competencies.iter().enumerate() {
+            let field = |name: &str| format!("competencies[{n}].{name}");
+            found.extend(text::slug(&field("id"), &competency.id).err());
+            if self.competencies[..n].iter().any(|earlier| earlier.id == competency.id) {
+                found.push(text::wrong(&field("id"), "is there twice"));
+            }
+            found.extend(too_long(&field("about"), &competency.about));
+            for (m, anchor) in competency.anchors.iter().enumerate() {
+                let field = field(&format!("anchors[{m}]"));
+                found.extend(text::prose(&field, anchor, limit::QUESTION_BYTES_MAX).err());
+            }
+        }
+        for (n, question) in self.questions.iter().enumerate() {
+            let field = |name: &str| format!("questions[{n}].{name}");
+            found.extend(text::slug(&field("id"), &question.id).err());
+            if self.questions[..n].iter().any(|earlier| earlier.id == question.id) {
+                found.push(text::wrong(&field("id"), "is there twice"));
+            }
+            for (name, texts) in [("looks_for", &question.looks_for), ("focus", &question.focus)] {
+                for (m, text) in texts.iter().enumerate() {
+                    found.extend(too_long(&field(&format!("{name}[{m}]")), text));
+                }
+            }
+        }
+        found
+    }
+
+    /// Errors, then warnings about the other fields: all that is left to do in an editor.
+    pub fn problems(&self) -> Vec<FieldError> {
+        let mut found = self.check().err().unwrap_or_default();
+        let refused: BTreeSet<String> = found.iter().map(|error| error.field.clone()).collect();
+        found.extend(self.warnings().into_iter().filter(|one| !refused.contains(&one.field)));
+        found
+    }
+
+    /// The kit as it is stored: names without direction marks, and no id twice, because ratings
+    /// and questions are looked up by id. A repeated id gets a number.
+    pub fn normalized(mut self) -> Kit {
+        let names = self.competencies.iter_mut().map(|competency| &mut competency.name);
+        for name in names.chain([&mut self.title, &mut self.role]) {
+            *name = text::without_direction_marks(name);
+        }
+        number_repeats(self.competencies.iter_mut().map(|one| &mut one.id).collect());
+        number_repeats(self.questions.iter_mut().map(|one| &mut one.id).collect());
+        self
+    }
+}
+
+/// An id is the client's key and stays as it was sent, so a direction mark in it is only a warning.
+pub(super) fn check_id(field: &str, id: &str) -> Result<String, FieldError> {
+    text::key(field, id, text::SLUG_CHARS_MAX)?;
+    text::slug(field, &text::without_direction_marks(id))
+}
+
+fn too_long(field: &str, text: &str) -> Option<FieldError> {
+    text::optional_prose(field, text, limit::QUESTION_BYTES_MAX).err()
+}
+
+fn number_repeats(ids: Vec<&mut String>) {
+    /// Leaves room for a hyphen and three digits.
+    const STEM_CHARS_MAX: usize = text::SLUG_CHARS_MAX - 4;
+    let mut taken: BTreeSet<String> = ids.iter().map(|id| (**id).clone()).collect();
+    let mut seen = BTreeSet::new();
+    for id in ids {
+        if seen.insert(id.clone()) {
+            continue;
+        }
+        let stem: String = id.chars().take(STEM_CHARS_MAX).collect();
+        let mut numbered = (2..=taken.len() + 2).map(|n| format!("{stem}-{n}"));
+        if let Some(free) = numbered.find(|numbered| !taken.contains(numbered)) {
+            taken.insert(free.clone());
+            *id = free;
+        }
+    }
+}
