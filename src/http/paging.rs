@@ -7,21 +7,17 @@ use serde_json::{Value, json};
 use crate::domain::limit;
 use crate::domain::refusal::Refusal;
 
-/// The query of a list.
+/// The query of a list. Like every query it ignores unknown parameters, such as a cache buster.
 #[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct Paging {
     limit: Option<usize>,
     cursor: Option<String>,
-    /// Read by replication; on one node every read is fresh.
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 impl Paging {
     /// For a route whose query holds more.
     pub(crate) fn of(limit: Option<usize>, cursor: Option<String>) -> Paging {
-        Paging { limit, cursor, _stale: None }
+        Paging { limit, cursor }
     }
 
     /// How many items at most.
@@ -71,7 +67,7 @@ mod tests {
     #[test]
     fn a_short_list_is_cut_where_somebody_asks_for_less() {
         let part = |limit: Option<usize>, cursor: Option<&str>| {
-            let paging = Paging { limit, cursor: cursor.map(str::to_owned), _stale: None };
+            let paging = Paging { limit, cursor: cursor.map(str::to_owned) };
             paging.part_of(&["a", "b", "c"])
         };
         for (limit, cursor, items, next) in [

@@ -29,13 +29,10 @@ use crate::api::interview::cards::{kit_of, names};
 
 /// Which interviews.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ReliabilityQuery {
     kit_id: Option<String>,
     from: Option<String>,
     to: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 type Rows = Vec<Rated<InterviewId, String, PersonId>>;

@@ -32,12 +32,9 @@ const ABOUT: &str = "Of the candidates who filled in the voluntary form and on w
 
 /// Which candidates.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct FairnessQuery {
     position_id: Option<String>,
     format: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// One group of a table.

@@ -26,11 +26,8 @@ use crate::api::interview::cards::{self, kit_of, names};
 
 /// Which form.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct RecordQuery {
     format: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 pub(crate) async fn show(

@@ -67,13 +67,10 @@ pub(crate) struct AnswerBody {
 
 /// Which events.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct EventsQuery {
     #[serde(default, alias = "cursor")]
     after: u64,
     limit: Option<usize>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 pub(crate) async fn start(

@@ -32,11 +32,8 @@ use crate::http::error::Error;
 
 /// Which form.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ExportQuery {
     format: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// Whether a report felt right.

@@ -14,7 +14,6 @@ use crate::store::query::{self, audit};
 
 /// Which rows.
 #[derive(Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct AuditQuery {
     limit: Option<usize>,
     /// Before this one, the newest first.
@@ -23,8 +22,6 @@ pub(crate) struct AuditQuery {
     after: Option<i64>,
     /// Only of this kind.
     action: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// Rows: the newest first, or with `after` in their order.

@@ -26,11 +26,8 @@ use crate::http::paging::Paging;
 
 /// Which index.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ReadinessQuery {
     calibration: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// What of a report a point on the way shows.
