@@ -1,7 +1,7 @@
 //! Logins that open one interview and nothing else: for people who came by a link to it.
 
 use crate::auth::secret::Purpose;
-use crate::domain::id::InterviewId;
+use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::interview::Part;
 use crate::domain::limit;
 use crate::domain::may::{Action, Permission, may};
@@ -34,6 +34,17 @@ pub(crate) async fn holds(
 pub(crate) fn is_open((part, ended): (Part, Option<Time>), now: Time) -> bool {
     let last = |end: Time| end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000);
     part != Part::Interviewer && ended.is_none_or(|end| last(end) > now)
+}
+
+/// Until when a link into the interview works at least: it expires a week after the interview ends.
+pub(crate) async fn valid_until(
+    app: &App,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<Time, Fault> {
+    let found = app.replica.read(move |db| query::person::visit(db, person, interview)).await?;
+    let end = found.and_then(|(_, ended)| ended).unwrap_or_else(|| app.replica.now());
+    Ok(end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000))
 }
 
 /// Who gets to see a guest's link.

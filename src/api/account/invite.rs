@@ -68,7 +68,10 @@ pub(crate) async fn show(
 ) -> Result<Json<Value>, Error> {
     let Opened { person, only, joins, sets_password, .. } = opened(&app, &asked.body.token).await?;
     let identity = app.replica.read(query::cluster::identity).await?;
-    let expires_at = person.invite_expires_at.filter(|_| only.is_none());
+    let expires_at = match &only {
+        None => person.invite_expires_at,
+        Some((interview, _)) => Some(visit::valid_until(&app, person.id, *interview).await?),
+    };
     Ok(Json(json!({
         "email": person.email,
         "display_name": person.display_name,

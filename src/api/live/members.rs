@@ -22,6 +22,7 @@ use crate::domain::person::{BY_INTERVIEW, Person, Role};
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::room::Act;
 use crate::domain::text::{self, Email};
+use crate::domain::time::Time;
 use crate::store::{Fault, query};
 
 use crate::api::interview::{interview_id, room_for, room_of};
@@ -94,6 +95,8 @@ pub(crate) async fn add(
     });
     if let Some(link) = &link {
         body["invite_url"] = json!(format!("{}/{link}", site.0));
+        let added = done.as_ref().ok().map(|done| &done.outcome);
+        body["invite_expires_at"] = json!(valid_until(&app, interview, &member, added).await?);
     }
     match done {
         Ok(done) => Ok(done.response(StatusCode::CREATED, Json(body))),
@@ -178,6 +181,27 @@ pub(crate) async fn link<T>(
         witness(app, caller, write.origin(), Witnessed::LinkView, id.to_string()).await?;
     }
     Ok(link)
+}
+
+/// Until when the member's link works at least. An invitation has a fixed end. A link into the
+/// interview works until a week after the interview ends, which is never before they were added.
+async fn valid_until(
+    app: &Shared,
+    interview: InterviewId,
+    member: &Person,
+    added: Option<&Outcome>,
+) -> Result<Time, Fault> {
+    let now = app.replica.now();
+    if let Some(end) = member.invite_expires_at.filter(|_| member.is_invited(now)) {
+        return Ok(end);
+    }
+    // The time of the event, so that a replayed request gets the same response.
+    let mut since = now;
+    if let Some(&Outcome::Acted { seq: Some(seq), .. }) = added {
+        let read = move |db: &query::Connection| query::event::after(db, interview, seq - 1, 1);
+        since = app.replica.read(read).await?.first().map_or(now, |event| event.at);
+    }
+    Ok(since.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000))
 }
 
 fn manages_people(caller: &Caller) -> bool {

@@ -127,7 +127,7 @@
         {form.busy ? t.invite.accepting : interview ? t.invite.enter : t.invite.accept}
       </button>
     </form>
-    {#if invitation.expires_at}
+    {#if invitation.expires_at && !invitation.interview}
       <p class="soft small">{t.invite.until(dateTime(invitation.expires_at))}</p>
     {/if}
   {/if}
