@@ -51,7 +51,14 @@ static CRASH_DIR: OnceLock<PathBuf> = OnceLock::new();
 pub fn init(format: LogFormat, filter: &str, ansi: bool) -> Result<(), LogError> {
     let ansi = ansi && !forbids_colour(std::env::var_os("NO_COLOR").as_deref());
     let subscriber = subscriber(format, filter, ansi, io::stderr)?;
-    tracing::subscriber::set_global_default(subscriber).map_err(|_| LogError::Twice)
+    tracing::subscriber::set_global_default(subscriber).map_err(|_| LogError::Twice)?;
+    if let Some(word) = bare_module(&without_spans(filter)) {
+        tracing::warn!(
+            "log.filter: `{word}` is not a level, so it is read as `{word}=trace`; write that, or \
+             a level such as `info`"
+        );
+    }
+    Ok(())
 }
 
 /// Whether a text is a log filter.
@@ -103,14 +110,28 @@ where
 }
 
 fn parse_filter(filter: &str) -> Result<Targets, LogError> {
-    // A word alone would be the name of a part of which everything is told, and of the rest
-    // nothing: that is how `inof` silences a node.
-    let mut alone = filter.split(',').map(str::trim).filter(|part| !part.contains('='));
-    if let Some(word) = alone.find(|word| !word.is_empty() && !is_level(word)) {
-        let why = format!("`{word}` is no level; everything of that part would be `{word}=trace`");
-        return Err(LogError::Filter(why));
-    }
-    filter.parse().map_err(|error| LogError::Filter(format!("{error}")))
+    let filter = without_spans(filter);
+    let targets: Targets = filter.parse().map_err(|error| LogError::Filter(format!("{error}")))?;
+    // A misspelt level such as `inof` is read as a module, and must not silence the node.
+    let silent = targets.default_level().is_none() && bare_module(&filter).is_some();
+    Ok(if silent { targets.with_default(LevelFilter::WARN) } else { targets })
+}
+
+/// The first directive that is only a name, which means everything that this module logs.
+fn bare_module(filter: &str) -> Option<&str> {
+    let mut words = filter.split(',').map(str::trim).filter(|part| !part.contains('='));
+    words.find(|word| !word.is_empty() && !is_level(word))
+}
+
+/// The first release accepted `module[span{field=value}]=level`; the level now holds for the whole
+/// module. Empty directives are dropped.
+fn without_spans(filter: &str) -> String {
+    let mut parts = filter.split('[');
+    let first = parts.next().unwrap_or_default();
+    let rest: String = parts.map(|part| part.split_once(']').map_or(part, |(_, on)| on)).collect();
+    let whole = format!("{first}{rest}");
+    let directives = whole.split(',').map(|one| one.trim().trim_matches('='));
+    directives.filter(|one| !one.is_empty()).collect::<Vec<_>>().join(",")
 }
 
 fn is_level(word: &str) -> bool {
@@ -206,9 +227,11 @@ mod tests {
 
     #[test]
     fn a_wrong_filter_is_an_error_and_no_colour_is_obeyed() {
-        for wrong in ["info,room=loud", "inof", "info,greenroom"] {
-            assert!(matches!(check_filter(wrong), Err(LogError::Filter(_))), "{wrong}");
+        assert!(matches!(check_filter("info,room=loud"), Err(LogError::Filter(_))));
+        for released in ["greenroom", "info,greenroom[request{a=1,b=2}]=debug", "[room]=debug,"] {
+            assert!(logged(LogFormat::Text, released, false).contains("quiet"), "{released}");
         }
+        assert_eq!(parse_filter("inof").unwrap().default_level(), Some(LevelFilter::WARN));
         assert_eq!(check_filter("info,greenroom::room=debug"), Ok(()));
         assert!(forbids_colour(Some(OsStr::new("1"))));
         assert!(!forbids_colour(Some(OsStr::new(""))) && !forbids_colour(None));
