@@ -4,7 +4,8 @@
 //! nothing and this script never writes a file that it watches. `GREENROOM_UI=skip` embeds a page
 //! that says so, for work on the server alone.
 //!
-//! It also writes the list of what the binary is built from into the binary (`dependency_list`).
+//! It also writes the list of what the binary is built from into the binary (`dependency_list`),
+//! and tells the compiler which commit it is built from (`commit`).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -15,6 +16,7 @@ use std::process::Command;
 fn main() {
     dependency_list();
     weights();
+    commit();
     let web = PathBuf::from("assets/web");
     let dist = web.join("dist");
     println!("cargo::rerun-if-env-changed=GREENROOM_UI");
@@ -46,6 +48,41 @@ fn main() {
              Install Node 20.19 or newer, or set GREENROOM_UI=skip to build the server alone."
         ),
     }
+}
+
+/// Sets `BUILD_COMMIT` for `--version`: `SOURCE_COMMIT` if the builder set it, else the checked-out
+/// commit, else `unknown`. Neither name starts with `GREENROOM_`, which is reserved for settings.
+fn commit() {
+    println!("cargo::rerun-if-env-changed=SOURCE_COMMIT");
+    let given = std::env::var("SOURCE_COMMIT").ok();
+    let commit = given.filter(|given| !given.trim().is_empty()).or_else(checked_out);
+    let short: String = commit.as_deref().unwrap_or("unknown").trim().chars().take(12).collect();
+    println!("cargo::rustc-env=BUILD_COMMIT={short}");
+}
+
+/// The commit of this checkout. Only files that change with it are watched, and only those that
+/// exist: Cargo takes a missing file for a changed one, and would rebuild every time.
+fn checked_out() -> Option<String> {
+    // Sources that were unpacked inside another repository must not get its commit.
+    if !Path::new(".git").exists() {
+        return None;
+    }
+    let existing = |name: &str| {
+        git(&["rev-parse", "--git-path", name]).filter(|path| Path::new(path).exists())
+    };
+    // A packed branch has no file until the next commit, which the reflog also records.
+    let branch = git(&["symbolic-ref", "--quiet", "HEAD"]).and_then(|branch| {
+        [branch.as_str(), "logs/HEAD", "reftable", "refs/heads"].into_iter().find_map(existing)
+    });
+    for path in existing("HEAD").into_iter().chain(branch) {
+        println!("cargo::rerun-if-changed={path}");
+    }
+    git(&["rev-parse", "HEAD"])
+}
+
+fn git(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).output().ok()?;
+    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
 /// Packs learned weights: as they are, each calibration would make the binary two megabytes larger.

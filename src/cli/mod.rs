@@ -43,9 +43,13 @@ use crate::jobs::document;
 use client::Client;
 use exit::{Error, Exit};
 
+/// What `--version` prints after the name. The version stays the second word, for scripts.
+const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), " (commit ", env!("BUILD_COMMIT"), ")");
+
 /// Interview rooms with live, explainable intelligence.
 #[derive(Parser)]
-#[command(name = "greenroom", version, arg_required_else_help = true, max_term_width = 100)]
+#[command(name = "greenroom", version = VERSION)]
+#[command(arg_required_else_help = true, max_term_width = 100)]
 #[command(after_help = "Exit codes: 0 done, 1 refused, 2 usage or settings, 3 unavailable (try \
     again), 4 fault in Greenroom.")]
 pub struct Cli {
@@ -165,14 +169,19 @@ pub fn main() -> ExitCode {
             return Exit::Fault.into();
         }
     };
-    let exit = runtime.block_on(run(cli, passed));
+    let exit = runtime.block_on(run_with(cli, passed));
     // What still waits for a disk or a name must not keep the process.
     runtime.shutdown_background();
     exit.into()
 }
 
 /// Does what the command line says. What goes wrong is told on stderr.
-async fn run(cli: Cli, passed: Result<serve::Passed, Error>) -> Exit {
+pub async fn run(cli: Cli) -> Exit {
+    run_with(cli, Ok(serve::Passed::default())).await
+}
+
+/// The same with the listeners that the service manager has opened.
+async fn run_with(cli: Cli, passed: Result<serve::Passed, Error>) -> Exit {
     let done = match passed {
         Ok(passed) => dispatch(cli, passed).await,
         Err(error) => Err(error),
