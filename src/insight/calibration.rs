@@ -197,6 +197,16 @@ impl Calibration {
     }
 }
 
+/// The weights in a file that was written for another engine, by signal; empty if it has none.
+pub fn weights_as_written(text: &str) -> BTreeMap<String, i64> {
+    let file: toml::Table = toml::from_str(text).unwrap_or_default();
+    let signals = file.get("signal").and_then(toml::Value::as_array).into_iter().flatten();
+    let weight = |signal: &toml::Value| {
+        Some((signal.get("name")?.as_str()?.to_owned(), signal.get("weight")?.as_integer()?))
+    };
+    signals.filter_map(weight).collect()
+}
+
 /// Makes drivers smaller in proportion, until they add up to what there is room for.
 fn draw_in(drivers: &mut [Driver], sum: i64, room: i64) {
     let mut left = room;

@@ -15,6 +15,15 @@ pub struct Calibrations {
     latest: Arc<Mutex<Option<(String, Engine)>>>,
 }
 
+/// An upgrade changed the calibration that scores answers, and no admin has activated one since.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Replaced {
+    /// The version that scored answers before the upgrade.
+    pub before: String,
+    /// The version that scores them now.
+    pub now: String,
+}
+
 /// The mode that every live interview has besides its own: no fact about delivery weighs in it.
 const HIRING: &str = "hiring";
 
@@ -48,6 +57,18 @@ impl Calibrations {
         *self.latest.lock().unwrap_or_else(PoisonError::into_inner) =
             Some((version, engine.clone()));
         Ok(engine)
+    }
+
+    /// Whether another calibration scores than the one that the organisation had chosen or begun
+    /// with. Ask only after setup: setup activates a calibration, so an organisation without an
+    /// activation was set up by the first release, whose default was `core-1`.
+    pub fn replaced(&self, db: &query::Connection) -> Result<Option<Replaced>, Fault> {
+        let now = self.in_force(db)?.calibration().id().version.clone();
+        let Some(before) = query::calibration::in_force(db)? else {
+            let [(before, ..)] = built_in::EARLIER;
+            return Ok(Some(Replaced { before: before.to_owned(), now }));
+        };
+        Ok((before != now).then_some(Replaced { before, now }))
     }
 
     /// The engine under one calibration, if there is one of this version that it can use.

@@ -291,8 +291,9 @@ async fn calibrations_are_checked_taken_in_compared_and_taken_back() {
     let page = out(&ends(&mut calibration(&["list"]), 0));
     let lines: Vec<&str> = page.lines().collect();
     assert!(lines[1].starts_with("core-2 "), "{page}");
-    assert!(lines[9].starts_with("core-10  in force  built in"), "{page}");
-    assert!(lines[10].starts_with("house-1 "), "{page}");
+    assert!(lines[9].starts_with("core-10  in force "), "{page}");
+    assert!(lines[10].starts_with("core-1 "), "{page}");
+    assert!(lines[11].starts_with("house-1 "), "{page}");
     let candidate = org.person("candidate").await;
     crate::scene::reported(&candidate.api).await;
     let page = out(&ends(&mut calibration(&["drift", "core-10", "house-1"]), 0));

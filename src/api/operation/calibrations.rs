@@ -10,12 +10,12 @@ use utoipa::ToSchema;
 
 use crate::domain::command::Command;
 use crate::domain::limit;
-use crate::domain::refusal::Refusal;
+use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text;
 use crate::insight::calibration::drift::{Comparison, Drift, Stored};
-use crate::insight::calibration::{built_in, golden};
+use crate::insight::calibration::{built_in, golden, weights_as_written};
 use crate::insight::{AnswerInput, Calibration, Engine, Stop};
-use crate::room::calibrations::effective_mode;
+use crate::room::calibrations::{Replaced, effective_mode};
 use crate::store::query::interview::WholeAnswer;
 use crate::store::{Fault, query};
 
@@ -37,11 +37,8 @@ pub(crate) struct CalibrationBody {
 
 /// What to compare against.
 #[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
 pub(crate) struct DriftQuery {
     against: Option<String>,
-    #[serde(rename = "stale")]
-    _stale: Option<String>,
 }
 
 /// Activations that the list shows: enough to see the way back.
@@ -59,6 +56,7 @@ pub(crate) async fn list(
     let items = built_in
         .iter()
         .map(of_binary)
+        .chain(built_in::EARLIER.iter().map(|(version, sha256, _)| of_earlier(version, sha256)))
         .chain(stored.iter().map(of_state))
         .map(|view| marked(view, &active))
         .collect::<Vec<_>>();
@@ -177,6 +175,20 @@ fn of_answer(answer: WholeAnswer) -> Stored {
     Stored { input, then: answer.analysis }
 }
 
+/// The calibration that an upgrade replaced, until an admin activates one.
+pub(super) async fn replaced(app: &Shared) -> Result<Option<Replaced>, Error> {
+    if !app.look_whether_set_up().await? {
+        return Ok(None);
+    }
+    let calibrations = app.analyst.calibrations.clone();
+    Ok(app.replica.read(move |db| calibrations.replaced(db)).await?)
+}
+
+/// The command that is offered when an upgrade has replaced the calibration.
+pub(super) fn activate_newest() -> String {
+    format!("greenroom calibration activate {}", Engine::built_in().calibration().id().version)
+}
+
 async fn version_in_force(app: &Shared) -> Result<String, Error> {
     let version = app.replica.read(query::calibration::in_force).await?;
     Ok(version.unwrap_or_else(|| app.engine.calibration().id().version.clone()))
@@ -186,8 +198,16 @@ async fn engine(app: &Shared, version: &str) -> Result<Engine, Error> {
     let calibrations = app.analyst.calibrations.clone();
     let wanted = version.to_owned();
     let found = app.replica.read(move |db| calibrations.find(db, &wanted)).await?;
-    let unknown = || Refusal::not_found(&format!("calibration {}", shortened(version)));
-    found.ok_or_else(|| unknown().into())
+    if let Some(engine) = found {
+        return Ok(engine);
+    }
+    // Refuses a version that does not exist at all.
+    view(app, version).await?;
+    let detail = format!(
+        "calibration {version} was written for an earlier engine and is kept only as a record; \
+         use one that GET /api/v1/calibrations lists as usable"
+    );
+    Err(Refusal::new(Code::NotFound, detail).into())
 }
 
 fn shortened(version: &str) -> String {
@@ -214,17 +234,16 @@ async fn view(app: &Shared, version: &str) -> Result<Value, Error> {
                 let (version, sha256, toml) = earlier.ok_or_else(|| {
                     Refusal::not_found(&format!("calibration {}", shortened(version)))
                 })?;
-                let view = json!({
-                    "version": version, "sha256": sha256, "built_in": true, "by": null,
-                    "at": null, "usable": false,
-                });
-                (view, (*toml).to_owned(), json!([]))
+                (of_earlier(version, sha256), (*toml).to_owned(), json!([]))
             }
         },
     };
     if let Ok(calibration) = Calibration::parse(&toml) {
         view["weights"] = json!(calibration.weights_by_name(None));
         view["modes"] = json!(calibration.modes());
+    } else {
+        view["weights"] = json!(weights_as_written(&toml));
+        view["modes"] = json!([]);
     }
     view["toml"] = toml.into();
     view["golden"] = golden;
@@ -236,6 +255,13 @@ fn of_binary(calibration: &Calibration) -> Value {
     json!({
         "version": id.version, "sha256": id.sha256, "built_in": true, "by": null, "at": null,
         "usable": true,
+    })
+}
+
+fn of_earlier(version: &str, sha256: &str) -> Value {
+    json!({
+        "version": version, "sha256": sha256, "built_in": true, "by": null, "at": null,
+        "usable": false,
     })
 }
 

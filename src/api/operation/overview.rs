@@ -17,7 +17,7 @@ use crate::http::app::Shared;
 use crate::http::error::Error;
 use crate::http::way::{host_of, is_loopback};
 
-use super::cluster;
+use super::{calibrations, cluster};
 use warnings::{Disk, Facts, warnings};
 
 pub(crate) async fn show(State(app): State<Shared>) -> Result<Json<Value>, Error> {
@@ -73,6 +73,7 @@ async fn facts(app: &Shared) -> Result<Facts, Error> {
         open_files: (process::open_files(), process::open_files_max()),
         speech_seconds: app.speech.waiting().1 as u64,
         clock: app.replica.clock_oddity().map(|oddity| oddity.to_string()),
+        calibration: calibrations::replaced(app).await?,
         notices: app.notices.all(app.public_url.as_deref()),
     })
 }

@@ -15,8 +15,17 @@ use super::patient::{Node, Patient};
 const LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// What warnings of the cluster are about that have checks of their own here.
-const LOOKED_AT: [&str; 8] =
-    ["backup", "certificate", "clock", "cluster", "disk", "https", "node", "upgrade"];
+const LOOKED_AT: [&str; 9] = [
+    "backup",
+    "calibration",
+    "certificate",
+    "clock",
+    "cluster",
+    "disk",
+    "https",
+    "node",
+    "upgrade",
+];
 
 /// Says that nobody answers; that is no fault where nobody was ever started.
 pub(super) fn absent(patient: &Patient, why: &str, board: &Board) {
@@ -74,6 +83,7 @@ pub(super) fn look(node: &Node, board: &Board) {
     );
     let is_new = |id: &str| !LOOKED_AT.contains(&id.split('.').next().unwrap_or(id));
     board.note("408", node.warns("nothing", is_new));
+    board.note("409", node.warns("the chosen one scores", |id| id == "calibration.replaced"));
 }
 
 fn readiness(report: &Value) -> Finding {

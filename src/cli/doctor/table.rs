@@ -35,7 +35,7 @@ pub(super) const GROUPS: [(char, &str); 8] = [
 ];
 
 /// All of them.
-pub(super) const ROWS: [Row; 47] = [
+pub(super) const ROWS: [Row; 48] = [
     local(
         "101",
         "the settings are valid",
@@ -111,6 +111,11 @@ pub(super) const ROWS: [Row; 47] = [
     ),
     asked("406", "the node is set up", "until then whoever has the setup link becomes the admin"),
     asked("408", "the node warns of nothing else", "it watches what no single look can tell"),
+    asked(
+        "409",
+        "no upgrade has replaced the calibration",
+        "scores from different calibrations are not comparable",
+    ),
     local(
         "501",
         "people come by https",

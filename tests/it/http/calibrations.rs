@@ -67,7 +67,7 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
         versions,
         [
             "core-2", "core-3", "core-4", "core-5", "core-6", "core-7", "core-8", "core-9",
-            "core-10", "house-1"
+            "core-10", "core-1", "house-1"
         ]
     );
     activate(admin, "core-10").await;

@@ -15,7 +15,11 @@
 {#each items as item (item.code)}
   <Notice kind="warn" text={item.what}>
     <code>{item.fix}</code>
-    <a href="/help/proxy#what-can-go-wrong">{t.whatToDo}</a>
+    {#if item.code === 'calibration.replaced'}
+      <a href="/calibrations">{t.calibrations.title}</a>
+    {:else}
+      <a href="/help/proxy#what-can-go-wrong">{t.whatToDo}</a>
+    {/if}
   </Notice>
 {/each}
 

@@ -4,11 +4,13 @@
 
 use serde::Serialize;
 
+use crate::api::operation::calibrations;
 use crate::cluster::{NodeView, Overview, Role};
 use crate::domain::limit::{self, operation};
 use crate::domain::time::Time;
 use crate::http::notices::Notice;
 use crate::jobs::backup::Standing;
+use crate::room::calibrations::Replaced;
 use crate::store::schema::NEWEST;
 
 /// Something to do.
@@ -20,7 +22,7 @@ pub(super) struct Warning {
     what: String,
     fix: String,
     /// What to type, where typing helps.
-    command: Option<&'static str>,
+    command: Option<String>,
 }
 
 /// How much it matters.
@@ -55,6 +57,8 @@ pub(super) struct Facts {
     pub(super) speech_seconds: u64,
     /// What is odd about the machine's clock.
     pub(super) clock: Option<String>,
+    /// The calibration that an upgrade replaced.
+    pub(super) calibration: Option<Replaced>,
     /// What was noticed of the way here.
     pub(super) notices: Vec<Notice>,
 }
@@ -86,6 +90,7 @@ pub(super) fn warnings(facts: &Facts) -> Vec<Warning> {
     let mut found = Found::default();
     found.in_cluster(facts);
     found.in_level(facts);
+    found.in_calibration(facts);
     found.in_backups(facts);
     found.on_disk(facts.disk);
     found.at_door(facts);
@@ -101,9 +106,9 @@ impl Found {
     }
 
     /// The last one is mended by typing this.
-    fn by(&mut self, command: &'static str) {
+    fn by(&mut self, command: &str) {
         if let Some(last) = self.0.last_mut() {
-            last.command = Some(command);
+            last.command = Some(command.to_owned());
         }
     }
 
@@ -183,6 +188,21 @@ impl Found {
             let fix = format!("Install this release on these nodes first: {}.", behind.join(", "));
             self.add(Level::Warn, "upgrade.waits", what, &fix);
         }
+    }
+
+    fn in_calibration(&mut self, facts: &Facts) {
+        let Some(Replaced { before, now }) = &facts.calibration else { return };
+        let what = format!(
+            "The upgrade changed the active calibration from {before} to {now}: new scores are \
+            not comparable with earlier ones."
+        );
+        let fix = format!(
+            "This release cannot score with {before}. Stored scores are unchanged. Compare the \
+            calibrations and activate one, which ends this warning: {now} keeps scoring as it is \
+            now, and this command activates the newest."
+        );
+        self.add(Level::Warn, "calibration.replaced", what, &fix);
+        self.by(&calibrations::activate_newest());
     }
 
     fn in_backups(&mut self, facts: &Facts) {

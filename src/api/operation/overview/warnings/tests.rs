@@ -53,6 +53,7 @@ fn well() -> Facts {
         open_files: (90, 1_024),
         speech_seconds: 2,
         clock: None,
+        calibration: None,
         notices: Vec::new(),
     }
 }
