@@ -19,7 +19,8 @@ use jsonwebtoken::crypto::aws_lc;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use super::fault::{Fault, LINK_KEY_BYTES};
+pub use super::fault::Fault;
+use super::fault::LINK_KEY_BYTES;
 use super::ring::{Ring, hex, new_signing_key};
 use crate::domain::id::{InterviewId, SessionId};
 use crate::domain::time::Time;

@@ -59,7 +59,7 @@ pub fn step_by(secret: &str, code: &str, clocks: [Time; 2]) -> Option<u64> {
 }
 
 /// The step whose code this is: of now, or one earlier or later, because clocks differ.
-fn step_of(secret: &str, code: &str, now: Time) -> Option<u64> {
+pub fn step_of(secret: &str, code: &str, now: Time) -> Option<u64> {
     let code = code.trim();
     if code.len() != 6 || !code.bytes().all(|b| b.is_ascii_digit()) {
         return None;

@@ -287,6 +287,12 @@ impl Replica {
         let metrics = self.inner.raft.metrics().borrow_watched().clone();
         metrics.membership_config.membership().voter_ids().collect()
     }
+
+    /// Whether the log's membership still names a node.
+    pub fn is_member(&self, node: u64) -> bool {
+        let metrics = self.inner.raft.metrics().borrow_watched().clone();
+        metrics.membership_config.membership().get_node(&node).is_some()
+    }
 }
 
 /// The voter that would make the best next leader.

@@ -26,8 +26,13 @@ pub fn help() -> String {
 /// A setting that stands at the top of a template, set to these words if there are any.
 pub(super) type Chosen = (&'static str, Option<String>);
 
+/// A settings file in which every setting is commented out, so that it sets nothing.
+pub fn template() -> String {
+    template_with(&[])
+}
+
 /// A settings file in which what is not chosen is commented out, so that it sets nothing.
-pub(super) fn template(chosen: &[Chosen]) -> String {
+pub(super) fn template_with(chosen: &[Chosen]) -> String {
     let head = "The settings of Greenroom. A line such as `#listen = ...` sets nothing until its \
         `#` is taken away. A flag wins over the environment, and the environment over this file.";
     let mut page = comment(head);
@@ -195,7 +200,7 @@ mod tests {
 
     /// The lines that set something, without their `#`, for settings with or without a default.
     fn uncommented(defaults: bool) -> String {
-        let template = template(&[]);
+        let template = template();
         let lines = template.lines().filter_map(|line| {
             let line = line.strip_prefix('#')?;
             let setting =
@@ -208,8 +213,8 @@ mod tests {
     #[test]
     fn the_template_sets_nothing_and_shows_the_defaults() {
         let defaults = from_file("");
-        assert_eq!(from_file(&template(&[])), defaults);
-        assert!(template(&[]).lines().all(|line| line.chars().count() <= COLUMNS));
+        assert_eq!(from_file(&template()), defaults);
+        assert!(template().lines().all(|line| line.chars().count() <= COLUMNS));
 
         let mut written = from_file(&uncommented(true));
         for setting in SETTINGS.iter().filter(|setting| setting.default.is_some()) {

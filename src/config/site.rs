@@ -6,7 +6,7 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use super::network::Network;
-use super::show::{Chosen, template};
+use super::show::{Chosen, template_with};
 use super::value;
 
 /// How people reach a new installation.
@@ -129,7 +129,7 @@ fn leads_somewhere(host: &str) -> bool {
 pub fn file(site: Option<&Site>, data_dir: Option<&str>) -> String {
     let mut chosen = site.map_or_else(Vec::new, Site::chosen);
     chosen.extend(data_dir.map(|path| ("data_dir", Some(path.to_owned()))));
-    template(&chosen)
+    template_with(&chosen)
 }
 
 #[cfg(test)]

@@ -31,3 +31,11 @@ pub enum Schemes {
     /// plain http for programs and proxies.
     Both,
 }
+
+impl Tls {
+    /// Whether these settings ask for TLS. A node on an open address may use it without being
+    /// asked: `Settings::schemes` says what the listener speaks.
+    pub fn is_on(&self) -> bool {
+        self.certificate_file.is_some() || self.local_authority == Some(true)
+    }
+}

@@ -14,6 +14,11 @@ pub mod route;
 pub mod serve;
 pub mod tls;
 
+/// The first release's path of [`provider::SignIn`].
+pub mod oidc {
+    pub use super::provider::SignIn;
+}
+
 pub(crate) mod address;
 mod applicant;
 pub(crate) mod arrival;

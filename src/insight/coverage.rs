@@ -84,7 +84,7 @@ struct Read<'a> {
 
 impl Engine {
     /// How far the answers show what is wanted, in the order of the wishes.
-    pub(super) fn coverage(&self, wanted: &[Wanted], answers: &[AnsweredItem]) -> Vec<Covered> {
+    pub fn coverage(&self, wanted: &[Wanted], answers: &[AnsweredItem]) -> Vec<Covered> {
         let asks = wanted.iter().any(|one| matches!(one, Wanted::Requirement(_)));
         let read: Vec<Read<'_>> =
             answers.iter().filter(|_| asks).map(|answer| self.by_words(answer)).collect();

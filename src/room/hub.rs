@@ -204,6 +204,11 @@ impl Hub {
         }
     }
 
+    /// How many rooms are in memory.
+    pub fn rooms(&self) -> usize {
+        self.open().len()
+    }
+
     fn open(&self) -> MutexGuard<'_, HashMap<InterviewId, Door>> {
         self.inner.rooms.lock().unwrap_or_else(PoisonError::into_inner)
     }

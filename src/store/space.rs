@@ -35,6 +35,11 @@ impl Room {
         Room { folder: folder.to_owned(), looked: Mutex::new(None) }
     }
 
+    /// Whether less than [`limit::DISK_FREE_BYTES_MIN`] is left.
+    pub fn is_nearly_full(&self) -> bool {
+        self.space() != Space::Enough
+    }
+
     /// How much there is. Where the disk does not say, there is room until a write fails.
     pub fn space(&self) -> Space {
         let mut looked = self.looked.lock().unwrap_or_else(PoisonError::into_inner);

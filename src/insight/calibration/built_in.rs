@@ -11,6 +11,9 @@ pub const NEWEST: &str = include_str!("../../../assets/calibration/core-10.toml"
 /// The fallback if no usable calibration was activated. An upgrade from `core-1` lands here.
 pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml");
 
+/// The first release's name for [`UNCHOSEN`].
+pub const DEFAULT: &str = UNCHOSEN;
+
 /// All that this engine can use, oldest first.
 pub const ALL: [&str; 9] = [
     UNCHOSEN,

@@ -172,6 +172,13 @@ impl Comparison {
     }
 }
 
+/// The drift over answers that are all in memory; [`Comparison`] takes them one by one.
+pub fn compare(from: &Engine, to: &Engine, stored: &[Stored], truncated: bool) -> Drift {
+    let mut comparison = Comparison::new(from.clone(), to.clone());
+    stored.iter().for_each(|answer| comparison.add(answer));
+    comparison.drift(truncated)
+}
+
 fn signals(
     from: &Engine,
     to: &Engine,

@@ -108,6 +108,16 @@ impl Engine {
     }
 }
 
+/// [`Engine::figures`] of the built-in engine.
+pub fn figures(turns: &[Turn<'_>], kit: &[&str]) -> InterviewerFigures {
+    Engine::built_in().figures(turns, kit)
+}
+
+/// [`Engine::concerns`] of the built-in engine.
+pub fn concerns(question: &str) -> Vec<Unlawful> {
+    Engine::built_in().concerns(question)
+}
+
 /// The questions of a turn.
 fn forms(document: &Document, turn: usize) -> Vec<Asked> {
     let asked = document.sentences.iter().filter_map(|sentence| {
