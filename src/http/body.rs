@@ -294,6 +294,12 @@ pub(crate) fn answer(status: StatusCode, body: impl IntoResponse, replayed: bool
 /// Parses a strict JSON body; nothing at all stands for an empty object.
 fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Error> {
     let bytes = if bytes.is_empty() { b"{}" } else { bytes };
+    // PHP and Lua write an empty object as an empty list.
+    if bytes.trim_ascii() == b"[]"
+        && let Ok(empty) = serde_json::from_slice(b"{}")
+    {
+        return Ok(empty);
+    }
     // A list would be read field by field in their order.
     if bytes.trim_ascii_start().first() != Some(&b'{') {
         return Err(Refusal::field("body", "must be one JSON object").into());
