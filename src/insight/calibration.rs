@@ -85,6 +85,9 @@ const ENGINES: [u32; 2] = [2, 3];
 /// A file as it is sent has at most this many bytes; the built-in ones have some ten thousand.
 pub const FILE_BYTES_MAX: usize = 256 << 10;
 
+/// Signals that had a weight in `core-1` and count for nothing in later calibrations.
+pub const UNWEIGHTED: [&str; 4] = ["filler_rate", "pause_share", "trade_off", "words_per_minute"];
+
 /// The best score.
 const WHOLE: i64 = 100_000;
 
@@ -149,6 +152,12 @@ impl Calibration {
     pub fn weights_by_name(&self, mode: Option<&str>) -> BTreeMap<String, i64> {
         let names = self.file.signal.iter().map(|signal| signal.name.clone());
         names.zip(self.weights(mode)).collect()
+    }
+
+    /// The same for the API, whose clients also look up each of [`UNWEIGHTED`]: its weight is 0.
+    pub fn published_weights(&self, mode: Option<&str>) -> BTreeMap<String, i64> {
+        let unweighted = UNWEIGHTED.map(|name| (name.to_owned(), 0));
+        unweighted.into_iter().chain(self.weights_by_name(mode)).collect()
     }
 
     /// Whether a mode, or several joined by `+`, can be used.

@@ -39,12 +39,12 @@ pub(crate) async fn modes(
     let calibration = engine.calibration();
     let mut modes = Paging::of(query.limit, query.cursor).part_of(calibration.modes())?;
     modes["calibration"] = json!(calibration.id());
-    modes["weights"] = json!(calibration.weights_by_name(None));
+    modes["weights"] = json!(calibration.published_weights(None));
     if let Some(mode) = query.mode {
         calibration.check_mode(&mode).map_err(|why| Refusal::field("mode", why))?;
         modes["mix"] = json!({
             "mode": mode,
-            "weights": calibration.weights_by_name(Some(&mode)),
+            "weights": calibration.published_weights(Some(&mode)),
             "changes": calibration.changes(&mode),
         });
     }

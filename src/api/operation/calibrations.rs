@@ -13,7 +13,7 @@ use crate::domain::limit;
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text;
 use crate::insight::calibration::drift::{Comparison, Drift, Stored};
-use crate::insight::calibration::{built_in, golden, weights_as_written};
+use crate::insight::calibration::{UNWEIGHTED, built_in, golden, weights_as_written};
 use crate::insight::{AnswerInput, Calibration, Engine, Stop};
 use crate::room::calibrations::{Replaced, effective_mode};
 use crate::store::query::interview::WholeAnswer;
@@ -218,7 +218,7 @@ async fn view(app: &Shared, version: &str) -> Result<Value, Error> {
     let active = version_in_force(app).await?;
     let wanted = version.to_owned();
     let stored = app.replica.read(move |db| query::calibration::find(db, &wanted)).await?;
-    let (mut view, toml, golden) = match stored {
+    let (mut view, toml, mut golden) = match stored {
         Some(stored) => {
             let golden: Value = serde_json::from_str(&stored.golden)
                 .map_err(|e| Fault::new("a stored snapshot cannot be read", e))?;
@@ -239,11 +239,17 @@ async fn view(app: &Shared, version: &str) -> Result<Value, Error> {
         },
     };
     if let Ok(calibration) = Calibration::parse(&toml) {
-        view["weights"] = json!(calibration.weights_by_name(None));
+        view["weights"] = json!(calibration.published_weights(None));
         view["modes"] = json!(calibration.modes());
     } else {
         view["weights"] = json!(weights_as_written(&toml));
         view["modes"] = json!([]);
+    }
+    let results = golden.as_array_mut().into_iter().flatten();
+    for points in results.filter_map(|result| result.get_mut("points")?.as_object_mut()) {
+        for name in UNWEIGHTED {
+            points.entry(name).or_insert(json!(0));
+        }
     }
     view["toml"] = toml.into();
     view["golden"] = golden;

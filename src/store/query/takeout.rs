@@ -140,7 +140,13 @@ fn rows(db: &Connection, sql: &str, ids: &[&dyn ToSql]) -> Result<Vec<Value>, Fa
 fn object(row: &Row<'_>, columns: &[String]) -> Result<Value, Fault> {
     let mut object = Map::new();
     for (n, column) in columns.iter().enumerate() {
-        if SECRETS.contains(&column.as_str()) || OF_KITS.contains(&column.as_str()) {
+        if SECRETS.contains(&column.as_str()) {
+            continue;
+        }
+        // Released exports have these fields, so they stay, empty.
+        if OF_KITS.contains(&column.as_str()) {
+            let empty = if column == "focus" { Value::Array(Vec::new()) } else { Value::Null };
+            object.insert(column.clone(), empty);
             continue;
         }
         let value = match row.get_ref(n)? {
