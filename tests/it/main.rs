@@ -23,6 +23,7 @@ mod http;
 mod import;
 mod life;
 mod privacy;
+mod releases;
 mod replaced;
 mod rooms;
 mod service;

@@ -16,7 +16,7 @@ const TOTP: &str = "/api/v1/me/totp";
 const LOGIN: &str = "/api/v1/auth/login";
 
 /// The code that an app would show so many steps from now (RFC 6238, written from the standard).
-fn code(secret: &str, steps: i64) -> String {
+pub(crate) fn code(secret: &str, steps: i64) -> String {
     let letters = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
     let (mut bits, mut held, mut key) = (0u32, 0, Vec::new());
     for letter in secret.bytes() {

@@ -9,7 +9,7 @@ mod crowd;
 pub(crate) mod cv;
 mod documents;
 mod door;
-mod factors;
+pub(crate) mod factors;
 mod fairness;
 mod first_run;
 mod headers;

@@ -19,7 +19,7 @@ const VOWELS: [[f64; 3]; 5] = [
 
 /// Somebody who speaks for so long, at 16,000 samples a second: four syllables a second without a
 /// pause.
-fn voice(seconds: f64) -> Vec<i16> {
+pub(crate) fn voice(seconds: f64) -> Vec<i16> {
     const RATE: f64 = 16_000.0;
     let damping = (-PI * 120.0 / RATE).exp();
     let (mut phase, mut past) = (0.0, [[0.0; 2]; 3]);

@@ -1,0 +1,249 @@
+//! Runs the scenario against one binary and collects the facts of everything that it returns.
+
+use std::collections::BTreeMap;
+use std::io::Cursor;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use hyper::Method;
+use serde_json::{Value, json};
+use tokio_tungstenite::tungstenite::Message;
+
+use super::facts::Facts;
+use super::mock::Mock;
+use super::script::{Step, Variables};
+use super::{declared, response};
+use crate::api::{Api, Reply};
+use crate::deadline::until;
+use crate::node::{Node, greenroom, run};
+use crate::socket::Socket;
+use crate::speech::voice;
+
+const SAMPLE_RATE: u32 = 16_000;
+
+struct Scenario<'a> {
+    binary: &'a Path,
+    node: Node,
+    /// The node's settings, as `NAME=value`.
+    environment: Vec<String>,
+    mock: Mock,
+    sockets: BTreeMap<String, Socket>,
+    variables: Variables,
+    facts: Facts,
+}
+
+/// The facts of a binary, and a message for each step that failed.
+pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String>) {
+    let mut scenario = Scenario {
+        binary,
+        node: Node::on(|_| {}),
+        environment: Vec::new(),
+        mock: Mock::start().await,
+        sockets: BTreeMap::new(),
+        variables: Variables::default(),
+        facts: Facts::default(),
+    };
+    scenario.variables.set("mock", json!(scenario.mock.url));
+    let next_week = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24);
+    scenario.variables.set("next_week", json!(format!("{next_week:.0}")));
+    std::fs::write(scenario.file("voice.wav"), recording()).unwrap();
+    let mut failures = Vec::new();
+    for step in steps {
+        match (scenario.step(step).await, &step.name) {
+            (Ok(result), Some(name)) => scenario.variables.set(name, result),
+            (Ok(_), None) => {}
+            (Err(why), _) => {
+                // Printed at once too, because a later step may time out as a consequence.
+                eprintln!("scenario.txt:{}: {why}", step.line);
+                failures.push(format!("scenario.txt:{}: {why}", step.line));
+            }
+        }
+    }
+    let Scenario { mut facts, node, .. } = scenario;
+    declared::metrics(&mut facts, &node.api().get("/metrics").await.text());
+    declared::openapi(&mut facts, &node.api().get("/api/openapi.json").await.ok(200));
+    declared::commands(&mut facts, &|| command(binary), &[]);
+    declared::settings(&mut facts, &|| command(binary));
+    (facts, failures)
+}
+
+impl Scenario<'_> {
+    async fn step(&mut self, step: &Step) -> Result<Value, String> {
+        let subject = step.subject().unwrap_or_default();
+        let rest = self.variables.fill(&step.rest)?;
+        let (first, more) = rest.split_once(' ').unwrap_or((&rest, ""));
+        match step.verb.as_str() {
+            "SETTING" => self.environment.push(format!("{first}={more}")),
+            "FILE" => std::fs::write(self.file(first), more.replace(" ;; ", "\n")).unwrap(),
+            "VALUE" => return Ok(json!(rest)),
+            "SERVE" => self.mock.serve(first, more),
+            "START" => return Ok(self.start()),
+            "UNREACHED" => {}
+            "RUN" => return self.run(&subject, first, more),
+            "RECEIVED" => {
+                let body = until(&subject, async || self.mock.take(first)).await;
+                self.facts.add_shape(&subject, ".body", &body);
+            }
+            "OPEN" => {
+                let interview = self.variables.get(more).ok_or("the interview is missing")?;
+                let socket = Socket::join(&self.api(&step.actor)?, interview, Some(0)).await;
+                self.facts.add_shape(&subject, ".frame", &socket.welcome);
+                self.sockets.insert(first.to_owned(), socket);
+            }
+            "SEND" | "SPEAK" | "WAIT" => return self.frame(step, &subject, &rest).await,
+            _ => return self.request(step, &subject, first, more).await,
+        }
+        Ok(Value::Null)
+    }
+
+    fn start(&mut self) -> Value {
+        // `Node` appends the path of this build, which the shell drops in favour of the binary.
+        let swap = ["sh", "-c", r#"shift; exec "$0" "$@""#, self.binary.to_str().unwrap()];
+        let settings = self.environment.iter().map(String::as_str);
+        self.node.set_within(&["env"].into_iter().chain(settings).chain(swap).collect::<Vec<_>>());
+        self.node.restart();
+        let token = std::fs::read_to_string(self.node.data_dir().join("setup-token")).ok();
+        let url = format!("http://{}", self.node.address());
+        json!({"url": url, "setup_token": token.as_deref().map(str::trim)})
+    }
+
+    async fn request(
+        &mut self,
+        step: &Step,
+        subject: &str,
+        path: &str,
+        rest: &str,
+    ) -> Result<Value, String> {
+        let (status, body) = rest.split_once(' ').unwrap_or((rest, ""));
+        let (api, status) = (self.api(&step.actor)?, status.parse::<u16>().unwrap());
+        let reply = match step.verb.as_str() {
+            "AWAIT" => until(subject, async || ready(api.get(path).await, status, body)).await,
+            "UPLOAD" => self.upload(&api, path, body).await,
+            method => {
+                let call = api.call(method.parse().unwrap(), path);
+                let call = call.text("application/json", body.to_owned());
+                call.send().await
+            }
+        };
+        if reply.status != status {
+            return Err(format!("{subject}: status {}: {}", reply.status, reply.text()));
+        }
+        response::describe(&mut self.facts, subject, &reply);
+        if ["GET", "AWAIT"].contains(&step.verb.as_str()) && status == 200 {
+            let joint = if path.contains('?') { '&' } else { '?' };
+            if api.get(&format!("{path}{joint}_=1")).await.status == status {
+                self.facts.add(subject, ".unknown_parameter", "ignored");
+            }
+        }
+        Ok(serde_json::from_slice(&reply.body).unwrap_or_default())
+    }
+
+    async fn upload(&self, api: &Api, path: &str, file: &str) -> Reply {
+        let (name, media_type) = file.split_once(' ').unwrap();
+        let head = format!(
+            "--boundary\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\
+             Content-Type: {media_type}\r\n\r\n"
+        );
+        let content = std::fs::read(self.file(name)).unwrap();
+        let form = [head.as_bytes(), &content, b"\r\n--boundary--\r\n"].concat();
+        api.call(Method::POST, path)
+            .text("multipart/form-data; boundary=boundary", form)
+            .send()
+            .await
+    }
+
+    async fn frame(&mut self, step: &Step, subject: &str, rest: &str) -> Result<Value, String> {
+        let socket = self.sockets.get_mut(&step.actor).ok_or("the socket is not open")?;
+        match step.verb.as_str() {
+            "SEND" => socket.send_message(Message::text(rest)).await,
+            "SPEAK" => {
+                for samples in voice(1.0).chunks(SAMPLE_RATE as usize / 2) {
+                    let bytes: Vec<u8> = samples.iter().flat_map(|one| one.to_le_bytes()).collect();
+                    socket.send_message(Message::binary(bytes)).await;
+                }
+            }
+            _ => {
+                let (kind, wanted) = rest.split_once(':').unwrap_or((rest, ""));
+                let has =
+                    |frame: &Value, key: &str| frame[key].to_string().trim_matches('"') == wanted;
+                let fits = |frame: &Value| {
+                    let named = ["id", "kind", "code", "final"].iter().any(|key| has(frame, key));
+                    frame["type"] == kind && (wanted.is_empty() || named)
+                };
+                let frame = socket.find(format!("{subject}, line {}", step.line), fits).await;
+                self.facts.add_shape(subject, ".frame", &frame);
+                return Ok(frame);
+            }
+        }
+        Ok(Value::Null)
+    }
+
+    /// Runs a command line: `NAME=value` first, then arguments, then `< FILE` for standard input.
+    fn run(&mut self, subject: &str, exit: &str, line: &str) -> Result<Value, String> {
+        let (line, input) = match line.split_once(" < ") {
+            Some((line, file)) => (line, std::fs::read(self.file(file)).unwrap()),
+            None => (line, Vec::new()),
+        };
+        let mut command = command(self.binary);
+        command.current_dir(self.file("")).env("GREENROOM_DATA_DIR", self.node.data_dir());
+        for word in line.split(' ') {
+            match word.split_once('=').filter(|_| word.starts_with(char::is_uppercase)) {
+                Some((name, value)) => command.env(name, value),
+                None => command.arg(word),
+            };
+        }
+        let output = run(&mut command, &input);
+        let code = output.status.code().unwrap().to_string();
+        if !exit.split('|').any(|exit| exit == code) {
+            return Err(format!("{subject}: {code}: {}", String::from_utf8_lossy(&output.stderr)));
+        }
+        self.facts.add(subject, ".exit", exit);
+        let stdout = String::from_utf8_lossy(&output.stdout);
+        Ok(response::json_values(&mut self.facts, subject, ".stdout", &stdout))
+    }
+
+    fn api(&self, actor: &str) -> Result<Api, String> {
+        if actor == "anon" {
+            return Ok(self.node.api());
+        }
+        let token = ["access_token", "token"]
+            .iter()
+            .find_map(|field| self.variables.get(&format!("{actor}.{field}"))?.as_str());
+        Ok(self.node.api().bearer(token.ok_or_else(|| format!("{actor} has no token"))?))
+    }
+
+    /// A file in the working directory of the node and the commands.
+    fn file(&self, name: &str) -> PathBuf {
+        self.node.data_dir().parent().unwrap().join(name)
+    }
+}
+
+/// The binary, without the settings of this shell.
+fn command(binary: &Path) -> Command {
+    let mut command = Command::new(binary);
+    for (name, _) in greenroom().get_envs() {
+        command.env_remove(name);
+    }
+    command
+}
+
+/// The response, once it has this status and a value at this JSON pointer.
+fn ready(reply: Reply, status: u16, pointer: &str) -> Option<Reply> {
+    let has = |body: Value| body.pointer(pointer).is_some_and(|value| !value.is_null());
+    (reply.status == status && has(reply.json())).then_some(reply)
+}
+
+fn recording() -> Vec<u8> {
+    let format = hound::SampleFormat::Int;
+    let spec = hound::WavSpec {
+        channels: 1,
+        sample_rate: SAMPLE_RATE,
+        bits_per_sample: 16,
+        sample_format: format,
+    };
+    let mut bytes = Cursor::new(Vec::new());
+    let mut writer = hound::WavWriter::new(&mut bytes, spec).unwrap();
+    voice(1.0).into_iter().for_each(|sample| writer.write_sample(sample).unwrap());
+    writer.finalize().unwrap();
+    bytes.into_inner()
+}
