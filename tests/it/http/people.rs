@@ -172,10 +172,11 @@ async fn the_list_of_people_has_pages() {
         path = format!("/api/v1/people?limit=2&cursor={next}");
     }
     assert_eq!(found, wanted, "each once, oldest first");
-    for bad in ["limit=0", "limit=x", "cursor=x", "colour=red"] {
+    for bad in ["limit=0", "limit=x", "cursor=x"] {
         let reply = org.admin.api.get(&format!("/api/v1/people?{bad}")).await;
         reply.refused(400, "input.invalid");
     }
+    org.admin.api.get("/api/v1/people?colour=red").await.ok(200);
     assert_eq!(scene::practice(&org.admin.api, &[]).await["state"], "lobby");
 }
 

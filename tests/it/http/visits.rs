@@ -82,7 +82,10 @@ async fn a_link_opens_its_interview_and_nothing_else() {
     let (interview, other) = (live(&owner).await, live(&owner).await);
     let who = json!({"email": fresh_email("guest")});
     let member = add(&owner, &interview, who.clone(), "candidate").await;
-    assert_eq!(add(&owner, &interview, who.clone(), "candidate").await, member, "the same again");
+    let mut again = add(&owner, &interview, who.clone(), "candidate").await;
+    assert!(text(&again["invite_expires_at"]) >= text(&member["invite_expires_at"]));
+    again["invite_expires_at"] = member["invite_expires_at"].clone();
+    assert_eq!(again, member, "the same link again");
     let shown = json!({"token": token_of(&member["invite_url"])});
     let shown = org.node.api().post("/api/v1/auth/invite", shown).await.ok(200);
     assert_eq!((&shown["interview"]["title"], &shown["joins"]), (&json!("Porter"), &json!(true)));

@@ -1,4 +1,4 @@
-//! Reads `scenario.txt` and fills in its variables. `tests/golden/releases/README.md` has the syntax.
+//! Reads `scenario.txt` and fills in its variables. The README beside it has the syntax.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
@@ -28,7 +28,7 @@ pub(super) struct Step {
 pub(super) struct Variables(BTreeMap<String, Value>);
 
 impl Step {
-    /// What its facts are stored under: the step without its body. Steps that show nothing have none.
+    /// What its facts are stored under: the step without its body. Some steps have no facts.
     pub(super) fn subject(&self) -> Option<String> {
         let words = match self.verb.as_str() {
             "RUN" => usize::MAX,
