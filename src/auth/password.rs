@@ -1,8 +1,9 @@
 //! Passwords: Argon2id off the async threads, a bounded number at once, and the same work whether
 //! or not the account exists.
 
-use argon2::password_hash::phc::PasswordHash;
-use argon2::password_hash::{self, PasswordHasher, PasswordVerifier};
+mod memory;
+
+use argon2::password_hash::{self, phc::PasswordHash};
 use argon2::{Algorithm, Argon2, Params, Version};
 use tokio::task;
 
@@ -114,8 +115,7 @@ impl Passwords {
     /// A new hash with a new salt, as a PHC string.
     pub async fn hash(&self, password: String) -> Result<String, PasswordError> {
         self.work(move || {
-            let hash: PasswordHash =
-                hasher().hash_password(password.as_bytes()).map_err(|error| fault(&error))?;
+            let hash = memory::hash(&hasher(), password.as_bytes()).map_err(|e| fault(&e))?;
             Ok(hash.to_string())
         })
         .await
@@ -130,11 +130,8 @@ impl Passwords {
         self.work(move || {
             let stored = PasswordHash::new(hash.as_deref().unwrap_or(NOBODY))
                 .map_err(|error| PasswordError::Fault(format!("the stored hash: {error}")))?;
-            match hasher().verify_password(password.as_bytes(), &stored) {
-                Ok(()) => Ok(hash.is_some()),
-                Err(password_hash::Error::PasswordInvalid) => Ok(false),
-                Err(error) => Err(fault(&error)),
-            }
+            let same = memory::verify(password.as_bytes(), &stored).map_err(|e| fault(&e))?;
+            Ok(same && hash.is_some())
         })
         .await
     }
@@ -147,8 +144,7 @@ impl Passwords {
     ) -> Result<[u8; DIGEST_BYTES], PasswordError> {
         self.work(move || {
             let mut digest = [0; DIGEST_BYTES];
-            hasher()
-                .hash_password_into(secret.as_bytes(), &salt, &mut digest)
+            memory::derive(&hasher(), secret.as_bytes(), &salt, &mut digest)
                 .map_err(|error| PasswordError::Fault(error.to_string()))?;
             Ok(digest)
         })
