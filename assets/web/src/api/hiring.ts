@@ -1,6 +1,7 @@
 // What the pages of hiring need from the server: positions, kits, appointments, scorecards,
 // decisions. The shapes first, the calls below.
 import { del, get, post, put } from './client.ts';
+import { allPages, atCursor } from './pages.ts';
 import type { Evidence, Id, Page, Sentence, Signal, Time } from './types.ts';
 
 export interface Competency {
@@ -215,6 +216,7 @@ export interface Adjustments {
 // What was kept of a candidate, for themselves.
 export interface KeptWords {
   items: { seq: number; at: Time; question: string | null; text: string }[];
+  next: string | null;
   contests: Contest[];
 }
 
@@ -331,6 +333,8 @@ export interface Estimate {
 }
 
 export interface Reliability {
+  // False if older interviews were left out.
+  complete: boolean;
   n_interviews: number;
   n_ratings: number;
   alpha: Estimate;
@@ -344,6 +348,8 @@ export interface Reliability {
 
 // How one's own ratings lie beside those of others on the same candidates.
 export interface OwnRating {
+  // False if older interviews were left out.
+  complete: boolean;
   n_interviews: number;
   n_ratings: number;
   severity: Estimate;
@@ -444,7 +450,8 @@ export const hiring = {
 
   guide: (id: Id) => get<Guide>(`/interviews/${enc(id)}/guide`),
   adjust: (id: Id, body: Adjustments) => put<Guide>(`/interviews/${enc(id)}/adjustments`, body),
-  kept: (id: Id) => get<KeptWords>(`/interviews/${enc(id)}/kept`),
+  kept: (id: Id) =>
+    allPages((cursor) => get<KeptWords>(atCursor(`/interviews/${enc(id)}/kept`, cursor))),
   // The words of one's own that are wrong, and what is wrong with them.
   contest: (id: Id, body: { seq: number; passage: string; text: string }) =>
     post<Contest>(`/interviews/${enc(id)}/contests`, body),
@@ -480,7 +487,8 @@ export const hiring = {
   fairness: (position?: Id) => get<Fairness>(`/fairness${position ? `?position_id=${enc(position)}` : ''}`),
   fairnessUrl: (position?: Id) =>
     `/api/v1/fairness?format=csv${position ? `&position_id=${enc(position)}` : ''}`,
-  tasks: () => get<Page<Task>>('/me/tasks'),
+  // They are read again every minute, so a very long list is not read to its end.
+  tasks: () => allPages((cursor) => get<Page<Task>>(atCursor('/me/tasks', cursor)), 3),
 };
 
 export type { Evidence };

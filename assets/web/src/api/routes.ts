@@ -123,7 +123,7 @@ export const api = {
   holds: () => get<Page<Hold>>('/admin/holds'),
   hold: (body: { person_id: Id; reason: string }) => post<object>('/admin/holds', body),
   release: (id: Id) => del(`/admin/holds/${enc(id)}`),
-  erasures: () => get<Page<Erased>>('/admin/erasures'),
+  erasures: (cursor?: string) => get<Page<Erased>>(`/admin/erasures?${query(cursor)}`),
 
   overview: () => get<Overview>('/admin/overview'),
   history: () => get<{ step_seconds: number; items: Minute[] }>('/admin/history'),

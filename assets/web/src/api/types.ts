@@ -605,6 +605,8 @@ export interface Trend {
 
 export interface Progress {
   points: ProgressPoint[];
+  /** False if there are older practices than these. */
+  complete: boolean;
   trends: Trend[];
   mixed_calibrations: boolean;
   about: string;
@@ -628,6 +630,8 @@ export interface Ledger {
   answers: number;
   /** False where there is more text than is compared. */
   complete: boolean;
+  /** Whether there are older answers than those that were compared. */
+  older_answers: boolean;
 }
 
 interface Span {
@@ -722,6 +726,7 @@ export interface Calibrations {
   active: string;
   items: CalibrationRow[];
   activations: { version: string; at: Time }[];
+  activations_complete: boolean;
 }
 
 export interface WholeCalibration extends CalibrationRow {

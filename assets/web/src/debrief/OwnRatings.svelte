@@ -5,6 +5,7 @@
   import { points } from '../formats.ts';
   import Notice from '../parts/Notice.svelte';
   import { debrief, sentence } from '../strings/debrief.ts';
+  import { incomplete } from '../strings/incomplete.ts';
   import { t } from '../strings.ts';
   import Interval from './Interval.svelte';
   import { spans, wayOf } from './measures.ts';
@@ -48,6 +49,7 @@
       <p class="small soft">
         {#if way !== 'same' && spans(found.severity, 0)}{s.chance}{/if}
         {s.from(found.n_ratings, found.n_interviews)}
+        {#if !found.complete}{incomplete.ownRatings}{/if}
       </p>
       {#if low !== null && high !== null}
         <details class="small">

@@ -7,6 +7,7 @@
   import Notice from '../parts/Notice.svelte';
   import Wide from '../parts/Wide.svelte';
   import { debrief, sentence } from '../strings/debrief.ts';
+  import { incomplete } from '../strings/incomplete.ts';
   import { t } from '../strings.ts';
   import { filterOf, keepFilters } from './address.ts';
   import { allowed } from './allowed.ts';
@@ -118,6 +119,9 @@
         </p>
       {/if}
       <p class="small soft">{s.from(found.n_ratings, found.n_interviews)}</p>
+    {/if}
+    {#if !trouble && found?.complete === false}
+      <p class="small soft">{incomplete.agreement}</p>
     {/if}
     {#if !trouble && people.length > 0}
       <h3 id="people">{s.people}</h3>

@@ -14,6 +14,7 @@
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Wide from '../parts/Wide.svelte';
+  import { incomplete } from '../strings/incomplete.ts';
   import { signalName, t } from '../strings.ts';
 
   const form = new Form();
@@ -148,6 +149,9 @@
             <li>{dateTime(one.at)}: {one.version}</li>
           {/each}
         </ol>
+        {#if !found.activations_complete}
+          <p class="small soft">{incomplete.activations(found.activations.length)}</p>
+        {/if}
       {/if}
     </Fold>
   {/if}

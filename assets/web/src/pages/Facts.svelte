@@ -9,6 +9,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import Wide from '../parts/Wide.svelte';
   import Conflicts from '../report/Conflicts.svelte';
+  import { incomplete } from '../strings/incomplete.ts';
   import { t } from '../strings.ts';
 
   let ledger = $state.raw<Ledger | null>(null);
@@ -55,7 +56,11 @@
       {:else}
         <p class="soft">{t.facts.none(ledger.answers)}</p>
       {/if}
-      {#if !ledger.complete}<p class="soft">{t.facts.incomplete}</p>{/if}
+      {#if ledger.older_answers}
+        <p class="soft">{incomplete.answers(ledger.answers)}</p>
+      {:else if !ledger.complete}
+        <p class="soft">{t.facts.incomplete}</p>
+      {/if}
       {#if settled.length > 0}
         <details>
           <summary>{t.facts.settled(settled.length)}</summary>

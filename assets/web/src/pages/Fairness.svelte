@@ -2,6 +2,7 @@
 <script lang="ts">
   import { saying } from '../api/client.ts';
   import { type Fairness, hiring, type PositionLine } from '../api/hiring.ts';
+  import { allPages } from '../api/pages.ts';
   import { filterOf, keepFilters } from '../debrief/address.ts';
   import Rates from '../debrief/Rates.svelte';
   import Notice from '../parts/Notice.svelte';
@@ -11,8 +12,6 @@
 
   const s = debrief.fairness;
   const uid = $props.id();
-  // Positions beyond them are reached by the link in the position itself.
-  const POSITION_PAGES_MAX = 10;
 
   let positions = $state.raw<readonly PositionLine[]>([]);
   let chosen = $state(filterOf('position'));
@@ -33,13 +32,7 @@
     }
   }
   async function readPositions(): Promise<void> {
-    let cursor: string | undefined;
-    for (let page = 0; page < POSITION_PAGES_MAX; page += 1) {
-      const { items, next } = await hiring.positions(cursor);
-      positions = [...positions, ...items];
-      if (!next) break;
-      cursor = next;
-    }
+    positions = (await allPages(hiring.positions)).items;
   }
   void read();
   // Without them everything can be seen, only not by position.

@@ -13,6 +13,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import { stricter } from '../parts/retention.ts';
   import Wide from '../parts/Wide.svelte';
+  import { incomplete } from '../strings/incomplete.ts';
   import { t } from '../strings.ts';
 
   const KINDS: readonly RetentionKind[] = ['practice', 'live', 'cv'];
@@ -27,6 +28,7 @@
   let holds = $state<Hold[]>([]);
   let releasing = $state.raw<Hold | null>(null);
   let receipts = $state<Erased[]>([]);
+  let olderReceipts = $state<string | null>(null);
   let loaded = $state(false);
   let trouble = $state('');
   let saved = $state(false);
@@ -44,7 +46,7 @@
       ]);
       take(kept);
       holds = held.items;
-      receipts = gone.items;
+      [receipts, olderReceipts] = [gone.items, gone.next];
       loaded = true;
     } catch (error) {
       trouble = saying(error);
@@ -72,8 +74,19 @@
     if (erasing.length > 0) return;
     take(await api.setRetention(wanted));
     saved = true;
-    receipts = (await api.erasures()).items;
+    ({ items: receipts, next: olderReceipts } = await api.erasures());
     announce(t.privacy.saved);
+  }
+  async function readOlderReceipts(): Promise<void> {
+    const cursor = olderReceipts;
+    trouble = '';
+    try {
+      const page = await api.erasures(cursor ?? undefined);
+      // A second click may have read the same page meanwhile.
+      if (cursor === olderReceipts) [receipts, olderReceipts] = [[...receipts, ...page.items], page.next];
+    } catch (error) {
+      trouble = saying(error);
+    }
   }
   function erase(): void {
     [agreed, erasing] = [true, []];
@@ -236,6 +249,13 @@
             </tbody>
           </table>
         </Wide>
+        {#if olderReceipts}
+          <p>
+            <button class="button" type="button" onclick={readOlderReceipts}
+              >{incomplete.receipts}</button
+            >
+          </p>
+        {/if}
       {/if}
     </section>
   {/if}

@@ -9,6 +9,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import Readiness from '../parts/Readiness.svelte';
   import Wide from '../parts/Wide.svelte';
+  import { incomplete } from '../strings/incomplete.ts';
   import { isSignal, signalName, t } from '../strings.ts';
 
   let found = $state.raw<Progress | null>(null);
@@ -124,6 +125,9 @@
           </tbody>
         </table>
       </Wide>
+      {#if !found.complete}
+        <p class="small soft">{incomplete.practices(found.points.length)}</p>
+      {/if}
     </section>
     <Readiness />
     {#if main.length > 0}

@@ -4,6 +4,7 @@
   import type { Task } from '../api/hiring.ts';
   import { clock, date, dateTime } from '../formats.ts';
   import { t } from '../strings.ts';
+  import { incomplete } from '../strings/incomplete.ts';
   import { names, visit } from '../strings/visit.ts';
   import { session } from '../session.svelte.ts';
   import { decides, isToday, wayOf } from '../visit/order.ts';
@@ -81,6 +82,7 @@
       {/each}
     </ul>
   {/if}
+  {#if tasks.more}<p class="small soft">{incomplete.tasks}</p>{/if}
   {#if tasks.put > 0}
     <div>
       <button class="button quiet flush" type="button" onclick={() => stay(takeBack)}

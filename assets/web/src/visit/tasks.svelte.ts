@@ -16,6 +16,7 @@ let items = $state.raw<readonly Task[]>([]);
 let put = $state.raw<readonly string[]>([]);
 let now = $state.raw(new Date());
 let known = $state(false);
+let more = $state(false);
 let trouble = $state('');
 const shown = $derived(
   ordered(
@@ -47,6 +48,10 @@ export const tasks = {
   get known(): boolean {
     return known;
   },
+  // Whether the server has more than were read.
+  get more(): boolean {
+    return more;
+  },
   get trouble(): string {
     return trouble;
   },
@@ -70,7 +75,7 @@ export async function readTasks(): Promise<void> {
   try {
     const page = await hiring.tasks();
     if (turn !== asked) return;
-    [items, known, trouble] = [page.items, true, ''];
+    [items, known, trouble, more] = [page.items, true, '', page.next !== null];
   } catch (error) {
     // What was known a minute ago is better than a fault in its place.
     if (turn === asked && !known) trouble = saying(error);
@@ -112,5 +117,5 @@ function begin(): void {
 function end(): void {
   stop();
   asked += 1;
-  [items, known, trouble] = [[], false, ''];
+  [items, known, trouble, more] = [[], false, '', false];
 }
