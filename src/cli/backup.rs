@@ -10,7 +10,6 @@ use uuid::Uuid;
 
 use crate::cluster::anew::{self, Remains};
 use crate::domain::id::PersonId;
-use crate::domain::limit;
 use crate::speech::models;
 use crate::store::Fault;
 use crate::store::backup::{self, Manifest, Unfit, Verdict};
@@ -211,7 +210,6 @@ async fn list(context: &Context, json: bool) -> Result<(), Error> {
     let items = reply["items"].as_array().map_or(&[][..], Vec::as_slice);
     let rows: Vec<_> = items
         .iter()
-        .take(limit::BACKUPS_LISTED_MAX)
         .map(|item| {
             let text = |field: &str| item[field].as_str().unwrap_or_default().to_owned();
             let verified = if item["verified"] == true { "yes" } else { "NO" };

@@ -14,11 +14,9 @@ use serde::{Deserialize, Serialize};
 use super::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
 use super::time::{Day, Time};
 use super::{file, import, interview, kit, minute, person, position, privacy, reading, room, text};
-pub use access::Access;
 pub use envelope::{ENVELOPE_VERSION, Envelope};
 pub use hiring::{Delivery, Hire, Rate, Visit};
-pub use outcome::Outcome;
-pub use terms::*;
+pub use {access::Access, outcome::Outcome, terms::*};
 
 /// Every durable write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -387,6 +385,8 @@ pub enum Command {
     KeepMinute(Box<minute::Minute>),
     /// What comes over from the system that this one replaces.
     Import(Box<import::Import>),
+    /// Several commands of one request, applied together or not at all.
+    Batch(Box<Batch>),
     /// The state goes to a higher schema level; every node can run it.
     RaiseLevel {
         /// Which.

@@ -50,10 +50,15 @@ pub const KINDS: u32 = 14;
 /// that keeps the scorecards of erased interviewers.
 pub const ACCESS: u32 = 15;
 
+/// The schema version that applies the commands of one request together, and limits the panel of
+/// a round however its interviewers are added.
+pub const BATCHES: u32 = 16;
+
 /// The level at which a command came into being.
 pub fn needed_by(command: &Command) -> u32 {
     // Without a catch-all: a new command does not compile until somebody has said its level.
     match command {
+        Command::Batch(_) => command.parts().map(needed_by).fold(BATCHES, u32::max),
         Command::AddPerson { person } if person.role == Role::Service => KEYS,
         Command::ChangePerson { email: Some(_), .. } => OPERATIONS,
         Command::ChangePerson { role: Some(Role::Service), .. } => KEYS,

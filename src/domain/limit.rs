@@ -339,9 +339,6 @@ pub const BACKUP_SPACE_FACTOR: u64 = 2;
 /// Scheduled backups that failed their check and are kept to be looked at.
 pub const BACKUPS_UNVERIFIED_MAX: usize = 3;
 
-/// Scheduled backups of one list: more than the widest policy keeps.
-pub const BACKUPS_LISTED_MAX: usize = 1_000;
-
 /// Verified backups that a policy may keep by their number: a day of hourly ones for each day of a
 /// month would be 744.
 pub const BACKUPS_LAST_MAX: u64 = 750;

@@ -90,6 +90,11 @@ pub struct Person {
 }
 
 impl Person {
+    /// Whether this account can be asked to interview and to write a scorecard.
+    pub fn can_interview(&self) -> bool {
+        !self.disabled && matches!(self.role, Role::Interviewer | Role::Manager | Role::Admin)
+    }
+
     /// Whether an admin's link for choosing a password is out.
     pub fn is_invited(&self, now: Time) -> bool {
         self.invite_expires_at.is_some_and(|end| end > now && end != BY_INTERVIEW)

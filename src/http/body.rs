@@ -1,6 +1,7 @@
 //! Bodies of requests: JSON, strict, bounded; and writes, each at most once per idempotency key.
 
 mod key;
+mod staged;
 mod upload;
 
 use axum::body::Bytes;
@@ -11,10 +12,10 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 use std::time::{Duration, Instant};
 
-use crate::domain::command::{Command, ENVELOPE_VERSION, Envelope, Once, Outcome};
+use crate::domain::command::{Batch, Command, ENVELOPE_VERSION, Envelope, Once, Outcome};
 use crate::domain::id::PersonId;
-use crate::domain::limit;
 use crate::domain::refusal::{Code, FieldError, Refusal};
+use crate::domain::{level, limit};
 use crate::store::{Fault, query};
 
 use super::address;
@@ -27,11 +28,14 @@ use super::keys::{Flight, Kept};
 use super::shown::says_json;
 use super::witness::Origin;
 use key::{Key, Material, mismatch, read_key};
+use staged::Staged;
 
 /// A request that writes: its body, who asks, and under which key.
 pub(crate) struct Write<T> {
     pub(crate) body: T,
     pub(crate) caller: Caller,
+    /// Commands that [`Write::run`] applies together with the main one, or not at all.
+    pub(crate) staged: Staged,
     request_id: String,
     /// The network that it came from.
     from: Option<String>,
@@ -85,7 +89,7 @@ impl<T: DeserializeOwned> FromRequest<Shared> for Write<T> {
         let (key, flight) = enter(app, &caller, given.as_ref())?;
         let body = parse(&bytes)?;
         let request_id = request_id.unwrap_or_default();
-        Ok(Write { body, caller, request_id, from, given, key, flight })
+        Ok(Write { body, caller, staged: Staged::default(), request_id, from, given, key, flight })
     }
 }
 
@@ -194,8 +198,13 @@ impl<T> Write<T> {
         self.key.as_ref().map(Key::digest)
     }
 
-    /// Proposes what goes before the command that counts: no key of its own.
+    /// Proposes what goes before the command that counts: no key of its own. A new account is
+    /// staged instead, so that no refused request can leave one behind.
     pub(crate) async fn prepare(&self, app: &Shared, command: Command) -> Result<Outcome, Error> {
+        if let Command::AddPerson { person } = command {
+            let person = Box::new(self.staged.account(*person, app.replica.now()));
+            return Ok(Outcome::Person { person });
+        }
         self.send(app, self.envelope(app, None, command)).await
     }
 
@@ -239,10 +248,42 @@ impl<T> Write<T> {
             Some(key) => Some(key.once(app).await?),
             None => None,
         };
-        match self.send(app, self.envelope(app, once, command)).await? {
+        let outcome = match self.staged.around(command) {
+            Command::Batch(batch)
+                if app.replica.read(query::level::current).await? < level::BATCHES =>
+            {
+                self.send_one_by_one(app, once, *batch).await?
+            }
+            command => self.send(app, self.envelope(app, once, command)).await?,
+        };
+        match outcome {
             Outcome::Replayed { first } => Ok(Done { outcome: *first, replayed: true }),
             outcome => Ok(Done { outcome, replayed: false }),
         }
+    }
+
+    /// Sends a batch to a cluster whose schema version has none yet. Foreseeable refusals come
+    /// before the first write; only a concurrent request can cause one after it.
+    async fn send_one_by_one(
+        &self,
+        app: &Shared,
+        once: Option<Once>,
+        batch: Batch,
+    ) -> Result<Outcome, Error> {
+        let check =
+            move |db: &query::Connection| Ok((query::capacity::of_batch(db, &batch)?, batch));
+        let (refusal, Batch { before, main, after }) = app.replica.read(check).await?;
+        refusal.map_or(Ok(()), Err)?;
+        for command in before {
+            self.send(app, self.envelope(app, None, command)).await?;
+        }
+        let outcome = self.send(app, self.envelope(app, once, main)).await?;
+        if !matches!(outcome, Outcome::Replayed { .. }) {
+            for command in after {
+                self.send(app, self.envelope(app, None, command)).await?;
+            }
+        }
+        Ok(outcome)
     }
 
     /// Refuses a new key of somebody of whom too many results are kept.

@@ -108,11 +108,23 @@ pub fn invite(invite: &Invite<'_>) -> String {
 
 /// A calendar that programs fetch again every hour: times and links, no names and no titles.
 pub fn feed(events: &[FeedEvent<'_>]) -> String {
+    partial_feed(events, 0)
+}
+
+/// The same for a calendar from which `omitted` interviews were left out: its name and description
+/// say so.
+pub fn partial_feed(events: &[FeedEvent<'_>], omitted: usize) -> String {
     let mut file = File::new(Method::Publish);
     let head = file.head();
     // The first of each pair is the standard's, the second is what programs understood before it.
-    head.add_property(Property::Name, "Interviews");
-    head.add_property(Property::Other("X-WR-CALNAME".to_owned()), "Interviews");
+    let title = if omitted == 0 { "Interviews" } else { "Interviews (incomplete)" };
+    head.add_property(Property::Name, title);
+    head.add_property(Property::Other("X-WR-CALNAME".to_owned()), title);
+    if omitted > 0 {
+        let note = format!("This calendar is incomplete. {omitted} more are listed in Greenroom.");
+        head.add_property(Property::Description, text(&note));
+        head.add_property(Property::Other("X-WR-CALDESC".to_owned()), text(&note));
+    }
     let duration = Parameter::value(Value::Duration);
     head.add_property_with_params(Property::RefreshInterval, [duration], "PT1H");
     head.add_property(Property::Other("X-PUBLISHED-TTL".to_owned()), "PT1H");

@@ -142,6 +142,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0015_access.down.sql")),
         about: "replaceable guest links, shares that end with their token, deleting kits",
     },
+    Migration {
+        name: "0016_batches",
+        sql: include_str!("../../migrations/state/0016_batches.sql"),
+        down: Some(include_str!("../../migrations/state/0016_batches.down.sql")),
+        about: "requests that are applied whole or not at all, indexes by person and position",
+    },
 ];
 
 /// How many of the journal's migrations the last release at each level knew, from level 1 on: as

@@ -25,6 +25,7 @@ mod life;
 mod privacy;
 mod replaced;
 mod rooms;
+mod scale;
 mod service;
 mod speech;
 mod store;

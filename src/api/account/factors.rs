@@ -56,9 +56,7 @@ pub(crate) async fn sessions(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Value>, Error> {
     let (person, current, now) = (caller.person()?.id, caller.session(), app.replica.now());
-    let read = move |db: &query::Connection| {
-        query::person::sessions(db, person, now, limit::PAGE_ITEMS_MAX)
-    };
+    let read = move |db: &query::Connection| query::person::sessions(db, person, now, query::ALL);
     let tokens = app.replica.read(move |db| query::keys::tokens(db, person, now)).await?;
     let items: Vec<Value> = app
         .replica

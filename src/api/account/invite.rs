@@ -125,7 +125,7 @@ async fn come_in(app: &Shared, write: &Write<AcceptBody>) -> Result<Command, Err
         if display_name.is_some() {
             let (person, email, role, disabled) = (person.id, None, None, None);
             let change = Command::ChangePerson { person, display_name, email, role, disabled };
-            write.prepare(app, change).await?;
+            write.staged.before(change);
         }
         return Ok(Command::OpenSession { session });
     };

@@ -53,12 +53,13 @@ pub(crate) async fn reliability(
     let kit = wanted.kit_id.filter(|id| !id.is_empty());
     let (of, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
-        let rows = rows(&of, db, &viewer, &period, kit.as_deref())?;
+        let rated = query::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
+        let (rows, complete) = rows(&of, db, &viewer, &rated, kit.as_deref())?;
         let raters: BTreeSet<PersonId> = rows.iter().map(|row| row.rater).collect();
         let names = names(db, raters)?;
-        Ok((rows, names))
+        Ok((rows, names, complete))
     };
-    let work = |(rows, names): (Rows, BTreeMap<PersonId, String>), _: &Stop| {
+    let work = |(rows, names, complete): (Rows, BTreeMap<PersonId, String>, bool), _: &Stop| {
         let table = Table::new(&borrowed(&rows));
         let agreement = table.agreement();
         // By name: this is no list of who is best.
@@ -75,6 +76,7 @@ pub(crate) async fn reliability(
         });
         let mut view = json!(agreement);
         view["interviewers"] = lines.collect();
+        view["complete"] = json!(complete);
         rounded(view)
     };
     let done: Value = app.analyst.desk.compute_from(Some(person), read, work).await?;
@@ -85,13 +87,18 @@ pub(crate) async fn reliability(
 pub(crate) async fn own(State(app): State<Shared>, caller: Caller) -> Result<Json<Value>, Error> {
     let viewer = caller.person()?.clone();
     let (of, person) = (app.clone(), viewer.id);
-    let read = move |db: &Connection| rows(&of, db, &viewer, &Period::default(), None);
-    let work = move |rows: Rows, _: &Stop| {
+    let read = move |db: &Connection| {
+        let rated = query::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
+        rows(&of, db, &viewer, &rated, None)
+    };
+    let work = move |(rows, complete): (Rows, bool), _: &Stop| {
         // Only where one has rated too.
         let own: BTreeSet<InterviewId> =
             rows.iter().filter(|row| row.rater == person).map(|row| row.interview).collect();
         let rows: Rows = rows.into_iter().filter(|row| own.contains(&row.interview)).collect();
-        rounded(json!(Table::new(&borrowed(&rows)).severity(person)))
+        let mut view = json!(Table::new(&borrowed(&rows)).severity(person));
+        view["complete"] = json!(complete);
+        rounded(view)
     };
     let done: Value = app.analyst.desk.compute_from(Some(person), read, work).await?;
     Ok(Json(done))
@@ -121,17 +128,18 @@ fn borrowed(rows: &Rows) -> Vec<Rated<InterviewId, &str, PersonId>> {
     borrowed
 }
 
-/// Submitted ratings, as they were submitted, of interviews whose cards this person may read.
+/// Submitted ratings, as they were submitted, of interviews whose cards this person may read; and
+/// whether all of `rated` were within [`limit::RATED_INTERVIEWS_MAX`].
 fn rows(
     app: &App,
     db: &Connection,
     viewer: &Person,
-    period: &Period,
+    rated: &[InterviewId],
     kit_id: Option<&str>,
-) -> Result<Rows, Fault> {
+) -> Result<(Rows, bool), Fault> {
     let mut found = Vec::new();
     let hidden = query::applicant::hidden_interviews(db, viewer.id)?;
-    for interview in query::scorecard::rated(db, period, limit::RATED_INTERVIEWS_MAX)? {
+    for interview in rated.iter().copied().take(limit::RATED_INTERVIEWS_MAX) {
         if hidden.contains(&interview) {
             continue;
         }
@@ -149,7 +157,7 @@ fn rows(
             found.extend(ratings(&card));
         }
     }
-    Ok(found)
+    Ok((found, rated.len() <= limit::RATED_INTERVIEWS_MAX))
 }
 
 fn ratings(card: &StoredCard) -> Rows {

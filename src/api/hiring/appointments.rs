@@ -13,13 +13,11 @@ use utoipa::ToSchema;
 use crate::cluster::fresh;
 use crate::domain::appointment::Appointment;
 use crate::domain::command::{Command, Hire, Outcome};
-use crate::domain::id::{InterviewId, PersonId, PositionId, QuestionId};
-use crate::domain::interview::{Kind, Member, Part, Plan, Question};
-use crate::domain::kit::Kit;
+use crate::domain::id::{InterviewId, PersonId, PositionId};
+use crate::domain::limit;
 use crate::domain::may::InRoom;
-use crate::domain::position::Round;
-use crate::domain::refusal::{Code, FieldError, Refusal};
-use crate::domain::room::Act;
+use crate::domain::person::Person;
+use crate::domain::refusal::{FieldError, Refusal};
 use crate::domain::text::wrong;
 use crate::http::app::Shared;
 use crate::http::body::Write;
@@ -32,9 +30,10 @@ use crate::store::query::{self, Connection};
 use super::appointment_view::{of, view};
 use super::deliveries;
 use super::positions::{existing, position_id};
-use crate::api::interview::appointment::{Wanted, checked, pinned};
+use super::scheduling::{completion, new_interview, resume};
+use crate::api::interview::appointment::{Wanted, checked};
 use crate::api::interview::{interview_id, room_for};
-use crate::api::live::acts::{command, strange};
+use crate::api::live::acts::strange;
 
 /// When and where.
 #[derive(Deserialize, ToSchema)]
@@ -155,7 +154,7 @@ pub(crate) async fn schedule(
     let round = round.ok_or_else(|| wrong("round", "is none of this position's rounds"))?;
     let hosts = body.interviewers.clone().unwrap_or_else(|| round.interviewers.clone());
     let hosts: BTreeSet<PersonId> = hosts.into_iter().collect();
-    let mut wanted = Wanted {
+    let wanted = Wanted {
         interview: InterviewId(fresh()),
         starts_at: &body.starts_at,
         minutes: body.minutes.unwrap_or(round.minutes),
@@ -171,6 +170,10 @@ pub(crate) async fn schedule(
     if hosts.is_empty() {
         unfit.push(wrong("interviewers", "choose at least one person who interviews"));
     }
+    if hosts.len() > limit::INTERVIEWERS_MAX {
+        let detail = format!("at most {}", limit::INTERVIEWERS_MAX);
+        return Err(wrong("interviewers", detail).into());
+    }
     if hosts.contains(&body.candidate) {
         unfit.push(wrong("interviewers", "nobody interviews themselves"));
     }
@@ -182,100 +185,28 @@ pub(crate) async fn schedule(
     if !unfit.is_empty() {
         return Err(Refusal::fields(unfit).into());
     }
-    let appointment = checked(wanted.clone())?;
+    let appointment = checked(wanted)?;
     let kit = stored.kit.clone();
     // Whoever interviews leads it; the manager who plans need not be there.
     let first = hosts.first().copied().unwrap_or(viewer.id);
     let lead = if hosts.contains(&viewer.id) { viewer.id } else { first };
-    let make = async || Ok(new_interview(&app, lead, &position.title, round, kit, &appointment));
+    let rest = |interview| {
+        let appointment = Appointment { interview, ..appointment.clone() };
+        completion(&app, (lead, &hosts), body.candidate, appointment)
+    };
+    let make = async || {
+        let (interview, create) =
+            new_interview(&app, lead, &position.title, round, kit, &appointment);
+        write.staged.after(rest(interview));
+        Ok(create)
+    };
     let done = write.run(&app, make).await?;
     let Outcome::Interview { interview } = done.outcome else { return Err(strange()) };
-    wanted.interview = interview;
-    fill(&app, &write, lead, interview, &hosts, checked(wanted)?).await?;
+    if done.is_replayed() {
+        resume(&app, &write, interview, rest(interview)).await?;
+    }
     let body = Json(view(&app, &site, &write.caller, Some(write.origin()), interview).await?);
     Ok(done.response(StatusCode::CREATED, body))
-}
-
-/// Lets everybody in and sets the time. Each step is done once, so that a repeated request
-/// completes what a crash has cut off.
-async fn fill(
-    app: &Shared,
-    write: &Write<ScheduleBody>,
-    lead: PersonId,
-    interview: InterviewId,
-    hosts: &BTreeSet<PersonId>,
-    appointment: Appointment,
-) -> Result<(), Error> {
-    let known = app.replica.read(move |db| query::appointment::of(db, interview)).await?;
-    if known.is_some() {
-        return Ok(());
-    }
-    let others = hosts.iter().filter(|id| **id != lead).map(|id| (*id, Part::Interviewer));
-    for (person, part) in others.chain([(write.body.candidate, Part::Candidate)]) {
-        let act = Act::AddMember { person, part };
-        match write.prepare(app, command(interview, act)).await {
-            Err(Error::Refused(refusal)) if refusal.code == Code::ConflictState => {}
-            done => drop(done?),
-        }
-    }
-    let people = hosts.iter().copied().chain([write.body.candidate]);
-    let tell = deliveries::letters(app, interview, "appointment", people);
-    let appoint = Command::Hire(Box::new(Hire::Appoint { appointment, tell }));
-    write.prepare(app, appoint).await?;
-    Ok(())
-}
-
-fn new_interview(
-    app: &Shared,
-    lead: PersonId,
-    title: &str,
-    round: &Round,
-    kit: Option<Kit>,
-    appointment: &Appointment,
-) -> Command {
-    let asked = |competency: &String| {
-        round.competencies.is_empty() || round.competencies.contains(competency)
-    };
-    let questions: Vec<Question> = kit
-        .iter()
-        .flat_map(|kit| &kit.questions)
-        .filter(|question| asked(&question.competency))
-        .map(|question| Question {
-            id: QuestionId(fresh()),
-            text: question.text.clone(),
-            competency: Some(question.competency.clone()),
-            focus: question.focus.clone(),
-            asked_seq: None,
-            answer_id: None,
-            skipped_seq: None,
-            asks: question.asks,
-        })
-        .collect();
-    let plan = Plan {
-        // Questions that are planned have ids from before that of their interview.
-        id: InterviewId(fresh()),
-        owner: lead,
-        kind: Kind::Live,
-        title: title.to_owned(),
-        role: None,
-        mode: None,
-        kit_id: kit.as_ref().map(|kit| kit.id.clone()),
-        auto_ask: false,
-        created_at: app.replica.now(),
-        scheduled_at: Some(appointment.starts_at),
-    };
-    let members = vec![Member { person: lead, part: Part::Interviewer }];
-    let kit = kit.map(|kit| Box::new(pinned(of_round(kit, round))));
-    Command::CreateInterview { plan: Box::new(plan), members, questions, kit }
-}
-
-/// What a round looks at is what its scorecards ask for.
-fn of_round(mut kit: Kit, round: &Round) -> Kit {
-    if !round.competencies.is_empty() {
-        kit.competencies.retain(|one| round.competencies.contains(&one.id));
-        kit.questions.retain(|one| round.competencies.contains(&one.competency));
-    }
-    kit
 }
 
 async fn unfit_hosts(
@@ -285,10 +216,8 @@ async fn unfit_hosts(
 ) -> Result<Option<FieldError>, Error> {
     let hosts = hosts.clone();
     let read = move |db: &Connection| {
-        let staff: BTreeSet<PersonId> =
-            query::person::staff(db)?.iter().map(|one| one.id).collect();
         for host in hosts {
-            if !staff.contains(&host) {
+            if !query::person::by_id(db, host)?.as_ref().is_some_and(Person::can_interview) {
                 return Ok(Some(format!("{host} is nobody who interviews here")));
             }
             if query::applicant::hidden_positions(db, host)?.contains(&position) {

@@ -23,7 +23,7 @@ use crate::http::caller::{Caller, login};
 use crate::http::error::Error;
 use crate::http::limits;
 use crate::http::site::Site;
-use crate::jobs::calendar::{FeedEvent, feed};
+use crate::jobs::calendar::{FeedEvent, partial_feed};
 use crate::store::query;
 
 /// What is over stays in the calendar for so long.
@@ -84,17 +84,24 @@ pub(crate) async fn read(
     if let Some(session) = api_token {
         login(&app, session).await?.ok_or_else(gone)?;
     }
-    let after = app.replica.now().plus_ms(-PAST_MS);
+    let now = app.replica.now();
+    let after = now.plus_ms(-PAST_MS);
     let read = move |db: &query::Connection| {
         let Some(person) = query::appointment::calendar_of(db, id)? else { return Ok(None) };
         let open = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
-        let mut ahead = query::appointment::ahead(db, person, after, limit::PAGE_ITEMS_MAX)?;
+        let mut ahead = query::appointment::ahead(db, person, after, query::ALL)?;
         let hidden = query::applicant::hidden_interviews(db, person)?;
         ahead.retain(|(one, ..)| !hidden.contains(&one.appointment.interview));
         Ok(open.then_some(ahead))
     };
-    let found = app.replica.read(read).await?.ok_or_else(gone)?;
+    let mut found = app.replica.read(read).await?.ok_or_else(gone)?;
     app.limiter.succeeded(attempt);
+    found.retain(|(_, state, _)| *state != InterviewState::Cancelled);
+    let omitted = found.len().saturating_sub(limit::FEED_EVENTS_MAX);
+    // The oldest of those that are over go first, then those furthest ahead.
+    let over = found.iter().take_while(|(one, ..)| one.appointment.ends_at() < now).count();
+    found.drain(..omitted.min(over));
+    found.truncate(limit::FEED_EVENTS_MAX);
     let rooms: Vec<(String, String)> = found
         .iter()
         .map(|(one, ..)| {
@@ -105,7 +112,6 @@ pub(crate) async fn read(
     let events: Vec<FeedEvent<'_>> = found
         .iter()
         .zip(&rooms)
-        .filter(|((_, state, _), _)| *state != InterviewState::Cancelled)
         .map(|((one, ..), (uid, url))| FeedEvent {
             uid,
             sequence: one.sequence,
@@ -116,5 +122,5 @@ pub(crate) async fn read(
         })
         .collect();
     let kind = [(header::CONTENT_TYPE, "text/calendar; charset=utf-8")];
-    Ok((kind, feed(&events)).into_response())
+    Ok((kind, partial_feed(&events, omitted)).into_response())
 }

@@ -61,14 +61,18 @@ pub(crate) async fn add(
             Err(detail) => wrong.push(json!({"line": line, "detail": detail})),
         }
     }
-    let enter = async || {
-        let mut found = Vec::with_capacity(people.len());
-        for (name, email) in people {
-            found.push(find_or_make(&app, &write, name, email).await?);
+    let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
+    let done = loop {
+        let enter = async || {
+            let people = find_or_stage(&app, &write, people.clone()).await?;
+            Ok(Command::Hire(Box::new(Hire::Enter { position, people })))
+        };
+        match write.run(&app, enter).await {
+            // A concurrent request created one of the accounts; the next attempt finds it.
+            Err(Error::Refused(refusal)) if is_taken(&refusal) && attempts.next().is_some() => {}
+            done => break done?,
         }
-        Ok(Command::Hire(Box::new(Hire::Enter { position, people: found })))
     };
-    let done = write.run(&app, enter).await?;
     let Outcome::Entered { added, known } = &done.outcome else { return Err(strange()) };
     let body = json!({"added": added, "known": known, "wrong": wrong});
     Ok(done.response(StatusCode::OK, Json(body)))
@@ -102,31 +106,39 @@ fn checked(name: &str, address: &str) -> Result<(String, Email), String> {
     Ok((known.unwrap_or_else(local), email))
 }
 
-async fn find_or_make(
+/// The id of each person's account. Missing accounts are staged with the request's command.
+async fn find_or_stage(
     app: &Shared,
     write: &Write<CandidatesBody>,
-    display_name: String,
-    email: Email,
-) -> Result<PersonId, Error> {
-    let wanted = email.as_str().to_owned();
+    people: Vec<(String, Email)>,
+) -> Result<Vec<PersonId>, Error> {
     let read = move |db: &query::Connection| {
-        Ok(query::person::by_email(db, &wanted)?.map(|(person, _)| person.id))
+        let mut found = Vec::with_capacity(people.len());
+        for (name, email) in people {
+            let known = query::person::by_email(db, email.as_str())?.map(|(person, _)| person.id);
+            found.push((known, name, email));
+        }
+        Ok(found)
     };
-    if let Some(id) = app.replica.read(read).await? {
-        return Ok(id);
-    }
-    let person = NewPerson {
-        id: PersonId(fresh()),
-        email,
-        display_name,
-        role: Role::Candidate,
-        password_hash: None,
-        invite_expires_at: Some(BY_INTERVIEW),
+    let id_of = |(known, display_name, email): (Option<PersonId>, String, Email)| {
+        known.unwrap_or_else(|| {
+            let person = NewPerson {
+                id: PersonId(fresh()),
+                email,
+                display_name,
+                role: Role::Candidate,
+                password_hash: None,
+                invite_expires_at: Some(BY_INTERVIEW),
+            };
+            write.staged.account(person, app.replica.now()).id
+        })
     };
-    match write.prepare(app, Command::AddPerson { person: Box::new(person) }).await? {
-        Outcome::Person { person } => Ok(person.id),
-        _ => Err(strange()),
-    }
+    Ok(app.replica.read(read).await?.into_iter().map(id_of).collect())
+}
+
+/// Whether the state refused a new account because its email address is in use.
+fn is_taken(refusal: &Refusal) -> bool {
+    refusal.fields.iter().any(|error| error.field == "email")
 }
 
 pub(crate) async fn remove(

@@ -2,7 +2,8 @@
 //! of it.
 
 use axum::Json;
-use axum::extract::State;
+use axum::extract::{Query, State};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::cluster::fresh;
@@ -12,7 +13,15 @@ use crate::domain::limit;
 use crate::http::app::{App, Shared};
 use crate::http::caller::Caller;
 use crate::http::error::Error;
+use crate::http::paging::Paging;
 use crate::store::query;
+
+/// Which page of the log.
+#[derive(Deserialize)]
+pub(crate) struct LogQuery {
+    limit: Option<usize>,
+    cursor: Option<String>,
+}
 
 /// One delivery for each webhook that listens for this.
 pub(super) fn hooks(app: &App, interview: InterviewId, event: &str) -> Vec<Delivery> {
@@ -46,17 +55,28 @@ pub(super) fn letters(
     people.into_iter().map(to).collect()
 }
 
-pub(crate) async fn log(State(app): State<Shared>, caller: Caller) -> Result<Json<Value>, Error> {
+pub(crate) async fn log(
+    State(app): State<Shared>,
+    caller: Caller,
+    Query(wanted): Query<LogQuery>,
+) -> Result<Json<Value>, Error> {
     let viewer = caller.person_id();
+    let paging = Paging::of(wanted.limit.or(Some(limit::PAGE_ITEMS_MAX)), wanted.cursor);
+    let (most, before) = (paging.limit()?, paging.cursor()?);
     let read = move |db: &query::Connection| {
-        let mut log = query::appointment::log(db, limit::PAGE_ITEMS_MAX)?;
-        if let Some(viewer) = viewer {
-            let hidden = query::applicant::hidden_interviews(db, viewer)?;
-            log.retain(|one| !hidden.contains(&one.interview));
-        }
+        let hidden = match viewer {
+            Some(viewer) => query::applicant::hidden_interviews(db, viewer)?,
+            None => Default::default(),
+        };
+        // Hidden rows take no place on a page; the table has a limit of its own.
+        let rows = if hidden.is_empty() { most + 1 } else { query::ALL };
+        let mut log = query::appointment::log_before(db, before, rows)?;
+        log.retain(|one| !hidden.contains(&one.interview));
         Ok(log)
     };
-    let log = app.replica.read(read).await?;
+    let mut log = app.replica.read(read).await?;
+    let next = (log.len() > most).then(|| log[most - 1].id);
+    log.truncate(most);
     let items: Vec<Value> = log
         .iter()
         .map(|one| {
@@ -73,5 +93,5 @@ pub(crate) async fn log(State(app): State<Shared>, caller: Caller) -> Result<Jso
         })
         .collect();
     let on = json!({"mail": app.post.sends_mail(), "webhooks": app.post.named()});
-    Ok(Json(json!({"items": items, "next": null, "on": on})))
+    Ok(Json(json!({"items": items, "next": next, "on": on})))
 }

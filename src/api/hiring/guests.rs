@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::{Path, Query, State};
 use axum::http::StatusCode;
 use axum::response::Response;
 use serde::Deserialize;
@@ -26,6 +26,7 @@ use crate::http::app::Shared;
 use crate::http::body::{Done, Write};
 use crate::http::caller::Caller;
 use crate::http::error::Error;
+use crate::http::paging::Paging;
 use crate::store::query::{self, Connection, visit::Contest};
 
 use crate::api::interview::cards::{names, sheet};
@@ -47,6 +48,13 @@ pub(crate) struct ContestBody {
     passage: String,
     /// What is wrong with them.
     text: String,
+}
+
+/// Which page of what was kept.
+#[derive(Deserialize)]
+pub(crate) struct KeptQuery {
+    limit: Option<usize>,
+    cursor: Option<String>,
 }
 
 pub(crate) async fn guide(
@@ -139,14 +147,20 @@ pub(crate) async fn kept(
     State(app): State<Shared>,
     caller: Caller,
     Path(id): Path<String>,
+    Query(wanted): Query<KeptQuery>,
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let room = room_for(&app, interview_id(&id)?, person, InRoom::SpeakForSelf).await?;
     let interview = room.plan.id;
+    let paging = Paging::of(wanted.limit, wanted.cursor);
+    let most = wanted.limit.map_or(Ok(limit::EVENTS_PAGE_MAX), |_| paging.limit())?;
+    let after = paging.cursor()?.unwrap_or(0);
     let read = move |db: &Connection| {
         let questions: BTreeMap<_, _> =
             room.questions.iter().map(|one| (one.id, one.text.as_str())).collect();
-        let said = query::event::words_of(db, interview, person, limit::EVENTS_PAGE_MAX)?;
+        let mut said = query::event::words_after(db, interview, person, after, most + 1)?;
+        let next = (said.len() > most).then(|| said[most - 1].seq.to_string());
+        said.truncate(most);
         let items: Vec<Value> = said
             .iter()
             .map(|one| {
@@ -156,7 +170,7 @@ pub(crate) async fn kept(
             .collect();
         let contests = query::visit::contests(db, interview, Some(person))?;
         let contests: Vec<Value> = contests.iter().map(contest_view).collect();
-        Ok(json!({"items": items, "contests": contests}))
+        Ok(json!({"items": items, "next": next, "contests": contests}))
     };
     Ok(Json(app.replica.read(read).await?))
 }
@@ -173,7 +187,7 @@ pub(crate) async fn contest(
     let room = room_for(&app, interview_id(&id)?, person, InRoom::SpeakForSelf).await?;
     let (interview, seq) = (room.plan.id, *seq);
     let read = move |db: &Connection| {
-        query::event::words_of(db, interview, person, limit::EVENTS_PAGE_MAX)
+        query::event::words_after(db, interview, person, seq.saturating_sub(1), 1)
     };
     let own = app.replica.read(read).await?;
     if !own.iter().any(|one| one.seq == seq && one.text.contains(&passage)) {

@@ -15,5 +15,6 @@ pub(super) mod guest_links;
 pub(super) mod guests;
 pub(super) mod positions;
 pub(super) mod record;
+mod scheduling;
 pub(super) mod scorecards;
 pub(super) mod tasks;

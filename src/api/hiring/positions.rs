@@ -238,7 +238,7 @@ pub(super) fn position_id(text: &str) -> Result<PositionId, Refusal> {
 fn line(db: &Connection, stored: &StoredPosition) -> Result<Value, Fault> {
     let sittings = query::position::sittings(db, stored.position.id)?;
     let mut view = view(stored);
-    view["candidates"] = json!(query::position::applicants(db, stored.position.id)?.len());
+    view["candidates"] = json!(query::position::applicant_count(db, stored.position.id)?);
     view["cards_missing"] = json!(missing(sittings.values().flatten()));
     Ok(view)
 }

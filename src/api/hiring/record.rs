@@ -46,20 +46,19 @@ pub(crate) async fn show(
     let of = app.clone();
     let read = move |db: &Connection| {
         let position = &stored.position;
-        let applicants = query::position::applicants(db, position.id)?;
-        let Some(who) = applicants.into_iter().find(|one| one.person == person) else {
+        let applies = query::position::has_applicant(db, position.id, person)?;
+        let Some(who) = query::person::by_id(db, person)?.filter(|_| applies) else {
             return Ok(None);
         };
-        let sittings = query::position::sittings(db, position.id)?.remove(&person);
         let mut interviews = Vec::new();
-        for sitting in sittings.unwrap_or_default() {
+        for sitting in query::position::sittings_of(db, position.id, person)? {
             let round = position.round(sitting.round.as_deref().unwrap_or_default());
             interviews.extend(interview(&of, db, &viewer, &sitting, round.map(|one| &one.title))?);
         }
         Ok(Some(json!({
             "position": {"id": position.id, "title": position.title},
             "candidate": {
-                "person_id": who.person, "display_name": who.display_name, "email": who.email,
+                "person_id": who.id, "display_name": who.display_name, "email": who.email,
             },
             "interviews": interviews,
         })))

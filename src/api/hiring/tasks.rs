@@ -1,21 +1,26 @@
 //! What waits for somebody who hires, the most urgent first. It is found out when they look, so
 //! that nothing has to be sent and nothing can be out of date.
 
+use std::fmt;
+use std::str::FromStr;
+
 use axum::Json;
-use axum::extract::State;
+use axum::extract::{Query, State};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::interview::{Part, State as InterviewState};
 use crate::domain::limit;
 use crate::domain::may::{Action, OnCards, may};
-use crate::domain::person::{Person, Role};
+use crate::domain::person::Person;
 use crate::domain::time::Time;
 use crate::http::app::Shared;
 use crate::http::caller::Caller;
 use crate::http::error::Error;
+use crate::http::paging::Paging;
 use crate::store::Fault;
-use crate::store::query::scorecard::Waiting;
+use crate::store::query::task::Pending;
 use crate::store::query::{self, Connection};
 
 use crate::api::interview::cards::names;
@@ -25,41 +30,76 @@ const HOUR_MS: i64 = 60 * 60 * 1_000;
 /// What is ahead is told a day before.
 const AHEAD_MS: i64 = 24 * HOUR_MS;
 
-pub(crate) async fn list(State(app): State<Shared>, caller: Caller) -> Result<Json<Value>, Error> {
-    let (viewer, now) = (caller.person()?.clone(), app.replica.now());
-    let read = move |db: &Connection| {
-        let mut items = tasks(db, &viewer, now)?;
-        let hidden = query::applicant::hidden_interviews(db, viewer.id)?;
-        items.retain(|task| !hidden.iter().any(|id| task["interview_id"] == json!(id)));
-        Ok(items)
-    };
-    let items = app.replica.read(read).await?;
-    Ok(Json(json!({"items": items, "next": null})))
+/// Which page.
+#[derive(Deserialize)]
+pub(crate) struct TasksQuery {
+    limit: Option<usize>,
+    cursor: Option<String>,
 }
 
-fn tasks(db: &Connection, viewer: &Person, now: Time) -> Result<Vec<Value>, Fault> {
+/// A task's place in the list, and so the cursor. It stays valid when earlier tasks are done.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    /// 0 for interviews ahead, 1 for the person's own scorecards, 2 for the rest.
+    group: u8,
+    at: Time,
+    interview: InterviewId,
+}
+
+pub(crate) async fn list(
+    State(app): State<Shared>,
+    caller: Caller,
+    Query(wanted): Query<TasksQuery>,
+) -> Result<Json<Value>, Error> {
+    let (viewer, now) = (caller.person()?.clone(), app.replica.now());
+    let paging = Paging::of(wanted.limit, wanted.cursor);
+    let most = wanted.limit.map_or(Ok(limit::TASKS_PAGE), |_| paging.limit())?;
+    let after = paging.cursor::<Place>()?;
+    // One more than fits shows whether another page follows.
+    let mut found = app.replica.read(move |db| tasks(db, &viewer, now, after, most + 1)).await?;
+    let next = (found.len() > most).then(|| found[most - 1].0.to_string());
+    found.truncate(most);
+    let items: Vec<Value> = found.into_iter().map(|(_, task)| task).collect();
+    Ok(Json(json!({"items": items, "next": next})))
+}
+
+fn tasks(
+    db: &Connection,
+    viewer: &Person,
+    now: Time,
+    after: Option<Place>,
+    items_max: usize,
+) -> Result<Vec<(Place, Value)>, Fault> {
     let mut items = Vec::new();
-    let ahead = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), limit::PAGE_ITEMS)?;
+    let hidden = query::applicant::hidden_interviews(db, viewer.id)?;
+    let is_wanted = |place: Place| Some(place) > after && !hidden.contains(&place.interview);
+    let ahead = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
     for (one, state, part) in ahead {
-        let soon = one.appointment.starts_at < now.plus_ms(AHEAD_MS) && !state.is_over();
-        if soon && part != Part::Candidate {
-            let id = one.appointment.interview;
+        let (id, at) = (one.appointment.interview, one.appointment.starts_at);
+        let place = Place { group: 0, at, interview: id };
+        let fits = is_wanted(place) && items.len() < items_max;
+        let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over();
+        if fits && soon && part != Part::Candidate && !query::task::is_moot(db, id)? {
             let title = query::interview::named(db, id)?;
-            items.push(task("interview", (id, &title), one.appointment.starts_at, now, &[]));
+            items.push((place, task("interview", (id, &title), at, now, &[])));
         }
     }
-    if !matches!(viewer.role, Role::Interviewer | Role::Manager | Role::Admin) {
+    if !viewer.can_interview() {
         return Ok(items);
     }
-    for waiting in query::scorecard::waiting(db, viewer.id, limit::PAGE_ITEMS_MAX)? {
-        items.extend(of(db, viewer, &waiting, now)?);
+    for one in query::task::pending(db, viewer.id)? {
+        let group = if one.rates { 1 } else { 2 };
+        let place = Place { group, at: one.at, interview: one.interview };
+        if is_wanted(place) && items.len() < items_max {
+            items.extend(of(db, viewer, &one, now)?.map(|task| (place, task)));
+        }
     }
     Ok(items)
 }
 
 /// What one interview that is over wants of somebody: their card first, else others', else a
 /// decision.
-fn of(db: &Connection, viewer: &Person, one: &Waiting, now: Time) -> Result<Option<Value>, Fault> {
+fn of(db: &Connection, viewer: &Person, one: &Pending, now: Time) -> Result<Option<Value>, Fault> {
     let Some(room) = query::room::load(db, one.interview)? else { return Ok(None) };
     if room.state != InterviewState::Finished {
         return Ok(None);
@@ -72,7 +112,7 @@ fn of(db: &Connection, viewer: &Person, one: &Waiting, now: Time) -> Result<Opti
     };
     // Whoever was let out owes a card and can write none.
     let rates = may(viewer, Action::Cards(OnCards::Rate, &room, &standing)).is_ok();
-    if rates && missing.contains(&viewer.id) {
+    if one.rates && rates && missing.contains(&viewer.id) {
         return Ok(task("card", &[]));
     }
     let decided = query::scorecard::decisions(db, one.interview)?.last().map(|last| last.at);
@@ -80,12 +120,18 @@ fn of(db: &Connection, viewer: &Person, one: &Waiting, now: Time) -> Result<Opti
     let open = may(viewer, Action::Cards(OnCards::Read, &room, &standing)).is_ok();
     // Whoever decided before has not seen it.
     let contested = contests.last().is_some_and(|last| Some(last.at) > decided);
-    if contested && (open || decided.is_some()) {
+    if contested && (open || decided.is_some() || one.moot) {
         return Ok(task("contest", &[]));
     }
+    if one.moot {
+        return Ok(None);
+    }
     // The rest waits for those above only, and they for nobody who can no longer write a card.
-    let rates = |person: &PersonId| room.part(*person) == Some(Part::Interviewer);
-    let waits: Vec<PersonId> = missing.iter().copied().filter(rates).collect();
+    let mut waits: Vec<PersonId> = Vec::new();
+    for person in missing.iter().filter(|person| room.part(**person) == Some(Part::Interviewer)) {
+        let account = query::person::by_id(db, *person)?;
+        waits.extend(account.filter(|account| !account.disabled).map(|account| account.id));
+    }
     if !waits.is_empty() {
         let names = names(db, waits)?;
         let names: Vec<String> = names.into_values().collect();
@@ -110,4 +156,24 @@ fn task(
         "kind": kind, "interview_id": interview, "title": title, "at": at, "remind": remind,
         "people": people,
     })
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}", self.group, self.at.0, self.interview)
+    }
+}
+
+impl FromStr for Place {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Place, ()> {
+        let (group, rest) = text.split_once('.').ok_or(())?;
+        let (at, interview) = rest.split_once('.').ok_or(())?;
+        Ok(Place {
+            group: group.parse().map_err(|_| ())?,
+            at: Time(at.parse().map_err(|_| ())?),
+            interview: interview.parse().map_err(|_| ())?,
+        })
+    }
 }

@@ -69,6 +69,9 @@ pub(crate) struct InterviewBody {
     place: Option<String>,
 }
 
+/// The id of a new interview, and the command that creates it.
+type Planned = (InterviewId, Command);
+
 pub(crate) async fn list(
     State(app): State<Shared>,
     caller: Caller,
@@ -76,11 +79,13 @@ pub(crate) async fn list(
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<InterviewId>()?);
+    // A guest sees one interview, so all are read: it may come after the first page.
+    let most = if caller.visits().is_some() { query::ALL } else { limit };
     let read = move |db: &query::Connection| {
         let hidden = query::applicant::hidden_interviews(db, person)?;
-        let mut summaries = query::interview::of_member(db, person, before, limit + hidden.len())?;
+        let mut summaries = query::interview::of_member(db, person, before, most + hidden.len())?;
         summaries.retain(|summary| !hidden.contains(&summary.id));
-        summaries.truncate(limit);
+        summaries.truncate(most);
         Ok(summaries)
     };
     let summaries = app.replica.read(read).await?;
@@ -94,11 +99,21 @@ pub(crate) async fn create(
     write: Write<InterviewBody>,
 ) -> Result<Response, Error> {
     let person = write.caller.person()?;
-    let done = write.run(&app, async || plan(&app, person, &write.body).await).await?;
+    let make = async || {
+        let (interview, create) = plan(&app, person, &write.body).await?;
+        write.staged.after(appoint(&app, &write.body, interview).await?);
+        Ok(create)
+    };
+    let done = write.run(&app, make).await?;
     let Outcome::Interview { interview } = done.outcome else {
         return Err(Refusal::not_found("interview").into());
     };
-    appoint(&app, &write, interview).await?;
+    // At a schema version without batches, a crash may have come between the two commands.
+    if done.is_replayed()
+        && let Some(appoint) = appoint(&app, &write.body, interview).await?
+    {
+        write.prepare(&app, appoint).await?;
+    }
     let seen = seen_after(&app, interview, person.id, 0).await?;
     Ok(done.response(StatusCode::CREATED, Json(seen)))
 }
@@ -106,20 +121,19 @@ pub(crate) async fn create(
 /// The appointment of an interview that was made with a date, unless it is there.
 async fn appoint(
     app: &Shared,
-    write: &Write<InterviewBody>,
+    body: &InterviewBody,
     interview: InterviewId,
-) -> Result<(), Error> {
-    let Some(wanted) = wanted(&write.body, interview) else { return Ok(()) };
+) -> Result<Option<Command>, Error> {
+    let Some(wanted) = wanted(body, interview) else { return Ok(None) };
     let read = move |db: &query::Connection| {
         let knows = query::scorecard::known(db)?;
         Ok(knows && query::appointment::of(db, interview)?.is_none())
     };
     if app.replica.read(read).await? {
         let (appointment, tell) = (checked(wanted)?, Vec::new());
-        let appoint = Command::Hire(Box::new(Hire::Appoint { appointment, tell }));
-        write.prepare(app, appoint).await?;
+        return Ok(Some(Command::Hire(Box::new(Hire::Appoint { appointment, tell }))));
     }
-    Ok(())
+    Ok(None)
 }
 
 fn wanted(body: &InterviewBody, interview: InterviewId) -> Option<Wanted<'_>> {
@@ -183,7 +197,7 @@ async fn seen_as(
     }
 }
 
-async fn plan(app: &Shared, person: &Person, body: &InterviewBody) -> Result<Command, Error> {
+async fn plan(app: &Shared, person: &Person, body: &InterviewBody) -> Result<Planned, Error> {
     let kind = match body.kind.as_str() {
         "practice" => Kind::Practice,
         "live" => Kind::Live,
@@ -245,7 +259,7 @@ async fn plan(app: &Shared, person: &Person, body: &InterviewBody) -> Result<Com
     // Scorecards go by it, whatever becomes of the kit.
     let keeps = kind == Kind::Live && app.replica.read(query::scorecard::known).await?;
     let kit = kit.filter(|_| keeps).map(|kit| Box::new(pinned(kit)));
-    Ok(Command::CreateInterview { plan: Box::new(plan), members, questions, kit })
+    Ok((plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit }))
 }
 
 fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>, Refusal> {

@@ -51,8 +51,7 @@ pub(crate) async fn list(
 ) -> Result<Json<Value>, Error> {
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?.id, InRoom::Share).await?;
-    let read =
-        move |db: &query::Connection| query::share::list(db, interview, limit::PAGE_ITEMS_MAX);
+    let read = move |db: &query::Connection| query::share::list(db, interview, query::ALL);
     let items: Vec<Value> = app.replica.read(read).await?.iter().map(line).collect();
     Ok(Json(paging.part_of(&items)?))
 }

@@ -29,12 +29,13 @@ pub(crate) async fn download(
     caller: Caller,
     extensions: Extensions,
 ) -> Result<Response, Error> {
+    // First, so that a refused download leaves no audit row.
+    let draft = app.backups.draft().await?;
     // Only who leads can write it down; any node gives its backup, even one that is cut off.
     if app.replica.seat() == Seat::Here {
         let (what, node) = (Witnessed::BackupDownload, app.replica.status().node);
         witness(&app, &caller, &extensions, what, format!("node {node}")).await?;
     }
-    let draft = app.backups.draft().await?;
     let (bytes, at) = (draft.bytes(), draft.manifest().created_at);
     // It holds every key: that it was taken has to be seen somewhere.
     tracing::warn!(by = caller.scope().unwrap_or_default(), bytes, "a backup is being downloaded");

@@ -53,8 +53,10 @@ pub(crate) async fn list(
 ) -> Result<Json<Value>, Error> {
     let active = version_in_force(&app).await?;
     let stored = app.replica.read(query::calibration::list).await?;
-    let activations =
-        app.replica.read(|db| query::calibration::activations(db, ACTIVATIONS_SHOWN)).await?;
+    let mut activations =
+        app.replica.read(|db| query::calibration::activations(db, ACTIVATIONS_SHOWN + 1)).await?;
+    let complete = activations.len() <= ACTIVATIONS_SHOWN;
+    activations.truncate(ACTIVATIONS_SHOWN);
     let built_in = built_in::all();
     let items = built_in
         .iter()
@@ -69,6 +71,7 @@ pub(crate) async fn list(
     let mut list = paging.part_of(&items)?;
     list["active"] = json!(active);
     list["activations"] = json!(activations);
+    list["activations_complete"] = json!(complete);
     Ok(Json(list))
 }
 

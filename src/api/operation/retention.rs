@@ -46,7 +46,7 @@ pub(crate) struct HoldBody {
 pub(crate) async fn show(State(app): State<Shared>) -> Result<Json<Value>, Error> {
     let now = app.replica.now();
     let read = move |db: &query::Connection| {
-        let due = query::privacy::due(db, now, limit::PAGE_ITEMS_MAX)?;
+        let due = query::privacy::due(db, now, query::ALL)?;
         Ok((query::privacy::retention(db)?, due))
     };
     let (rules, due) = app.replica.read(read).await?;

@@ -30,12 +30,12 @@ pub(crate) async fn export(
     extensions: Extensions,
 ) -> Result<Response, Error> {
     let person = caller.person()?.id;
-    let what = Witnessed::DataExport;
-    witness(&app, &caller, &extensions, what, person.to_string()).await?;
     let archive = app.takeout.of(person).await.map_err(|why| match why {
         NotMade::Busy(_) | NotMade::TooLarge => Error::from(Refusal::conflict(why.to_string())),
         NotMade::Fault(fault) => Error::Fault(fault),
     })?;
+    // Only now, so that a refused export leaves no audit row.
+    witness(&app, &caller, &extensions, Witnessed::DataExport, person.to_string()).await?;
     let name = format!("attachment; filename=\"greenroom-{person}.zip\"");
     let headers = [
         (header::CONTENT_TYPE, "application/zip".to_owned()),

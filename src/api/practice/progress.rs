@@ -48,10 +48,11 @@ pub(crate) async fn progress(
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
     let list = move |db: &query::Connection| {
-        query::interview::of_member(db, person, None, limit::PAGE_ITEMS_MAX)
+        query::interview::reported_practices(db, person, limit::PAGE_ITEMS_MAX + 1)
     };
     let mut practices = app.replica.read(list).await?;
-    practices.retain(|summary| summary.kind == Kind::Practice && summary.report_ready);
+    let complete = practices.len() <= limit::PAGE_ITEMS_MAX;
+    practices.truncate(limit::PAGE_ITEMS_MAX);
     practices.reverse();
     let (mut points, mut numbers) = (Vec::new(), Vec::new());
     for summary in practices {
@@ -73,6 +74,8 @@ pub(crate) async fn progress(
     versions.dedup();
     Ok(Json(json!({
         "points": points,
+        // False if there are older practices than these.
+        "complete": complete,
         "trends": trends,
         // Scores under different weights are not one line.
         "mixed_calibrations": versions.len() > 1,
@@ -150,9 +153,12 @@ pub(crate) async fn readiness(
         Some(seed::NAME) => {
             let read = move |db: &query::Connection| query::person::context(db, person);
             let context = app.replica.read(read).await?.unwrap_or_default();
-            let sessions: Vec<Old> = newest(&app, person, limit::PAGE_ITEMS_MAX).await?;
+            let sessions: Vec<Old> = newest(&app, person, limit::PAGE_ITEMS_MAX + 1).await?;
             let sessions: Vec<seed::Session> = sessions.into_iter().map(|old| old.0).collect();
-            Ok(Json(json!(seed::told(&sessions, &context.mode))))
+            let older = sessions.len().saturating_sub(limit::PAGE_ITEMS_MAX);
+            let mut index = json!(seed::told(&sessions[older..], &context.mode));
+            index["complete"] = json!(older == 0);
+            Ok(Json(index))
         }
         Some(_) => {
             let detail = format!("there are core, which is the default, and {}", seed::NAME);
@@ -171,14 +177,16 @@ pub(crate) async fn ledger(
     let engine = app.engine.clone();
     let read = move |db: &query::Connection| {
         let context = query::person::context(db, person)?.unwrap_or_default();
-        let mut answers =
-            query::interview::own_answers(db, person, Kind::Practice, limit::EARLIER_ANSWERS_MAX)?;
+        let most = limit::EARLIER_ANSWERS_MAX;
+        let mut answers = query::interview::own_answers(db, person, Kind::Practice, most + 1)?;
+        let all = answers.len() <= most;
+        answers.truncate(most);
         // Read newest first, so that the bound keeps the newest; told oldest first.
         answers.reverse();
-        Ok((context.cv_text, query::person::career(db, person)?, answers))
+        Ok((context.cv_text, query::person::career(db, person)?, answers, all))
     };
-    type Read = (String, Option<Career>, Vec<OwnAnswer>);
-    let work = move |(cv, career, answers): Read, stop: &Stop| {
+    type Read = (String, Option<Career>, Vec<OwnAnswer>, bool);
+    let work = move |(cv, career, answers, all): Read, stop: &Stop| {
         let texts: Vec<&str> = answers.iter().map(|answer| answer.text.as_str()).collect();
         let cv = Some(cv.as_str()).filter(|text| !text.trim().is_empty());
         let engine = engine.until(stop);
@@ -196,12 +204,13 @@ pub(crate) async fn ledger(
             view["earlier_answer"] = json!(earlier);
             view
         });
-        (entries.collect::<Vec<_>>(), answers.len(), ledger.whole)
+        (entries.collect::<Vec<_>>(), answers.len(), ledger.whole, all)
     };
     let found = app.analyst.desk.compute_from(Some(person), read, work).await?;
     let mut list = paging.part_of(&found.0)?;
     list["answers"] = found.1.into();
-    list["complete"] = found.2.into();
+    list["complete"] = (found.2 && found.3).into();
+    list["older_answers"] = (!found.3).into();
     Ok(Json(list))
 }
 
@@ -212,10 +221,8 @@ pub(crate) async fn feedback(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Value>, Error> {
     let person = caller.person()?.id;
-    let given = app
-        .replica
-        .read(move |db| query::feedback::of_person(db, person, limit::PAGE_ITEMS_MAX))
-        .await?;
+    let given =
+        app.replica.read(move |db| query::feedback::of_person(db, person, query::ALL)).await?;
     let accurate = given.iter().filter(|one| one.accurate).count();
     let share = (!given.is_empty()).then(|| Milli((accurate * 1000 / given.len()) as i64));
     let items = given.iter().map(|one| {

@@ -11,6 +11,7 @@ impl Command {
     pub fn is_personal(&self) -> bool {
         // Without a catch-all: a new command does not compile until somebody has thought of it.
         match self {
+            Command::Batch(_) => self.parts().any(Command::is_personal),
             // Who chooses a password for somebody can be them for longer than any token holds.
             Command::AddPerson { person } => {
                 person.role == Role::Admin || person.password_hash.is_some()

@@ -2,12 +2,35 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::Command;
 use crate::domain::career::Career;
 use crate::domain::id::{ClusterId, PersonId};
 use crate::domain::person::Role;
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text::Email;
 use crate::domain::time::Time;
+
+/// Commands of one request that are applied together or not at all.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Batch {
+    /// What the main command depends on, such as new accounts.
+    pub before: Vec<Command>,
+    /// The command whose outcome is the outcome of the batch.
+    pub main: Command,
+    /// What completes it, such as the members of a new interview.
+    pub after: Vec<Command>,
+}
+
+impl Command {
+    /// The commands of a batch in the order in which they are applied; otherwise this one alone.
+    pub fn parts(&self) -> impl Iterator<Item = &Command> {
+        let (before, main, after) = match self {
+            Command::Batch(batch) => (&batch.before[..], &batch.main, &batch.after[..]),
+            single => (&[][..], single, &[][..]),
+        };
+        before.iter().chain([main]).chain(after)
+    }
+}
 
 /// The name under which the first result of a request is kept.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

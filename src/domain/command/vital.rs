@@ -1,6 +1,6 @@
 //! What must be possible when hardly anything else is.
 
-use super::{Access, Command};
+use super::{Access, Command, Hire};
 use crate::domain::id::PersonId;
 use crate::domain::room::Act;
 
@@ -15,6 +15,9 @@ impl Command {
             Command::Access(step) => {
                 matches!(**step, Access::ReissueLink { .. } | Access::DeleteKit { .. })
             }
+            Command::Batch(_) => self.parts().all(Command::is_vital),
+            // Cancelling is vital, and is half done without the emails that announce it.
+            Command::Hire(step) => matches!(**step, Hire::Send { .. }),
             Command::OpenSession { .. }
             | Command::OpenSessionWith { .. }
             | Command::RefreshSession { .. }
@@ -40,6 +43,7 @@ impl Command {
             Command::OpenSession { session } | Command::OpenSessionWith { session, .. } => {
                 Some(session.person)
             }
+            Command::Batch(batch) => batch.main.lets_in(),
             _ => None,
         }
     }

@@ -44,6 +44,16 @@ pub const POSITIONS_PER_PERSON_MAX: usize = 2_000;
 pub const CANDIDATES_MAX: usize = 5_000;
 /// Candidates in one upload: each is an account, and so a write.
 pub const CANDIDATES_PER_UPLOAD_MAX: usize = 500;
+/// Attempts at one upload while concurrent requests create some of its accounts. Each attempt
+/// after the first follows another request's success, so a few are enough.
+pub const UPLOAD_ATTEMPTS_MAX: usize = 8;
+
+/// Tasks of one page if the caller sets no limit: more than a person works off in a year.
+pub const TASKS_PAGE: usize = 1_000;
+
+/// Interviews in a calendar feed, about 300 bytes each: several a day for a year ahead. Calendar
+/// programs cannot page, and some refuse files above 1 MB.
+pub const FEED_EVENTS_MAX: usize = 2_000;
 
 /// Kits that are being written.
 pub const KIT_DRAFTS_MAX: usize = 200;

@@ -52,3 +52,7 @@ pub const SPEECH_RETRY_MS_MAX: u64 = 8_000;
 /// How long is tried: a reader on another machine is back by then, if it was started anew.
 /// Meanwhile nothing else is taken from the speaker, so after it they are told, and can type.
 pub const SPEECH_RETRY_SECONDS: u64 = 60;
+
+/// Stored transcript that is read to assemble one answer, with its word timings and corrections: a
+/// thousand times the longest answer, however short its passages are.
+pub const SAID_BYTES_MAX: usize = 1_024 * super::ANSWER_BYTES_MAX;

@@ -7,8 +7,8 @@ pub const MINUTE_MS: i64 = 60 * 1_000;
 /// question. That is 1,440 rows of some 250 bytes.
 pub const HISTORY_MS: i64 = 24 * 60 * MINUTE_MS;
 
-/// Routes that the overview tells; those with most time are what a person can do something about.
-pub const ROUTES_SHOWN_MAX: usize = 50;
+/// Routes that the overview lists: more than there are, so that a failing route is never left out.
+pub const ROUTES_SHOWN_MAX: usize = 1_000;
 
 /// Days before the end of a certificate from which it is a warning: a request for the next one may
 /// take a week.

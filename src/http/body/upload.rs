@@ -14,6 +14,7 @@ use super::super::caller::Caller;
 use super::super::error::Error;
 use super::super::intake::unread;
 use super::key::{Material, read_key};
+use super::staged::Staged;
 use super::{Given, Write, enter};
 
 /// A file of at most so many bytes that came in a form; a CV, where nobody says how many.
@@ -45,7 +46,7 @@ impl<const BYTES_MAX: usize> FromRequest<Shared> for Write<Upload<BYTES_MAX>> {
         });
         let (key, flight) = enter(app, &caller, given.as_ref())?;
         let request_id = request_id.unwrap_or_default();
-        Ok(Write { body, caller, request_id, from, given, key, flight })
+        Ok(Write { body, caller, staged: Staged::default(), request_id, from, given, key, flight })
     }
 }
 

@@ -35,12 +35,14 @@ impl Hub {
         }
         let refused = matches!(applied.outcome, None | Some(Outcome::Refused { .. }));
         if !refused {
-            self.command_applied(envelope, applied);
+            for command in envelope.command.parts() {
+                self.command_applied(command, applied);
+            }
         }
     }
 
-    fn command_applied(&self, envelope: &Envelope, applied: &Applied) {
-        match &envelope.command {
+    fn command_applied(&self, command: &Command, applied: &Applied) {
+        match command {
             Command::CloseSession { session } => self.end_session(*session),
             Command::RefreshSession { session, .. } if applied.outcome == Some(Outcome::Done) => {
                 self.end_session(*session);

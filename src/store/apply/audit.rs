@@ -115,10 +115,12 @@ pub fn newest(
     action: Option<&str>,
     items_max: usize,
 ) -> Result<Vec<Entry>, Fault> {
-    let mut statement = db.prepare_cached(
+    // Two statements, because a condition that fits both cases cannot use the index.
+    let which = if action.is_some() { "action = ?2" } else { "?2 IS NULL" };
+    let mut statement = db.prepare_cached(&format!(
         "SELECT seq, at, by, request_id, action, subject, hash FROM audit
-         WHERE seq < ?1 AND action = coalesce(?2, action) ORDER BY seq DESC LIMIT ?3",
-    )?;
+         WHERE seq < ?1 AND {which} ORDER BY seq DESC LIMIT ?3"
+    ))?;
     let rows = statement.query_map(params![before, action, items_max as i64], entry)?;
     Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -7,13 +7,23 @@ use super::{
     access, audit, calibrations, careers, clock, doors, factors, files, hiring, imports,
     interviews, keys, kits, level, locks, minutes, nodes, people, privacy, readings, rooms, shares,
 };
-use crate::domain::command::{Command, Envelope, Outcome, Witnessed};
+use crate::domain::command::{Batch, Command, Envelope, Outcome, Witnessed};
+use crate::domain::refusal::Refusal;
 
 pub(super) fn dispatch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) -> Step<Applied> {
     level::suffices(db, &envelope.command)?;
+    match &envelope.command {
+        // The savepoint takes the rows back; rooms in memory may hold what earlier parts did.
+        Command::Batch(all) => batch(db, rooms, envelope, all).inspect_err(|_| rooms.forget()),
+        _ => single(db, rooms, envelope),
+    }
+}
+
+fn single(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) -> Step<Applied> {
     let outcome = match &envelope.command {
         Command::Act { interview, act } => return rooms::act(db, rooms, envelope, *interview, act),
         Command::PutKit { kit } => kits::put(db, envelope, kit)?,
+        Command::Batch(_) => return Err(Refusal::conflict("batches cannot be nested").into()),
         Command::PutCalibration { version, sha256, toml, golden } => {
             calibrations::put(db, envelope, version, sha256, toml, golden)?
         }
@@ -77,6 +87,30 @@ pub(super) fn dispatch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope) 
         | Command::SetContext { .. } => accounts(db, envelope)?,
     };
     Ok(Applied { outcome: Some(outcome), events: None })
+}
+
+/// Applies the commands of a batch in order and stops at the first refusal.
+fn batch(db: &Connection, rooms: &mut Rooms, envelope: &Envelope, all: &Batch) -> Step<Applied> {
+    let mut applied = Applied::default();
+    for (n, command) in envelope.command.parts().enumerate() {
+        let part = Envelope {
+            by: envelope.by,
+            request_id: envelope.request_id.clone(),
+            from: envelope.from.clone(),
+            ..Envelope::own(envelope.at, command.clone())
+        };
+        let Applied { outcome, events } = single(db, rooms, &part)?;
+        if n == all.before.len() {
+            applied.outcome = outcome;
+        }
+        let Some((interview, events)) = events else { continue };
+        let (first, so_far) = applied.events.get_or_insert((interview, Vec::new()));
+        if *first != interview {
+            return Err(Refusal::conflict("a batch can act in one interview only").into());
+        }
+        so_far.extend(events);
+    }
+    Ok(applied)
 }
 
 /// What stands beside the rest, and leaves that as it is.

@@ -151,12 +151,8 @@ fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> Step<()>
 }
 
 fn enter(db: &Connection, position: PositionId, people: &[PersonId], at: Time) -> Step<Outcome> {
-    if query::position::by_id(db, position)?.is_none_or(|known| known.closed_at.is_some()) {
-        return Err(Refusal::conflict("there is no such position, or it is closed").into());
-    }
-    if query::position::applicants(db, position)?.len() + people.len() > limit::CANDIDATES_MAX {
-        let detail = format!("a position has at most {} candidates", limit::CANDIDATES_MAX);
-        return Err(Refusal::conflict(detail).into());
+    if let Some(refusal) = query::capacity::of_position(db, position, people)? {
+        return Err(refusal.into());
     }
     let mut added = 0;
     for person in people {
@@ -259,6 +255,11 @@ pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> Step<(
             one.hook,
             at.0
         ])?;
+    }
+    // Counting is cheap; the statement below sorts the whole table.
+    let count: i64 = db.query_row("SELECT count(*) FROM delivery", [], |row| row.get(0))?;
+    if count as usize <= limit::DELIVERIES_MAX {
+        return Ok(());
     }
     db.prepare_cached(
         "DELETE FROM delivery WHERE id IN (

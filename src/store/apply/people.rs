@@ -8,7 +8,7 @@ use crate::domain::person::{CandidateContext, Person, Role, Session};
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text::Email;
 use crate::domain::time::Time;
-use crate::domain::{level, limit, limit::door::LOGINS_PER_PERSON_MAX};
+use crate::domain::{level, limit::door::LOGINS_PER_PERSON_MAX};
 
 use super::super::query;
 use super::{Step, access, audit, careers};
@@ -260,9 +260,8 @@ pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> S
     if query::person::by_email(db, new.email.as_str())?.is_some() {
         return Err(taken().into());
     }
-    if query::person::count(db)? >= limit::PEOPLE_MAX {
-        let detail = format!("an organisation has at most {} people", limit::PEOPLE_MAX);
-        return Err(Refusal::conflict(detail).into());
+    if let Some(refusal) = query::capacity::of_organisation(db, 1)? {
+        return Err(refusal.into());
     }
     db.prepare_cached(
         "INSERT INTO person

@@ -41,7 +41,8 @@ pub(super) fn act(
             return Err(refusal.into());
         }
     };
-    if let Some(refusal) = misplaced(db, &room, by, act)? {
+    let full = query::capacity::of_panel(db, &room, act)?;
+    if let Some(refusal) = full.or(misplaced(db, &room, by, act)?) {
         rooms.keep(room);
         return Err(refusal.into());
     }

@@ -103,7 +103,6 @@ impl Shelf {
             all.push(Kept { file, path: entry.path(), created_at, bytes, verified, asked });
         }
         all.sort_by(|a, b| b.file.cmp(&a.file));
-        all.truncate(limit::BACKUPS_LISTED_MAX);
         Ok(all)
     }
 

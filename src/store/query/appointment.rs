@@ -131,14 +131,26 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<Vec<StoredDel
 
 /// The newest deliveries, whatever became of them.
 pub fn log(db: &Connection, items_max: usize) -> Result<Vec<StoredDelivery>, Fault> {
+    log_before(db, None, items_max)
+}
+
+/// The same, from behind the delivery with this id. Nothing, if that one has been dropped.
+pub fn log_before(
+    db: &Connection,
+    before: Option<Uuid>,
+    items_max: usize,
+) -> Result<Vec<StoredDelivery>, Fault> {
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
-    deliveries(
-        db,
-        "SELECT * FROM delivery WHERE ?1 = ?1 ORDER BY at DESC, id DESC LIMIT ?2",
-        (0, items_max as i64),
-    )
+    let mut statement = db.prepare_cached(
+        "SELECT * FROM delivery
+         WHERE ?1 IS NULL OR (at, id) < (SELECT at, id FROM delivery WHERE id = ?1)
+         ORDER BY at DESC, id DESC LIMIT ?2",
+    )?;
+    let before = before.map(|id| id.to_string());
+    let rows = statement.query_map(params![before, items_max as i64], delivery)?;
+    Ok(rows.collect::<Result<_, _>>()?)
 }
 
 /// What became of letters about an interview, the newest first.

@@ -189,17 +189,29 @@ pub fn words_of(
     person: PersonId,
     items_max: usize,
 ) -> Result<Vec<Words>, Fault> {
+    words_after(db, interview, person, 0, items_max)
+}
+
+/// The same, after the event `seq`.
+pub fn words_after(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+    seq: u64,
+    items_max: usize,
+) -> Result<Vec<Words>, Fault> {
     let mut statement = db.prepare_cached(
         "SELECT seq, at, json_extract(data, '$.question_id') AS question,
              json_extract(data, '$.text') AS text
-         FROM event AS e WHERE interview = ?1 AND by = ?2
+         FROM event AS e WHERE interview = ?1 AND by = ?2 AND seq > ?4
          AND (kind = 'answer.analysed' OR (kind = 'transcript.final' AND NOT EXISTS (
              SELECT 1 FROM answer AS a WHERE a.interview = e.interview
              AND a.question_id = json_extract(e.data, '$.question_id')
              AND instr(a.text, json_extract(e.data, '$.text')) > 0)))
          ORDER BY seq LIMIT ?3",
     )?;
-    let place = params![interview.to_string(), person.to_string(), items_max as i64];
+    let seq = i64::try_from(seq).unwrap_or(i64::MAX);
+    let place = params![interview.to_string(), person.to_string(), items_max as i64, seq];
     let rows = statement.query_map(place, |row| {
         Ok(Words {
             seq: row.get::<_, i64>("seq")? as u64,

@@ -114,6 +114,24 @@ pub fn of_member(
     Ok(summaries)
 }
 
+/// A person's practices that have a report, newest first.
+pub fn reported_practices(
+    db: &Connection,
+    person: PersonId,
+    items_max: usize,
+) -> Result<Vec<Summary>, Fault> {
+    let summaries = db
+        .prepare_cached(
+            "SELECT i.*, r.score AS score, 1 AS reported, NULL AS candidates
+             FROM member AS m JOIN interview AS i ON i.id = m.interview
+             JOIN report AS r ON r.interview = i.id
+             WHERE m.person = ?1 AND i.kind = 'practice' ORDER BY m.interview DESC LIMIT ?2",
+        )?
+        .query_map(params![person.to_string(), items_max as i64], summary)?
+        .collect::<Result<_, _>>()?;
+    Ok(summaries)
+}
+
 /// The answers of an interview in order.
 pub fn answers(db: &Connection, interview: InterviewId) -> Result<Vec<StoredAnswer>, Fault> {
     let mut statement = db.prepare_cached(

@@ -4,6 +4,7 @@
 pub mod applicant;
 pub mod appointment;
 pub mod calibration;
+pub mod capacity;
 pub mod cluster;
 pub mod doors;
 pub mod event;
@@ -29,6 +30,7 @@ pub mod scorecard;
 pub mod share;
 pub mod stats;
 pub mod takeout;
+pub mod task;
 pub mod totp;
 pub mod visit;
 
@@ -45,6 +47,9 @@ use crate::domain::time::Time;
 pub use super::apply::audit;
 
 use super::Fault;
+
+/// As `items_max`: every row. For lists that their subject bounds, such as one person's sessions.
+pub const ALL: usize = i32::MAX as usize;
 
 /// Reads a column that holds an id.
 fn id<T: FromStr>(row: &Row<'_>, column: &str) -> Result<T, rusqlite::Error>

@@ -78,8 +78,12 @@ pub fn only_visited(db: &Connection, person: PersonId) -> Result<bool, Fault> {
 
 /// How many accounts there are.
 pub fn count(db: &Connection) -> Result<usize, Fault> {
-    let count = format!("SELECT count(*) FROM person WHERE {IS_ACCOUNT}");
-    let count: i64 = db.query_row(&count, [], |row| row.get(0))?;
+    // Without a condition SQLite counts by pages instead of reading each row.
+    let count = format!(
+        "SELECT (SELECT count(*) FROM person)
+              - (SELECT count(*) FROM person WHERE id <= ?1 AND NOT ({IS_ACCOUNT}))"
+    );
+    let count: i64 = db.query_row(&count, [LAST_PLACEHOLDER], |row| row.get(0))?;
     Ok(count as usize)
 }
 

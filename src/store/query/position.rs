@@ -134,6 +134,14 @@ pub fn applicants(db: &Connection, position: PositionId) -> Result<Vec<Applicant
     Ok(found)
 }
 
+/// How many candidates a position has.
+pub fn applicant_count(db: &Connection, position: PositionId) -> Result<usize, Fault> {
+    let count: i64 = db
+        .prepare_cached("SELECT count(*) FROM applicant WHERE position = ?1")?
+        .query_row([position.to_string()], |row| row.get(0))?;
+    Ok(count as usize)
+}
+
 /// Whether somebody is a candidate of a position.
 pub fn has_applicant(db: &Connection, id: PositionId, person: PersonId) -> Result<bool, Fault> {
     if !scorecard::known(db)? {
@@ -152,7 +160,29 @@ pub fn sittings(
     db: &Connection,
     position: PositionId,
 ) -> Result<BTreeMap<PersonId, Vec<Sitting>>, Fault> {
-    let mut statement = db.prepare_cached(
+    let rows = "appointment AS a CROSS JOIN member AS m";
+    sittings_from(db, rows, "?2 IS NULL", (position, None))
+}
+
+/// The same for one candidate.
+pub fn sittings_of(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Vec<Sitting>, Fault> {
+    let rows = "member AS m CROSS JOIN appointment AS a";
+    let mut found = sittings_from(db, rows, "m.person = ?2", (position, Some(person)))?;
+    Ok(found.remove(&person).unwrap_or_default())
+}
+
+/// `rows` joins the candidate `m` and the appointment `a`, beginning with the narrower of the two.
+fn sittings_from(
+    db: &Connection,
+    rows: &str,
+    condition: &str,
+    (position, person): (PositionId, Option<PersonId>),
+) -> Result<BTreeMap<PersonId, Vec<Sitting>>, Fault> {
+    let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, i.state, coalesce(i.started_at, a.starts_at) AS starts_at, a.round, m.person,
              (SELECT count(*) FROM scorecard AS s
               WHERE s.interview = i.id AND s.state = 'submitted') AS submitted,
@@ -167,11 +197,12 @@ pub fn sittings(
              (SELECT d.outcome FROM decision AS d WHERE d.interview = i.id
               ORDER BY d.number DESC LIMIT 1) AS outcome,
              (SELECT count(*) FROM contest AS c WHERE c.interview = i.id) AS contested
-         FROM appointment AS a JOIN interview AS i ON i.id = a.interview
-         JOIN member AS m ON m.interview = i.id AND m.part = 'candidate'
-         WHERE a.position = ?1 ORDER BY i.id",
-    )?;
-    let rows = statement.query_map([position.to_string()], |row| {
+         FROM {rows} CROSS JOIN interview AS i
+         WHERE a.position = ?1 AND m.interview = a.interview AND m.part = 'candidate'
+         AND i.id = a.interview AND {condition} ORDER BY i.id"
+    ))?;
+    let wanted = params![position.to_string(), person.map(|id| id.to_string())];
+    let rows = statement.query_map(wanted, |row| {
         let (submitted, waiting): (i64, i64) = (row.get("submitted")?, row.get("waiting")?);
         let outcome: Option<String> = row.get("outcome")?;
         Ok(Sitting {
@@ -211,13 +242,14 @@ pub fn outcomes(
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
-    let mut statement = db.prepare_cached(
+    // Two statements, because a condition that fits both cases cannot use the index.
+    let which = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
+    let mut statement = db.prepare_cached(&format!(
         "SELECT m.person, d.outcome, max(d.at) FROM decision AS d
-         JOIN appointment AS a ON a.interview = d.interview
-             AND a.position = coalesce(?1, a.position)
+         JOIN appointment AS a ON a.interview = d.interview AND a.position {which}
          JOIN member AS m ON m.interview = d.interview AND m.part = 'candidate'
-         GROUP BY a.position, m.person ORDER BY m.person",
-    )?;
+         GROUP BY a.position, m.person ORDER BY m.person"
+    ))?;
     let rows = statement.query_map([position.map(|id| id.to_string())], |row| {
         Ok((id(row, "person")?, word(row, "outcome")?))
     })?;

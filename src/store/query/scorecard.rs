@@ -280,6 +280,25 @@ pub fn rated(
     Ok(found)
 }
 
+/// Live interviews in which this person has submitted a scorecard, the newest first.
+pub fn rated_by(
+    db: &Connection,
+    person: PersonId,
+    items_max: usize,
+) -> Result<Vec<InterviewId>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let found = db
+        .prepare_cached(
+            "SELECT interview FROM scorecard WHERE person = ?1 AND state = 'submitted'
+             ORDER BY interview DESC LIMIT ?2",
+        )?
+        .query_map(params![person.to_string(), items_max as i64], |row| id(row, "interview"))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
 /// An interview that is over and still wants something of somebody.
 #[derive(Clone, Copy, Debug)]
 pub struct Waiting {
@@ -293,39 +312,8 @@ pub struct Waiting {
 /// others' cards or a decision, where they are above the interviewers and lead it, own its position
 /// or decide there. The oldest first.
 pub fn waiting(db: &Connection, person: PersonId, items_max: usize) -> Result<Vec<Waiting>, Fault> {
-    if !known(db)? {
-        return Ok(Vec::new());
-    }
-    let found = db
-        .prepare_cached(
-            "WITH missing AS NOT MATERIALIZED (
-                 SELECT m.interview, m.person FROM member AS m WHERE m.part = 'interviewer'
-                 AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
-                                 AND s.person = m.person AND s.state <> 'draft')
-                 AND NOT EXISTS (SELECT 1 FROM early_look AS e WHERE e.interview = m.interview
-                                 AND e.person = m.person))
-             SELECT i.id, i.finished_at,
-                 i.id IN (SELECT interview FROM missing WHERE person = ?1) AS rates
-             FROM interview AS i
-             WHERE i.kind = 'live' AND i.finished_at IS NOT NULL AND i.state = 'finished'
-             AND (rates OR (
-                 EXISTS (SELECT 1 FROM person WHERE id = ?1 AND role IN ('manager', 'admin'))
-                 AND (NOT EXISTS (SELECT 1 FROM decision AS d WHERE d.interview = i.id)
-                      OR EXISTS (SELECT 1 FROM contest AS c WHERE c.interview = i.id AND c.at >
-                          (SELECT max(d.at) FROM decision AS d WHERE d.interview = i.id)))
-                 AND (i.owner = ?1 OR EXISTS (
-                     SELECT 1 FROM appointment AS a JOIN position AS p ON p.id = a.position
-                     WHERE a.interview = i.id AND (p.owner = ?1 OR instr(p.body, ?1) > 0)))
-                 AND (EXISTS (SELECT 1 FROM missing WHERE interview = i.id)
-                      OR EXISTS (SELECT 1 FROM scorecard AS s
-                                 WHERE s.interview = i.id AND s.state = 'submitted'))))
-             ORDER BY rates DESC, i.finished_at, i.id LIMIT ?2",
-        )?
-        .query_map(params![person.to_string(), items_max as i64], |row| {
-            Ok(Waiting { interview: id(row, "id")?, at: time(row, "finished_at")? })
-        })?
-        .collect::<Result<_, _>>()?;
-    Ok(found)
+    let pending = super::task::pending(db, person)?.into_iter().take(items_max);
+    Ok(pending.map(|one| Waiting { interview: one.interview, at: one.at }).collect())
 }
 
 #[cfg(test)]

@@ -382,6 +382,7 @@ fn place(command: &Command) -> usize {
         Command::Hire(step) => super::hiring::place(step),
         Command::KeepMinute(_) => 84,
         Command::Access(step) => super::access::place(step),
+        Command::Batch(_) => 93,
         Command::Import(step) => super::imports::place(step),
     }
 }
@@ -461,8 +462,9 @@ fn every_command_is_read_as_it_was_written() {
     commands.extend(super::imports::commands());
     commands.push(change(Some(Email::parse("email", "ada.l@example.org").unwrap())));
     commands.extend(kind_commands().into_iter().chain(super::access::commands()));
+    commands.push(super::hiring::batch(person(None)));
     let places: BTreeSet<usize> = commands.iter().map(place).collect();
-    assert!(places.into_iter().eq(0..=92), "one of each command at least");
+    assert!(places.into_iter().eq(0..=93), "one of each command at least");
     let once = Once { scope: text("person:1"), key: text("k"), fingerprint: "0f".repeat(32) };
     let envelope = |(n, command): (usize, Command)| Envelope {
         v: ENVELOPE_VERSION,

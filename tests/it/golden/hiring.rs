@@ -1,7 +1,7 @@
 //! Samples of what people do who hire.
 
 use greenroom::domain::appointment::Appointment;
-use greenroom::domain::command::{Command, Delivery, Hire, Rate, Visit};
+use greenroom::domain::command::{Batch, Command, Delivery, Hire, NewPerson, Rate, Visit};
 use greenroom::domain::kit::Kit;
 use greenroom::domain::position::{PinnedKit, Position, Round};
 use greenroom::domain::scorecard::{CardPatch, Outcome, RatingPatch, Recommendation};
@@ -59,6 +59,14 @@ pub(super) fn commands(kit: Kit) -> Vec<Command> {
     let words = [Visit::Adjust { adjustments }, contest, Visit::Describe { demographics }];
     steps.extend(words.map(|word| Hire::Visit { interview: id(5), word: Box::new(word) }));
     steps.into_iter().map(|step| Command::Hire(Box::new(step))).collect()
+}
+
+/// A new account that enters a position.
+pub(super) fn batch(person: Box<NewPerson>) -> Command {
+    let hire = |step| Command::Hire(Box::new(step));
+    let main = hire(Hire::Enter { position: id(9), people: vec![person.id] });
+    let after = vec![hire(Hire::Send { deliveries: vec![call()] })];
+    Command::Batch(Box::new(Batch { before: vec![Command::AddPerson { person }], main, after }))
 }
 
 fn call() -> Delivery {

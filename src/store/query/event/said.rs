@@ -131,7 +131,8 @@ pub(super) fn corrections(
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
-/// Everything that somebody said after an event, in order and corrected, up to a page of it.
+/// Everything that somebody said after an event, in order and corrected. Reading stops at
+/// [`limit::SAID_BYTES_MAX`], far beyond the length at which an answer is refused.
 fn since(
     db: &Connection,
     interview: InterviewId,
@@ -140,16 +141,20 @@ fn since(
 ) -> Result<Vec<Said>, Fault> {
     let mut statement = db.prepare_cached(
         "SELECT seq, data FROM event WHERE interview = ?1 AND seq > ?2 AND by = ?3
-         AND kind IN ('transcript.final', 'transcript.corrected') ORDER BY seq LIMIT ?4",
+         AND kind IN ('transcript.final', 'transcript.corrected') ORDER BY seq",
     )?;
     let seq = i64::try_from(seq).unwrap_or(i64::MAX);
-    let most = limit::EVENTS_PAGE_MAX as i64;
-    let place = params![interview.to_string(), seq, person.to_string(), most];
+    let place = params![interview.to_string(), seq, person.to_string()];
     let rows = statement
         .query_map(place, |row| Ok((row.get::<_, i64>("seq")?, row.get::<_, String>("data")?)))?;
     let mut all: BTreeMap<u64, Said> = BTreeMap::new();
+    let mut bytes = 0;
     for row in rows {
         let (seq, data) = row?;
+        bytes += data.len();
+        if bytes > limit::SAID_BYTES_MAX {
+            break;
+        }
         let said: Said = serde_json::from_str(&data)?;
         match said.of {
             None => drop(all.insert(seq as u64, said)),

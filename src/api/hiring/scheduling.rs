@@ -1,0 +1,112 @@
+//! Builds the commands that schedule a candidate's interview in one round of a position.
+
+use std::collections::BTreeSet;
+
+use crate::cluster::fresh;
+use crate::domain::appointment::Appointment;
+use crate::domain::command::{Command, Hire};
+use crate::domain::id::{InterviewId, PersonId, QuestionId};
+use crate::domain::interview::{Kind, Member, Part, Plan, Question};
+use crate::domain::kit::Kit;
+use crate::domain::position::Round;
+use crate::domain::refusal::Code;
+use crate::domain::room::Act;
+use crate::http::app::Shared;
+use crate::http::body::Write;
+use crate::http::error::Error;
+use crate::store::query;
+
+use super::deliveries;
+use crate::api::interview::appointment::pinned;
+use crate::api::live::acts::command;
+
+/// The commands that add everybody but the lead to a new interview and set its time.
+pub(super) fn completion(
+    app: &Shared,
+    (lead, hosts): (PersonId, &BTreeSet<PersonId>),
+    candidate: PersonId,
+    appointment: Appointment,
+) -> Vec<Command> {
+    let interview = appointment.interview;
+    let others = hosts.iter().filter(|id| **id != lead).map(|id| (*id, Part::Interviewer));
+    let members = others.chain([(candidate, Part::Candidate)]);
+    let add = members.map(|(person, part)| command(interview, Act::AddMember { person, part }));
+    let people = hosts.iter().copied().chain([candidate]);
+    let tell = deliveries::letters(app, interview, "appointment", people);
+    add.chain([Command::Hire(Box::new(Hire::Appoint { appointment, tell }))]).collect()
+}
+
+/// Completes a repeated request that a crash interrupted at a schema version without batches.
+pub(super) async fn resume<T>(
+    app: &Shared,
+    write: &Write<T>,
+    interview: InterviewId,
+    completion: Vec<Command>,
+) -> Result<(), Error> {
+    if app.replica.read(move |db| query::appointment::of(db, interview)).await?.is_some() {
+        return Ok(());
+    }
+    for command in completion {
+        let adds_member = matches!(command, Command::Act { .. });
+        match write.prepare(app, command).await {
+            // The first attempt added this member.
+            Err(Error::Refused(refusal)) if adds_member && refusal.code == Code::ConflictState => {}
+            done => drop(done?),
+        }
+    }
+    Ok(())
+}
+
+/// The id of a new interview and the command that creates it, with the lead as its only member.
+pub(super) fn new_interview(
+    app: &Shared,
+    lead: PersonId,
+    title: &str,
+    round: &Round,
+    kit: Option<Kit>,
+    appointment: &Appointment,
+) -> (InterviewId, Command) {
+    let asked = |competency: &String| {
+        round.competencies.is_empty() || round.competencies.contains(competency)
+    };
+    let questions: Vec<Question> = kit
+        .iter()
+        .flat_map(|kit| &kit.questions)
+        .filter(|question| asked(&question.competency))
+        .map(|question| Question {
+            id: QuestionId(fresh()),
+            text: question.text.clone(),
+            competency: Some(question.competency.clone()),
+            focus: question.focus.clone(),
+            asked_seq: None,
+            answer_id: None,
+            skipped_seq: None,
+            asks: question.asks,
+        })
+        .collect();
+    let plan = Plan {
+        // Questions that are planned have ids from before that of their interview.
+        id: InterviewId(fresh()),
+        owner: lead,
+        kind: Kind::Live,
+        title: title.to_owned(),
+        role: None,
+        mode: None,
+        kit_id: kit.as_ref().map(|kit| kit.id.clone()),
+        auto_ask: false,
+        created_at: app.replica.now(),
+        scheduled_at: Some(appointment.starts_at),
+    };
+    let members = vec![Member { person: lead, part: Part::Interviewer }];
+    let kit = kit.map(|kit| Box::new(pinned(of_round(kit, round))));
+    (plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit })
+}
+
+/// What a round looks at is what its scorecards ask for.
+fn of_round(mut kit: Kit, round: &Round) -> Kit {
+    if !round.competencies.is_empty() {
+        kit.competencies.retain(|one| round.competencies.contains(&one.id));
+        kit.questions.retain(|one| round.competencies.contains(&one.competency));
+    }
+    kit
+}

@@ -1,0 +1,68 @@
+//! Checks whether an organisation, a position or a panel can take more people.
+
+use rusqlite::Connection;
+
+use super::{Fault, appointment, level, person, position};
+use crate::domain::command::{Batch, Command, Hire};
+use crate::domain::id::{PersonId, PositionId};
+use crate::domain::interview::Part;
+use crate::domain::level::BATCHES;
+use crate::domain::limit;
+use crate::domain::refusal::{Code, Refusal};
+use crate::domain::room::{self, Act, Room};
+
+/// Why the organisation cannot take this many new accounts, if it cannot.
+pub fn of_organisation(db: &Connection, new: usize) -> Result<Option<Refusal>, Fault> {
+    let detail = format!("an organisation has at most {} people", limit::PEOPLE_MAX);
+    Ok((person::count(db)? + new > limit::PEOPLE_MAX).then(|| Refusal::conflict(detail)))
+}
+
+/// Why a position cannot take these candidates, if it cannot.
+pub fn of_position(
+    db: &Connection,
+    id: PositionId,
+    people: &[PersonId],
+) -> Result<Option<Refusal>, Fault> {
+    if position::by_id(db, id)?.is_none_or(|known| known.closed_at.is_some()) {
+        return Ok(Some(Refusal::conflict("there is no such position, or it is closed")));
+    }
+    // Earlier schema versions count existing candidates twice, and a replay must decide alike.
+    let only_new = level::current(db)? >= BATCHES;
+    let mut count = position::applicant_count(db, id)?;
+    for person in people {
+        count += usize::from(!(only_new && position::has_applicant(db, id, *person)?));
+    }
+    let detail = format!("a position has at most {} candidates", limit::CANDIDATES_MAX);
+    Ok((count > limit::CANDIDATES_MAX).then(|| Refusal::conflict(detail)))
+}
+
+/// Why the interview of a round cannot take the interviewer that this act adds, if it cannot.
+pub fn of_panel(db: &Connection, room: &Room, act: &Act) -> Result<Option<Refusal>, Fault> {
+    let Act::AddMember { part: Part::Interviewer, .. } = act else { return Ok(None) };
+    let panel = room.members.values().filter(|part| **part == Part::Interviewer).count();
+    // Earlier schema versions have no such limit, and a replay must decide alike.
+    if panel < limit::INTERVIEWERS_MAX || level::current(db)? < BATCHES {
+        return Ok(None);
+    }
+    let of_round = appointment::of(db, room.plan.id)?.and_then(|one| one.appointment.position);
+    let most = limit::INTERVIEWERS_MAX;
+    let detail = format!("a round has at most {most} interviewers; remove one, or add an observer");
+    Ok(of_round.map(|_| Refusal::new(Code::RoomFull, detail)))
+}
+
+/// The refusal that a batch would meet now, as far as reading can tell. For schema versions below
+/// [`BATCHES`], where its commands are proposed one by one.
+pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault> {
+    let accounts = batch.before.iter().filter(|one| matches!(one, Command::AddPerson { .. }));
+    let refusal = match &batch.main {
+        Command::Hire(step) => match &**step {
+            Hire::Enter { position, people } => of_position(db, *position, people)?,
+            _ => None,
+        },
+        // The handler has checked the caller's rights; only the room's state is in question.
+        Command::Act { interview, act } => super::room::load(db, *interview)?
+            .and_then(|room| room::decide(&room, Some(room.plan.owner), act).err()),
+        _ => None,
+    };
+    Ok(refusal.or(of_organisation(db, accounts.count())?))
+}

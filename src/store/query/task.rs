@@ -1,0 +1,143 @@
+//! Finds the finished interviews that still need something from a person, and those that are moot.
+//!
+//! Every query starts from the person's own memberships and positions. `CROSS JOIN` fixes that
+//! order for SQLite's planner.
+
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::level::RAISED;
+use super::{Fault, id, optional_time, scorecard, time};
+use crate::domain::id::{InterviewId, PersonId};
+use crate::domain::level::HIRING;
+use crate::domain::time::Time;
+
+/// A finished interview that may need something from a person.
+#[derive(Clone, Copy, Debug)]
+pub struct Pending {
+    /// Which.
+    pub interview: InterviewId,
+    /// When it finished.
+    pub at: Time,
+    /// Whether the person's own scorecard is due.
+    pub rates: bool,
+    /// Whether only a newer contest is left to read: scorecards and a decision are moot.
+    pub moot: bool,
+}
+
+/// The time since which nothing is gained by working on the interview `i`, or NULL: its candidate
+/// was withdrawn (no later time counts), its position was closed, a later round of the candidate
+/// was decided, or the candidate was declined in another round since it finished.
+///
+/// Rounds are in the position's order; a repeated or removed round is placed by its start.
+const MOOT_SINCE: &str = "(
+    SELECT CASE WHEN c.person IS NOT NULL
+        AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = p.id AND person = c.person)
+        -- A candidate who was added as a member only never applied, and so was not withdrawn.
+        AND NOT EXISTS (SELECT 1 FROM event WHERE interview = i.id AND kind = 'member.added'
+                        AND data ->> 'part' = 'candidate' AND data ->> 'person_id' <> c.person)
+        THEN 9223372036854775807
+        ELSE coalesce(p.closed_at, (
+            SELECT max(d.at) FROM member AS o CROSS JOIN appointment AS b CROSS JOIN decision AS d
+            WHERE o.person = c.person AND o.part = 'candidate' AND o.interview <> i.id
+            AND b.interview = o.interview AND b.position = p.id AND d.interview = b.interview
+            AND (coalesce(nullif(
+                     (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = b.round)
+                   - (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = a.round),
+                     0), b.starts_at - a.starts_at) > 0
+                 OR (d.outcome = 'decline' AND d.at >= i.finished_at AND d.number =
+                     (SELECT max(number) FROM decision WHERE interview = b.interview))))) END
+    FROM appointment AS a CROSS JOIN position AS p
+    LEFT JOIN member AS c ON c.interview = i.id AND c.part = 'candidate'
+    WHERE a.interview = i.id AND p.id = a.position)";
+
+/// Interviews in which the person `?1` owes a scorecard. A decision other than `hold` ends that.
+const OWN_CARDS: &str = "
+    SELECT m.interview, 1 AS rates FROM member AS m WHERE m.person = ?1 AND m.part = 'interviewer'
+    AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
+                    AND s.person = ?1 AND s.state <> 'draft')
+    AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)
+    AND coalesce((SELECT outcome FROM decision WHERE interview = m.interview
+                  ORDER BY number DESC LIMIT 1), 'hold') = 'hold'";
+
+/// Undecided or newly contested interviews that the manager or admin `?1` leads, or whose position
+/// they own or are named in. An interview's owner is always one of its members.
+const OVERSEEN: &str = "
+    SELECT x.interview, 0 FROM (
+        SELECT m.interview FROM member AS m CROSS JOIN interview AS i
+        WHERE ?2 AND m.person = ?1 AND i.id = m.interview AND i.owner = ?1 AND i.kind = 'live'
+        UNION ALL SELECT a.interview FROM position AS p CROSS JOIN appointment AS a
+        WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0) AND a.position = p.id) AS x
+    WHERE coalesce((SELECT at FROM decision WHERE interview = x.interview
+                    ORDER BY number DESC LIMIT 1)
+                   < coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0), 1)
+    AND (EXISTS (SELECT 1 FROM scorecard WHERE interview = x.interview AND state = 'submitted')
+         OR EXISTS (SELECT 1 FROM member AS m WHERE m.interview = x.interview
+             AND m.part = 'interviewer'
+             AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
+                             AND s.person = m.person AND s.state <> 'draft')
+             AND NOT EXISTS (SELECT 1 FROM early_look AS e WHERE e.interview = m.interview
+                             AND e.person = m.person)))";
+
+/// What may need a person: their own scorecards first, then what they oversee; each oldest first.
+pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<Pending>, Fault> {
+    if !scorecard::known(db)? {
+        return Ok(Vec::new());
+    }
+    let oversees: bool = db
+        .prepare_cached(
+            "SELECT EXISTS (SELECT 1 FROM person WHERE id = ?1 AND role IN ('manager', 'admin'))",
+        )?
+        .query_row([person.to_string()], |row| row.get(0))?;
+    // An interview from before scorecards existed needs none, unless one was begun since.
+    let mut statement = db.prepare_cached(&format!(
+        "WITH found AS MATERIALIZED (
+             SELECT i.id, i.finished_at, w.rates, w.oversees,
+                 CASE WHEN i.finished_at < ?3
+                     AND NOT EXISTS (SELECT 1 FROM scorecard WHERE interview = i.id)
+                 THEN ?3 ELSE {MOOT_SINCE} END AS moot_since
+             FROM (SELECT interview, max(rates) AS rates, NOT min(rates) AS oversees
+                   FROM ({OWN_CARDS} UNION ALL {OVERSEEN}) GROUP BY interview) AS w
+             CROSS JOIN interview AS i
+             WHERE i.id = w.interview AND i.kind = 'live' AND i.state = 'finished')
+         SELECT id, finished_at, rates AND moot_since IS NULL AS due, moot_since FROM found
+         WHERE moot_since IS NULL OR (oversees
+             AND EXISTS (SELECT 1 FROM contest WHERE interview = found.id AND at > moot_since))
+         ORDER BY due DESC, finished_at, id"
+    ))?;
+    let since = scorecards_since(db)?.map(|at| at.0);
+    let rows = statement.query_map(params![person.to_string(), oversees, since], |row| {
+        Ok(Pending {
+            interview: id(row, "id")?,
+            at: time(row, "finished_at")?,
+            rates: row.get("due")?,
+            moot: optional_time(row, "moot_since")?.is_some(),
+        })
+    })?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// Whether nothing is gained any more by holding or rating an interview.
+pub fn is_moot(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    let moot = db
+        .prepare_cached(&format!(
+            "SELECT {MOOT_SINCE} IS NOT NULL FROM interview AS i WHERE i.id = ?1"
+        ))?
+        .query_row([interview.to_string()], |row| row.get(0))
+        .optional()?;
+    Ok(moot.unwrap_or(true))
+}
+
+/// When an upgrade brought scorecards. `None` for an installation that had them from its setup on.
+fn scorecards_since(db: &Connection) -> Result<Option<Time>, Fault> {
+    // The subject reads `9 to 14`; a cast takes the number that a text begins with.
+    let since = db
+        .prepare_cached(
+            "SELECT at FROM audit WHERE action = ?1 AND CAST(subject AS INTEGER) < ?2
+             AND CAST(substr(subject, instr(subject, ' to ') + 4) AS INTEGER) >= ?2
+             AND seq > (SELECT min(seq) FROM audit WHERE action = 'setup')
+             ORDER BY seq DESC LIMIT 1",
+        )?
+        .query_row(params![RAISED, HIRING], |row| time(row, "at"))
+        .optional()?;
+    Ok(since)
+}
