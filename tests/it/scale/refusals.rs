@@ -97,7 +97,9 @@ async fn a_round_has_at_most_twenty_interviewers_however_they_are_added() {
     let mut org = organisation(&[]).await;
     let team = Team::new(&org).await;
     let (candidate, mut staff) = (team.candidate().await, Vec::new());
-    edit(&mut org, |db| staff = add_accounts(db, "interviewer", limit::MEMBERS_MAX + 1));
+    edit(&mut org, |db| staff = add_accounts(db, "interviewer", limit::MEMBERS_MAX));
+    // A manager who is on the panel leads the interview.
+    staff.insert(0, team.manager.id.clone());
     let (api, path) = (team.manager.api.at(org.node.address()), team.path("/interviews"));
     let with_panel = |size: usize| {
         let mut body = Team::appointment(&candidate, "first", 48);
@@ -111,9 +113,8 @@ async fn a_round_has_at_most_twenty_interviewers_however_they_are_added() {
     assert_eq!(made["people"].as_array().unwrap().len(), limit::INTERVIEWERS_MAX + 1);
     let members = format!("/api/v1/interviews/{}/members", text(&made["interview_id"]));
     let one_more = |part: &str| json!({"person_id": staff[limit::INTERVIEWERS_MAX], "part": part});
-    let admin = &org.admin.api;
-    assert_eq!(admin.post(&members, one_more("interviewer")).await.json()["code"], "room.full");
-    admin.post(&members, one_more("observer")).await.ok(201);
+    assert_eq!(api.post(&members, one_more("interviewer")).await.json()["code"], "room.full");
+    api.post(&members, one_more("observer")).await.ok(201);
 }
 
 #[tokio::test]

@@ -71,7 +71,7 @@ pub(crate) async fn multiply(org: &mut Org, copies: usize, shared: &[&str]) {
     })
     .await;
     let admin = org.admin.id.clone();
-    let shared = [shared, &[&admin]].concat();
+    let shared = [shared, &[admin.as_str()]].concat();
     edit(org, |db| TABLES.split(' ').for_each(|table| copy_rows(db, table, copies, &shared)));
 }
 
