@@ -158,13 +158,15 @@ async fn the_delivery_log_pages_to_its_oldest_row() {
 
 #[tokio::test]
 async fn the_admins_lists_are_whole_or_say_that_they_are_not() {
-    let org = organisation(&[]).await;
-    let api = &org.admin.api;
-    let calibrations = api.get("/api/v1/calibrations").await.ok(200);
+    let mut org = organisation(&[]).await;
+    let calibrations = org.admin.api.get("/api/v1/calibrations").await.ok(200);
     assert_eq!(calibrations["activations_complete"], true);
-    for version in ["core-9", "core-10"].repeat(10) {
-        api.post(&format!("/api/v1/calibrations/{version}/activate"), json!({})).await.ok(200);
-    }
+    edit(&mut org, |db| {
+        let again = "INSERT INTO calibration_in_force (version, at)
+                     SELECT version, at FROM calibration_in_force LIMIT 1";
+        (0..20).for_each(|_| assert_eq!(db.execute(again, []).unwrap(), 1));
+    });
+    let api = &org.admin.api;
     assert_eq!(api.get("/api/v1/calibrations").await.ok(200)["activations_complete"], false);
     assert_eq!(api.get("/api/v1/reliability").await.ok(200)["complete"], true);
 

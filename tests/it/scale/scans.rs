@@ -10,7 +10,7 @@ use rusqlite::{Connection, OpenFlags};
 
 use super::seed::{department, of_size};
 
-/// What a deeper B-tree or another split of its pages may add: the rest must not grow.
+/// What another split of B-tree pages may add.
 const SLACK_BYTES: u64 = 12 * 4_096;
 
 struct Subject {
@@ -22,7 +22,8 @@ struct Subject {
 
 type Query = (&'static str, fn(&Connection, &Subject) -> bool);
 
-const QUERIES: [Query; 15] = [
+const QUERIES: [Query; 16] = [
+    ("hidden interviews", |db, s| query::applicant::hidden_interviews(db, s.candidate).is_ok()),
     ("tasks of an interviewer", |db, s| query::task::pending(db, s.interviewer).is_ok()),
     ("calendar", |db, s| query::appointment::ahead(db, s.interviewer, Time(0), ALL).is_ok()),
     ("own ratings", |db, s| query::scorecard::rated_by(db, s.interviewer, ALL).is_ok()),
@@ -81,7 +82,9 @@ async fn a_query_about_one_person_or_position_does_not_grow_with_the_organisatio
     let (manager, positions) = (growth[QUERIES.len()], growth[QUERIES.len() + 1]);
     assert!(positions > SLACK_BYTES, "the measure misses a scan of a small table: {positions}");
     assert!(manager <= positions + SLACK_BYTES, "tasks of a manager: {manager} bytes more");
-    let named = QUERIES.iter().map(|(name, _)| name).zip(growth);
-    let grown: Vec<_> = named.filter(|(_, bytes)| *bytes > SLACK_BYTES).collect();
-    assert!(grown.is_empty(), "bytes more at 4,200 interviews than at 600: {grown:?}");
+    // A scan reads seven times as much. A search reads a level or two more of each B-tree, which
+    // is several pages where rows are as long as reports.
+    let named = QUERIES.iter().map(|(name, _)| name).zip(small.iter().zip(&large));
+    let grown: Vec<_> = named.filter(|(_, (s, l))| **l > **s + **s / 4 + SLACK_BYTES).collect();
+    assert!(grown.is_empty(), "bytes at 600 and at 4,200 interviews: {grown:?}");
 }
