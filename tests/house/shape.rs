@@ -118,6 +118,7 @@ pub(crate) fn check_leftovers(code: &Code) -> Vec<Violation> {
                 "tests/house.rs",
                 "tests/bench/failover.rs",
                 "tests/bench/keys.rs",
+                "tests/bench/reads.rs",
                 "tests/bench/rooms/main.rs",
                 "tests/bench/spine.rs",
             ];

@@ -42,7 +42,7 @@ fn session() -> Session {
     }
 }
 
-fn person(password_hash: Option<String>) -> Box<NewPerson> {
+pub(super) fn person(password_hash: Option<String>) -> Box<NewPerson> {
     Box::new(NewPerson {
         id: id(1),
         email: Email::parse("email", "ada@example.org").unwrap(),
@@ -461,8 +461,7 @@ fn every_command_is_read_as_it_was_written() {
     commands.push(Command::KeepMinute(Box::new(minute())));
     commands.extend(super::imports::commands());
     commands.push(change(Some(Email::parse("email", "ada.l@example.org").unwrap())));
-    commands.extend(kind_commands().into_iter().chain(super::access::commands()));
-    commands.push(super::hiring::batch(person(None)));
+    commands.extend([kind_commands(), super::access::commands(), super::hiring::batch()].concat());
     let places: BTreeSet<usize> = commands.iter().map(place).collect();
     assert!(places.into_iter().eq(0..=93), "one of each command at least");
     let once = Once { scope: text("person:1"), key: text("k"), fingerprint: "0f".repeat(32) };

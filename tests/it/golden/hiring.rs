@@ -1,13 +1,13 @@
 //! Samples of what people do who hire.
 
 use greenroom::domain::appointment::Appointment;
-use greenroom::domain::command::{Batch, Command, Delivery, Hire, NewPerson, Rate, Visit};
+use greenroom::domain::command::{Batch, Command, Delivery, Hire, Rate, Visit};
 use greenroom::domain::kit::Kit;
 use greenroom::domain::position::{PinnedKit, Position, Round};
 use greenroom::domain::scorecard::{CardPatch, Outcome, RatingPatch, Recommendation};
 use greenroom::domain::visit::{Adjustments, Demographics, Ethnicity, Sex};
 
-use super::commands::{AT, text};
+use super::commands::{AT, person, text};
 use super::id;
 
 /// The first place of these among all commands.
@@ -62,11 +62,13 @@ pub(super) fn commands(kit: Kit) -> Vec<Command> {
 }
 
 /// A new account that enters a position.
-pub(super) fn batch(person: Box<NewPerson>) -> Command {
+pub(super) fn batch() -> Vec<Command> {
+    let person = person(None);
     let hire = |step| Command::Hire(Box::new(step));
     let main = hire(Hire::Enter { position: id(9), people: vec![person.id] });
     let after = vec![hire(Hire::Send { deliveries: vec![call()] })];
-    Command::Batch(Box::new(Batch { before: vec![Command::AddPerson { person }], main, after }))
+    let before = vec![Command::AddPerson { person }];
+    vec![Command::Batch(Box::new(Batch { before, main, after }))]
 }
 
 fn call() -> Delivery {
