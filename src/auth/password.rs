@@ -263,6 +263,8 @@ fn stem(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use argon2::password_hash::PasswordHasher;
+
     use super::*;
     use crate::pool::{Asker, Network, Who};
     use std::pin::pin;
