@@ -26,6 +26,7 @@ mod privacy;
 mod releases;
 mod replaced;
 mod rooms;
+mod scale;
 mod service;
 mod speech;
 mod store;
