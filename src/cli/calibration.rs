@@ -267,7 +267,7 @@ pub(super) fn read(path: &Path) -> Result<(Weights, String), Error> {
     let wrong = |why: String| {
         Error::refused(format!("{} is not a calibration", path.display()))
             .why(why)
-            .next("`greenroom calibration show core-10` prints one to begin with")
+            .next("`greenroom calibration show core-11` prints one to begin with")
     };
     let mut text = String::new();
     let file = File::open(path).map_err(|error| wrong(error.to_string()))?;
@@ -387,7 +387,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("own.toml");
         let core = crate::insight::calibration::built_in::NEWEST;
-        std::fs::write(&path, core.replace("\"core-10\"", "\"own-1\"")).unwrap();
+        std::fs::write(&path, core.replace("\"core-11\"", "\"own-1\"")).unwrap();
         check(&path, false).unwrap();
         std::fs::write(&path, core.replacen("weight = 100", "weight = 900", 1)).unwrap();
         let error = check(&path, false).unwrap_err();

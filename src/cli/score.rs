@@ -16,9 +16,11 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use crate::api::practice::reading;
+use crate::config::kits;
 use crate::domain::analysis::Analysis;
+use crate::domain::kit::Kit;
 use crate::http::chat::{Chat, Endpoint};
-use crate::insight::{Engine, LINE_BYTES_MAX, score_line};
+use crate::insight::{Engine, LINE_BYTES_MAX, score_line_with};
 
 use super::calibration;
 use super::exit::Error;
@@ -39,6 +41,12 @@ pub struct Args {
     /// The name of that model
     #[arg(long, value_name = "NAME", requires = "model")]
     model_name: Option<String>,
+}
+
+/// What scores a line.
+struct Scorer {
+    engine: Engine,
+    kits: Vec<Kit>,
 }
 
 /// A language model that reads answers, for measuring how right it is.
@@ -97,12 +105,13 @@ fn run_all(args: &Args) -> Result<(), Error> {
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
         engine = engine.reading_by(&text).map_err(wrong)?;
     }
+    let scorer = Scorer::new(engine);
     let stdin = io::stdin().lock();
     if stdin.is_terminal() {
         note("reading answers from the keyboard: one JSON object a line, Ctrl-D at the end");
     }
     let reader = Reader::open(args)?;
-    match stream(&engine, reader.as_ref(), stdin, io::stdout().lock()) {
+    match stream(&scorer, reader.as_ref(), stdin, io::stdout().lock()) {
         Ok(Count { bad: 0, .. }) => Ok(()),
         Ok(Count { lines, bad }) => {
             let what = format!("{bad} of {lines} lines could not be scored");
@@ -116,7 +125,7 @@ fn run_all(args: &Args) -> Result<(), Error> {
 }
 
 fn stream(
-    engine: &Engine,
+    scorer: &Scorer,
     reader: Option<&Reader>,
     input: impl Read,
     output: impl Write,
@@ -133,7 +142,7 @@ fn stream(
         if count.lines == 0 && lines[0].starts_with(BYTE_ORDER_MARK) {
             lines[0].drain(..BYTE_ORDER_MARK.len());
         }
-        for ((result, good), line) in score_all(engine, &lines).into_iter().zip(&lines) {
+        for ((result, good), line) in score_all(scorer, &lines).into_iter().zip(&lines) {
             let result = match reader {
                 Some(reader) if good => reader.read(line, result),
                 _ => result,
@@ -153,14 +162,14 @@ fn stream(
 }
 
 /// The results of some lines in their order, from all cores.
-fn score_all(engine: &Engine, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
+fn score_all(scorer: &Scorer, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     // Each takes the next line when it is free: answers differ tenfold in length.
     let next = AtomicUsize::new(0);
     let score = || {
-        let engine = engine.clone();
+        let engine = scorer.engine.clone();
         let all = iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        let own = all.map_while(|at| Some((at, score_line(&engine, lines.get(at)?))));
+        let own = all.map_while(|at| Some((at, scorer.score(&engine, lines.get(at)?))));
         own.collect::<Vec<_>>()
     };
     let mut results = thread::scope(|scope| {
@@ -173,6 +182,16 @@ fn score_all(engine: &Engine, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
     });
     results.sort_unstable_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, result)| result).collect()
+}
+
+impl Scorer {
+    fn new(engine: Engine) -> Scorer {
+        Scorer { engine, kits: kits::built_in() }
+    }
+
+    fn score(&self, engine: &Engine, line: &[u8]) -> (String, bool) {
+        score_line_with(&self.kits, line, |input| engine.analyse(input))
+    }
 }
 
 impl Reader {
@@ -273,7 +292,8 @@ mod tests {
 
     fn scored(input: &[u8]) -> (Vec<serde_json::Value>, Count) {
         let mut output = Vec::new();
-        let count = stream(&Engine::built_in(), None, input, &mut output).expect("memory");
+        let count =
+            stream(&Scorer::new(Engine::built_in()), None, input, &mut output).expect("memory");
         let text = String::from_utf8(output).expect("UTF-8");
         let lines = text.lines().map(|line| serde_json::from_str(line).expect("JSON"));
         (lines.collect(), count)
@@ -361,7 +381,7 @@ mod tests {
         let pieces = [one, two, "\"d\"}\n".into()].map(String::into_bytes).to_vec();
         let input = Waiting { pieces, written: Rc::clone(&written), lines_before };
         let lines_before = Rc::clone(&input.lines_before);
-        stream(&Engine::built_in(), None, input, Shared(written)).expect("memory");
+        stream(&Scorer::new(Engine::built_in()), None, input, Shared(written)).expect("memory");
         assert_eq!(*lines_before.borrow(), [0, 1, 3, 4]);
     }
 
@@ -376,7 +396,7 @@ mod tests {
                 Ok(())
             }
         }
-        let broken = stream(&Engine::built_in(), None, good("a").as_bytes(), Gone);
+        let broken = stream(&Scorer::new(Engine::built_in()), None, good("a").as_bytes(), Gone);
         assert!(matches!(broken, Err(Broken::Output(_))), "{broken:?}");
     }
 

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+use super::content::Content;
 use super::id::AnswerId;
 use super::number::Milli;
 
@@ -316,6 +317,9 @@ pub struct Analysis {
     pub drivers: Vec<Driver>,
     /// Whether the question was answered.
     pub answered: Answered,
+    /// What it says, checked against the question's rubric; none in results of older engines.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub content: Option<Content>,
     /// Statements that do not fit together.
     pub conflicts: Vec<Conflict>,
     /// What to do better.

@@ -6,6 +6,7 @@ mod warnings;
 use serde::{Deserialize, Serialize};
 
 use super::analysis::Asks;
+use super::content::Rubric;
 use super::limit;
 use super::refusal::FieldError;
 use super::text;
@@ -25,7 +26,7 @@ pub struct Competency {
 }
 
 /// One question of a kit.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KitQuestion {
     /// Stable within the kit.
@@ -37,6 +38,19 @@ pub struct KitQuestion {
     /// What a strong answer contains.
     #[serde(default)]
     pub looks_for: Vec<String>,
+    /// A follow-up question for each point of `looks_for`. This and the next three fields are left
+    /// out when empty, because schema versions below [`super::level::RUBRICS`] refuse them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub follow_ups: Vec<String>,
+    /// An example of a strong answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub example: Option<String>,
+    /// A correct answer, if the question is factual.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// Statements that a sound answer does not make.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub red_flags: Vec<String>,
     /// Words that an answer to it is about.
     #[serde(default)]
     pub focus: Vec<String>,
@@ -76,6 +90,47 @@ pub struct Kit {
     pub competencies: Vec<Competency>,
     /// What is asked.
     pub questions: Vec<KitQuestion>,
+}
+
+impl KitQuestion {
+    /// What its answers are checked against.
+    pub fn rubric(&self) -> Rubric {
+        let KitQuestion { looks_for, reference, red_flags, .. } = self.clone();
+        Rubric { looks_for, reference, red_flags }
+    }
+
+    /// The follow-up question for a point. None if the two lists differ in length: a client that
+    /// knows only `looks_for` may have changed it, and the pairs would then be wrong.
+    pub fn follow_up(&self, point: usize) -> Option<&str> {
+        let is_paired = self.follow_ups.len() == self.looks_for.len();
+        self.follow_ups.get(point).filter(|_| is_paired).map(String::as_str)
+    }
+
+    /// The rubric fields beyond `looks_for`: name, texts, most texts, most bytes of each.
+    fn rubric_fields(&self) -> [(&'static str, &[String], usize, usize); 4] {
+        let bytes = limit::QUESTION_BYTES_MAX;
+        [
+            ("follow_ups", &self.follow_ups, limit::CONTENT_POINTS_MAX, bytes),
+            ("example", self.example.as_slice(), 1, limit::EXAMPLE_BYTES_MAX),
+            ("reference", self.reference.as_slice(), 1, bytes),
+            ("red_flags", &self.red_flags, limit::RED_FLAGS_MAX, bytes),
+        ]
+    }
+
+    fn rubric_errors(&self, n: usize) -> Vec<FieldError> {
+        let mut errors = Vec::new();
+        for (name, texts, most, bytes_max) in self.rubric_fields() {
+            let field = format!("questions[{n}].{name}");
+            if texts.len() > most {
+                errors.push(text::wrong(&field, format!("at most {most}")));
+            }
+            for (m, text) in texts.iter().enumerate().take(most) {
+                let field = if most == 1 { field.clone() } else { format!("{field}[{m}]") };
+                errors.extend(text::prose(&field, text, bytes_max).err());
+            }
+        }
+        errors
+    }
 }
 
 impl Kit {
@@ -143,12 +198,19 @@ impl Kit {
             let detail = format!("must be 1 to {}", limit::QUESTIONS_AT_START_MAX);
             note(Err(text::wrong("questions", detail)));
         }
+        wrong.extend(self.questions.iter().enumerate().flat_map(|(n, one)| one.rubric_errors(n)));
         if wrong.is_empty() { Ok(()) } else { Err(wrong) }
     }
 
     /// Whether it says something that data below [`super::level::HIRING`] have no place for.
     pub fn has_probes(&self) -> bool {
         self.questions.iter().any(|one| !one.probes.is_empty() || one.minutes.is_some())
+    }
+
+    /// Whether it has fields that schema versions below [`super::level::RUBRICS`] refuse.
+    pub fn has_rubrics(&self) -> bool {
+        let mut fields = self.questions.iter().flat_map(KitQuestion::rubric_fields);
+        fields.any(|(_, texts, ..)| !texts.is_empty())
     }
 
     /// Whether it says what a question asks for: data below [`super::level::KINDS`] have no place

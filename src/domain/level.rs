@@ -4,6 +4,7 @@
 //! that cannot read it.
 
 use super::command::{Command, Hire, Witnessed};
+use super::kit::Kit;
 use super::person::Role;
 use super::room::Act;
 
@@ -50,6 +51,9 @@ pub const KINDS: u32 = 14;
 /// that keeps the scorecards of erased interviewers.
 pub const ACCESS: u32 = 15;
 
+/// The schema version that stores rubrics in kits, and `content` in the analyses of answers.
+pub const RUBRICS: u32 = 16;
+
 /// The level at which a command came into being.
 pub fn needed_by(command: &Command) -> u32 {
     // Without a catch-all: a new command does not compile until somebody has said its level.
@@ -57,13 +61,16 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::AddPerson { person } if person.role == Role::Service => KEYS,
         Command::ChangePerson { email: Some(_), .. } => OPERATIONS,
         Command::ChangePerson { role: Some(Role::Service), .. } => KEYS,
+        Command::PutKit { kit } if kit.has_rubrics() => RUBRICS,
+        Command::CreateInterview { kit: Some(pinned), .. } if pinned.kit.has_rubrics() => RUBRICS,
+        Command::Hire(step) if pins(step, Kit::has_rubrics) => RUBRICS,
         Command::PutKit { kit } if kit.has_kinds() => KINDS,
         Command::CreateInterview { questions, .. }
             if questions.iter().any(|one| one.asks.is_some()) =>
         {
             KINDS
         }
-        Command::Hire(step) if pins_kinds(step) => KINDS,
+        Command::Hire(step) if pins(step, Kit::has_kinds) => KINDS,
         Command::PutKit { kit } if kit.has_probes() => HIRING,
         Command::PutKit { kit } if kit.practice => LOCKS,
         Command::CreateInterview { kit: Some(_), .. } => HIRING,
@@ -118,14 +125,15 @@ pub fn needed_by(command: &Command) -> u32 {
     }
 }
 
-/// Whether a position comes to go by a kit that says what its questions ask for.
-fn pins_kinds(step: &Hire) -> bool {
-    matches!(step, Hire::Keep { kit: Some(pinned), .. } if pinned.kit.has_kinds())
+/// Whether a step pins a kit with this property to a position.
+fn pins(step: &Hire, has: fn(&Kit) -> bool) -> bool {
+    matches!(step, Hire::Keep { kit: Some(pinned), .. } if has(&pinned.kit))
 }
 
 /// The level at which an act in a room came into being.
 fn needed_by_act(act: &Act) -> u32 {
     match act {
+        Act::Answer { analysis: Some(analysis), .. } if analysis.content.is_some() => RUBRICS,
         Act::Skip { .. } | Act::Lapse { .. } => TURNS,
         Act::Next { .. } => DOORS,
         Act::Say { spoken: Some(_), .. } | Act::Correct { .. } => SPEECH,
@@ -140,6 +148,18 @@ fn needed_by_act(act: &Act) -> u32 {
         | Act::RemoveMember { .. }
         | Act::ReportReady { .. } => 1,
     }
+}
+
+/// A kit without the fields that a state of this schema version does not store.
+pub fn storable(mut kit: Kit, level: u32) -> Kit {
+    for question in &mut kit.questions {
+        if level < RUBRICS {
+            (question.example, question.reference) = (None, None);
+            (question.follow_ups, question.red_flags) = (Vec::new(), Vec::new());
+        }
+        question.asks.take_if(|_| level < KINDS);
+    }
+    kit
 }
 
 /// What is said where a command needs more than the state has.

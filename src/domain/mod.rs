@@ -15,6 +15,7 @@ pub mod text;
 
 pub mod analysis;
 pub mod career;
+pub mod content;
 pub mod file;
 pub mod kit;
 pub mod minute;

@@ -27,6 +27,7 @@ use crate::room::answer::Analyst;
 use crate::room::calibrations::Calibrations;
 use crate::room::desk::Desk;
 use crate::room::hub::{Hub, Rules};
+use crate::room::rubrics::Rubrics;
 use crate::speech;
 use crate::store::Fault;
 use crate::store::directory::Directory;
@@ -215,6 +216,7 @@ impl App {
             replica: parts.replica.clone(),
             desk: Desk::new(parts.replica.clone()),
             calibrations: Calibrations::new(Engine::clone(&parts.engine)),
+            rubrics: Rubrics::new(&parts.kits, &parts.bank),
             metrics: parts.metrics.clone(),
         };
         let (node, metrics) = (parts.replica.node(), parts.metrics.clone());

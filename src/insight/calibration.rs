@@ -11,6 +11,7 @@
 
 pub mod built_in;
 mod check;
+mod content;
 pub mod drift;
 pub mod golden;
 mod modes;
@@ -51,6 +52,9 @@ struct File {
     /// A list of modes in the binary, by its name; own modes stand beside it or in its place.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     modes: Option<String>,
+    /// Without it, what an answer says does not count in its score.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    content: Option<content::Weights>,
     signal: Vec<Weight>,
     #[serde(default)]
     mode: Vec<Overlay>,

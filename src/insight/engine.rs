@@ -7,18 +7,20 @@ use serde::Deserialize;
 
 use super::calibration::{Calibration, Weighed, built_in};
 use super::conflicts::{Kept, Later, Ledger};
+use super::content::{ContentTask, Subject};
 use super::effort::Stop;
 use super::learned::{Grade, Learned, Read};
 use super::lexicon::{Bits, Lexicon};
 use super::profile::skills::Skills;
 use super::signals::{self, Measured, Reading, Rules};
 use super::text::Document;
-use super::{anchors, conflicts, hints};
+use super::{anchors, conflicts, hints, language};
 use crate::domain::analysis::{
     Analysis, Answered, AnsweredLabel, Asks, Conflict, SIGNAL_NAMES, Status, TimedWord,
     UNMETERED_SIGNAL_NAMES,
 };
 use crate::domain::career::Career;
+use crate::domain::content::Rubric;
 use crate::domain::limit;
 use crate::domain::number::Milli;
 
@@ -51,6 +53,9 @@ pub struct AnswerInput {
     pub earlier: Option<Vec<String>>,
     /// The job description: its terms are quoted as evidence of relevance and move no value.
     pub job_description: Option<String>,
+    /// What the answer's content is checked against.
+    #[serde(default)]
+    pub rubric: Rubric,
 }
 
 /// Word lists and weights, ready for use; cheap to share, never changed.
@@ -73,6 +78,8 @@ const DISTINCT_PERCENT_MIN: usize = 25;
 /// At least this many of a hundred words must stand in the answers that were learned from: in
 /// English of any subject most do, in keyboard noise next to none.
 const KNOWN_PERCENT_MIN: usize = 40;
+
+const NOT_ENGLISH: &str = "The text cannot be read as English sentences.";
 
 impl Engine {
     /// The engine with the newest calibration.
@@ -181,10 +188,19 @@ impl Engine {
         for (name, signal) in &mut signals {
             anchors::describe(name, signal);
         }
-        let because = insufficient_because(self.learned(), &whole, &input.answer);
+        let is_foreign = language::is_foreign(&reading.document);
+        let subject = whole.subject(lexicon, input);
+        let content = if is_foreign { subject.unchecked() } else { subject.check() };
+        let weighs_content = self.calibration.weighs_content();
+        let is_checked = weighs_content && content.has_reference && content.score.is_some();
+        let because = match is_foreign && weighs_content {
+            true => Some(NOT_ENGLISH.to_owned()),
+            false => insufficient_because(self.learned(), &whole, &input.answer, is_checked),
+        };
         let scored = because.is_none();
         let weighed = self.weigh(&self.learned().grade(read), input.mode.as_deref());
-        let answered = self.answered(&whole);
+        let weighed = self.calibration.with_content(weighed, &content);
+        let answered = if is_foreign { Answered::default() } else { self.answered(&whole) };
         let sentences = signals::label_sentences(reading, &read.labels);
         let (mut conflicts, compared) = conflicts::find(lexicon, &self.kept, reading, input);
         if let (Some(cv), Some(career), false) = (&input.cv, &input.career, conflicts.is_empty()) {
@@ -194,6 +210,11 @@ impl Engine {
         let mut hints = hints::give(reading, self.learned(), read, &sentences, question.as_ref());
         if !compared && conflicts.len() < limit::CONFLICTS_MAX {
             hints::add_uncompared(&mut hints);
+        }
+        if is_foreign {
+            hints = vec![hints::not_english()];
+        } else if input.rubric.looks_for.len() > limit::CONTENT_POINTS_MAX {
+            hints::add_unchecked_points(&mut hints);
         }
         Analysis {
             id: None,
@@ -207,10 +228,22 @@ impl Engine {
             sentences,
             drivers: if scored { weighed.drivers } else { Vec::new() },
             answered,
+            content: Some(content),
             conflicts,
             hints,
             insufficient_because: because,
         }
+    }
+
+    /// The work for the content model on this answer; `None` if there is nothing to check.
+    pub fn content_task(&self, input: &AnswerInput) -> Option<ContentTask> {
+        let lexicon = &self.call().lexicon;
+        let whole = Whole::of(self.learned(), lexicon, input);
+        if language::is_foreign(&whole.reading.document) {
+            return None;
+        }
+        let form = self.weigh(&self.learned().grade(&whole.read), None).score;
+        ContentTask::new(&whole.subject(lexicon, input), form)
     }
 
     /// Whether the question was answered, as far as that can be told.
@@ -274,6 +307,12 @@ impl Whole {
         Whole { question, reading, read }
     }
 
+    fn subject<'a>(&'a self, lexicon: &'a Lexicon, input: &'a AnswerInput) -> Subject<'a> {
+        let (question, answer) = (self.question.as_ref(), &self.reading.document);
+        let (rubric, declared, asks) = (&input.rubric, input.asks, self.read.asks);
+        Subject { lexicon, rubric, question, answer, declared, asks }
+    }
+
     fn measured<'a>(&'a self, engine: &'a Engine) -> Measured<'a> {
         let Whole { question, reading, read } = self;
         let learned = engine.learned();
@@ -286,11 +325,18 @@ impl Whole {
     }
 }
 
-/// Why no score can be given, or nothing.
-fn insufficient_because(learned: &Learned, whole: &Whole, text: &str) -> Option<String> {
+/// Why no score can be given, or nothing. An answer that `is_checked` against a reference may be
+/// short, and full of technical terms that the models do not know.
+fn insufficient_because(
+    learned: &Learned,
+    whole: &Whole,
+    text: &str,
+    is_checked: bool,
+) -> Option<String> {
     let tokens = &whole.reading.document.tokens;
     let fresh: Vec<_> = tokens.iter().filter(|token| !token.repeated).collect();
     let least = match (&whole.question, whole.read.asks) {
+        _ if is_checked => 1,
         (None, _) => WORDS_UNASKED_MIN,
         (Some(_), Asks::Fact) => 1,
         (Some(_), _) => hints::WORDS_MIN,
@@ -315,8 +361,11 @@ fn insufficient_because(learned: &Learned, whole: &Whole, text: &str) -> Option<
         return Some("The answer says the same few words again and again.".to_owned());
     }
     let known = fresh.iter().filter(|token| learned.knows(token.stem) && !token.number).count();
-    if known * 100 < fresh.len() * KNOWN_PERCENT_MIN && fresh.len() >= hints::WORDS_MIN {
-        return Some("The text cannot be read as English sentences.".to_owned());
+    if known * 100 < fresh.len() * KNOWN_PERCENT_MIN
+        && fresh.len() >= hints::WORDS_MIN
+        && !is_checked
+    {
+        return Some(NOT_ENGLISH.to_owned());
     }
     None
 }

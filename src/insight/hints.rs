@@ -11,6 +11,7 @@ use super::lexicon::{Bits, List};
 use super::signals::Reading;
 use super::text::{Document, Mark, cut};
 use crate::domain::analysis::{Asks, Hint, Sentence, Star};
+use crate::domain::limit;
 
 /// Fewer words than this carry no answer that could be compared, unless a fact was asked for.
 pub(super) const WORDS_MIN: usize = 8;
@@ -214,6 +215,22 @@ pub(super) fn add_uncompared(hints: &mut Vec<Hint>) {
         answers, so a conflict may be missing here.";
     hints.truncate(HINTS_MAX - 1);
     hints.push(hint("conflicts.uncompared", text, None));
+}
+
+/// The only hint for a text that the engine cannot read.
+pub(super) fn not_english() -> Hint {
+    let text = "Content not checked: not English. Answer in English to get feedback.";
+    hint("content.not_english", text, None)
+}
+
+/// Reports that a kit's question has more points than are checked.
+pub(super) fn add_unchecked_points(hints: &mut Vec<Hint>) {
+    let text = format!(
+        "Only the first {} points of this question's rubric are listed and checked.",
+        limit::CONTENT_POINTS_MAX
+    );
+    hints.truncate(HINTS_MAX - 1);
+    hints.push(hint("content.too_many_points", &text, None));
 }
 
 fn hint(code: &str, text: &str, place: Place) -> Hint {

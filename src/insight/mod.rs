@@ -7,6 +7,7 @@
 //! would help, `engine` puts it together. `score_line` is the engine as a line protocol, `report`
 //! sums an interview up, `readiness` a person's practices, `coach` hints while somebody answers and
 //! the next question.
+//! `content` checks what an answer says against its question's rubric.
 //! `effort` counts what a call costs and ends it. `agreement` says how alike people rate.
 //!
 //! **Invariant:** pure functions of their input and the calibration: no clock, no randomness, no
@@ -20,6 +21,7 @@ pub mod calibration;
 mod career;
 pub mod coach;
 mod conflicts;
+mod content;
 pub mod coverage;
 mod dates;
 mod effort;
@@ -27,6 +29,7 @@ mod engine;
 mod hints;
 mod index;
 pub mod interviewer;
+mod language;
 mod learned;
 mod lexicon;
 pub mod profile;
@@ -40,7 +43,8 @@ mod text;
 pub use calibration::{Calibration, CalibrationError, FILE_BYTES_MAX, Mode};
 pub use career::lab as careers;
 pub use conflicts::{Entry, Ledger};
+pub use content::{ContentTask, Verdict};
 pub use effort::Stop;
 pub use engine::{AnswerInput, Engine};
 pub use learned::lab;
-pub use score_line::{LINE_BYTES_MAX, score_line};
+pub use score_line::{LINE_BYTES_MAX, score_line, score_line_with};

@@ -9,7 +9,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::engine::{AnswerInput, Engine};
-use crate::domain::analysis::{Asks, TimedWord};
+use crate::domain::analysis::{Analysis, Asks, TimedWord};
+use crate::domain::content::Rubric;
+use crate::domain::kit::{Kit, KitQuestion};
 use crate::domain::number::Milli;
 
 /// A line holds at most this many bytes: an hour of speech with its word times is half of it.
@@ -29,6 +31,11 @@ struct Line<Id> {
     cv: Option<String>,
     earlier: Option<Vec<String>>,
     job_description: Option<String>,
+    looks_for: Option<Vec<String>>,
+    reference: Option<String>,
+    red_flags: Option<Vec<String>>,
+    kit_id: Option<String>,
+    question_id: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -52,10 +59,18 @@ const SECONDS_MAX: Milli = Milli::whole(86_400);
 /// Scores one line; the flag says whether the line was taken. Of one that is too long the beginning
 /// is enough.
 pub fn score_line(engine: &Engine, line: impl AsRef<[u8]>) -> (String, bool) {
-    let line = line.as_ref();
-    match text(line).and_then(read::<Box<RawValue>>) {
+    score_line_with(&[], line.as_ref(), |input| engine.analyse(input))
+}
+
+/// [`score_line`] with the kits that `kit_id` may name, and any way to analyse an answer.
+pub fn score_line_with(
+    kits: &[Kit],
+    line: &[u8],
+    analyse: impl FnOnce(&AnswerInput) -> Analysis,
+) -> (String, bool) {
+    match text(line).and_then(|text| read::<Box<RawValue>>(kits, text)) {
         Ok((id, input)) => {
-            let body = json(&engine.analyse(&input));
+            let body = json(&analyse(&input));
             // Both are whole JSON values; the object's brace makes room for the id in front.
             (format!("{{\"id\":{id},{}", &body[1..]), true)
         }
@@ -82,7 +97,10 @@ fn text(line: &[u8]) -> Result<&str, String> {
     }
 }
 
-pub(super) fn read<Id: DeserializeOwned>(line: &str) -> Result<(Id, AnswerInput), String> {
+pub(super) fn read<Id: DeserializeOwned>(
+    kits: &[Kit],
+    line: &str,
+) -> Result<(Id, AnswerInput), String> {
     let line: Line<Id> = serde_json::from_str(line).map_err(|error| error.to_string())?;
     let texts = [&line.question, &line.role, &line.mode, &line.cv, &line.job_description];
     let texts = texts.into_iter().flatten().chain([&line.answer]);
@@ -100,9 +118,18 @@ pub(super) fn read<Id: DeserializeOwned>(line: &str) -> Result<(Id, AnswerInput)
         }
         clock = *start;
     }
+    let planned = kit_question(kits, line.kit_id.as_deref(), line.question_id.as_deref())?;
+    let of_kit = planned.map(KitQuestion::rubric).unwrap_or_default();
+    let rubric = Rubric {
+        looks_for: line.looks_for.unwrap_or(of_kit.looks_for),
+        reference: line.reference.or(of_kit.reference),
+        red_flags: line.red_flags.unwrap_or(of_kit.red_flags),
+    };
+    rubric.check().map_err(|error| format!("{}: {}", error.field, error.detail))?;
     let input = AnswerInput {
-        question: line.question,
-        asks: line.asks,
+        question: line.question.or_else(|| planned.map(|question| question.text.clone())),
+        asks: line.asks.or(planned.and_then(|question| question.asks)),
+        rubric,
         answer: line.answer,
         role: line.role,
         mode: line.mode,
@@ -115,6 +142,28 @@ pub(super) fn read<Id: DeserializeOwned>(line: &str) -> Result<(Id, AnswerInput)
         spoken: false,
     };
     Ok((line.id, input))
+}
+
+/// The question that a line names, if it names one.
+fn kit_question<'a>(
+    kits: &'a [Kit],
+    kit_id: Option<&str>,
+    question_id: Option<&str>,
+) -> Result<Option<&'a KitQuestion>, String> {
+    let (kit_id, question_id) = match (kit_id, question_id) {
+        (None, None) => return Ok(None),
+        (Some(kit_id), Some(question_id)) => (kit_id, question_id),
+        _ => return Err("kit_id and question_id go together; send both or neither".to_owned()),
+    };
+    let Some(kit) = kits.iter().find(|kit| kit.id == kit_id) else {
+        let known: Vec<&str> = kits.iter().map(|kit| kit.id.as_str()).collect();
+        return Err(format!("kit_id names no built-in kit; use one of: {}", known.join(", ")));
+    };
+    let found = kit.questions.iter().find(|question| question.id == question_id);
+    found.map(Some).ok_or_else(|| {
+        let known: Vec<&str> = kit.questions.iter().map(|one| one.id.as_str()).collect();
+        format!("question_id names no question of {kit_id}; use one of: {}", known.join(", "))
+    })
 }
 
 /// The id of a line that is refused, if it stands before what cannot be read.

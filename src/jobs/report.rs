@@ -145,8 +145,8 @@ struct Rows {
 fn kit(db: &query::Connection, kits: &[Kit], room: &Room) -> Result<Option<Kit>, Fault> {
     let Some(id) = &room.plan.kit_id else { return Ok(None) };
     match kits.iter().find(|kit| kit.id == *id) {
-        Some(kit) => Ok(Some(kit.clone())),
-        None => own_kit(db, id, room.plan.owner),
+        Some(kit) if query::kit::newest_version(db, id)?.is_none() => Ok(Some(kit.clone())),
+        _ => own_kit(db, id, room.plan.owner),
     }
 }
 

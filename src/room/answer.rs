@@ -6,8 +6,10 @@ use std::time::Instant;
 
 use crate::cluster::{Replica, fresh};
 use crate::domain::analysis::{Analysis, Asks, TimedWord};
+use crate::domain::content::Rubric;
 use crate::domain::id::{AnswerId, NoteId, PersonId, QuestionId};
 use crate::domain::interview::Kind;
+use crate::domain::level::RUBRICS;
 use crate::domain::limit;
 use crate::domain::number::Milli;
 use crate::domain::refusal::Refusal;
@@ -19,6 +21,7 @@ use crate::telemetry::metrics::Metrics;
 use super::calibrations::{Calibrations, effective_mode};
 use super::desk::Desk;
 use super::protocol::Wish;
+use super::rubrics::Rubrics;
 
 /// What it takes to analyse an answer.
 #[derive(Clone)]
@@ -29,6 +32,8 @@ pub struct Analyst {
     pub desk: Desk,
     /// The engine that reads answers, whole ones and begun ones.
     pub calibrations: Calibrations,
+    /// What answers are checked against.
+    pub rubrics: Rubrics,
     /// Where analyses are timed.
     pub metrics: Arc<Metrics>,
 }
@@ -75,6 +80,9 @@ pub fn simple(wish: Wish) -> Result<Act, Draft> {
     })
 }
 
+/// The engine's input, the engine, and whether the state stores `content`.
+type Prepared = (Result<AnswerInput, Refusal>, Engine, bool);
+
 /// What is kept of an answer, with what the engine says of it.
 type Analysed = (String, Option<Vec<TimedWord>>, Option<Milli>, Analysis);
 
@@ -94,6 +102,7 @@ impl Analyst {
         room::decide(room, Some(by), &act).map_err(Unfit::Refused)?;
         let (calibrations, metrics) = (self.calibrations.clone(), self.metrics.clone());
         let brief = Brief::of(room, by, question_id);
+        let (rubrics, plan) = (self.rubrics.clone(), room.plan.clone());
         let read = move |db: &query::Connection| {
             let (text, words) = match text {
                 Some(text) => (text, words),
@@ -107,14 +116,21 @@ impl Analyst {
                 && query::visit::adjustments(db, brief.interview, by)?.no_delivery;
             let spoken = words.is_some();
             let (words, duration_s) = if silent { (None, None) } else { (words, duration_s) };
+            // Below this schema version the cluster may have nodes that do not store `content`.
+            let stores_content = query::level::current(db)? >= RUBRICS;
+            let rubric = match stores_content {
+                true => rubrics.find(db, &plan, &brief.question)?,
+                false => Rubric::default(),
+            };
             let input = input(db, brief, text, words, duration_s)?;
-            let input = input.map(|input| AnswerInput { spoken, ..input });
-            Ok((input, calibrations.in_force(db)?))
+            let input = input.map(|input| AnswerInput { spoken, rubric, ..input });
+            Ok((input, calibrations.in_force(db)?, stores_content))
         };
-        let work = move |(input, engine): (Result<AnswerInput, Refusal>, Engine), stop: &Stop| {
+        let work = move |(input, engine, stores_content): Prepared, stop: &Stop| {
             let input = input?;
             let began = Instant::now();
-            let analysis = engine.until(stop).analyse(&input);
+            let mut analysis = engine.until(stop).analyse(&input);
+            analysis.content.take_if(|_| !stores_content);
             metrics.analysis.observe(began.elapsed().as_secs_f64());
             Ok((input.answer, input.words, input.duration_s, analysis))
         };
@@ -172,6 +188,7 @@ fn input(
         job_description: filled(context.job_description),
         earlier: Some(earlier),
         spoken: false,
+        rubric: Rubric::default(),
     }))
 }
 

@@ -10,6 +10,7 @@ pub mod view;
 pub mod answer;
 pub mod calibrations;
 pub mod desk;
+pub mod rubrics;
 
 mod catch_up;
 mod live;

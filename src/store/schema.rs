@@ -142,6 +142,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0015_access.down.sql")),
         about: "replaceable guest links, shares that end with their token, deleting kits",
     },
+    Migration {
+        name: "0016_rubrics",
+        sql: include_str!("../../migrations/state/0016_rubrics.sql"),
+        down: Some(include_str!("../../migrations/state/0016_rubrics.down.sql")),
+        about: "rubrics in kits, and the content check of answers",
+    },
 ];
 
 /// How many of the journal's migrations the last release at each level knew, from level 1 on: as

@@ -201,17 +201,17 @@ test('interviewers see their side of a live interview, with the questions to loo
 
 test('an admin takes a calibration in, sees what it changes, and puts it in force', async () => {
   const page = await signedIn(ADMIN, '/calibrations');
-  await page.getByRole('heading', { name: 'core-10 is in force' }).waitFor();
+  await page.getByRole('heading', { name: 'core-11 is in force' }).waitFor();
   await browser.look(page, 'calibrations');
   await page.getByRole('button', { name: 'Add a version' }).click();
   const dialog = page.getByRole('dialog');
   const text = dialog.getByLabel('Text (TOML)');
   const toml = await text.inputValue();
   await dialog.getByLabel('Version').fill('house-1');
-  await text.fill(toml.replace('version = "core-10"', 'version = "house-1"').slice(0, -400));
+  await text.fill(toml.replace('version = "core-11"', 'version = "house-1"').slice(0, -400));
   await dialog.getByRole('button', { name: 'Check and take in' }).click();
   await dialog.locator('[aria-invalid="true"]').waitFor();
-  await text.fill(toml.replace('version = "core-10"', 'version = "house-1"'));
+  await text.fill(toml.replace('version = "core-11"', 'version = "house-1"'));
   await dialog.getByRole('button', { name: 'Check and take in' }).click();
   const row = page.locator('[data-version="house-1"]');
   await row.waitFor();

@@ -8,8 +8,20 @@ use super::tree::Violation;
 const KIT: &[&str] =
     &["id", "version", "title", "role", "description", "competencies", "questions"];
 const COMPETENCY: &[&str] = &["id", "name", "about", "anchors"];
-const QUESTION: &[&str] =
-    &["id", "text", "competency", "looks_for?", "focus?", "probes", "minutes"];
+const QUESTION: &[&str] = &[
+    "id",
+    "text",
+    "competency",
+    "looks_for?",
+    "focus?",
+    "probes",
+    "minutes",
+    "asks?",
+    "follow_ups?",
+    "example?",
+    "reference?",
+    "red_flags?",
+];
 
 const LEVELS: usize = 5;
 const QUESTIONS_MIN: usize = 6;

@@ -291,14 +291,14 @@ async fn calibrations_are_checked_taken_in_compared_and_taken_back() {
     let page = out(&ends(&mut calibration(&["list"]), 0));
     let lines: Vec<&str> = page.lines().collect();
     assert!(lines[1].starts_with("core-2 "), "{page}");
-    assert!(lines[9].starts_with("core-10  in force "), "{page}");
-    assert!(lines[10].starts_with("core-1 "), "{page}");
-    assert!(lines[11].starts_with("house-1 "), "{page}");
+    assert!(lines[10].starts_with("core-11  in force "), "{page}");
+    assert!(lines[11].starts_with("core-1 "), "{page}");
+    assert!(lines[12].starts_with("house-1 "), "{page}");
     let candidate = org.person("candidate").await;
     crate::scene::reported(&candidate.api).await;
-    let page = out(&ends(&mut calibration(&["drift", "core-10", "house-1"]), 0));
+    let page = out(&ends(&mut calibration(&["drift", "core-11", "house-1"]), 0));
     assert!(page.contains("structure            100 -> 150"), "{page}");
-    let json = out(&ends(&mut calibration(&["drift", "core-10", "house-1", "--json"]), 0));
+    let json = out(&ends(&mut calibration(&["drift", "core-11", "house-1", "--json"]), 0));
     let drift: Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&drift["answers"], &drift["to"]["version"]), (&json!(1), &json!("house-1")));
     ends(&mut calibration(&["activate", "house-1"]), 0);
@@ -307,7 +307,7 @@ async fn calibrations_are_checked_taken_in_compared_and_taken_back() {
         crate::scene::calibration("house-1")
     );
     let page = out(&ends(&mut calibration(&["rollback"]), 0));
-    assert!(page.contains("core-10  in force"), "{page}");
+    assert!(page.contains("core-11  in force"), "{page}");
     ends(&mut calibration(&["activate", "house-9"]), 1);
 }
 

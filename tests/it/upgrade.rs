@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
+use greenroom::domain::level::RUBRICS;
 use greenroom::store::schema::NEWEST;
 use rusqlite::Connection;
 use serde_json::{Value, json};
@@ -187,7 +188,7 @@ fn bless(level: u32) {
             "competencies": [{"id": "dough", "name": "Dough", "about": "Knows dough.",
                 "anchors": ["1", "2", "3", "4", "5"]}],
             "questions": [{"id": "q1", "text": "How do you knead?", "competency": "dough",
-                "asks": "habit"}]});
+                "asks": "habit", "red_flags": ["I skip the rest 4713."]}]});
         if level != 11 {
             admin.post("/api/v1/kits", kit).await.ok(201);
         }
@@ -244,6 +245,8 @@ async fn data_of_every_level_are_served_whole_and_raised() {
         assert_eq!(positions, n >= 12, "{n}: positions came with level 12");
         let kinds = first.to_string().contains("\"asks\":\"habit\"");
         assert_eq!(kinds, n >= 14, "{n}: what questions ask for came with level 14");
+        let rubrics = first.to_string().contains("I skip the rest 4713.");
+        assert_eq!(rubrics, n >= RUBRICS, "{n}: rubrics came with schema version {RUBRICS}");
         let (code, status, words) = upgrade(&node, &["status", "--json"]);
         assert_eq!((code, &status["level"]), (0, &json!(NEWEST)), "{n}: {words}");
         assert_eq!(status["waits"], false);

@@ -154,8 +154,8 @@ async fn keep(
         None => None,
         // What runs keeps the version that it began with.
         Some(wanted) if before.as_ref().is_some_and(|kit| kit.id == *wanted) => before,
-        Some(wanted) => match kits::find(app, wanted, viewer.role).await? {
-            Some((kit, _)) => Some(kit),
+        Some(wanted) => match kits::find_storable(app, wanted, viewer.role).await? {
+            Some(kit) => Some(kit),
             None => return Err(wrong("kit_id", "no such kit; GET /api/v1/kits").into()),
         },
     };

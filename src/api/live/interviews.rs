@@ -195,8 +195,8 @@ async fn plan(app: &Shared, person: &Person, body: &InterviewBody) -> Result<Com
     }
     let kit = match body.kit_id.as_deref() {
         None => None,
-        Some(id) => match kits::find(app, id, person.role).await? {
-            Some((kit, _)) => Some(kit),
+        Some(id) => match kits::find_storable(app, id, person.role).await? {
+            Some(kit) => Some(kit),
             None => return Err(text::wrong("kit_id", "no such kit; GET /api/v1/kits").into()),
         },
     };

@@ -11,10 +11,10 @@ use crate::cluster::fresh;
 use crate::domain::command::{Access, Command, Outcome};
 use crate::domain::id::PersonId;
 use crate::domain::kit::{Competency, Kit, KitQuestion};
-use crate::domain::limit;
 use crate::domain::may::{Action, Permission, may};
 use crate::domain::person::Role;
 use crate::domain::refusal::Refusal;
+use crate::domain::{level, limit};
 use crate::store::query::{self, kit::StoredDraft};
 
 use crate::http::app::Shared;
@@ -59,18 +59,20 @@ pub(crate) async fn list(
     let role = caller.person()?.role;
     let writes = may(role, Action::In(Permission::ManageKits)).is_ok();
     let read = move |db: &query::Connection| {
-        let mut seen = Vec::new();
+        let (mut seen, mut taken) = (Vec::new(), Vec::new());
         for kit in query::kit::list(db)? {
+            taken.push(kit.id.clone());
             if query::kit::is_seen_by(db, &kit, role)? {
                 seen.push(kit);
             }
         }
-        Ok((seen, if writes { query::kit::drafts(db)? } else { Vec::new() }))
+        Ok((seen, taken, if writes { query::kit::drafts(db)? } else { Vec::new() }))
     };
-    let (own, drafts) = app.replica.read(read).await?;
+    let (own, taken, drafts) = app.replica.read(read).await?;
     let items: Vec<Value> = app
         .kits
         .iter()
+        .filter(|kit| !taken.contains(&kit.id))
         .map(|kit| view(kit, true))
         .chain(own.iter().map(|kit| view(kit, false)))
         .collect();
@@ -213,7 +215,7 @@ pub(crate) async fn remove(
     Path(id): Path<String>,
     write: Write<Empty>,
 ) -> Result<Response, Error> {
-    if app.kits.iter().any(|kit| kit.id == id) {
+    if find(&app, &id, Role::Admin).await?.is_some_and(|(_, built_in)| built_in) {
         return Err(Refusal::conflict("a built-in kit cannot be deleted").into());
     }
     let delete = async || Ok(Command::Access(Box::new(Access::DeleteKit { id })));
@@ -222,15 +224,25 @@ pub(crate) async fn remove(
 
 /// The kit with this id, and whether it is a built-in one; none that this role may not see.
 pub(crate) async fn find(app: &Shared, id: &str, role: Role) -> Result<Option<(Kit, bool)>, Error> {
-    if let Some(kit) = app.kits.iter().find(|kit| kit.id == id) {
-        return Ok(Some((kit.clone(), true)));
-    }
+    // The organisation's own kit comes first: it may be older than a built-in kit with its id.
+    let built_in = app.kits.iter().find(|kit| kit.id == id).map(|kit| (kit.clone(), true));
     let id = id.to_owned();
     let read = move |db: &query::Connection| match query::kit::newest(db, &id)? {
         Some(kit) => Ok(query::kit::is_seen_by(db, &kit, role)?.then_some((kit, false))),
-        None => Ok(None),
+        None => Ok(built_in),
     };
     Ok(app.replica.read(read).await?)
+}
+
+/// The kit for a new interview or position, without the fields that the schema version does not
+/// store yet. Built-in kits have them in every schema version.
+pub(crate) async fn find_storable(
+    app: &Shared,
+    id: &str,
+    role: Role,
+) -> Result<Option<Kit>, Error> {
+    let level = app.replica.read(query::level::current).await?;
+    Ok(find(app, id, role).await?.map(|(kit, _)| level::storable(kit, level)))
 }
 
 async fn put(app: &Shared, author: PersonId, kit: Kit) -> Result<Command, Error> {

@@ -14,8 +14,20 @@ use crate::domain::limit;
 const KIT: [&str; 8] =
     ["title", "id", "version", "role", "description", "practice", "competencies", "questions"];
 const COMPETENCY: [&str; 4] = ["name", "id", "about", "anchors"];
-const QUESTION: [&str; 8] =
-    ["text", "id", "competency", "looks_for", "focus", "probes", "minutes", "asks"];
+const QUESTION: [&str; 12] = [
+    "text",
+    "id",
+    "competency",
+    "looks_for",
+    "focus",
+    "probes",
+    "minutes",
+    "asks",
+    "follow_ups",
+    "example",
+    "reference",
+    "red_flags",
+];
 
 /// An id that is made from a text; a number may follow it.
 const MADE_ID_CHARS: usize = 56;
@@ -141,6 +153,10 @@ impl Told {
         }
     }
 
+    fn optional_text(&mut self, path: &str, value: Value) -> Option<String> {
+        Some(self.text(path, value)).filter(|text| !text.is_empty())
+    }
+
     fn texts(&mut self, path: &str, value: Value) -> Vec<String> {
         let items = match value {
             Value::List(items) => items,
@@ -185,13 +201,18 @@ impl Told {
 
     fn question(&mut self, path: &str, node: Node) -> KitQuestion {
         let of = |name: &str| format!("{path}.{name}");
-        let [text, id, competency, looks_for, focus, probes, minutes, asks] =
+        let [text, id, competency, looks_for, focus, probes, minutes, asks, rubric @ ..] =
             self.fields(path, node, QUESTION);
+        let [follow_ups, example, reference, red_flags] = rubric;
         KitQuestion {
             id: self.text(&of("id"), id),
             text: self.text(&of("text"), text),
             competency: self.text(&of("competency"), competency),
             looks_for: self.texts(&of("looks_for"), looks_for),
+            follow_ups: self.texts(&of("follow_ups"), follow_ups),
+            example: self.optional_text(&of("example"), example),
+            reference: self.optional_text(&of("reference"), reference),
+            red_flags: self.texts(&of("red_flags"), red_flags),
             focus: self.texts(&of("focus"), focus),
             probes: self.texts(&of("probes"), probes),
             minutes: self.parsed(&of("minutes"), minutes, "a whole number such as 7"),

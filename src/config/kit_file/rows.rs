@@ -13,7 +13,10 @@ use crate::domain::kit::Kit;
 /// The heading over names, questions, and what is said of the kit itself.
 const NAME: &str = "name or question";
 
-const HEADINGS: [&str; 15] = [
+/// The column of `follow_ups`. The heading "follow ups" alone has always meant `probes`.
+const FOLLOW_UPS: &str = "point follow ups";
+
+const HEADINGS: [&str; 19] = [
     "kind",
     "id",
     NAME,
@@ -29,6 +32,10 @@ const HEADINGS: [&str; 15] = [
     "probes",
     "minutes",
     "asks",
+    FOLLOW_UPS,
+    "example",
+    "reference",
+    "red flags",
 ];
 
 /// Other headings that people give the same columns.
@@ -51,7 +58,7 @@ const KIT: [&str; 6] = ["title", "role", "description", "id", "version", "practi
 
 /// The columns of a row of each kind, with the names of their values.
 const COMPETENCY: [(&str, &str); 3] = [("id", "id"), (NAME, "name"), ("about", "about")];
-const QUESTION: [(&str, &str); 8] = [
+const QUESTION: [(&str, &str); 12] = [
     ("id", "id"),
     (NAME, "text"),
     ("competency", "competency"),
@@ -60,13 +67,17 @@ const QUESTION: [(&str, &str); 8] = [
     ("probes", "probes"),
     ("minutes", "minutes"),
     ("asks", "asks"),
+    (FOLLOW_UPS, "follow_ups"),
+    ("example", "example"),
+    ("reference", "reference"),
+    ("red flags", "red_flags"),
 ];
 
 /// A competency has these too, and together they are its anchors.
 const LEVELS: [&str; 5] = ["level 1", "level 2", "level 3", "level 4", "level 5"];
 
 /// Cells with more than one text.
-const LISTS: [&str; 3] = ["looks for", "focus", "probes"];
+const LISTS: [&str; 5] = ["looks for", "focus", "probes", FOLLOW_UPS, "red flags"];
 
 /// A wider sheet is another one.
 const COLUMNS_MAX: usize = 100;
@@ -305,6 +316,10 @@ pub(super) fn write(kit: &Kit) -> String {
                 cell("probes", &one.probes),
                 ("minutes", minutes),
                 ("asks", one.asks.map(Asks::name).unwrap_or_default().to_owned()),
+                cell(FOLLOW_UPS, &one.follow_ups),
+                ("example", one.example.clone().unwrap_or_default()),
+                ("reference", one.reference.clone().unwrap_or_default()),
+                cell("red flags", &one.red_flags),
             ],
         );
     }

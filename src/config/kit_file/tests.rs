@@ -286,14 +286,30 @@ fn kit() -> impl Strategy<Value = Kit> {
     let levels = prop::collection::vec(hostile(), 5);
     let competencies = prop::collection::vec((hostile(), hostile(), levels), 1..4);
     let asks = prop::option::of(prop::sample::select(Asks::ALL.to_vec()));
-    let question = (hostile(), texts(), texts(), texts(), prop::option::of(1..30_u32), asks);
+    let rubric = (texts(), prop::option::of(hostile()), prop::option::of(hostile()), texts());
+    let minutes = prop::option::of(1..30_u32);
+    let question = (hostile(), texts(), texts(), texts(), minutes, asks, rubric);
     let questions = prop::collection::vec(question, 1..4);
     let own = (hostile(), hostile(), hostile(), 0..3_u32, any::<bool>());
     let competency =
         |(n, (name, about, anchors))| Competency { id: format!("c{n}"), name, about, anchors };
-    let question = |(n, (text, looks_for, focus, probes, minutes, asks))| {
+    let question = |(n, (text, looks_for, focus, probes, minutes, asks, rubric))| {
+        let (follow_ups, example, reference, red_flags) = rubric;
         let (id, competency) = (format!("={n}"), "c1".to_owned());
-        KitQuestion { id, text, competency, looks_for, focus, probes, minutes, asks }
+        KitQuestion {
+            id,
+            text,
+            competency,
+            looks_for,
+            focus,
+            probes,
+            minutes,
+            asks,
+            follow_ups,
+            example,
+            reference,
+            red_flags,
+        }
     };
     (own, competencies, questions).prop_map(move |(own, competencies, questions)| {
         let (title, role, description, version, practice) = own;

@@ -100,6 +100,10 @@ fn question(one: &KitQuestion, competency: String) -> Item<'_> {
         ("text", one.text.clone()),
         ("competency", competency),
         ("looks_for", one.looks_for.join("\n")),
+        ("follow_ups", one.follow_ups.join("\n")),
+        ("example", one.example.clone().unwrap_or_default()),
+        ("reference", one.reference.clone().unwrap_or_default()),
+        ("red_flags", one.red_flags.join("\n")),
         ("focus", one.focus.join("\n")),
         ("probes", one.probes.join("\n")),
         ("minutes", one.minutes.map(|minutes| minutes.to_string()).unwrap_or_default()),
@@ -170,10 +174,7 @@ mod tests {
             text: format!("{id}?"),
             competency: "a".to_owned(),
             looks_for: vec!["x".to_owned()],
-            focus: Vec::new(),
-            probes: Vec::new(),
-            minutes: None,
-            asks: None,
+            ..KitQuestion::default()
         };
         Kit {
             id: "kit".to_owned(),
@@ -212,6 +213,8 @@ mod tests {
             kit.competencies[1].anchors[2] = "three".to_owned();
             kit.questions[0].competency = "b".to_owned();
             kit.questions[1].looks_for.clear();
+            kit.questions[1].reference = Some("Yeast.".to_owned());
+            kit.questions[1].red_flags = vec!["I guessed.".to_owned()];
             kit.questions[2].probes = vec!["Why?".to_owned(), "How?".to_owned()];
             kit.questions[2].asks = Some(Asks::Habit);
         });
@@ -223,6 +226,8 @@ mod tests {
                 "Changed Competency B, level 3: 3, three",
                 "Changed Question p?, competency: Heat, B",
                 "Changed Question q?, looks_for: x, -",
+                "Changed Question q?, reference: -, Yeast.",
+                "Changed Question q?, red_flags: -, I guessed.",
                 "Changed Question r?, probes: -, Why?/How?",
                 "Changed Question r?, asks: -, habit",
             ]

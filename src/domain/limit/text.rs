@@ -52,3 +52,16 @@ pub const DRIFT_PAGE: usize = 20;
 pub const OWN_STAGES_MAX: usize = 100;
 /// See [`OWN_STAGES_MAX`].
 pub const OWN_SKILLS_MAX: usize = 200;
+
+/// Points of one question that are checked, and its follow-up questions. The content model reads
+/// the answer once per point, and a person takes in far fewer.
+pub const CONTENT_POINTS_MAX: usize = 20;
+
+/// Red flags of one question. Each costs the content model as much as a point.
+pub const RED_FLAGS_MAX: usize = 8;
+
+/// An example answer: about 650 words, or five minutes of speech.
+pub const EXAMPLE_BYTES_MAX: usize = 4_000;
+
+/// A model's `config.json` or `tokenizer.json`. A multilingual tokenizer has about 16 MB.
+pub const MODEL_JSON_BYTES_MAX: u64 = 32 << 20;

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use super::Calibration;
 
 /// What a new organisation begins with.
-pub const NEWEST: &str = include_str!("../../../assets/calibration/core-10.toml");
+pub const NEWEST: &str = include_str!("../../../assets/calibration/core-11.toml");
 
 /// The fallback if no usable calibration was activated. An upgrade from `core-1` lands here.
 pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml");
@@ -15,7 +15,7 @@ pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml
 pub const DEFAULT: &str = UNCHOSEN;
 
 /// All that this engine can use, oldest first.
-pub const ALL: [&str; 9] = [
+pub const ALL: [&str; 10] = [
     UNCHOSEN,
     include_str!("../../../assets/calibration/core-3.toml"),
     include_str!("../../../assets/calibration/core-4.toml"),
@@ -24,6 +24,7 @@ pub const ALL: [&str; 9] = [
     include_str!("../../../assets/calibration/core-7.toml"),
     include_str!("../../../assets/calibration/core-8.toml"),
     include_str!("../../../assets/calibration/core-9.toml"),
+    include_str!("../../../assets/calibration/core-10.toml"),
     NEWEST,
 ];
 

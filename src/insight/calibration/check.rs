@@ -15,7 +15,7 @@ pub(super) fn engine(file: &toml::Table) -> Result<(), String> {
         Some(engine) if (i64::from(oldest)..=i64::from(newest)).contains(&engine) => Ok(()),
         Some(engine) => Err(format!(
             "engine: written for {engine}, this engine is {newest}, which measures other things; \
-             begin with core-10"
+             begin with core-11"
         )),
         None => Err(format!("engine: missing; this engine is {newest}")),
     }
@@ -38,6 +38,7 @@ pub(super) fn file(file: &File) -> Result<(), String> {
             return Err(format!("signal {}: why: say why it counts for so much", signal.name));
         }
     }
+    file.content.iter().try_for_each(|weights| weights.check())?;
     overlays(file)
 }
 

@@ -136,8 +136,10 @@ impl Comparison {
         if now.status != Status::Scored {
             return;
         }
-        let before = self.from.weigh(&self.from.grade(input), mode);
-        let after = self.to.weigh(&self.to.grade(input), mode);
+        let content = then.as_ref().and_then(|then| then.content.clone()).unwrap_or_default();
+        let [before, after] = [&self.from, &self.to].map(|engine| {
+            engine.calibration().with_content(engine.weigh(&engine.grade(input), mode), &content)
+        });
         self.scores.push((before.score, after.score));
         let mut moved: BTreeMap<String, Milli> = BTreeMap::new();
         for driver in before.drivers {
@@ -343,7 +345,7 @@ mod tests {
     #[test]
     fn what_a_weight_moves_is_told_signal_by_signal_and_adds_up() {
         let engine = Engine::built_in();
-        let text = built_in::NEWEST.replace("\"core-10\"", "\"own-1\"").replacen(
+        let text = built_in::NEWEST.replace("\"core-11\"", "\"own-1\"").replacen(
             "name = \"structure\"\nweight = 100",
             "name = \"structure\"\nweight = 150",
             1,

@@ -43,7 +43,7 @@ pub struct Difference {
 
 /// What an engine makes of the golden set.
 pub fn snapshot(engine: &Engine) -> Vec<Golden> {
-    let read = ANSWERS.lines().filter_map(|line| read(line).ok());
+    let read = ANSWERS.lines().filter_map(|line| read(&[], line).ok());
     read.map(|(id, input)| golden(id, &engine.analyse(&input))).collect()
 }
 

@@ -10,12 +10,13 @@ use serde::Deserialize;
 
 use super::probe;
 use crate::domain::analysis::{Analysis, AnsweredLabel, Status};
+use crate::domain::content::Rubric;
 use crate::domain::id::QuestionId;
 use crate::domain::interview::Because;
 use crate::domain::number::Milli;
 
 /// A question of the bank.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BankQuestion {
     /// Stable.
@@ -26,6 +27,29 @@ pub struct BankQuestion {
     pub difficulty: u8,
     /// Its words.
     pub text: String,
+    /// The points of a strong answer, each a short statement.
+    #[serde(default)]
+    pub looks_for: Vec<String>,
+    /// A follow-up question for each point of `looks_for`.
+    #[serde(default)]
+    pub follow_ups: Vec<String>,
+    /// An example of a strong answer.
+    #[serde(default)]
+    pub example: Option<String>,
+    /// A correct answer, if the question is factual.
+    #[serde(default)]
+    pub reference: Option<String>,
+    /// Statements that a sound answer does not make.
+    #[serde(default)]
+    pub red_flags: Vec<String>,
+}
+
+impl BankQuestion {
+    /// What its answers are checked against.
+    pub fn rubric(&self) -> Rubric {
+        let BankQuestion { looks_for, reference, red_flags, .. } = self.clone();
+        Rubric { looks_for, reference, red_flags }
+    }
 }
 
 /// A question of this practice that was asked.

@@ -1,6 +1,7 @@
 //! Reports of live interviews: there people judge, and no number of ours does.
 
 use super::{Delivery, Report};
+use crate::domain::content::Content;
 
 /// Signals about how somebody speaks.
 pub const OF_DELIVERY: [&str; 3] = ["filler_rate", "words_per_minute", "pause_share"];
@@ -20,6 +21,8 @@ impl Report {
             (analysis.score, analysis.between) = (None, None);
             analysis.drivers.clear();
             analysis.hints.clear();
+            // The points are the kit's, which a candidate does not see.
+            analysis.content = analysis.content.take().map(|_| Content::default());
             analysis.signals.retain(|name, _| spoken || !OF_DELIVERY.contains(&name.as_str()));
         }
         if !spoken {

@@ -47,6 +47,7 @@ pub(super) fn signal_title(name: &str) -> String {
         "pause_share" => "Pauses",
         "length_words" => "Length",
         "consistency" => "Consistency",
+        "content" => "Content",
         _ => return plain(name),
     };
     title.to_owned()

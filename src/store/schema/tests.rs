@@ -60,7 +60,8 @@ fn what_can_be_taken_back_leaves_the_schema_of_before() {
         raise_state(&db, FIRST, step.level - 1).unwrap();
         let before = text(&db);
         raise_state(&db, step.level - 1, step.level).unwrap();
-        assert_ne!(text(&db), before);
+        // The rubrics migration changes only JSON documents, and has its own test below.
+        assert_eq!(text(&db) == before, step.level == crate::domain::level::RUBRICS);
         lower_state(&db, step.level, step.level - 1).unwrap();
         assert_eq!(text(&db), before, "{step:?}");
         assert_eq!(level(&db).unwrap(), step.level - 1);
@@ -111,6 +112,29 @@ fn what_questions_ask_for_leaves_the_kits_with_its_level() {
         .unwrap();
     lower_state(&db, 13, 11).unwrap();
     assert_eq!(body("kit"), said.replace(r#","asks":"habit""#, ""));
+}
+
+/// The previous release refuses a kit with these fields.
+#[test]
+fn rubrics_are_removed_from_kits_when_their_schema_version_is_rolled_back() {
+    let version = crate::domain::level::RUBRICS;
+    assert!(STATE[version as usize - 1].name.ends_with("_rubrics"));
+    let mut db = memory();
+    open_state(&mut db).unwrap();
+    raise_state(&db, FIRST, version).unwrap();
+    db.execute_batch("PRAGMA foreign_keys = OFF").unwrap();
+    let rubric = r#","follow_ups":["f"],"example":"e","reference":"r","red_flags":["x"]"#;
+    let kit = format!(r#"{{"id":"a","questions":[{{"id":"q"{rubric}}},{{"id":"r"}}]}}"#);
+    let rows = ["kit VALUES ('a', 1, ?1, 'p', 0)", "pinned_kit VALUES ('x', ?1)"];
+    for row in rows.into_iter().chain(["kit_draft VALUES ('a', ?1, 'p', 0)"]) {
+        db.execute(&format!("INSERT INTO {row}"), [&kit]).unwrap();
+    }
+    lower_state(&db, version, version - 1).unwrap();
+    for table in ["kit", "pinned_kit", "kit_draft"] {
+        let select = format!("SELECT body FROM {table}");
+        let body: String = db.query_row(&select, [], |row| row.get(0)).unwrap();
+        assert_eq!(body, kit.replace(rubric, ""), "{table}");
+    }
 }
 
 #[test]

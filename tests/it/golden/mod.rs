@@ -91,6 +91,7 @@ fn analysis() -> Analysis {
             met: vec!["shift".to_owned()],
             missed: vec!["night".to_owned()],
         },
+        content: None,
         conflicts: vec![Conflict {
             a: quote("earlier", Some(2)),
             b: quote("answer", None),

@@ -31,7 +31,7 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
     let mut org = Org::found().await;
     let person = org.person("candidate").await;
     let (version, usual) = weighed(&person.api).await;
-    assert_eq!(version, "core-10");
+    assert_eq!(version, "core-11");
     let stored = scene::reported(&person.api).await;
     let report = person.api.get(&scene::path(&stored, "/report")).await.ok(200);
 
@@ -41,7 +41,7 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
     assert_eq!(added["weights"]["structure"], 150);
     assert_eq!(added["by"], json!(org.admin.id));
     assert!(added["golden"].as_array().unwrap().len() >= 20);
-    assert_eq!(weighed(&person.api).await.0, "core-10", "it is not in force yet");
+    assert_eq!(weighed(&person.api).await.0, "core-11", "it is not in force yet");
     assert_eq!(activate(admin, "house-1").await["active"], true);
     let (version, other) = weighed(&person.api).await;
     assert_eq!(version, "house-1");
@@ -67,16 +67,16 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
         versions,
         [
             "core-2", "core-3", "core-4", "core-5", "core-6", "core-7", "core-8", "core-9",
-            "core-10", "core-1", "house-1"
+            "core-10", "core-11", "core-1", "house-1"
         ]
     );
-    activate(admin, "core-10").await;
+    activate(admin, "core-11").await;
     let (version, back) = weighed(&person).await;
-    assert_eq!((version.as_str(), back), ("core-10", usual));
+    assert_eq!((version.as_str(), back), ("core-11", usual));
     let list = admin.get(PATH).await.ok(200);
     let then: Vec<&Value> =
         list["activations"].as_array().unwrap().iter().map(|one| &one["version"]).collect();
-    assert_eq!(then, ["core-10", "house-1", "core-10"]);
+    assert_eq!(then, ["core-11", "house-1", "core-11"]);
 }
 
 #[tokio::test]
@@ -90,11 +90,11 @@ async fn a_calibration_never_changes_and_bad_ones_are_refused_with_the_rule() {
     let other = scene::calibration("house-1").replacen("weight = 50", "weight = 51", 1);
     post("house-1", other).await.refused(409, "conflict.state");
     let toml = greenroom::insight::calibration::built_in::NEWEST.to_owned();
-    post("core-10", toml.clone()).await.refused(409, "conflict.state");
+    post("core-11", toml.clone()).await.refused(409, "conflict.state");
     let wrong = post("house-2", toml.clone()).await.refused(400, "input.invalid");
     assert_eq!(wrong["errors"][0]["field"], "version");
     let heavy = toml.replacen("weight = 100", "weight = 301", 1);
-    let wrong = post("core-10", heavy).await.refused(400, "input.invalid");
+    let wrong = post("core-11", heavy).await.refused(400, "input.invalid");
     assert!(text(&wrong["errors"][0]["detail"]).contains("weight: 0 to 300"), "{wrong}");
     post("house-3", "no toml at all = [".to_owned()).await.refused(400, "input.invalid");
     admin.get(&format!("{PATH}/house-9")).await.refused(404, "not_found");
@@ -127,10 +127,10 @@ async fn drift_says_what_would_change_over_stored_answers() {
     }
     let practice = scene::begun(&person.api).await;
     scene::answer(&person.api, &practice, 0, "Patience, I think.").await;
-    let drift = admin.get(&format!("{PATH}/house-1/drift?against=core-10")).await.ok(200);
+    let drift = admin.get(&format!("{PATH}/house-1/drift?against=core-11")).await.ok(200);
     assert_eq!(
         (&drift["from"]["version"], &drift["to"]["version"]),
-        (&json!("core-10"), &json!("house-1"))
+        (&json!("core-11"), &json!("house-1"))
     );
     assert_eq!((&drift["answers"], &drift["scored"]), (&json!(4), &json!(3)));
     assert_eq!(drift["truncated"], false);
@@ -152,7 +152,7 @@ async fn drift_says_what_would_change_over_stored_answers() {
     // Nobody's own score or words can be read there.
     assert!(!drift.to_string().contains("parcels"), "{drift}");
 
-    let same = admin.get(&format!("{PATH}/core-10/drift")).await.ok(200);
+    let same = admin.get(&format!("{PATH}/core-11/drift")).await.ok(200);
     assert_eq!((&same["changed_bands"], &same["golden"]), (&json!(0), &json!([])));
     let path = format!("{PATH}/house-1/drift?against=house-9");
     admin.get(&path).await.refused(404, "not_found");

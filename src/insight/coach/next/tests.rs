@@ -30,6 +30,7 @@ fn bank() -> Vec<BankQuestion> {
         competency: competency.to_owned(),
         difficulty,
         text: format!("Tell me about {competency} at level {difficulty}, number {n}."),
+        ..BankQuestion::default()
     };
     let all = [("teamwork", 1), ("teamwork", 2), ("teamwork", 3), ("risk", 1), ("risk", 3)];
     all.iter().enumerate().map(|(n, (name, level))| question(n, name, *level)).collect()

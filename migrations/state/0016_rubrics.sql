@@ -1,0 +1,2 @@
+-- Rubrics in kits, and `content` in the analyses of answers. Both are fields of JSON documents that
+-- earlier releases refuse or drop, so they need a schema version although no table changes.

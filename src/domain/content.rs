@@ -1,0 +1,124 @@
+//! What an answer says, checked against its question's rubric.
+//!
+//! **Invariant:** `score` is `None` unless the content was checked.
+//! **Invariant:** a point is never reported as missing. `unknown` means that nothing was found,
+//! which also happens to correct answers.
+
+use serde::{Deserialize, Serialize};
+
+use super::number::Milli;
+use super::refusal::FieldError;
+use super::{limit, text};
+
+/// The name of the driver by which content moves a score.
+pub const DRIVER: &str = "content";
+
+/// What an answer is checked against.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Rubric {
+    /// The points of a strong answer, each a short statement.
+    pub looks_for: Vec<String>,
+    /// A correct answer to a factual question.
+    pub reference: Option<String>,
+    /// Statements that a sound answer does not make.
+    pub red_flags: Vec<String>,
+}
+
+/// How the content was checked.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Method {
+    /// It was not checked.
+    #[default]
+    None,
+    /// By word overlap with the reference; for factual questions only.
+    Lexical,
+    /// By a local entailment model.
+    Model,
+    /// By the operator's LLM.
+    Llm,
+}
+
+/// What was found for one point.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PointStatus {
+    /// The answer makes this point.
+    Covered,
+    /// The answer seems to say the opposite; show it as "check this".
+    Contradicted,
+    /// Nothing was found, or nothing was checked.
+    #[default]
+    Unknown,
+}
+
+/// One point of the rubric.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Point {
+    /// The point as the rubric states it.
+    pub text: String,
+    /// What was found.
+    pub status: PointStatus,
+    /// First code point of the evidence in the answer.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub from: Option<u32>,
+    /// One past the last code point of the evidence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub to: Option<u32>,
+}
+
+/// A red flag of the rubric that the answer seems to raise.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RedFlag {
+    /// The red flag as the rubric states it.
+    pub text: String,
+    /// First code point of the evidence in the answer.
+    pub from: u32,
+    /// One past the last code point of the evidence.
+    pub to: u32,
+}
+
+/// The result of checking an answer's content. The default is "not checked, no rubric".
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Content {
+    /// How it was checked.
+    pub method: Method,
+    /// 0 to 100; `None` if the content was not checked.
+    pub score: Option<Milli>,
+    /// One for each entry of `looks_for`, or else for each statement of the reference.
+    pub points: Vec<Point>,
+    /// The red flags that were found.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub red_flags: Vec<RedFlag>,
+    /// Whether the question is factual and has a reference answer; content then weighs more.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_reference: bool,
+}
+
+impl Rubric {
+    /// Checks the limits of a rubric that comes with an answer.
+    pub fn check(&self) -> Result<(), FieldError> {
+        for (field, texts, most) in [
+            ("looks_for", &self.looks_for[..], limit::CONTENT_POINTS_MAX),
+            ("reference", self.reference.as_slice(), 1),
+            ("red_flags", &self.red_flags[..], limit::RED_FLAGS_MAX),
+        ] {
+            if texts.len() > most {
+                return Err(text::wrong(field, format!("at most {most}")));
+            }
+            for text in texts {
+                text::optional_prose(field, text, limit::QUESTION_BYTES_MAX)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Point {
+    /// A point with its status and the span of its evidence.
+    pub fn new(text: &str, status: PointStatus, evidence: Option<(u32, u32)>) -> Point {
+        let (from, to) = evidence.filter(|_| status != PointStatus::Unknown).unzip();
+        Point { text: text.to_owned(), status, from, to }
+    }
+}

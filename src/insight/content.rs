@@ -1,0 +1,138 @@
+//! Checks what an answer says against its question's rubric.
+//!
+//! `lexical` is the check without a model. `verdicts` turns the output of an entailment model,
+//! which runs elsewhere, into a result.
+//!
+//! **Invariant:** word overlap scores only answers to factual questions. On stories and plans it
+//! would reward reciting the rubric.
+
+mod lexical;
+mod verdicts;
+
+#[cfg(test)]
+mod tests;
+
+use std::ops::Range;
+
+use super::lexicon::{Bits, Lexicon};
+use super::text::{Document, cut};
+use crate::domain::analysis::Asks;
+use crate::domain::content::{Content, Method, Point, PointStatus, Rubric};
+use crate::domain::limit;
+use crate::domain::number::Milli;
+
+pub use verdicts::{ContentTask, Verdict};
+
+/// An answer with its question and rubric.
+#[derive(Clone, Copy)]
+pub(super) struct Subject<'a> {
+    pub(super) lexicon: &'a Lexicon,
+    pub(super) rubric: &'a Rubric,
+    pub(super) question: Option<&'a Document>,
+    pub(super) answer: &'a Document,
+    /// What the question asks for, as its kit declares it.
+    pub(super) declared: Option<Asks>,
+    /// The same, as the engine classifies it.
+    pub(super) asks: Asks,
+}
+
+/// A shorter sentence of a reference, such as "Yes.", is no statement by itself.
+const STATEMENT_WORDS_MIN: usize = 3;
+
+impl Subject<'_> {
+    /// The rubric's points with nothing checked: a list for the speaker to go through.
+    pub(super) fn unchecked(&self) -> Content {
+        let point = |text: &String| Point::new(text, PointStatus::Unknown, None);
+        Content {
+            points: self.points().iter().map(point).collect(),
+            has_reference: self.reference().is_some(),
+            ..Content::default()
+        }
+    }
+
+    /// The check without a model.
+    pub(super) fn check(&self) -> Content {
+        let mut content = self.unchecked();
+        if !self.is_factual() {
+            return content;
+        }
+        let read = |text: &str| Document::read(self.lexicon, text);
+        let points: Vec<Document> = content.points.iter().map(|point| read(&point.text)).collect();
+        // Without `looks_for` the points are the reference already.
+        let reference = self.reference().filter(|_| !self.rubric.looks_for.is_empty()).map(read);
+        let expected: Vec<&Document> = points.iter().chain(&reference).collect();
+        let overlap = lexical::Overlap::new(self.question, &expected, self.answer);
+        let Some(score) = overlap.score(&expected) else { return content };
+        for (point, document) in content.points.iter_mut().zip(&points) {
+            if let Some(sentence) = overlap.covering(document) {
+                *point = Point::new(&point.text, PointStatus::Covered, Some(sentence));
+            }
+        }
+        Content { method: Method::Lexical, score: Some(Milli(score)), ..content }
+    }
+
+    /// Whether the question has right and wrong answers.
+    fn is_factual(&self) -> bool {
+        self.reference().is_some() || self.asks == Asks::Knowledge && self.has_impersonal_points()
+    }
+
+    /// Whether the points state facts that an answer can get wrong. That includes the facts behind
+    /// a procedure ("a one-way hash"), but nothing about the speaker.
+    fn can_be_contradicted(&self) -> bool {
+        let is_procedure = matches!(self.asks, Asks::Design | Asks::Hypothetical | Asks::Habit);
+        self.is_factual() || is_procedure && self.has_impersonal_points()
+    }
+
+    fn has_impersonal_points(&self) -> bool {
+        let mut points = self.rubric.looks_for.iter().take(limit::CONTENT_POINTS_MAX);
+        !points.any(|point| self.is_personal(point))
+    }
+
+    /// The reference, if it states facts. One that tells a story or a plan is only an example.
+    fn reference(&self) -> Option<&str> {
+        let is_factual = |asks| matches!(asks, Asks::Knowledge | Asks::Fact);
+        self.rubric.reference.as_deref().filter(|text| match self.declared {
+            _ if text.trim().is_empty() => false,
+            Some(declared) => is_factual(declared),
+            None => is_factual(self.asks) || !self.is_personal(text),
+        })
+    }
+
+    /// Whether a text speaks in the first person singular.
+    fn is_personal(&self, text: &str) -> bool {
+        let document = Document::read(self.lexicon, text);
+        // A capital tells "I" from the variable in "a[i]", and a space tells it from "I/O".
+        let mut words = document.tokens.iter().filter(|token| token.capital);
+        words.any(|token| token.bits.any(Bits::I) && token.after == Default::default())
+    }
+
+    /// `looks_for`, or else the statements of the reference.
+    fn points(&self) -> Vec<String> {
+        match &self.rubric.reference {
+            Some(reference) if self.rubric.looks_for.is_empty() => self.statements(reference),
+            _ => self.rubric.looks_for.iter().take(limit::CONTENT_POINTS_MAX).cloned().collect(),
+        }
+    }
+
+    /// The sentences of a text. Very short ones join the next, and the last statement takes all
+    /// that is beyond the limit.
+    fn statements(&self, text: &str) -> Vec<String> {
+        let document = Document::read(self.lexicon, text);
+        let mut ranges: Vec<Range<usize>> = Vec::new();
+        for sentence in &document.sentences {
+            let is_last = sentence.end == document.tokens.len();
+            let joins = ranges.len() == limit::CONTENT_POINTS_MAX
+                || is_last && sentence.len() < STATEMENT_WORDS_MIN;
+            match ranges.last_mut() {
+                Some(last) if joins || last.len() < STATEMENT_WORDS_MIN => last.end = sentence.end,
+                _ => ranges.push(sentence.clone()),
+            }
+        }
+        ranges.into_iter().map(|range| cut(text, quote(&document, range))).collect()
+    }
+}
+
+/// The code points of some tokens, with the mark that closes them.
+fn quote(document: &Document, tokens: Range<usize>) -> (u32, u32) {
+    (document.tokens[tokens.start].from, document.tokens[tokens.end - 1].closed)
+}
