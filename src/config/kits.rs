@@ -17,6 +17,9 @@ const FILES: &[(&str, &str)] = built_in! {
     "first-job"
     "nurse-or-carer"
     "accounts-office"
+    "customer-support"
+    "sales"
+    "teacher"
     "backend-engineer"
     "customer-success-manager"
     "data-analyst"
@@ -58,6 +61,10 @@ mod tests {
             assert_eq!(kit.id, *name);
             assert_eq!(kit.problems(), [], "{name}");
             assert!(kit.questions.len() >= 6, "{name}");
+            for question in &kit.questions {
+                let is_whole = question.follow_up(0).is_some() && question.example.is_some();
+                assert!(is_whole, "{name}: {} lacks follow-ups or an example", question.id);
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ mod socket;
 mod backup;
 mod cli;
 mod cluster;
+mod content;
 mod corpora;
 mod doctor;
 mod durability;
