@@ -12,7 +12,11 @@ pub mod telemetry;
 
 pub mod pool;
 
+mod tensor;
+
 pub mod speech;
+
+pub mod entailment;
 
 pub mod store;
 

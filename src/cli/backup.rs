@@ -11,6 +11,7 @@ use uuid::Uuid;
 use crate::cluster::anew::{self, Remains};
 use crate::domain::id::PersonId;
 use crate::domain::limit;
+use crate::entailment::install;
 use crate::speech::models;
 use crate::store::Fault;
 use crate::store::backup::{self, Manifest, Unfit, Verdict};
@@ -297,7 +298,7 @@ fn check_empty(data_dir: &Path) -> Result<bool, Error> {
     for entry in entries {
         let name = entry.map_err(unreadable)?.file_name();
         // A model that was installed before the first start is no data that a restore could harm.
-        if name != LOST_AND_FOUND && name != models::FOLDER {
+        if name != LOST_AND_FOUND && name != models::FOLDER && name != install::FOLDER {
             let what = format!("{} is not empty: it has {}", data_dir.display(), name.display());
             return Err(Error::refused(what)
                 .why("a restore never writes over data")

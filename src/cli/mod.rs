@@ -22,6 +22,8 @@ mod doctor;
 mod import;
 mod installed;
 mod man;
+mod model;
+mod model_source;
 mod openapi;
 mod person;
 mod score;
@@ -119,6 +121,9 @@ pub enum Command {
     /// What people say aloud: the model that turns it into text
     #[command(subcommand)]
     Speech(speech::Speech),
+    /// Installs and lists the models for content checks and speech
+    #[command(subcommand)]
+    Model(model::Model),
     /// The settings
     #[command(subcommand)]
     Config(config::Config),
@@ -223,6 +228,7 @@ async fn dispatch(cli: Cli, passed: serve::Passed) -> Result<(), Error> {
         Command::Bench(args) => bench::run(&context, args).await,
         Command::Calibration(command) => calibration::run(&context, command).await,
         Command::Speech(command) => speech::run(&context, command).await,
+        Command::Model(command) => model::run(&context, command).await,
         Command::Config(command) => config::run(&context, &command).await,
         Command::Doctor(args) => doctor::run(&context, args).await,
         Command::ReadDocument { kind } => document::read(&kind)

@@ -19,8 +19,9 @@ use crate::api::practice::reading;
 use crate::config::kits;
 use crate::domain::analysis::Analysis;
 use crate::domain::kit::Kit;
+use crate::entailment::Model;
 use crate::http::chat::{Chat, Endpoint};
-use crate::insight::{Engine, LINE_BYTES_MAX, score_line_with};
+use crate::insight::{AnswerInput, Engine, LINE_BYTES_MAX, Stop, score_line_with};
 
 use super::calibration;
 use super::exit::Error;
@@ -35,6 +36,9 @@ pub struct Args {
     /// Reads with the weights that `greenroom calibration learn` printed into this file
     #[arg(long, value_name = "FILE")]
     reading: Option<PathBuf>,
+    /// Checks answers against their rubrics with the entailment model in this folder
+    #[arg(long, value_name = "DIR")]
+    content_model: Option<PathBuf>,
     /// Lets a language model read each answer too: the base URL of its chat-completions endpoint
     #[arg(long, value_name = "URL", requires = "model_name")]
     model: Option<String>,
@@ -47,6 +51,7 @@ pub struct Args {
 struct Scorer {
     engine: Engine,
     kits: Vec<Kit>,
+    model: Option<Model>,
 }
 
 /// A language model that reads answers, for measuring how right it is.
@@ -105,7 +110,11 @@ fn run_all(args: &Args) -> Result<(), Error> {
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
         engine = engine.reading_by(&text).map_err(wrong)?;
     }
-    let scorer = Scorer::new(engine);
+    let model =
+        args.content_model.as_deref().map(Model::open).transpose().map_err(|why| {
+            Error::refused("the content model cannot be used").why(why.to_string())
+        })?;
+    let scorer = Scorer { model, ..Scorer::new(engine) };
     let stdin = io::stdin().lock();
     if stdin.is_terminal() {
         note("reading answers from the keyboard: one JSON object a line, Ctrl-D at the end");
@@ -186,11 +195,21 @@ fn score_all(scorer: &Scorer, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
 
 impl Scorer {
     fn new(engine: Engine) -> Scorer {
-        Scorer { engine, kits: kits::built_in() }
+        Scorer { engine, kits: kits::built_in(), model: None }
     }
 
     fn score(&self, engine: &Engine, line: &[u8]) -> (String, bool) {
-        score_line_with(&self.kits, line, |input| engine.analyse(input))
+        score_line_with(&self.kits, line, |input: &AnswerInput| {
+            let analysis = engine.analyse(input);
+            match self.model.as_ref().map(|model| model.check(engine, input, &Stop::default())) {
+                Some(Ok(Some(content))) => engine.calibration().rescore(&analysis, content),
+                Some(Err(why)) => {
+                    note(&format!("an answer was scored without the content model: {why}"));
+                    analysis
+                }
+                _ => analysis,
+            }
+        })
     }
 }
 

@@ -10,6 +10,7 @@ use std::time::Instant;
 use serde_json::json;
 
 use crate::api::speech::{about, transcript};
+use crate::config::models::SPEECH;
 use crate::config::settings::Settings;
 use crate::domain::limit;
 use crate::http::listener;
@@ -17,11 +18,12 @@ use crate::insight::Stop;
 use crate::pool::Asker;
 use crate::speech::desk::Desk;
 use crate::speech::model::{Model, Unreadable};
-use crate::speech::models::{self, Installed, NotInstalled};
+use crate::speech::models::{self, Installed};
 use crate::speech::{Heard, Passage, RATE, Wish, ear, sound};
 use crate::store::directory::Directory;
 
 use super::exit::Error;
+use super::model_source::{Source, refusal};
 use super::{Context, output, serve};
 
 /// What to do with speech.
@@ -29,7 +31,7 @@ use super::{Context, output, serve};
 pub enum Speech {
     /// Puts a speech model into the data directory; a node that runs uses it from then on
     Install {
-        /// A `ggml-*.bin` file of a Whisper model, or the address of one
+        /// A `ggml-*.bin` file of a Whisper model, its URL, or a Hugging Face name
         #[arg(value_name = "FILE|URL")]
         source: String,
         /// The SHA-256 that the file must have
@@ -74,7 +76,7 @@ pub(super) async fn run(context: &Context, command: Speech) -> Result<(), Error>
     }
 }
 
-async fn install(
+pub(super) async fn install(
     context: &Context,
     settings: &Settings,
     source: &str,
@@ -82,7 +84,12 @@ async fn install(
 ) -> Result<(), Error> {
     Directory::check(&settings.data_dir)?;
     let folder = models::folder(&settings.data_dir);
-    let installed = if source.contains("://") {
+    let installed = if let Some(source) = Source::parse(source, &SPEECH, sha256)? {
+        let install = source.install(context.ca.clone(), move |origin, open| {
+            models::install_published(&folder, origin, open).map_err(refusal)
+        });
+        install.await?
+    } else if source.contains("://") {
         download::install(source, context.ca.as_deref(), &folder, sha256).await?
     } else {
         let file = File::open(source).map_err(|error| {
@@ -239,21 +246,12 @@ fn remarks(settings: &Settings, installed: &Installed) -> Vec<&'static str> {
     remarks
 }
 
-fn refusal(why: NotInstalled) -> Error {
-    let what = "the model was not installed, and nothing else has changed";
-    let error = match why {
-        NotInstalled::BadSum(_) => Error::usage(what),
-        NotInstalled::BrokeOff(_) | NotInstalled::Busy => Error::unavailable(what),
-        _ => Error::refused(what),
-    };
-    error.why(why.to_string())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::cli::exit::Exit;
     use crate::domain::time::Time;
+    use crate::speech::models::NotInstalled;
 
     #[test]
     fn settings_that_do_not_fit_the_model_are_named() {

@@ -26,5 +26,6 @@ pub mod site;
 
 pub mod kit_file;
 pub mod kits;
+pub mod models;
 pub mod people_file;
 pub mod questions;

@@ -7,6 +7,7 @@
 //! **Invariant:** a text that the model is not sure of is not told, only that there was one.
 
 mod align;
+pub(super) mod convert;
 mod decoder;
 mod encoder;
 mod file;
@@ -17,7 +18,6 @@ mod rows;
 mod sizes;
 mod tokens;
 mod unreadable;
-mod vector;
 mod words;
 mod writer;
 
@@ -28,6 +28,7 @@ use std::path::Path;
 
 use super::{Heard, Passage, RATE, Wish};
 use crate::insight::Stop;
+use crate::tensor::vector;
 pub use unreadable::Unreadable;
 
 use decoder::Decoder;
@@ -54,6 +55,9 @@ const SURE_RANGE: f32 = 0.8;
 /// up to 0.28.
 const SILENCE_OF_GUESS: f32 = 0.3;
 
+/// The mark and the sizes at the start of a model's file.
+pub(super) const HEAD_BYTES: u64 = 48;
+
 /// A model in memory. One can serve several threads at once.
 pub struct Model {
     about: About,
@@ -75,6 +79,11 @@ pub struct About {
 /// Reads the head of a model's file.
 pub fn look(path: &Path) -> Result<About, Unreadable> {
     file::read_sizes(path).map(|sizes| About::of(&sizes))
+}
+
+/// Checks the first [`HEAD_BYTES`] of a model's file, before the rest is downloaded.
+pub(super) fn look_at_head(head: &[u8]) -> Result<About, Unreadable> {
+    file::sizes_in(head).map(|sizes| About::of(&sizes))
 }
 
 impl About {

@@ -3,6 +3,8 @@
 //! **Invariant:** the note names a model that was read to its end once. Whoever looks while another
 //! one is installed finds the one before it or the one after it, and either is whole.
 
+mod published;
+
 use std::fs::{DirBuilder, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read, Write};
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, OpenOptionsExt, chown};
@@ -13,9 +15,11 @@ use rustix::process::geteuid;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::model::{self, Model, Unreadable};
+use super::model::{self, About, Model, Unreadable};
 use crate::domain::limit;
 use crate::domain::time::Time;
+
+pub use published::install_published;
 
 /// A model that is in use.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,7 +60,7 @@ pub enum NotInstalled {
     Unreadable(#[from] Unreadable),
     /// There is no end to it.
     #[error(
-        "more than {} GiB came, and no speech model is as large; look whether it is the right file",
+        "more than {} GiB came, and no model is as large; look whether it is the right file",
         MODEL_BYTES_MAX >> 30
     )]
     TooLarge,
@@ -71,7 +75,7 @@ pub enum NotInstalled {
     )]
     NoRoom(PathBuf),
     /// Somebody else is at it.
-    #[error("another speech model is being installed at this moment; try again when that is done")]
+    #[error("another model is being installed at this moment; try again when that is done")]
     Busy,
     /// The disk says no.
     #[error("{path} cannot be written: {error}")]
@@ -116,6 +120,16 @@ pub enum Unusable {
 /// A file that goes unless it got its name.
 struct Unfinished(PathBuf);
 
+/// A model that was received and is not in use yet.
+struct Staged {
+    file: Unfinished,
+    about: About,
+    bytes: u64,
+    sha256: String,
+    /// Last, so that the file is removed before the next installation begins.
+    _lock: File,
+}
+
 /// Whisper's largest model has 3.1 GB.
 const MODEL_BYTES_MAX: u64 = 4 << 30;
 
@@ -149,22 +163,36 @@ pub fn install(
     from: &str,
 ) -> Result<Installed, NotInstalled> {
     let expected = expected_sha256.map(sum).transpose()?;
-    let _lock = enter(folder)?;
-    let fresh = Unfinished(folder.join("unfinished"));
-    let (bytes, found) = receive(source, &fresh.0, folder)?;
-    // First, because it knows what else people take for a model, such as the page around a link.
-    let about = model::look(&fresh.0)?;
+    let staged = stage(folder, source)?;
     if let Some(expected) = expected
-        && expected != found
+        && expected != staged.sha256
     {
-        return Err(NotInstalled::OtherSum { expected, found });
+        return Err(NotInstalled::OtherSum { expected, found: staged.sha256 });
     }
+    install_checked(folder, staged, from)
+}
+
+/// Writes a model to a temporary file. Any other kind of file is refused after its first bytes.
+fn stage(folder: &Path, mut source: impl Read) -> Result<Staged, NotInstalled> {
+    let lock = enter(folder)?;
+    let mut head = Vec::new();
+    let read = (&mut source).take(model::HEAD_BYTES).read_to_end(&mut head);
+    read.map_err(NotInstalled::BrokeOff)?;
+    let about = model::look_at_head(&head)?;
+    let file = Unfinished(folder.join("unfinished"));
+    let (bytes, sha256) = receive(head.as_slice().chain(source), &file.0, folder)?;
+    Ok(Staged { file, about, bytes, sha256, _lock: lock })
+}
+
+/// Loads a staged model whose checksum was verified, and makes it the one in use.
+fn install_checked(folder: &Path, staged: Staged, from: &str) -> Result<Installed, NotInstalled> {
+    let Staged { file: fresh, about, bytes, sha256, .. } = &staged;
     drop(Model::open(&fresh.0)?);
     let installed = Installed {
-        name: about.name,
+        name: about.name.clone(),
         multilingual: about.multilingual,
-        sha256: found,
-        bytes,
+        sha256: sha256.clone(),
+        bytes: *bytes,
         from: from.to_owned(),
         at: Time(Timestamp::now().as_millisecond()),
     };
@@ -207,7 +235,7 @@ impl Drop for Unfinished {
 }
 
 /// A SHA-256 as we write it.
-fn sum(text: &str) -> Result<String, NotInstalled> {
+pub(crate) fn sum(text: &str) -> Result<String, NotInstalled> {
     let sum = text.trim().to_ascii_lowercase();
     match sum.len() == 64 && sum.bytes().all(|digit| digit.is_ascii_hexdigit()) {
         true => Ok(sum),
@@ -216,7 +244,7 @@ fn sum(text: &str) -> Result<String, NotInstalled> {
 }
 
 /// Makes the folder, and keeps others from installing as long as the file that comes back is open.
-fn enter(folder: &Path) -> Result<File, NotInstalled> {
+pub(crate) fn enter(folder: &Path) -> Result<File, NotInstalled> {
     let failed = |error| NotInstalled::Disk { path: folder.to_owned(), error };
     DirBuilder::new().recursive(true).mode(0o700).create(folder).map_err(failed)?;
     hand_over(folder, &folder.join("..")).map_err(failed)?;
@@ -237,7 +265,7 @@ fn create(path: &Path, folder: &Path) -> io::Result<File> {
 }
 
 /// Gives what root makes to whoever the folder around it belongs to: as them the node runs.
-fn hand_over(path: &Path, around: &Path) -> io::Result<()> {
+pub(crate) fn hand_over(path: &Path, around: &Path) -> io::Result<()> {
     if !geteuid().is_root() {
         return Ok(());
     }
@@ -246,7 +274,11 @@ fn hand_over(path: &Path, around: &Path) -> io::Result<()> {
 }
 
 /// Writes down all that comes; gives its size and its sum.
-fn receive(mut source: impl Read, to: &Path, folder: &Path) -> Result<(u64, String), NotInstalled> {
+pub(crate) fn receive(
+    mut source: impl Read,
+    to: &Path,
+    folder: &Path,
+) -> Result<(u64, String), NotInstalled> {
     let failed = |error| NotInstalled::Disk { path: to.to_owned(), error };
     let mut file = create(to, folder).map_err(failed)?;
     let mut piece = vec![0; UNWRITTEN_BYTES];
@@ -296,7 +328,7 @@ fn noted(folder: &Path) -> Result<Option<Installed>, Unusable> {
 }
 
 /// Writes the note, so that it is there whole or as it was.
-fn note(folder: &Path, installed: &Installed) -> io::Result<()> {
+pub(crate) fn note(folder: &Path, installed: &impl Serialize) -> io::Result<()> {
     let fresh = folder.join(NOTE).with_extension("new");
     let text = serde_json::to_string_pretty(installed)?;
     let mut file = create(&fresh, folder)?;
@@ -307,7 +339,7 @@ fn note(folder: &Path, installed: &Installed) -> io::Result<()> {
 }
 
 /// A file has its name for good when its folder is on the disk too.
-fn sync_names(folder: &Path) -> io::Result<()> {
+pub(crate) fn sync_names(folder: &Path) -> io::Result<()> {
     File::open(folder)?.sync_all()
 }
 

@@ -5,9 +5,22 @@ use super::names::{Name, names};
 use super::tree::Violation;
 
 /// The folders in their order; each may import from those before it.
-pub(crate) const FOLDERS: [&str; 13] = [
-    "domain", "insight", "config", "pool", "speech", "store", "cluster", "auth", "room", "jobs",
-    "http", "api", "cli",
+pub(crate) const FOLDERS: [&str; 15] = [
+    "domain",
+    "insight",
+    "config",
+    "pool",
+    "tensor",
+    "speech",
+    "entailment",
+    "store",
+    "cluster",
+    "auth",
+    "room",
+    "jobs",
+    "http",
+    "api",
+    "cli",
 ];
 
 /// Stands beside `config`: it may import `domain`, and everything from `config` on may import it.

@@ -8,10 +8,9 @@ use tokio::sync::mpsc;
 
 use crate::cli::client::fetch::{self, Coming};
 use crate::cli::exit::Error;
+use crate::cli::model_source::{Progress, refusal};
 use crate::cli::output;
 use crate::speech::models::{self, Installed, NotInstalled};
-
-use super::refusal;
 
 /// What has come, for whoever writes it down.
 struct Pieces {
@@ -19,18 +18,8 @@ struct Pieces {
     piece: Bytes,
 }
 
-/// Says now and then how far it is.
-struct Progress {
-    bytes: Option<u64>,
-    done: u64,
-    told: u64,
-}
-
 /// Pieces that wait for the disk; each has some 100 KB.
 const WAITING: usize = 16;
-
-/// Between two lines where nobody knows how long the file is.
-const STEP_BYTES: u64 = 50_000_000;
 
 pub(super) async fn install(
     url: &str,
@@ -67,7 +56,7 @@ pub(super) async fn install(
 /// Hands over all that comes. If it breaks off, the other side is told, or it would take what it
 /// has for the whole.
 async fn pass_on(file: &mut Coming, to: mpsc::Sender<io::Result<Bytes>>) -> Result<(), Error> {
-    let mut progress = Progress { bytes: file.bytes, done: 0, told: 0 };
+    let mut progress = Progress::new(file.bytes);
     loop {
         match file.piece().await {
             Ok(None) => return Ok(()),
@@ -102,34 +91,9 @@ impl Read for Pieces {
     }
 }
 
-impl Progress {
-    fn add(&mut self, bytes: u64) -> Option<String> {
-        self.done += bytes;
-        let step = self.bytes.map_or(STEP_BYTES, |all| all.div_ceil(10).max(1));
-        if self.done / step == self.told {
-            return None;
-        }
-        self.told = self.done / step;
-        Some(match self.bytes {
-            Some(all) => format!("  {} of {}", output::size(self.done), output::size(all)),
-            None => format!("  {}", output::size(self.done)),
-        })
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_tenth_has_one_line() {
-        let mut progress = Progress { bytes: Some(100_000_000), done: 0, told: 0 };
-        let lines: Vec<String> = (0..100).filter_map(|_| progress.add(1_000_000)).collect();
-        assert_eq!((lines.len(), lines[0].as_str()), (10, "  10 MB of 100 MB"));
-        let mut unknown = Progress { bytes: None, done: 0, told: 0 };
-        assert_eq!(unknown.add(1), None);
-        assert_eq!(unknown.add(STEP_BYTES).as_deref(), Some("  51 MB"));
-    }
 
     #[test]
     fn pieces_are_read_in_order_and_a_broken_end_is_no_end() {

@@ -80,6 +80,11 @@ pub(super) fn read_sizes(path: &Path) -> Result<Sizes, Unreadable> {
     open(path)?.sizes()
 }
 
+/// The same from the start of a download.
+pub(super) fn sizes_in(head: &[u8]) -> Result<Sizes, Unreadable> {
+    Rest { from: head, left: head.len() as u64 }.sizes()
+}
+
 fn open(path: &Path) -> Result<Rest<BufReader<File>>, Unreadable> {
     let file = File::open(path)?;
     let left = file.metadata()?.len();

@@ -1,12 +1,13 @@
 //! What both halves of a model are made of.
 
 use faer::linalg::matmul::matmul;
-use faer::{Accum, MatMut, MatRef, Par};
+use faer::{Accum, MatRef, Par};
 
 use super::file::Tensors;
 use super::rows::Matrix;
 use super::unreadable::Unreadable;
 use super::vector;
+pub(super) use crate::tensor::matrix::{multiply, rows, rows_mut};
 
 /// For fewer rows than this it is faster to go through the weights once for each.
 const ROWS_MIN: usize = 6;
@@ -37,29 +38,6 @@ pub(super) struct Feed {
     norm: Norm,
     wide: Linear,
     narrow: Linear,
-}
-
-/// Rows that begin every `step` numbers. They may overlap: a layer that looks at a window reads it
-/// in its place.
-pub(super) fn rows(numbers: &[f32], rows: usize, columns: usize, step: usize) -> MatRef<'_, f32> {
-    MatRef::from_row_major_slice_with_stride(numbers, rows, columns, step)
-}
-
-/// The same to write into, without overlap.
-pub(super) fn rows_mut(
-    numbers: &mut [f32],
-    rows: usize,
-    columns: usize,
-    step: usize,
-) -> MatMut<'_, f32> {
-    // By way of columns: `from_row_major_slice_with_stride_mut` takes rows for columns in faer
-    // 0.24.4, and a product then writes beyond the slice.
-    MatMut::from_column_major_slice_with_stride_mut(numbers, columns, rows, step).transpose_mut()
-}
-
-/// `a` times `b` times `scale`, on this thread.
-pub(super) fn multiply(out: MatMut<'_, f32>, a: MatRef<'_, f32>, b: MatRef<'_, f32>, scale: f32) {
-    matmul(out, Accum::Replace, a, b, scale, Par::Seq);
 }
 
 impl Linear {

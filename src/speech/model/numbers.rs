@@ -1,5 +1,7 @@
 //! How ggml stores numbers: plain ones, half-precision ones, and blocks of 32 that share a scale.
 
+use crate::tensor::vector::half;
+
 /// Numbers that share a scale.
 const BLOCK: usize = 32;
 
@@ -69,16 +71,6 @@ impl Kind {
             }
         }
     }
-}
-
-/// A half-precision number. Its bits, moved to where a wider number has them, say 2¹¹² times too
-/// little, also where it is subnormal. Infinity becomes 65536, but no weight is infinite.
-#[inline(always)]
-fn half(bytes: [u8; 2]) -> f32 {
-    const WIDER: f32 = f32::from_bits((127 + 112) << 23);
-    let bits = u32::from(u16::from_le_bytes(bytes));
-    let size = f32::from_bits((bits & 0x7fff) << 13) * WIDER;
-    f32::from_bits(size.to_bits() | (bits & 0x8000) << 16)
 }
 
 /// A block: its scale, its lowest value if it has one, the fifth bits if there are any, and the

@@ -1,5 +1,9 @@
 //! Checking what an answer says: rubrics, the word-overlap check, the content model, installation.
 
+pub(crate) mod tiny;
+
+mod install;
+mod model;
 mod rooms;
 mod score;
 

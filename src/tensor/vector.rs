@@ -7,17 +7,17 @@
 use pulp::Arch;
 
 /// Sums that run side by side: four registers of AVX2, eight of NEON.
-pub(super) const LANES: usize = 32;
+pub(crate) const LANES: usize = 32;
 
 /// What keeps a norm finite where all numbers are equal; the models were trained with it.
 const NORM_MIN: f32 = 1e-5;
 
 /// Adds 1.5 · 2²³ to a number: what follows the point falls away, and the lowest bits are the
 /// nearest whole number.
-pub(super) const TO_WHOLE: f32 = 12_582_912.0;
+pub(crate) const TO_WHOLE: f32 = 12_582_912.0;
 
 /// Adds numbers to others.
-pub(super) fn add(to: &mut [f32], more: &[f32]) {
+pub(crate) fn add(to: &mut [f32], more: &[f32]) {
     Arch::new().dispatch(
         #[inline(always)]
         || to.iter_mut().zip(more).for_each(|(to, more)| *to += more),
@@ -25,7 +25,7 @@ pub(super) fn add(to: &mut [f32], more: &[f32]) {
 }
 
 /// Makes weights of one row of numbers that add up to one (softmax).
-pub(super) fn weigh(numbers: &mut [f32]) {
+pub(crate) fn weigh(numbers: &mut [f32]) {
     Arch::new().dispatch(
         #[inline(always)]
         || {
@@ -39,7 +39,7 @@ pub(super) fn weigh(numbers: &mut [f32]) {
 
 /// Attention of one query to some positions: adds up their values, each as much as its key fits.
 /// Keys and values are parts of rows, from `part.0` on, and the rows have `part.1` columns.
-pub(super) fn take(
+pub(crate) fn take(
     query: &[f32],
     keys: &[f32],
     values: &[f32],
@@ -68,7 +68,7 @@ pub(super) fn take(
 
 /// The logarithm of the sum of all exponentials: what a number is above it is the logarithm of
 /// its probability.
-pub(super) fn log_sum(numbers: &[f32]) -> f32 {
+pub(crate) fn log_sum(numbers: &[f32]) -> f32 {
     Arch::new().dispatch(
         #[inline(always)]
         || {
@@ -79,7 +79,7 @@ pub(super) fn log_sum(numbers: &[f32]) -> f32 {
 }
 
 /// Bends numbers as the models do between two layers: x · Φ(x) (GELU, Hendrycks and Gimpel 2016).
-pub(super) fn bend(numbers: &mut [f32]) {
+pub(crate) fn bend(numbers: &mut [f32]) {
     Arch::new().dispatch(
         #[inline(always)]
         || numbers.iter_mut().for_each(|number| *number *= normal_share(*number)),
@@ -87,7 +87,12 @@ pub(super) fn bend(numbers: &mut [f32]) {
 }
 
 /// Rows of this many columns, each with mean 0 and variance 1 before `gain` and `offset`.
-pub(super) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
+pub(crate) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
+    layer_norm(rows, gain, offset, NORM_MIN)
+}
+
+/// [`norm`] with the epsilon that a model was trained with.
+pub(crate) fn layer_norm(rows: &[f32], gain: &[f32], offset: &[f32], epsilon: f32) -> Vec<f32> {
     let mut out = vec![0.0; rows.len()];
     let columns = gain.len();
     Arch::new().dispatch(
@@ -96,7 +101,7 @@ pub(super) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
             for (row, out) in rows.chunks_exact(columns).zip(out.chunks_exact_mut(columns)) {
                 let mean = sum(row, |number| number) / columns as f32;
                 let variance = sum(row, |number| (number - mean) * (number - mean));
-                let scale = 1.0 / (variance / columns as f32 + NORM_MIN).sqrt();
+                let scale = 1.0 / (variance / columns as f32 + epsilon).sqrt();
                 for (((out, number), gain), offset) in out.iter_mut().zip(row).zip(gain).zip(offset)
                 {
                     *out = (number - mean) * scale * gain + offset;
@@ -107,9 +112,19 @@ pub(super) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
     out
 }
 
+/// A half-precision number. Its bits, moved to where a wider number has them, say 2¹¹² times too
+/// little, also where it is subnormal. Infinity becomes 65536, but no weight is infinite.
+#[inline(always)]
+pub(crate) fn half(bytes: [u8; 2]) -> f32 {
+    const WIDER: f32 = f32::from_bits((127 + 112) << 23);
+    let bits = u32::from(u16::from_le_bytes(bytes));
+    let size = f32::from_bits((bits & 0x7fff) << 13) * WIDER;
+    f32::from_bits(size.to_bits() | (bits & 0x8000) << 16)
+}
+
 /// The sum of what `of` makes of each number.
 #[inline(always)]
-fn sum(numbers: &[f32], of: impl Fn(f32) -> f32) -> f32 {
+pub(super) fn sum(numbers: &[f32], of: impl Fn(f32) -> f32) -> f32 {
     let mut lanes = [0.0; LANES];
     let (whole, rest) = numbers.as_chunks::<LANES>();
     for numbers in whole {
@@ -149,7 +164,7 @@ fn most(numbers: &[f32]) -> f32 {
 
 /// Adds lanes in halves, so that few additions wait for another.
 #[inline(always)]
-pub(super) fn total(mut lanes: [f32; LANES]) -> f32 {
+pub(crate) fn total(mut lanes: [f32; LANES]) -> f32 {
     let mut half = LANES / 2;
     while half > 0 {
         for lane in 0..half {

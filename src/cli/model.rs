@@ -1,0 +1,169 @@
+//! `greenroom model`: installs and lists the content and speech models. It needs no running node.
+
+use std::path::{Path, PathBuf};
+
+use serde::Serialize;
+use serde_json::json;
+
+use super::exit::Error;
+use super::model_source::{Source, refusal};
+use super::{Context, output, speech};
+use crate::config::models::{self as recommended, Recommended};
+use crate::config::settings::Settings;
+use crate::entailment::install::{self as content, InstallError};
+use crate::speech::models;
+use crate::store::directory::Directory;
+
+/// What to do with models.
+#[derive(clap::Subcommand)]
+pub enum Model {
+    /// Downloads or copies a model into the data directory
+    Install {
+        /// Which model
+        kind: Kind,
+        /// A Hugging Face name (OWNER/NAME or OWNER/NAME@REVISION), a folder, a file or a URL
+        /// [default: the recommended model, at a pinned revision and checksum]
+        source: Option<String>,
+        /// The SHA-256 that the weights file must have
+        #[arg(long, value_name = "SUM")]
+        sha256: Option<String>,
+    },
+    /// Lists the installed models
+    List {
+        /// Prints them as JSON
+        #[arg(long)]
+        json: bool,
+    },
+}
+
+/// What a model is for.
+#[derive(Clone, Copy, clap::ValueEnum)]
+pub enum Kind {
+    /// Checks what an answer says against its rubric
+    Content,
+    /// Turns speech into text
+    Speech,
+}
+
+/// One installed model.
+#[derive(Serialize)]
+struct Item {
+    kind: &'static str,
+    name: String,
+    sha256: String,
+    path: PathBuf,
+    bytes: u64,
+    from: String,
+}
+
+pub(super) async fn run(context: &Context, command: Model) -> Result<(), Error> {
+    if context.url.is_some() {
+        let what = "`greenroom model` works on the machine that it is started on";
+        return Err(Error::usage(what).next("leave --url out, and run it where the node runs"));
+    }
+    let settings = context.settings()?;
+    match command {
+        Model::Install { kind, source, sha256 } => {
+            let source = source.as_deref().unwrap_or(kind.recommended().name);
+            match kind {
+                Kind::Content => install(context, &settings, source, sha256.as_deref()).await,
+                Kind::Speech => {
+                    speech::install(context, &settings, source, sha256.as_deref()).await
+                }
+            }
+        }
+        Model::List { json } => list(&settings.data_dir, json),
+    }
+}
+
+impl Kind {
+    fn recommended(self) -> Recommended {
+        match self {
+            Kind::Content => recommended::CONTENT,
+            Kind::Speech => recommended::SPEECH,
+        }
+    }
+}
+
+async fn install(
+    context: &Context,
+    settings: &Settings,
+    source: &str,
+    sha256: Option<&str>,
+) -> Result<(), Error> {
+    Directory::check(&settings.data_dir)?;
+    let Some(source) = Source::parse(source, &recommended::CONTENT, sha256)? else {
+        return Err(Error::refused(format!("{source} is not a content model")).next(
+            "name a Hugging Face model (OWNER/NAME), or the folder or URL that has config.json, \
+             tokenizer.json and model.safetensors",
+        ));
+    };
+    let folder = content::folder(&settings.data_dir);
+    let target = folder.clone();
+    let installed = source.install(context.ca.clone(), move |origin, open| {
+        content::install(&target, origin, open).map_err(|error| match error {
+            InstallError::Transfer(why) => refusal(why),
+            InstallError::Model(why) => {
+                Error::refused("the model was not installed").why(why.to_string())
+            }
+        })
+    });
+    let item = Item::content(installed.await?, &folder);
+    output::text(&output::facts(&[
+        ("model", item.name),
+        ("size", output::size(item.bytes)),
+        ("sha256", item.sha256),
+        ("from", item.from),
+        ("path", item.path.display().to_string()),
+    ]))
+}
+
+/// A damaged model is reported after the others were listed.
+fn list(data_dir: &Path, json: bool) -> Result<(), Error> {
+    let unusable = |kind: &str, why: String| {
+        Error::refused(format!("the installed {kind} model cannot be used"))
+            .why(why)
+            .next(format!("greenroom model install {kind}"))
+    };
+    let (content_folder, speech_folder) = (content::folder(data_dir), models::folder(data_dir));
+    let found = [
+        content::current(&content_folder)
+            .map(|found| found.map(|model| Item::content(model, &content_folder)))
+            .map_err(|why| unusable("content", why.to_string())),
+        models::current(&speech_folder)
+            .map(|found| found.map(|model| Item::speech(model, &speech_folder)))
+            .map_err(|why| unusable("speech", why.to_string())),
+    ];
+    let items: Vec<&Item> = found.iter().flatten().flatten().collect();
+    if json {
+        output::json(&json!({"items": items}))?;
+    } else if items.is_empty() {
+        output::note("No model is installed. Next: greenroom model install content|speech");
+    } else {
+        let row = |item: &&Item| {
+            let (size, path) = (output::size(item.bytes), item.path.display().to_string());
+            [item.kind.to_owned(), item.name.clone(), size, path]
+        };
+        let rows: Vec<[String; 4]> = items.iter().map(row).collect();
+        output::text(&output::table(["KIND", "NAME", "SIZE", "PATH"], &rows))?;
+    }
+    Error::all(found.into_iter().filter_map(Result::err).collect()).map_or(Ok(()), Err)
+}
+
+impl Item {
+    fn content(model: content::Installed, folder: &Path) -> Item {
+        let path = absolute(model.path(folder));
+        let content::Installed { name, sha256, bytes, from, .. } = model;
+        Item { kind: "content", name, sha256, path, bytes, from }
+    }
+
+    fn speech(model: models::Installed, folder: &Path) -> Item {
+        let path = absolute(model.path(folder));
+        let models::Installed { name, sha256, bytes, from, .. } = model;
+        Item { kind: "speech", name, sha256, path, bytes, from }
+    }
+}
+
+fn absolute(path: PathBuf) -> PathBuf {
+    std::path::absolute(&path).unwrap_or(path)
+}

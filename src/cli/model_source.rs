@@ -1,0 +1,246 @@
+//! The files of a model as its publisher ships them, from Hugging Face, a URL or a folder.
+
+use std::cell::RefCell;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+use std::rc::Rc;
+
+use bytes::{Buf, Bytes};
+use tokio::runtime::Handle;
+
+use crate::cli::client::fetch::{self, Coming};
+use crate::cli::exit::Error;
+use crate::cli::output;
+use crate::config::models::{HUB, Origin, Recommended, WEIGHTS};
+use crate::speech::models::{self, NotInstalled};
+
+/// A parsed SOURCE argument.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Source {
+    origin: Origin,
+    /// Size and licence, as far as they are known before the download.
+    about: Option<String>,
+}
+
+/// Opens one of a model's files by name.
+pub(super) type Open<'a> = &'a mut dyn FnMut(&'static str) -> io::Result<Box<dyn Read>>;
+
+/// Says now and then how far it is.
+pub(super) struct Progress {
+    bytes: Option<u64>,
+    done: u64,
+    told: u64,
+}
+
+/// The last error of a transfer. It names the URL and the next step, which an `io::Error` cannot.
+type Failure = Rc<RefCell<Option<Error>>>;
+
+/// A download that a blocking thread reads.
+struct Download {
+    file: Coming,
+    piece: Bytes,
+    progress: Option<Progress>,
+    failure: Failure,
+}
+
+/// Between two lines where nobody knows how long the file is.
+const STEP_BYTES: u64 = 50_000_000;
+
+impl Source {
+    /// `None` for a single file or URL that is not one of a publisher's files.
+    pub(super) fn parse(
+        text: &str,
+        recommended: &Recommended,
+        sha256: Option<&str>,
+    ) -> Result<Option<Source>, Error> {
+        let hub = std::env::var("HF_ENDPOINT").unwrap_or_else(|_| HUB.to_owned());
+        let Some(mut source) = Source::locate(text, recommended, &hub) else { return Ok(None) };
+        let expected = sha256.map(models::sum).transpose().map_err(refusal)?;
+        source.origin.checksums.extend(expected.map(|sum| (WEIGHTS, sum)));
+        Ok(Some(source))
+    }
+
+    fn locate(text: &str, recommended: &Recommended, hub: &str) -> Option<Source> {
+        let in_folder = |name: &str, from: &str| {
+            let (name, from) = (name.to_owned(), from.to_owned());
+            Some(Source { origin: Origin { name, from, ..Origin::default() }, about: None })
+        };
+        let is_part = |file: &str| recommended.files.iter().any(|(name, _)| *name == file);
+        if let Ok(path) = Path::new(text).canonicalize() {
+            let folder = match path.is_dir() {
+                true => path,
+                // In the cache of Hugging Face's clients each file is a link to somewhere else.
+                false if is_part(Path::new(text).file_name()?.to_str()?) => {
+                    std::path::absolute(text).ok()?.parent()?.to_owned()
+                }
+                false => return None,
+            };
+            let name = folder.file_name().unwrap_or_default().to_string_lossy();
+            return in_folder(&name, folder.to_str()?);
+        }
+        let page = text.strip_prefix(HUB).and_then(|rest| rest.strip_prefix('/')).unwrap_or(text);
+        let (name, revision) = page.split_once('@').map_or((page, None), |(a, b)| (a, Some(b)));
+        let name = name.trim_end_matches('/');
+        if name == recommended.name && revision.is_none() {
+            let (size, licence) = (output::size(recommended.bytes), recommended.licence);
+            let about = Some(format!("{name}: {size}, licence: {licence}"));
+            return Some(Source { origin: recommended.origin(hub), about });
+        }
+        if is_hub_name(name) {
+            let about = Some(format!("{name}: see {HUB}/{name} for its licence"));
+            let origin = Origin::on_hub(hub, name, revision.unwrap_or("main"));
+            return Some(Source { origin, about });
+        }
+        let url = text.split('?').next().filter(|url| url.contains("://"))?;
+        let (folder, _) =
+            url.rsplit_once('/').filter(|(_, file)| file.is_empty() || is_part(file))?;
+        let repository = folder.split("/resolve/").next()?;
+        in_folder(repository.rsplit('/').next()?, folder)
+    }
+
+    /// Runs an installation on a blocking thread, with progress on stderr.
+    pub(super) async fn install<T: Send + 'static>(
+        self,
+        trusted: Option<PathBuf>,
+        install: impl FnOnce(&Origin, Open<'_>) -> Result<T, Error> + Send + 'static,
+    ) -> Result<T, Error> {
+        if let Some(about) = &self.about {
+            output::note(about);
+        }
+        let work = move || {
+            let failure = Failure::default();
+            let mut open = |file| {
+                let opened = self.open(file, trusted.as_deref(), &failure);
+                opened.map_err(|error| fail(&failure, error))
+            };
+            install(&self.origin, &mut open).map_err(|error| failure.take().unwrap_or(error))
+        };
+        let done = tokio::task::spawn_blocking(work).await;
+        done.map_err(|error| Error::fault("the model was not installed").why(error.to_string()))?
+    }
+
+    fn open(
+        &self,
+        name: &str,
+        trusted: Option<&Path>,
+        failure: &Failure,
+    ) -> Result<Box<dyn Read>, Error> {
+        let location = format!("{}/{name}", self.origin.from);
+        if !location.contains("://") {
+            let file = File::open(&location).map_err(|error| {
+                Error::refused(format!("cannot read {location}"))
+                    .why(error.to_string())
+                    .next("name a folder with config.json, tokenizer.json and model.safetensors")
+            })?;
+            return Ok(Box::new(file));
+        }
+        let file = Handle::current().block_on(fetch::open(&location, trusted))?;
+        let size = file.bytes.map_or_else(|| "of unknown size".to_owned(), output::size);
+        output::note(&format!("fetching {location} ({size})"));
+        let progress = (name == WEIGHTS).then(|| Progress::new(file.bytes));
+        Ok(Box::new(Download { file, piece: Bytes::new(), progress, failure: failure.clone() }))
+    }
+}
+
+impl Progress {
+    pub(super) fn new(bytes: Option<u64>) -> Progress {
+        Progress { bytes, done: 0, told: 0 }
+    }
+
+    pub(super) fn add(&mut self, bytes: u64) -> Option<String> {
+        self.done += bytes;
+        let step = self.bytes.map_or(STEP_BYTES, |all| all.div_ceil(10).max(1));
+        if self.done / step == self.told {
+            return None;
+        }
+        self.told = self.done / step;
+        Some(match self.bytes {
+            Some(all) => format!("  {} of {}", output::size(self.done), output::size(all)),
+            None => format!("  {}", output::size(self.done)),
+        })
+    }
+}
+
+impl Read for Download {
+    fn read(&mut self, to: &mut [u8]) -> io::Result<usize> {
+        while self.piece.is_empty() {
+            let piece = Handle::current().block_on(self.file.piece());
+            let Some(piece) = piece.map_err(|error| fail(&self.failure, error))? else {
+                return Ok(0);
+            };
+            if let Some(line) = self.progress.as_mut().and_then(|p| p.add(piece.len() as u64)) {
+                output::note(&line);
+            }
+            self.piece = piece;
+        }
+        let length = to.len().min(self.piece.len());
+        self.piece.copy_to_slice(&mut to[..length]);
+        Ok(length)
+    }
+}
+
+/// The error and exit code for a failed installation.
+pub(super) fn refusal(why: NotInstalled) -> Error {
+    let what = "the model was not installed, and nothing else has changed";
+    let error = match why {
+        NotInstalled::BadSum(_) => Error::usage(what),
+        NotInstalled::BrokeOff(_) | NotInstalled::Busy => Error::unavailable(what),
+        _ => Error::refused(what),
+    };
+    error.why(why.to_string())
+}
+
+fn fail(failure: &Failure, error: Error) -> io::Error {
+    let plain = io::Error::other(error.to_string());
+    failure.replace(Some(error));
+    plain
+}
+
+/// `OWNER/NAME`. A mistyped path such as `./x/y` or `models/ggml-base.bin` is none, so that it does
+/// not cause a request.
+fn is_hub_name(text: &str) -> bool {
+    let is_part = |part: &str| {
+        part.starts_with(|c: char| c.is_ascii_alphanumeric())
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || "-_.".contains(c))
+    };
+    let is_file = [".bin", ".json", ".safetensors"].iter().any(|end| text.ends_with(end));
+    !is_file && text.split_once('/').is_some_and(|(owner, name)| is_part(owner) && is_part(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::models::SPEECH;
+
+    #[test]
+    fn a_tenth_has_one_line() {
+        let mut progress = Progress { bytes: Some(100_000_000), done: 0, told: 0 };
+        let lines: Vec<String> = (0..100).filter_map(|_| progress.add(1_000_000)).collect();
+        assert_eq!((lines.len(), lines[0].as_str()), (10, "  10 MB of 100 MB"));
+        let mut unknown = Progress { bytes: None, done: 0, told: 0 };
+        assert_eq!(unknown.add(1), None);
+        assert_eq!(unknown.add(STEP_BYTES).as_deref(), Some("  51 MB"));
+    }
+
+    #[test]
+    fn names_pages_and_urls_lead_to_the_folder_with_the_files() {
+        let pinned = format!("http://hub/openai/whisper-base/resolve/{}", SPEECH.revision);
+        for (text, expected, checksums) in [
+            ("openai/whisper-base", Some(pinned.as_str()), 3),
+            ("https://huggingface.co/openai/whisper-base", Some(&pinned), 3),
+            ("openai/whisper-base@v2", Some("http://hub/openai/whisper-base/resolve/v2"), 0),
+            ("a/b", Some("http://hub/a/b/resolve/main"), 0),
+            ("https://x.example/m/model.safetensors?download=true", Some("https://x.example/m"), 0),
+            ("https://x.example/m/", Some("https://x.example/m"), 0),
+            ("https://x.example/ggml-base.bin", None, 0),
+            ("models/ggml-base.bin", None, 0),
+            ("./no/such", None, 0),
+            ("Cargo.toml", None, 0),
+        ] {
+            let origin = Source::locate(text, &SPEECH, "http://hub").map(|source| source.origin);
+            assert_eq!(origin.as_ref().map(|origin| origin.from.as_str()), expected, "{text}");
+            assert_eq!(origin.map_or(0, |origin| origin.checksums.len()), checksums, "{text}");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! The recommended models, pinned by revision and checksum, and where a model comes from.
+
+use std::io::Read;
+
+use crate::domain::limit;
+
+/// A model on Hugging Face that `greenroom model install` uses by default.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Recommended {
+    /// `OWNER/NAME`.
+    pub name: &'static str,
+    /// The commit of its repository.
+    pub revision: &'static str,
+    /// The licence of its weights.
+    pub licence: &'static str,
+    /// The size of the download.
+    pub bytes: u64,
+    /// Each file with its SHA-256.
+    pub files: [(&'static str, &'static str); 3],
+}
+
+/// Where a model that is being installed comes from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Origin {
+    /// What to call the model.
+    pub name: String,
+    /// The folder or URL with its files.
+    pub from: String,
+    /// The SHA-256 that files must have, by file name.
+    pub checksums: Vec<(&'static str, String)>,
+}
+
+/// The file with a model's weights.
+pub const WEIGHTS: &str = "model.safetensors";
+
+/// The content model. `docs/reference/content.md` gives the reasons and an alternative.
+pub const CONTENT: Recommended = Recommended {
+    name: "MoritzLaurer/DeBERTa-v3-base-mnli-fever-anli",
+    revision: "6f5cf0a2b59cabb106aca4c287eed12e357e90eb",
+    licence: "MIT; part of its training data (ANLI) is licensed for non-commercial use",
+    bytes: 377_535_382,
+    files: [
+        ("config.json", "a6c616d6dabeacf90fd0e776c741d3f0f30a05533ccf0bd3b5b62e94cfaa8d57"),
+        ("tokenizer.json", "05402ffae6dd382a8491b1d29bfc139bec5d332662e86a026f433ce54c25c202"),
+        (WEIGHTS, "06d6fd89edd4f97816831626daafbdb0b029cf63bae8edc0bccab1d64e2e7707"),
+    ],
+};
+
+/// The speech model.
+pub const SPEECH: Recommended = Recommended {
+    name: "openai/whisper-base",
+    revision: "e37978b90ca9030d5170a5c07aadb050351a65bb",
+    licence: "Apache-2.0",
+    bytes: 292_886_385,
+    files: [
+        ("config.json", "a153c53883a6799b6f056b4a8d1a515c9926d03994682ba88a7616618d7da0c1"),
+        ("tokenizer.json", "27fc476bfe7f17299480be2273fc0608e4d5a99aba2ab5dec5374b4482d1a566"),
+        (WEIGHTS, "07cadb9f25677c8d50df603e66a98fbd842cce45047139baeb16e6219a1e807b"),
+    ],
+};
+
+/// Hugging Face, unless `HF_ENDPOINT` names a mirror.
+pub const HUB: &str = "https://huggingface.co";
+
+impl Recommended {
+    /// Its pinned files on a hub.
+    pub fn origin(&self, hub: &str) -> Origin {
+        let checksums = self.files.iter().map(|(file, sum)| (*file, (*sum).to_owned())).collect();
+        Origin { checksums, ..Origin::on_hub(hub, self.name, self.revision) }
+    }
+}
+
+impl Origin {
+    /// A revision of any model on a hub, without checksums.
+    pub fn on_hub(hub: &str, name: &str, revision: &str) -> Origin {
+        let from = format!("{}/{name}/resolve/{revision}", hub.trim_end_matches('/'));
+        Origin { name: name.to_owned(), from, checksums: Vec::new() }
+    }
+
+    /// The SHA-256 that a file must have, if one is known. The last one added counts.
+    pub fn sha256_of(&self, file: &str) -> Option<&str> {
+        self.checksums.iter().rev().find(|(name, _)| *name == file).map(|(_, sum)| sum.as_str())
+    }
+}
+
+/// Reads a model's `config.json` or `tokenizer.json`, up to the size limit.
+pub(crate) fn read_json(source: impl Read) -> std::io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    source.take(limit::MODEL_JSON_BYTES_MAX + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > limit::MODEL_JSON_BYTES_MAX {
+        let most = limit::MODEL_JSON_BYTES_MAX >> 20;
+        return Err(std::io::Error::other(format!("it is larger than {most} MiB")));
+    }
+    Ok(bytes)
+}

@@ -1,0 +1,174 @@
+//! The content model in a data directory: which one is installed, and installing another.
+//!
+//! **Invariant:** the manifest names a model that was loaded once. A failed installation changes
+//! nothing.
+//! **Invariant:** an unsupported model is refused before its weights are read.
+
+use std::fs::DirBuilder;
+use std::io::{self, ErrorKind, Read};
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use super::config::{self, Config};
+use super::tokenizer::{self, Tokenizer};
+use super::{Model, ModelError, weights};
+use crate::config::models::{Origin, read_json};
+use crate::domain::time::Time;
+use crate::speech::models::{self as disk, NotInstalled};
+use crate::tensor::safetensors::Header;
+
+/// The installed model.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Installed {
+    /// Its name on Hugging Face, or the name of the folder that it came from.
+    pub name: String,
+    /// The SHA-256 of `model.safetensors`.
+    pub sha256: String,
+    /// The size of `model.safetensors`.
+    pub bytes: u64,
+    /// The folder or URL that it came from.
+    pub from: String,
+    /// When it was installed.
+    pub at: Time,
+    /// The name of its folder.
+    folder: String,
+}
+
+/// Why a model was not installed.
+#[derive(Debug, thiserror::Error)]
+pub enum InstallError {
+    /// It is not a usable model.
+    #[error(transparent)]
+    Model(#[from] ModelError),
+    /// The source, the checksum or the disk.
+    #[error(transparent)]
+    Transfer(#[from] NotInstalled),
+}
+
+/// A folder that is removed unless it was renamed.
+struct Staging(PathBuf);
+
+/// The content model's folder in a data directory.
+pub const FOLDER: &str = "content";
+
+/// Names the installed model; the speech model's folder has one too.
+const MANIFEST: &str = "model.json";
+
+/// Where a data directory keeps its content model.
+pub fn folder(data_dir: &Path) -> PathBuf {
+    data_dir.join(FOLDER)
+}
+
+/// Installs a model and removes the previous one. `open` returns one of the publisher's files by
+/// name.
+pub fn install<R: Read>(
+    folder: &Path,
+    origin: &Origin,
+    mut open: impl FnMut(&'static str) -> io::Result<R>,
+) -> Result<Installed, InstallError> {
+    let config = open(config::FILE).and_then(read_json).map_err(NotInstalled::BrokeOff)?;
+    let parsed = Config::parse(&config)?;
+    let tokens = open(tokenizer::FILE).and_then(read_json).map_err(NotInstalled::BrokeOff)?;
+    Tokenizer::parse(&tokens, parsed.vocab_size)?;
+    let mut rest = open(weights::FILE).map_err(NotInstalled::BrokeOff)?;
+    let head = check_header(&mut rest, &parsed)?;
+
+    let _lock = disk::enter(folder)?;
+    let failed = |error| NotInstalled::Disk { path: folder.to_owned(), error };
+    let staging = Staging::create(folder).map_err(failed)?;
+    let store = |name: &str, source: &mut dyn Read| {
+        let (bytes, found) = disk::receive(source, &staging.0.join(name), folder)?;
+        match origin.sha256_of(name).filter(|expected| *expected != found) {
+            Some(expected) => Err(NotInstalled::OtherSum { expected: expected.to_owned(), found }),
+            None => Ok((bytes, found)),
+        }
+    };
+    store(config::FILE, &mut &config[..])?;
+    store(tokenizer::FILE, &mut &tokens[..])?;
+    let (bytes, sha256) = store(weights::FILE, &mut head.as_slice().chain(rest))?;
+    drop(Model::open(&staging.0)?);
+
+    // A new name each time, so that installing again repairs a damaged copy.
+    let at = Time(Timestamp::now().as_millisecond());
+    let (name, from) = (origin.name.clone(), origin.from.clone());
+    let own = format!("{sha256:.16}-{}", at.0);
+    let installed = Installed { name, sha256, bytes, from, at, folder: own };
+    let committed = disk::sync_names(&staging.0)
+        .and_then(|()| std::fs::rename(&staging.0, installed.path(folder)))
+        .and_then(|()| disk::sync_names(folder))
+        .and_then(|()| disk::note(folder, &installed));
+    committed.map_err(failed)?;
+    remove_others(folder, &installed);
+    Ok(installed)
+}
+
+/// The installed model, if there is one.
+pub fn current(folder: &Path) -> Result<Option<Installed>, ModelError> {
+    let path = folder.join(MANIFEST);
+    let manifest = match std::fs::read(&path) {
+        Ok(manifest) => manifest,
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+        Err(error) => return Err(super::missing(&path, &error)),
+    };
+    let installed: Installed = serde_json::from_slice(&manifest)
+        .map_err(|error| ModelError::Damaged { file: MANIFEST, why: error.to_string() })?;
+    let path = installed.path(folder).join(weights::FILE);
+    let bytes = std::fs::metadata(&path).map_err(|error| super::missing(&path, &error))?.len();
+    if bytes != installed.bytes {
+        let why = format!("it has {bytes} bytes, expected {}", installed.bytes);
+        return Err(ModelError::Damaged { file: weights::FILE, why });
+    }
+    Ok(Some(installed))
+}
+
+impl Installed {
+    /// The folder for [`Model::open`].
+    pub fn path(&self, folder: &Path) -> PathBuf {
+        folder.join(&self.folder)
+    }
+}
+
+impl Staging {
+    fn create(folder: &Path) -> io::Result<Staging> {
+        let path = folder.join("staging");
+        // An installation that was killed leaves one behind.
+        let _ = std::fs::remove_dir_all(&path);
+        DirBuilder::new().mode(0o700).create(&path)?;
+        disk::hand_over(&path, folder)?;
+        Ok(Staging(path))
+    }
+}
+
+impl Drop for Staging {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
+/// Checks the index at the start of the weights and returns its bytes.
+fn check_header(source: &mut impl Read, config: &Config) -> Result<Vec<u8>, ModelError> {
+    let damaged = |why| ModelError::Damaged { file: weights::FILE, why };
+    let head = Header::read_bytes(source).map_err(damaged)?;
+    let header = Header::parse(&head).map_err(damaged)?;
+    let required = header
+        .require(weights::EMBEDDINGS, &[config.vocab_size, config.hidden_size])
+        .and_then(|()| header.require("classifier.weight", &[config.labels(), config.hidden_size]));
+    required.map_err(ModelError::Unsupported)?;
+    Ok(head)
+}
+
+/// A process that has one of them loaded keeps its open file.
+fn remove_others(folder: &Path, installed: &Installed) {
+    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if path.join(weights::FILE).exists()
+            && path != installed.path(folder)
+            && let Err(error) = std::fs::remove_dir_all(&path)
+        {
+            tracing::warn!(path = %path.display(), %error, "an old content model was not removed");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+//! A linear layer, in the fastest form that the processor supports.
+
+use super::matrix;
+#[cfg(target_arch = "x86_64")]
+use super::packed::Packed;
+
+/// Weights and a bias.
+pub(crate) struct Linear {
+    weights: Weights,
+    bias: Vec<f32>,
+}
+
+enum Weights {
+    Float(Vec<f32>),
+    #[cfg(target_arch = "x86_64")]
+    Packed(Packed),
+}
+
+impl Linear {
+    /// From one row of weights for each number of the bias.
+    pub(crate) fn new(weights: Vec<f32>, bias: Vec<f32>) -> Linear {
+        #[cfg(target_arch = "x86_64")]
+        if let Some(packed) = Packed::new(&weights, weights.len() / bias.len()) {
+            return Linear { weights: Weights::Packed(packed), bias };
+        }
+        Linear { weights: Weights::Float(weights), bias }
+    }
+
+    /// The output rows for these input rows.
+    pub(crate) fn apply(&self, input: &[f32]) -> Vec<f32> {
+        match &self.weights {
+            Weights::Float(weights) => matrix::linear(input, weights, &self.bias),
+            #[cfg(target_arch = "x86_64")]
+            Weights::Packed(packed) => packed.apply(input, &self.bias),
+        }
+    }
+}
