@@ -16,9 +16,12 @@ use serde_json::{Value, json};
 use tokio::runtime::Runtime;
 
 use crate::api::practice::reading;
+use crate::config::kits;
 use crate::domain::analysis::Analysis;
+use crate::domain::kit::Kit;
+use crate::entailment::Model;
 use crate::http::chat::{Chat, Endpoint};
-use crate::insight::{Engine, LINE_BYTES_MAX, score_line};
+use crate::insight::{AnswerInput, Engine, LINE_BYTES_MAX, Stop, score_line_with};
 
 use super::calibration;
 use super::exit::Error;
@@ -33,12 +36,22 @@ pub struct Args {
     /// Reads with the weights that `greenroom calibration learn` printed into this file
     #[arg(long, value_name = "FILE")]
     reading: Option<PathBuf>,
+    /// Checks answers against their rubrics with the entailment model in this folder
+    #[arg(long, value_name = "DIR")]
+    content_model: Option<PathBuf>,
     /// Lets a language model read each answer too: the base URL of its chat-completions endpoint
     #[arg(long, value_name = "URL", requires = "model_name")]
     model: Option<String>,
     /// The name of that model
     #[arg(long, value_name = "NAME", requires = "model")]
     model_name: Option<String>,
+}
+
+/// What scores a line.
+struct Scorer {
+    engine: Engine,
+    kits: Vec<Kit>,
+    model: Option<Model>,
 }
 
 /// A language model that reads answers, for measuring how right it is.
@@ -97,12 +110,17 @@ fn run_all(args: &Args) -> Result<(), Error> {
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
         engine = engine.reading_by(&text).map_err(wrong)?;
     }
+    let model =
+        args.content_model.as_deref().map(Model::open).transpose().map_err(|why| {
+            Error::refused("the content model cannot be used").why(why.to_string())
+        })?;
+    let scorer = Scorer { model, ..Scorer::new(engine) };
     let stdin = io::stdin().lock();
     if stdin.is_terminal() {
         note("reading answers from the keyboard: one JSON object a line, Ctrl-D at the end");
     }
     let reader = Reader::open(args)?;
-    match stream(&engine, reader.as_ref(), stdin, io::stdout().lock()) {
+    match stream(&scorer, reader.as_ref(), stdin, io::stdout().lock()) {
         Ok(Count { bad: 0, .. }) => Ok(()),
         Ok(Count { lines, bad }) => {
             let what = format!("{bad} of {lines} lines could not be scored");
@@ -116,7 +134,7 @@ fn run_all(args: &Args) -> Result<(), Error> {
 }
 
 fn stream(
-    engine: &Engine,
+    scorer: &Scorer,
     reader: Option<&Reader>,
     input: impl Read,
     output: impl Write,
@@ -133,7 +151,7 @@ fn stream(
         if count.lines == 0 && lines[0].starts_with(BYTE_ORDER_MARK) {
             lines[0].drain(..BYTE_ORDER_MARK.len());
         }
-        for ((result, good), line) in score_all(engine, &lines).into_iter().zip(&lines) {
+        for ((result, good), line) in score_all(scorer, &lines).into_iter().zip(&lines) {
             let result = match reader {
                 Some(reader) if good => reader.read(line, result),
                 _ => result,
@@ -153,14 +171,14 @@ fn stream(
 }
 
 /// The results of some lines in their order, from all cores.
-fn score_all(engine: &Engine, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
+fn score_all(scorer: &Scorer, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     // Each takes the next line when it is free: answers differ tenfold in length.
     let next = AtomicUsize::new(0);
     let score = || {
-        let engine = engine.clone();
+        let engine = scorer.engine.clone();
         let all = iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        let own = all.map_while(|at| Some((at, score_line(&engine, lines.get(at)?))));
+        let own = all.map_while(|at| Some((at, scorer.score(&engine, lines.get(at)?))));
         own.collect::<Vec<_>>()
     };
     let mut results = thread::scope(|scope| {
@@ -173,6 +191,26 @@ fn score_all(engine: &Engine, lines: &[Vec<u8>]) -> Vec<(String, bool)> {
     });
     results.sort_unstable_by_key(|(at, _)| *at);
     results.into_iter().map(|(_, result)| result).collect()
+}
+
+impl Scorer {
+    fn new(engine: Engine) -> Scorer {
+        Scorer { engine, kits: kits::built_in(), model: None }
+    }
+
+    fn score(&self, engine: &Engine, line: &[u8]) -> (String, bool) {
+        score_line_with(&self.kits, line, |input: &AnswerInput| {
+            let analysis = engine.analyse(input);
+            match self.model.as_ref().map(|model| model.check(engine, input, &Stop::default())) {
+                Some(Ok(Some(content))) => engine.calibration().rescore(&analysis, content),
+                Some(Err(why)) => {
+                    note(&format!("an answer was scored without the content model: {why}"));
+                    analysis
+                }
+                _ => analysis,
+            }
+        })
+    }
 }
 
 impl Reader {
@@ -273,7 +311,8 @@ mod tests {
 
     fn scored(input: &[u8]) -> (Vec<serde_json::Value>, Count) {
         let mut output = Vec::new();
-        let count = stream(&Engine::built_in(), None, input, &mut output).expect("memory");
+        let count =
+            stream(&Scorer::new(Engine::built_in()), None, input, &mut output).expect("memory");
         let text = String::from_utf8(output).expect("UTF-8");
         let lines = text.lines().map(|line| serde_json::from_str(line).expect("JSON"));
         (lines.collect(), count)
@@ -361,7 +400,7 @@ mod tests {
         let pieces = [one, two, "\"d\"}\n".into()].map(String::into_bytes).to_vec();
         let input = Waiting { pieces, written: Rc::clone(&written), lines_before };
         let lines_before = Rc::clone(&input.lines_before);
-        stream(&Engine::built_in(), None, input, Shared(written)).expect("memory");
+        stream(&Scorer::new(Engine::built_in()), None, input, Shared(written)).expect("memory");
         assert_eq!(*lines_before.borrow(), [0, 1, 3, 4]);
     }
 
@@ -376,7 +415,7 @@ mod tests {
                 Ok(())
             }
         }
-        let broken = stream(&Engine::built_in(), None, good("a").as_bytes(), Gone);
+        let broken = stream(&Scorer::new(Engine::built_in()), None, good("a").as_bytes(), Gone);
         assert!(matches!(broken, Err(Broken::Output(_))), "{broken:?}");
     }
 

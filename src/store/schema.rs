@@ -140,13 +140,7 @@ pub(super) const STATE: &[Migration] = &[
         name: "0015_access",
         sql: include_str!("../../migrations/state/0015_access.sql"),
         down: Some(include_str!("../../migrations/state/0015_access.down.sql")),
-        about: "replaceable guest links, shares that end with their token, deleting kits",
-    },
-    Migration {
-        name: "0016_batches",
-        sql: include_str!("../../migrations/state/0016_batches.sql"),
-        down: Some(include_str!("../../migrations/state/0016_batches.down.sql")),
-        about: "requests that are applied whole or not at all, indexes by person and position",
+        about: "rubrics, content checks, replaceable guest links, all-or-nothing requests",
     },
 ];
 
