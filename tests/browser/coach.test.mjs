@@ -81,16 +81,15 @@ test('a practice is led by the coach', async () => {
   await page.waitForFunction(() => document.activeElement?.name === 'answer');
   assert.equal(await answerBox().inputValue(), GROUP);
 
-  // The answer told what the group did: the follow-up asks for the own part.
+  // The follow-up asks for a key point of the question, and is not followed up itself.
   await button('Submit answer').click();
-  await button('Next question').click();
-  await page.locator('[data-because^="probe."]').waitFor();
-  assert.match(await page.locator('h2.question').textContent(), /do yourself/);
+  await button('Continue').click();
+  await page.locator('[data-because^="rubric."]').waitFor();
+  assert.equal((await page.locator('[data-progress]').textContent()).trim(), 'Follow-up question');
   await browser.look(page, 'coach-follow-up');
-  assert.equal(await button('Follow-up').count(), 0, 'a follow-up is not followed up');
   await answerBox().fill('I moved the desk myself, and the queue fell from 40 minutes to 15 minutes.');
   await button('Submit answer').click();
-  await button('Next question').click();
+  await button('Continue').click();
   await page.locator('[data-because="next.bank"]').waitFor();
   assert.notEqual(await page.locator('h2.question').textContent(), first);
 

@@ -151,7 +151,6 @@ test('a practice begins with own questions, or with the coach, and shows an exam
   await page.getByRole('heading', { name: 'Why us?' }).waitFor();
   await page.getByLabel('Your answer', { exact: true }).fill(ANSWER);
   await page.getByRole('button', { name: 'Submit answer' }).click();
-  await page.getByRole('heading', { name: 'Why now?' }).waitFor();
   await page.getByRole('button', { name: 'Show an example answer' }).click();
   const example = page.locator('[data-model-answer]');
   await example.getByText('I would begin with what I measured.').waitFor();
@@ -165,6 +164,11 @@ test('a practice begins with own questions, or with the coach, and shows an exam
   await browser.look(page, 'room-again');
   await box.fill('I want to come because you measure before you change anything, and so do I.');
   await page.getByRole('button', { name: 'Submit answer' }).click();
+  const attempts = page.locator('[data-attempt]');
+  await attempts.first().getByText(ANSWER).waitFor();
+  await attempts.last().getByText('I want to come because').waitFor();
+  await browser.look(page, 'room-attempts');
+  await page.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('heading', { name: 'Why now?' }).waitFor();
 
   await page.goto(`${server.url}/`);

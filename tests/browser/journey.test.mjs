@@ -169,6 +169,13 @@ step('a CV is taken from a file, and a file that is none is refused calmly', asy
   await candidate.locator('[data-save="saved"]').waitFor();
 });
 
+// With every key point ticked there is nothing to follow up.
+async function continueWithoutFollowUp() {
+  await button(candidate, 'Continue').waitFor();
+  for (const box of await candidate.locator('[data-key-points] input').all()) await box.check();
+  await button(candidate, 'Continue').click();
+}
+
 step('a practice starts from a kit', async () => {
   await candidate.getByRole('radio', { name: /Backend engineer/ }).check();
   await button(candidate, 'Start practice').click();
@@ -196,20 +203,19 @@ step('an answer goes out by keyboard alone and comes back with its reasons', asy
   await answerBox(candidate).focus();
   await tabTo(candidate, 'Submit answer');
   await candidate.keyboard.press('Enter');
-  await candidate
-    .locator('[data-progress]')
-    .getByText(/^Question 2 of/)
-    .waitFor();
-  await candidate.waitForFunction(() => document.activeElement?.name === 'answer');
+  await candidate.waitForFunction(() => document.activeElement?.id === 'feedback');
   const card = candidate.locator('[data-analysis]');
+  await card.getByText('content not checked').waitFor();
   await card.getByRole('heading', { name: 'Do this next' }).waitFor();
   await browser.look(candidate, 'room-next');
-  await card.getByText('Score, reasons and all marks').click();
+  await card.getByText('Your answer and how it was scored').click();
   await card.locator('[data-score]').waitFor();
   const bar = card.locator('[data-driver]').first();
   await bar.click();
   assert.equal(await bar.getAttribute('aria-pressed'), 'true');
   await browser.look(candidate, 'room-analysed');
+  await continueWithoutFollowUp();
+  await candidate.waitForFunction(() => document.activeElement?.name === 'answer');
 });
 
 step('a server killed in mid-typing costs no word', async () => {
@@ -237,6 +243,7 @@ step('an answer submitted while the server is down arrives once', async () => {
   await button(candidate, 'Submit answer').click();
   await candidate.getByText('Your answer waits on this device').waitFor();
   await server.start();
+  await continueWithoutFollowUp();
   await candidate
     .locator('[data-progress]')
     .getByText(/^Question 3 of/)
@@ -260,6 +267,7 @@ step('a short answer is not scored and says why', async () => {
   await answerBox(candidate).fill('I would ask somebody.');
   await button(candidate, 'Submit answer').click();
   await candidate.getByText(/at least 8 are needed/).first().waitFor();
+  await continueWithoutFollowUp();
 });
 
 step('a question is skipped by keyboard alone, and what was typed for it stays here', async () => {
@@ -325,6 +333,8 @@ step('the report adds up, and every bar opens its words', async () => {
   assert.ok(sums.length >= 3, 'the report and two answers have scores');
   for (const rest of sums) assert.ok(Math.abs(rest) < 1e-6, `off by ${rest}`);
   await browser.look(candidate, 'report');
+  await candidate.getByText('Score details and charts').click();
+  await browser.look(candidate, 'report-details');
   const bars = candidate.locator('section[aria-labelledby="reasons"] [data-driver]');
   assert.ok((await bars.count()) > 0, 'the waterfall has bars');
   await bars.first().click();

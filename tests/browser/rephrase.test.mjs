@@ -161,8 +161,8 @@ test('so do the hints after an answer, each for itself', async () => {
   await browser.look(page, 'rephrased-hints');
   // Nothing of it comes again after a reload: only our own words are kept.
   await page.reload();
-  await shown.waitFor();
-  assert.equal(await words.count(), 0);
+  await button('Finish').waitFor();
+  assert.equal(await page.locator('[data-source="model"]').count(), 0);
   assert.equal(asked, 3);
   assert.deepEqual(browser.trouble, []);
 });

@@ -205,7 +205,7 @@ spoken('a spoken answer becomes text, and its report has the pace and the pauses
   await comes(() => answerBox(page).inputValue(), austen);
   // Still listening: the answer waits for the last words, and nobody has to press a key before.
   await button(page, 'Submit answer').click();
-  await page.getByText('That was the last question. Finish to get your report.').waitFor();
+  await page.getByRole('heading', { name: 'Feedback on your answer' }).waitFor();
   await button(page, 'Finish').click();
   await button(page.getByRole('dialog'), 'Finish').click();
   await page.waitForURL('**/reports/*');

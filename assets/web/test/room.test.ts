@@ -4,11 +4,12 @@ import { test } from 'node:test';
 import type { RoomEvent } from '../src/api/types.ts';
 import { backoffMs, FLOOR_MS, MAX_MS } from '../src/room/backoff.ts';
 import {
+  byQuestion,
   current,
   empty,
   fold,
-  followable,
   inOrder,
+  mainQuestions,
   open,
   practised,
   unanswered,
@@ -80,7 +81,6 @@ test('a follow-up comes before the question that is open, once', () => {
   let view = empty();
   for (const event of [ask(1, 'q1'), answer(2, 'q1'), ask(3, 'q2')])
     view = fold(view, event) ?? view;
-  assert.equal(followable(view)?.question_id, 'q1');
   const because = { rule: 'probe.result', text: 'No result.', about: 'q1' };
   const probe: RoomEvent = {
     seq: 4,
@@ -91,10 +91,13 @@ test('a follow-up comes before the question that is open, once', () => {
   };
   view = fold(view, probe) ?? view;
   assert.equal(open(view)?.question_id, 'p1');
-  assert.equal(followable(view), null);
   view = fold(view, answer(5, 'p1')) ?? view;
   assert.equal(open(view)?.question_id, 'q2');
-  assert.equal(followable(view), null, 'a follow-up is not followed up');
+  assert.equal(mainQuestions(view).length, 2, 'a follow-up does not count toward progress');
+  assert.deepEqual(
+    byQuestion(view).map((line) => line.question_id),
+    ['q1', 'q1', 'p1', 'p1', 'q2'],
+  );
 });
 
 // Said at `second` of the minute; its text came later.

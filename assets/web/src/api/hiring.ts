@@ -28,6 +28,10 @@ export interface WholeQuestion {
   text: string;
   competency: string;
   looks_for: string[];
+  follow_ups?: string[];
+  example?: string | null;
+  reference?: string | null;
+  red_flags?: string[];
   focus: string[];
   probes: string[];
   minutes: number | null;

@@ -267,7 +267,26 @@ export interface Calibration {
   sha256: string;
 }
 
+export interface Point {
+  text: string;
+  status: 'covered' | 'contradicted' | 'unknown';
+  from?: number;
+  to?: number;
+  // The follow-up answer that holds the quote.
+  answer_id?: Id;
+}
+
+export interface Content {
+  method: 'none' | 'lexical' | 'model' | 'llm';
+  // Null if the content was not checked.
+  score: number | null;
+  points: Point[];
+  red_flags?: { text: string; from: number; to: number }[];
+}
+
 export interface Analysis {
+  // Absent in results from before rubrics.
+  content?: Content;
   status: 'scored' | 'insufficient';
   score: number | null;
   // The score range that contains 80% of model-labelled grades.

@@ -85,6 +85,10 @@
           </p>
           <div class="sides">
             {@render words(s.fields.looks_for, question.looks_for)}
+            {@render words(s.fields.follow_ups, question.follow_ups ?? [])}
+            {@render words(s.fields.example, question.example ? [question.example] : [])}
+            {@render words(s.fields.reference, question.reference ? [question.reference] : [])}
+            {@render words(s.fields.red_flags, question.red_flags ?? [])}
             {@render words(s.fields.probes, question.probes)}
             {@render words(s.fields.asks, question.asks ? [s.asks[question.asks]] : [])}
           </div>

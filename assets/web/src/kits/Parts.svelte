@@ -27,7 +27,8 @@
   }
   let { kit = $bindable(), errors }: Props = $props();
   type List = 'competencies' | 'questions';
-  type Words = 'about' | 'text' | 'looks_for' | 'probes';
+  type Words = 'about' | 'text' | 'looks_for' | 'probes' | RubricField;
+  type RubricField = 'follow_ups' | 'example' | 'reference' | 'red_flags';
   const uid = $props.id();
   let removing = $state.raw<{ list: List; key: string; name: string } | null>(null);
   let adders = $state<Partial<Record<List, HTMLButtonElement>>>({});
@@ -221,7 +222,11 @@
               </select>
             {/snippet}
           </Field>
-          {@render words(place, 'looks_for', one, 4, s.edit.perLine, true)}
+          {@render words(place, 'looks_for', one, 4, s.edit.pointsAbout, true)}
+          {@render words(place, 'follow_ups', one, 4, s.edit.followUpsAbout, true)}
+          {@render words(place, 'example', one, 4, s.edit.exampleAbout, true)}
+          {@render words(place, 'reference', one, 2, s.edit.referenceAbout, true)}
+          {@render words(place, 'red_flags', one, 2, s.edit.redFlagsAbout, true)}
           {@render words(place, 'probes', one, 3, s.edit.probesAbout, true)}
         </Item>
       {/each}

@@ -24,6 +24,10 @@ export interface QuestionEdit {
   // The key of a competency, or empty.
   competency: string;
   looks_for: string;
+  follow_ups: string;
+  example: string;
+  reference: string;
+  red_flags: string;
   probes: string;
   focus: string[];
   minutes: number | null;
@@ -67,6 +71,10 @@ export function newQuestion(): QuestionEdit {
     text: '',
     competency: '',
     looks_for: '',
+    follow_ups: '',
+    example: '',
+    reference: '',
+    red_flags: '',
     probes: '',
     focus: [],
     minutes: null,
@@ -99,6 +107,10 @@ export function opened(kit: LooseKit): KitEdit {
       text: one.text ?? '',
       competency: keyOf(one.competency),
       looks_for: joined(one.looks_for),
+      follow_ups: joined(one.follow_ups),
+      example: one.example ?? '',
+      reference: one.reference ?? '',
+      red_flags: joined(one.red_flags),
       probes: joined(one.probes),
       focus: [...(one.focus ?? [])],
       minutes: one.minutes ?? null,
@@ -133,7 +145,20 @@ export function closed(kit: KitEdit): KitText {
       probes: lines(one.probes),
       minutes: one.minutes === null ? null : Math.max(0, Math.round(one.minutes)),
       asks: one.asks || null,
+      ...rubric(one),
     })),
+  };
+}
+
+// The rubric fields that are filled in.
+function rubric(question: QuestionEdit): Partial<WholeQuestion> {
+  const [follow_ups, red_flags] = [lines(question.follow_ups), lines(question.red_flags)];
+  const [example, reference] = [question.example.trim(), question.reference.trim()];
+  return {
+    ...(follow_ups.length > 0 && { follow_ups }),
+    ...(example && { example }),
+    ...(reference && { reference }),
+    ...(red_flags.length > 0 && { red_flags }),
   };
 }
 

@@ -10,13 +10,12 @@
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Console from '../rating/Console.svelte';
-  import AnalysisView from '../report/AnalysisView.svelte';
   import { shownMeters } from '../report/scales.ts';
   import Answering from '../room/Answering.svelte';
   import Banner from '../room/Banner.svelte';
-  import { isAgain, practised } from '../room/fold.ts';
+  import Feedback from '../room/Feedback.svelte';
+  import { byQuestion } from '../room/fold.ts';
   import Log from '../room/Log.svelte';
-  import ModelAnswer from '../room/ModelAnswer.svelte';
   import { reportReady } from '../room/report.ts';
   import { Room } from '../room/room.svelte.ts';
   import { go } from '../router.svelte.ts';
@@ -35,9 +34,7 @@
   let finishing = $state(false);
   // The candidate of a live interview does not want their words kept.
   let declined = $state(false);
-  let chosen = $state('');
   let view = $derived(room.view);
-  let last = $derived(view.answers.at(-1));
   let title = $derived(view.title || t.room.fallbackTitle);
   // For those who interview or look on; candidates know who they are.
   let candidates = $derived(
@@ -156,7 +153,13 @@
   {:else if view.state === 'live' && view.kind === 'live'}
     <During {id} {room} bind:declined />
   {:else if view.state === 'live'}
-    <div class="columns">
+    {#if room.reviewing}
+      {#key room.reviewing.answer_id}
+        <Feedback {room} answer={room.reviewing} {hintsMax} onfinish={() => (finishing = true)} />
+      {/key}
+    {/if}
+    <!-- Hidden and not removed, so that dictation keeps its settings. -->
+    <div class="columns" hidden={room.reviewing !== null}>
       <div class="write">
         <Answering {room} onfinish={() => (finishing = true)} />
         {#if session.me?.careful_reader}
@@ -177,28 +180,7 @@
           />{/each}
       </aside>
       <div class="stack wide past">
-        {#if last}
-          <section class="card stack" aria-labelledby="last-answer">
-            <h2 id="last-answer">{t.room.lastAnswer(view.answers.length)}</h2>
-            {#key last.answer_id}
-              <AnalysisView
-                id={last.answer_id}
-                text={last.text}
-                analysis={last.analysis}
-                {hintsMax}
-                reworded={room.reworded}
-                reading={room.readings[last.answer_id] ?? null}
-                folded
-                onagain={room.question && isAgain(view, room.question)
-                  ? undefined
-                  : () => room.again()}
-                bind:chosen
-              />
-              {#if session.me?.model_answers}<ModelAnswer interview={id} answer={last.answer_id} />{/if}
-            {/key}
-          </section>
-        {/if}
-        <Log lines={practised(view)} live={room.fresh} own />
+        <Log lines={byQuestion(view)} live={room.fresh} own sorted />
       </div>
     </div>
   {:else if view.title === '' && view.questions.length === 0}
@@ -249,6 +231,9 @@
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s6);
+  }
+  .columns[hidden] {
+    display: none;
   }
   .announced {
     margin-block-start: var(--s4);

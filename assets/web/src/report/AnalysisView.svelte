@@ -5,6 +5,7 @@
   import { type Analysis, type Reading, type RephrasedHints, SIGNALS } from '../api/types.ts';
   import { number } from '../formats.ts';
   import { ruleName, signalName, t } from '../strings.ts';
+  import { content } from '../strings/content.ts';
   import AnswerText from './AnswerText.svelte';
   import Careful from './Careful.svelte';
   import Conflicts from './Conflicts.svelte';
@@ -26,8 +27,6 @@
     reading?: Reading | null;
     // Shows one thing to do next, and the rest on demand.
     folded?: boolean;
-    // Asks the same question once more.
-    onagain?: (() => void) | undefined;
   }
   let {
     id,
@@ -39,7 +38,6 @@
     reworded = null,
     reading = null,
     folded = false,
-    onagain,
   }: Props = $props();
   const uid = $props.id();
   // A list longer than this would hide the answer below it; the marks in the text show all.
@@ -66,7 +64,7 @@
   );
   // Where there is too little to say, that comes first.
   let first = $derived(folded && analysis?.score !== null ? hints[0] : undefined);
-  // Where nothing is surely missing and the score is low all the same: what cost most.
+  // Where there is no hint and the score is low all the same: what cost most.
   let costly = $derived.by(() => {
     if (!analysis || (analysis.score ?? 0) > (analysis.baseline ?? 0) - NOTABLE) return undefined;
     const lost = analysis.drivers.filter((one) => one.points < 0 && analysis.signals[one.signal]?.next);
@@ -108,27 +106,16 @@
   {/if}
 {/snippet}
 
-{#snippet again()}
-  {#if onagain}
-    <div><button class="button" type="button" onclick={onagain}>{t.room.again}</button></div>
-  {/if}
-{/snippet}
-
-{#snippet whole(analysis: Analysis)}
+{#snippet verdict(analysis: Analysis)}
   <div class="verdict">
     {#if analysis.score !== null}
       <p class="score">
         <span class="hidden-text">{t.analysis.score}</span>
-        <span class="big number" data-score>{number(analysis.score)}</span>
+        <span class="big number" data-score>{number(Math.round(analysis.score))}</span>
         <span class="soft">{t.analysis.of100}</span>
-        {#if analysis.between}
-          <span class="soft small">
-            · {t.analysis.between(
-              number(Math.round(analysis.between[0])),
-              number(Math.round(analysis.between[1])),
-            )}
-          </span>
-        {/if}
+      </p>
+      <p class="small soft scope" data-scope>
+        {content.scope[analysis.content?.score == null ? 'none' : analysis.content.method]}
       </p>
     {:else}
       <div>
@@ -136,18 +123,28 @@
         <p class="soft small">{analysis.insufficient_because ?? t.analysis.insufficientAbout}</p>
       </div>
     {/if}
-    {#if label}
-      <div class="row">
-        <span class="badge {tone[label]}">{t.analysis.answered[label]}</span>
-        {#if analysis.answered.missed?.length}
-          <span class="small soft"
-            >{t.analysis.missed}: {analysis.answered.missed.join(', ')}</span
-          >
-        {/if}
-      </div>
-    {/if}
   </div>
+{/snippet}
 
+{#snippet whole(analysis: Analysis)}
+  {#if label}
+    <div class="row">
+      <span class="badge {tone[label]}">{t.analysis.answered[label]}</span>
+      {#if analysis.answered.missed?.length}
+        <span class="small soft"
+          >{t.analysis.missed}: {analysis.answered.missed.join(', ')}</span
+        >
+      {/if}
+    </div>
+  {/if}
+  {#if analysis.between}
+    <p class="soft small">
+      {t.analysis.between(
+        number(Math.round(analysis.between[0])),
+        number(Math.round(analysis.between[1])),
+      )}
+    </p>
+  {/if}
   <div class="columns">
     <div class="stack words">
       <div class="row apart">
@@ -244,10 +241,9 @@
     <p class="soft">{t.analysis.pending}</p>
     <AnswerText {id} {text} sentences={[]} marks={[]} />
   {:else}
+    {@render verdict(analysis)}
     {#if folded}
-      {#if hintsMax === 0 && analysis.score !== null}
-        {@render again()}
-      {:else}
+      {#if hintsMax > 0 && analysis.score !== null}
         <div class="next" data-next>
           {@render heading(t.analysis.first)}
           {#if first}
@@ -256,23 +252,17 @@
               <blockquote>“{slice(text, first.from, first.to)}”</blockquote>
             {/if}
             {@render other(0)}
-          {:else if analysis.score === null}
-            <p class="lead">{analysis.insufficient_because ?? t.analysis.insufficientAbout}</p>
           {:else if costly}
             <p class="lead">{analysis.signals[costly]?.next}</p>
             <p class="small soft">{t.analysis.costly(signalName(costly))}</p>
           {:else}
             <p class="lead">{costly === '' ? t.analysis.weaker : t.analysis.nothing}</p>
           {/if}
-          {@render again()}
         </div>
       {/if}
       {#if reading}<Careful {reading} />{/if}
-      <details>
-        <summary>
-          {t.analysis.whole}{#if analysis.score !== null}:
-            <strong class="number">{number(analysis.score)}</strong>{/if}
-        </summary>
+      <details class="on-paper">
+        <summary>{t.analysis.whole}</summary>
         <div class="analysis">{@render whole(analysis)}</div>
       </details>
     {:else}
@@ -299,6 +289,9 @@
     display: flex;
     align-items: baseline;
     gap: 0.375rem;
+  }
+  .scope {
+    flex: 1 1 14rem;
   }
   .big {
     font-size: 2.5rem;

@@ -3,6 +3,7 @@
   import type { Covered, ReportAnswer } from '../api/types.ts';
   import Wide from '../parts/Wide.svelte';
   import { t } from '../strings.ts';
+  import { content } from '../strings/content.ts';
   import { cut } from './coverage.ts';
 
   interface Props {
@@ -30,7 +31,7 @@
             {item.name}
             {#if item.weight === 'nice'}<span class="small soft">{t.report.coverageNice}</span>{/if}
           </th>
-          <td><span class="mark {item.status}">{t.report.coverageStates[item.status]}</span></td>
+          <td><span class="mark {item.status}">{content.coverage[item.of][item.status]}</span></td>
           <td class="small">
             {#if place}
               <button type="button" class="quote" onclick={() => onpick(place.answer_id)}>

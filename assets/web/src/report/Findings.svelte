@@ -1,15 +1,17 @@
 <!-- What stood out, each with the way to its words. -->
 <script lang="ts">
-  import type { Finding } from '../api/types.ts';
+  import type { Finding, ReportAnswer } from '../api/types.ts';
   import { signalName, t } from '../strings.ts';
+  import { cut } from './coverage.ts';
 
   interface Props {
     items: readonly Finding[];
+    answers: readonly ReportAnswer[];
     kind: 'strength' | 'risk';
     empty: string;
     onpick: (finding: Finding) => void;
   }
-  let { items, kind, empty, onpick }: Props = $props();
+  let { items, answers, kind, empty, onpick }: Props = $props();
 </script>
 
 <ul class={kind}>
@@ -19,6 +21,9 @@
       <div>
         <p class="eyebrow">{signalName(finding.signal)}</p>
         <p>{finding.text}</p>
+        {#if finding.from !== undefined && finding.to !== undefined}
+          <q class="small soft">{cut(answers, { ...finding, from: finding.from, to: finding.to })}</q>
+        {/if}
         <button class="button quiet no-print" type="button" onclick={() => onpick(finding)}>
           {t.analysis.toWords}<span class="hidden-text">: {finding.text}</span>
         </button>
@@ -38,6 +43,9 @@
   li {
     display: flex;
     gap: var(--s3);
+  }
+  q {
+    display: block;
   }
   .mark {
     flex: none;

@@ -2,16 +2,18 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { type Finding, type Reading, type Report, SIGNALS } from '../api/types.ts';
-  import { dateTime, exact, number, percent, shortHash } from '../formats.ts';
+  import { dateTime, exact, number, percent } from '../formats.ts';
   import Meter from '../parts/Meter.svelte';
   import { steps } from '../parts/steps.ts';
   import { mixLabel } from '../modes.ts';
   import { plain, t } from '../strings.ts';
+  import { content } from '../strings/content.ts';
   import AnalysisView from './AnalysisView.svelte';
   import Conflicts from './Conflicts.svelte';
   import Coverage from './Coverage.svelte';
   import Findings from './Findings.svelte';
   import Former from './Former.svelte';
+  import KeyPoints from './KeyPoints.svelte';
   import Timeline from './Timeline.svelte';
   import { hasScale } from './scales.ts';
   import Waterfall from './Waterfall.svelte';
@@ -22,6 +24,9 @@
     readings?: Readonly<Record<string, Reading>>;
   }
   let { report, readings = {} }: Props = $props();
+
+  // More than this at once is not acted on; each answer below has its own advice.
+  const PRIORITIES = 3;
 
   // One choice per answer, so that marking one leaves the others in peace.
   let chosen = $state<Record<string, string>>({});
@@ -93,6 +98,7 @@
     const target = sentence
       ? document.getElementById(`${answer}-${sentence.from}`)
       : document.getElementById(`answer-${answer}`);
+    target?.closest('details')?.setAttribute('open', '');
     target?.focus({ preventScroll: true });
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
     target?.scrollIntoView({ block: 'center', behavior: still ? 'auto' : 'smooth' });
@@ -111,7 +117,7 @@
       <p class="eyebrow">{t.report.score}</p>
       {#if report.score !== null}
         <p>
-          <span class="huge number" data-score>{number(report.score)}</span>
+          <span class="huge number" data-score>{number(Math.round(report.score))}</span>
           <span class="soft">{t.analysis.of100}</span>
         </p>
       {:else}
@@ -134,17 +140,6 @@
         <dt class="eyebrow">{t.home.modeLabel}</dt>
         <dd>{report.mode ? mixLabel(report.mode, plain) : '–'}</dd>
       </div>
-      <div>
-        <dt class="eyebrow">{t.report.calibration}</dt>
-        <dd>
-          {#if report.calibration}
-            {report.calibration.version}
-            <code class="small soft" title={report.calibration.sha256}
-              >{shortHash(report.calibration.sha256)}</code
-            >
-          {:else}–{/if}
-        </dd>
-      </div>
     </dl>
     {#if report.calibration_note}<p class="small soft note">{report.calibration_note}</p>{/if}
   </section>
@@ -153,43 +148,25 @@
     <Former {report} />
   {:else}
     <div class="columns">
+      <section class="card stack" aria-labelledby="risks">
+        <h2 id="risks">{t.report.risks}</h2>
+        <Findings
+          items={report.risks.slice(0, PRIORITIES)}
+          answers={report.answers}
+          kind="risk"
+          empty={t.report.risksEmpty}
+          onpick={pickFinding}
+        />
+      </section>
       <section class="card stack" aria-labelledby="strengths">
         <h2 id="strengths">{t.report.strengths}</h2>
         <Findings
-          items={report.strengths}
+          items={report.strengths.slice(0, PRIORITIES)}
+          answers={report.answers}
           kind="strength"
           empty={t.report.strengthsEmpty}
           onpick={pickFinding}
         />
-      </section>
-      <section class="card stack" aria-labelledby="risks">
-        <h2 id="risks">{t.report.risks}</h2>
-        <Findings items={report.risks} kind="risk" empty={t.report.risksEmpty} onpick={pickFinding} />
-      </section>
-    </div>
-
-    <div class="columns">
-      {#if report.score !== null && report.baseline !== null}
-        <section class="card stack" aria-labelledby="reasons">
-          <div class="stack tight">
-            <h2 id="reasons">{t.report.reasons}</h2>
-            <p class="small soft">{t.report.reasonsAbout}</p>
-          </div>
-          <Waterfall
-            baseline={report.baseline}
-            score={report.score}
-            drivers={report.drivers}
-            chosen={overall}
-            onpick={pickSignal}
-            tableOpen
-          />
-        </section>
-      {/if}
-      <section class="card stack" aria-labelledby="signals">
-        <h2 id="signals">{t.report.signals}</h2>
-        <div class="signals">
-          {#each signals as [signal, value] (signal)}<Meter {signal} {value} closed />{/each}
-        </div>
       </section>
     </div>
 
@@ -217,12 +194,45 @@
       </section>
     {/if}
 
-    {#if report.timeline.length > 0}
-      <section class="card stack" aria-labelledby="timeline">
-        <h2 id="timeline">{t.report.timeline}</h2>
-        <Timeline items={report.timeline} onpick={(answer) => void show(answer)} />
-      </section>
-    {/if}
+    <details class="on-paper">
+      <summary>{content.details}</summary>
+      <div class="stack wide">
+        <div class="columns">
+          {#if report.score !== null && report.baseline !== null}
+            <section class="card stack" aria-labelledby="reasons">
+              <div class="stack tight">
+                <h2 id="reasons">{t.report.reasons}</h2>
+                <p class="small soft">{t.report.reasonsAbout}</p>
+              </div>
+              <Waterfall
+                baseline={report.baseline}
+                score={report.score}
+                drivers={report.drivers}
+                chosen={overall}
+                onpick={pickSignal}
+                tableOpen
+              />
+            </section>
+          {/if}
+          <section class="card stack" aria-labelledby="signals">
+            <h2 id="signals">{t.report.signals}</h2>
+            <div class="signals">
+              {#each signals as [signal, value] (signal)}<Meter {signal} {value} closed />{/each}
+            </div>
+          </section>
+        </div>
+        {#if report.timeline.length > 0}
+          <section class="card stack" aria-labelledby="timeline">
+            <h2 id="timeline">{t.report.timeline}</h2>
+            <Timeline items={report.timeline} onpick={(answer) => void show(answer)} />
+          </section>
+        {/if}
+        <p class="small soft limits">
+          {made}
+          {#if report.score !== null}· {exact(report.score)}{/if}
+        </p>
+      </div>
+    </details>
 
     <section class="stack new-page" aria-labelledby="each">
       <h2 id="each">{t.report.each}</h2>
@@ -238,11 +248,15 @@
             analysis={item.analysis}
             reading={readings[item.answer.answer_id] ?? null}
             level={4}
+            folded
             bind:chosen={
               () => chosen[item.answer.answer_id] ?? '',
               (name) => (chosen[item.answer.answer_id] = name)
             }
           />
+          {#if item.analysis?.content?.points.length}
+            <KeyPoints content={item.analysis.content} text={item.answer.text} level={4} />
+          {/if}
         </article>
       {/each}
     </section>
@@ -279,17 +293,13 @@
   <section class="stack tight keep limits" aria-labelledby="limits">
     <h2 id="limits">{t.report.limits}</h2>
     <p class="soft">{report.limits}</p>
-    <p class="small soft">
-      {made}
-      {#if report.score !== null}· {exact(report.score)}{/if}
-    </p>
   </section>
 </div>
 
 <style>
   .in-words {
-    max-width: 60ch;
-    font-size: var(--head-2);
+    max-width: 90ch;
+    font-size: var(--lead);
     line-height: 1.4;
   }
   .strip {
@@ -356,7 +366,7 @@
   .limits {
     padding: var(--s4) 0;
   }
-  .limits p {
+  p.limits {
     overflow-wrap: anywhere;
   }
 </style>

@@ -5,9 +5,10 @@
   import { aloud } from '../speech/aloud.svelte.ts';
   import { Dictation } from '../speech/dictation.svelte.ts';
   import Speak from '../speech/Speak.svelte';
+  import { content } from '../strings/content.ts';
   import { speech } from '../strings/speech.ts';
   import { t } from '../strings.ts';
-  import { isAgain, isClosed } from './fold.ts';
+  import { isAgain, isClosed, isCoached, mainQuestions } from './fold.ts';
   import type { Room } from './room.svelte.ts';
 
   let { room, onfinish }: { room: Room; onfinish: () => void } = $props();
@@ -18,8 +19,15 @@
   let box = $state<HTMLTextAreaElement>();
   let speak = $state<Speak>();
   let error = $state('');
-  let questions = $derived(room.view.questions);
+  let questions = $derived(mainQuestions(room.view));
   let done = $derived(questions.filter(isClosed).length);
+  let progress = $derived.by(() => {
+    const because = room.question?.because;
+    if (because?.about) return because.rule === 'retry' ? content.retry : content.followUp;
+    if (questions.length === 0) return '';
+    const at = Math.min(done + 1, questions.length);
+    return isCoached(room.view) ? content.question(at) : t.room.progress(at, questions.length);
+  });
   let count = $derived(words(room.draft));
   let last = $state<string | null>(null);
   let sending = $derived(room.sending || dictation.waits);
@@ -63,7 +71,7 @@
     event.preventDefault();
     error = await dictation.submit();
     await tick();
-    place(false);
+    if (error) place(false);
   }
   // Whoever spoke their last answer finds the button for the next one, everybody else the box.
   function place(preventScroll: boolean): void {
@@ -108,9 +116,7 @@
 
 <section class="answering" aria-label={t.room.progressLabel}>
   <div class="row apart">
-    <p class="eyebrow" data-progress>
-      {questions.length === 0 ? '' : t.room.progress(Math.min(done + 1, questions.length), questions.length)}
-    </p>
+    <p class="eyebrow" data-progress>{progress}</p>
     <ol class="pips" aria-hidden="true">
       {#each questions as question (question.question_id)}
         <li
@@ -126,7 +132,7 @@
       <h2 class="question" id="question-{uid}">{room.question.text}</h2>
       {#if room.question.because}
         <p class="small soft" data-because={room.question.because.rule}>
-          {room.question.because.about ? t.room.followsUp : t.room.chosen}
+          {room.question.because.about ? '' : t.room.chosen}
           {room.question.because.text}
         </p>
       {:else if isAgain(room.view, room.question)}
@@ -199,14 +205,6 @@
         </p>
         <div class="row">
           <button class="button" type="button" onclick={onfinish}>{t.room.finish}</button>
-          {#if room.followable}
-            <button
-              class="button"
-              type="button"
-              aria-disabled={room.choosing}
-              onclick={() => room.next()}>{t.room.followUp}</button
-            >
-          {/if}
           <button
             class="button"
             type="button"
@@ -230,7 +228,7 @@
     </form>
   {:else if questions.length > 0 && done === questions.length}
     <div class="stack">
-      <h2 class="question">{room.left.length === 0 ? t.room.allAnswered : t.room.noneOpen}</h2>
+      <h2 class="question">{room.left.length === 0 && !isCoached(room.view) ? t.room.allAnswered : t.room.noneOpen}</h2>
       {@render refusal()}
       <div class="row">
         <button class="button primary big" type="button" onclick={onfinish}>{t.room.finish}</button>
@@ -256,8 +254,8 @@
     gap: var(--s4);
   }
   .question {
-    max-width: 34ch;
-    font-size: clamp(1.375rem, 1.1rem + 1.4vw, 2rem);
+    max-width: 60ch;
+    font-size: clamp(1.25rem, 1.1rem + 0.5vw, 1.5rem);
     letter-spacing: -0.02em;
     line-height: 1.25;
   }
@@ -266,8 +264,9 @@
     font-weight: 560;
   }
   textarea {
-    height: 18rem;
-    min-height: 13rem;
+    /* On a laptop screen the submit button stays in view. */
+    height: clamp(9rem, 100vh - 37rem, 18rem);
+    min-height: 9rem;
     padding: 1rem 1.125rem;
     border-radius: 0.875rem;
     font-size: 1.0625rem;

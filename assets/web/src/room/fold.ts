@@ -170,13 +170,34 @@ export function current(view: RoomView, writing: Id | null): Question | null {
   return last && !isClosed(last) ? last : null;
 }
 
-// The newest answered question, if it can still be followed up: once, and not a follow-up itself.
-export function followable(view: RoomView): Question | null {
-  const last = view.answers.at(-1)?.question_id;
-  const question = view.questions.find((q) => q.question_id === last);
-  if (!question || question.because?.about) return null;
-  const followed = view.questions.some((q) => q.because?.about === question.question_id);
-  return followed ? null : question;
+// The answer that this one replaces, if it is a retry.
+export function previousAttempt(view: RoomView, answer: Answered): Answered | null {
+  const because = view.questions.find((q) => q.question_id === answer.question_id)?.because;
+  if (because?.rule !== 'retry') return null;
+  return view.answers.find((one) => one.question_id === because.about) ?? null;
+}
+
+// The questions that count toward progress: neither retries nor follow-ups.
+export function mainQuestions(view: RoomView): Question[] {
+  return view.questions.filter((question) => !question.because?.about);
+}
+
+// Whether the coach picks the questions one by one, so that their number is open.
+export function isCoached(view: RoomView): boolean {
+  return view.questions.some((question) => question.because?.rule === 'next.bank');
+}
+
+// Puts each question directly before its answer. The next one is asked before a retry or a
+// follow-up, and answered after them.
+export function byQuestion(view: RoomView): Line[] {
+  const lines = practised(view);
+  const places = new Map<Id | null, number>();
+  for (const question of view.questions) {
+    if (!isClosed(question)) places.set(question.question_id, Number.MAX_SAFE_INTEGER);
+  }
+  for (const line of lines) if (line.kind === 'answer') places.set(line.question_id, line.seq);
+  const place = (line: Line): number => places.get(line.question_id) ?? line.seq;
+  return lines.sort((a, b) => place(a) - place(b) || a.seq - b.seq);
 }
 
 // The lines as people talked: what was begun first stands first, though its text may come later.
@@ -196,7 +217,7 @@ export function practised(view: RoomView): Line[] {
 }
 
 export function unanswered(view: RoomView): Question[] {
-  return view.questions.filter((question) => question.answer_id === null);
+  return mainQuestions(view).filter((question) => question.answer_id === null);
 }
 
 // What every event says of itself.

@@ -1,5 +1,6 @@
 // The room as a page sees it: the connection's facts as reactive values, and the acts of the
 // person.
+import { contentApi } from '../api/content.ts';
 import { api } from '../api/routes.ts';
 import { hiring } from '../api/hiring.ts';
 import { freshId } from '../api/id.ts';
@@ -19,11 +20,22 @@ import { together } from '../rating/notes.ts';
 import { session } from '../session.svelte.ts';
 import { Listening } from '../speech/listening.svelte.ts';
 import type { Measured } from '../speech/measure.ts';
+import { content } from '../strings/content.ts';
 import { speech } from '../strings/speech.ts';
 import { rating } from '../strings/rating.ts';
 import { t } from '../strings.ts';
 import { Connection } from './connection.ts';
-import { current, empty, followable, isClosed, open, type RoomView, unanswered } from './fold.ts';
+import {
+  type Answered,
+  current,
+  empty,
+  isClosed,
+  isCoached,
+  mainQuestions,
+  open,
+  type RoomView,
+  unanswered,
+} from './fold.ts';
 import { browserShelf, Drafts, Outbox } from './outbox.ts';
 import { browserWorld } from './socket.ts';
 import type { Link } from './world.ts';
@@ -75,9 +87,11 @@ export class Room {
   // False while the page catches up: a replay after loading is not news.
   fresh = $state(false);
 
+  // The answer whose feedback is shown. Until the person continues, no question is open for them.
+  reviewing = $state.raw<Answered | null>(null);
+
   question = $derived(this.asked(this.view, this.writing));
   left = $derived(unanswered(this.view));
-  followable = $derived(followable(this.view));
   starting = $derived(this.waiting.some((frame) => frame.type === 'start'));
   skipping = $derived(this.waiting.some((frame) => frame.type === 'skip'));
   finishing = $derived(this.waiting.some((frame) => frame.type === 'finish'));
@@ -95,6 +109,9 @@ export class Room {
   private readonly drafts: Drafts;
   private readonly connection: Connection;
   private draftOf: Id | null = null;
+  // The question that this page sent an answer to, and the one that it has asked the server for.
+  private submitted: Id | null = null;
+  private awaited: Id | null = null;
   private earlier = { question: '', answer: '' };
   // The text that the meters are for.
   private previewed = '';
@@ -154,12 +171,47 @@ export class Room {
   }
 
   // Asks the question of the last answer once more, with that answer to begin from.
-  again(): void {
+  async again(): Promise<void> {
     const last = this.view.answers.at(-1);
     const question = this.view.questions.find((one) => one.question_id === last?.question_id);
-    if (!last || !question || this.waiting.some((frame) => frame.type === 'ask')) return;
+    if (!last || !question) return;
     this.earlier = { question: question.text, answer: last.text };
-    this.refusal = this.ask(question.text);
+    await this.leaveFeedback(async () => (await contentApi.retry(this.id, last.answer_id)).question_id);
+  }
+
+  // Leaves the feedback for a follow-up question, or else for the next question.
+  async goOn(covered: readonly number[]): Promise<void> {
+    const answer = this.reviewing;
+    if (!answer) return;
+    await this.leaveFeedback(async () => {
+      const { question_id } = await contentApi.followUp(this.id, answer.answer_id, covered);
+      if (question_id) void this.rephrase(question_id);
+      if (question_id || open(this.view) || !isCoached(this.view)) return question_id;
+      // The coach refuses when it has no question left; the page then offers to finish.
+      return (await api.nextQuestion(this.id).catch(() => null))?.question_id ?? null;
+    });
+  }
+
+  private async leaveFeedback(ask: () => Promise<Id | null>): Promise<void> {
+    if (this.choosing) return;
+    [this.choosing, this.refusal] = [true, ''];
+    try {
+      this.awaited = await ask();
+      if (this.awaited === null) this.reviewing = null;
+      this.showAwaited(this.view);
+      this.turnTo(this.view, true);
+    } catch {
+      [this.choosing, this.refusal] = [false, content.failed];
+    }
+  }
+
+  // A question arrives over the socket, before or after the response that names it. The feedback
+  // stays until then, so that another open question does not flash up.
+  private showAwaited(view: RoomView): void {
+    if (view.questions.some((one) => one.question_id === this.awaited && one.asked_seq !== null)) {
+      this.awaited = this.reviewing = null;
+    }
+    this.choosing = this.awaited !== null;
   }
 
   // Keeps an interviewer's note; empty on success, else why not.
@@ -254,6 +306,7 @@ export class Room {
     if (text === '') return t.room.empty;
     if (bytes(text) > ANSWER_BYTES_MAX) return t.room.tooLong;
     const { question_id } = question;
+    this.submitted = question_id;
     const frame: DurableFrame = { type: 'answer', id: freshId(), question_id, text, ...spoken };
     return this.queue(frame) ? '' : t.room.full;
   }
@@ -265,7 +318,8 @@ export class Room {
   }
 
   private asked(view: RoomView, writing: Id | null): Question | null {
-    return view.kind === 'live' ? current(view, writing) : open(view);
+    if (view.kind === 'live') return current(view, writing);
+    return this.reviewing ? null : open(view);
   }
 
   private follow(link: Link): void {
@@ -316,6 +370,7 @@ export class Room {
       // Only now, with the answer in the durable record, may the draft go.
       this.drafts.write(answer.question_id, '');
       this.hint = null;
+      if (view.kind === 'practice' && answer.question_id === this.submitted) this.reviewing = answer;
       // In a live interview nobody is shown what the engine sees.
       if (fresh && view.kind === 'practice') {
         this.tellAnswer(view);
@@ -323,6 +378,7 @@ export class Room {
         void this.readCarefully(answer.answer_id);
       }
     }
+    if (this.awaited) this.showAwaited(view);
     this.writing = this.draft.trim() === '' ? null : this.draftOf;
     this.turnTo(view, fresh);
   }
@@ -359,8 +415,10 @@ export class Room {
       if (!view.asks && !view.watches) announce(`${t.room.asked}: ${text}`);
       return;
     }
-    const at = Math.min(view.questions.filter(isClosed).length + 1, view.questions.length);
-    announce(t.room.questionLive(at, view.questions.length, text));
+    const main = mainQuestions(view);
+    if (this.question?.because?.about || isCoached(view)) return announce(text);
+    const at = Math.min(main.filter(isClosed).length + 1, main.length);
+    announce(t.room.questionLive(at, main.length, text));
   }
 
   private advise(hint: LiveHint): void {

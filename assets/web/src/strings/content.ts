@@ -1,0 +1,37 @@
+// Screen text about rubrics, content checks and the feedback step of a practice.
+import type { Content } from '../api/types.ts';
+
+export const content = {
+  scope: {
+    none: 'Structure and wording only: content not checked.',
+    lexical: 'Structure, wording, and word overlap with a reference answer. That can miss a wrong fact.',
+    model: 'Structure, wording and content, checked by a local model. It can make mistakes.',
+    llm: 'Structure, wording and content, checked by a language model. It can make mistakes.',
+  } satisfies Record<Content['method'], string>,
+  pending: 'Checking the content…',
+  points: 'Key points of a strong answer',
+  selfCheck: 'Tick the ones that your answer made. This does not change the score.',
+  covered: 'Covered',
+  coveredLater: 'Covered in the follow-up',
+  contradicted: 'Check this',
+  unconfirmed: 'Not confirmed',
+  redFlag: (flag: string): string => `Could an interviewer hear this as “${flag.replace(/\.$/, '')}”?`,
+  example: 'Example answer',
+
+  feedback: 'Feedback on your answer',
+  next: 'Continue',
+  failed: 'That did not work. Check your connection and try again.',
+  compare: 'Your two attempts',
+  before: 'Previous attempt',
+  now: 'This attempt',
+  noScore: 'not scored',
+  followUp: 'Follow-up question',
+  retry: 'Retry',
+  question: (n: number): string => `Question ${n}`,
+
+  details: 'Score details and charts',
+  coverage: {
+    kit: { met: 'Key points covered', thin: 'Answered, not confirmed', none: 'Not answered' },
+    job: { met: 'Example given', thin: 'Mentioned', none: 'Not mentioned' },
+  },
+};
