@@ -44,3 +44,5 @@ WHERE (instr(body, '"follow_ups":') OR instr(body, '"example":') OR instr(body, 
     AND json_type(body, '$.questions') = 'array'
     AND NOT EXISTS (SELECT 1 FROM json_each(kit_draft.body, '$.questions') WHERE type <> 'object');
 
+DROP TABLE stale_report;
+DROP TABLE content_check;

@@ -61,3 +61,19 @@ CREATE INDEX interview_ahead_by_kit ON interview (kit_id)
 
 -- Rubrics in kits, and `content` in the analyses of answers. Both are fields of JSON documents that
 -- earlier releases refuse or drop, so they need a schema version too.
+
+-- The result of checking an answer's content with a model: the answer's analysis with the new
+-- content and score. NULL while the check is pending. The original stays in `answer.analysis`.
+CREATE TABLE content_check (
+    answer    TEXT PRIMARY KEY REFERENCES answer (id),
+    interview TEXT NOT NULL REFERENCES interview (id),
+    at        INTEGER NOT NULL,
+    analysis  TEXT
+) STRICT, WITHOUT ROWID;
+CREATE INDEX content_check_of_interview ON content_check (interview);
+CREATE INDEX content_check_pending ON content_check (at) WHERE analysis IS NULL;
+
+-- Finished interviews whose report may be older than one of their content checks.
+CREATE TABLE stale_report (
+    interview TEXT PRIMARY KEY REFERENCES interview (id)
+) STRICT, WITHOUT ROWID;

@@ -4,6 +4,7 @@
 //! not there does not exist. The router and the OpenAPI document are made from that table.
 
 mod account;
+pub(crate) mod content;
 mod hiring;
 mod interview;
 mod live;

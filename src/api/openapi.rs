@@ -181,6 +181,7 @@ fn schemas() -> Value {
         ("QuestionBody", json!(acts::QuestionBody::schema())),
         ("SkipBody", json!(acts::SkipBody::schema())),
         ("AnswerBody", json!(acts::AnswerBody::schema())),
+        ("FollowUpBody", json!(super::practice::follow_up::FollowUpBody::schema())),
         ("MemberBody", json!(members::MemberBody::schema())),
         ("FeedbackBody", json!(reports::FeedbackBody::schema())),
         ("CalibrationBody", json!(calibrations::CalibrationBody::schema())),

@@ -8,21 +8,22 @@ use crate::domain::may::Permission::{ManagePeople, Operate, Person, Public, Visi
 use crate::http::route::{Route, delete, get, patch, post, put};
 
 use super::account::{career, factors, invite, me, oidc, setup, sign_in};
-use super::docs;
 use super::live::{acts, consent, interviewer, interviews, kits, members, reports, shares, socket};
 use super::operation::{
     audit, backups, calibrations, cluster, doctor, health, history, imports, limits, notices,
     overview, retention, signing, stats, upgrade,
 };
 use super::people::{accounts, privacy, tokens};
-use super::practice::{coach, cv, example, progress, reading, rephrase};
+use super::practice::{coach, cv, example, follow_up, progress, reading, rephrase};
 use super::speech;
+use super::{content, docs};
 
 /// The routes.
 pub(crate) fn table() -> Vec<Route> {
     let mut table = public();
     table.extend(account_routes());
     table.extend(interview_routes());
+    table.extend(content_routes());
     table.extend(model_routes());
     table.extend(speech_routes());
     table.extend(hiring::table());
@@ -184,6 +185,31 @@ fn interview_routes() -> Vec<Route> {
         post("/api/v1/interviews/{id}/shares", Visit, shares::create, "Make a share link")
             .takes("ShareBody"),
         delete("/api/v1/interviews/{id}/shares/{share}", Visit, shares::revoke, "Revoke one"),
+    ]
+}
+
+/// An answer's content, and what follows from it in a practice.
+fn content_routes() -> Vec<Route> {
+    vec![
+        get(
+            "/api/v1/interviews/{id}/answers/{answer_id}/content",
+            Visit,
+            content::show,
+            "The newest content check of an answer",
+        ),
+        post(
+            "/api/v1/interviews/{id}/answers/{answer_id}/follow-up",
+            Visit,
+            follow_up::ask,
+            "Ask the follow-up question for an open point",
+        )
+        .takes("FollowUpBody"),
+        post(
+            "/api/v1/interviews/{id}/answers/{answer_id}/retry",
+            Visit,
+            follow_up::retry,
+            "Ask the question again, to replace the answer",
+        ),
     ]
 }
 

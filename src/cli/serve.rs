@@ -201,6 +201,7 @@ async fn start_on(settings: Settings, passed: Passed) -> Result<Running, Error> 
     })
     .await?;
     let (finished, to_report) = report::channel();
+    tokio::spawn(api::content::worker::run(app.clone(), finished.clone()));
     app.hub.on_finished(Box::new(move |interview| {
         // One that finds no place is found by the next sweep.
         let _ = finished.try_send(interview);

@@ -14,9 +14,7 @@ use serde::{Deserialize, Serialize};
 use super::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
 use super::time::{Day, Time};
 use super::{file, import, interview, kit, minute, person, position, privacy, reading, room, text};
-pub use envelope::{ENVELOPE_VERSION, Envelope};
-pub use hiring::{Delivery, Hire, Rate, Visit};
-pub use {access::Access, outcome::Outcome, terms::*};
+pub use {access::Access, envelope::*, hiring::*, outcome::Outcome, terms::*};
 
 /// Every durable write.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,6 +166,8 @@ pub enum Command {
     TellCareer(Box<Told>),
     /// What a language model read in an answer.
     KeepReading(Box<reading::ReadAnswer>),
+    /// What a model found when it checked an answer against its rubric.
+    CheckContent(Box<ContentCheck>),
     /// One part of a file; the first one begins an upload.
     KeepFilePart {
         /// Whose.

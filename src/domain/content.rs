@@ -6,6 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::id::AnswerId;
 use super::number::Milli;
 use super::refusal::FieldError;
 use super::{limit, text};
@@ -66,6 +67,9 @@ pub struct Point {
     /// One past the last code point of the evidence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub to: Option<u32>,
+    /// The follow-up answer that holds the evidence, if it is not in the answer itself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer_id: Option<AnswerId>,
 }
 
 /// A red flag of the rubric that the answer seems to raise.
@@ -115,10 +119,36 @@ impl Rubric {
     }
 }
 
+impl Content {
+    /// Counts the answer to the follow-up question for a point. If it covers the point, the score
+    /// gains that point's share of what was still open.
+    pub fn add_follow_up(&mut self, point: usize, answer: AnswerId, follow_up: &Content) {
+        let is_open = |point: &Point| point.status != PointStatus::Covered;
+        let open = self.points.iter().filter(|point| is_open(point)).count() as i64;
+        let own = self.points.get_mut(point).filter(|point| is_open(point));
+        let found = follow_up.points.first().filter(|found| !is_open(found));
+        let (Some(own), Some(found)) = (own, found) else { return };
+        *own = Point { text: own.text.clone(), answer_id: Some(answer), ..*found };
+        // A red flag is not outweighed by one more point.
+        if self.red_flags.is_empty() {
+            self.score =
+                self.score.map(|score| score + Milli((Milli::whole(100) - score).0 / open));
+        }
+    }
+
+    /// Whether the check confirmed at least half of the points and raised no objection.
+    pub fn is_confirmed(&self) -> bool {
+        let count = |status| self.points.iter().filter(|point| point.status == status).count();
+        let covered = count(PointStatus::Covered);
+        let is_sound = self.red_flags.is_empty() && count(PointStatus::Contradicted) == 0;
+        is_sound && covered > 0 && 2 * covered >= self.points.len()
+    }
+}
+
 impl Point {
     /// A point with its status and the span of its evidence.
     pub fn new(text: &str, status: PointStatus, evidence: Option<(u32, u32)>) -> Point {
         let (from, to) = evidence.filter(|_| status != PointStatus::Unknown).unzip();
-        Point { text: text.to_owned(), status, from, to }
+        Point { text: text.to_owned(), status, from, to, answer_id: None }
     }
 }

@@ -125,6 +125,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::NextKey { .. } | Command::NoteUses { .. } => SUCCESSORS,
         Command::ChangeLocks(_) | Command::TurnBack(_) => LOCKS,
         Command::TellCareer(_) | Command::KeepReading(_) => CAREERS,
+        Command::CheckContent(_) => RUBRICS,
         Command::Hire(_) => HIRING,
         Command::KeepMinute(_) | Command::Import(_) => OPERATIONS,
     }

@@ -1,8 +1,8 @@
 //! The language model that an operator may name, asked within bounds and left alone when it fails.
 //!
-//! **Invariant:** what a model writes is marked as such, and no number depends on it; only what it
-//! reads in an answer is stored. A quote is shown only if it stands word for word in the person's
-//! own answer or CV. It is asked in practices only: nobody is coached in a live interview.
+//! **Invariant:** what a model writes is marked as such. Only its check of a rubric moves a score.
+//! A quote is shown only if it appears verbatim in the person's own answer or CV. The model is
+//! asked in practices only: nobody is coached in a live interview.
 
 mod breaker;
 
@@ -61,6 +61,7 @@ pub struct Chat {
     pub(crate) examples: Breaker,
     pub(crate) rephrasings: Breaker,
     pub(crate) readings: Breaker,
+    pub(crate) rubrics: Breaker,
 }
 
 /// What the model is to do.
@@ -134,6 +135,7 @@ impl Chat {
             examples: Breaker::default(),
             rephrasings: Breaker::default(),
             readings: Breaker::default(),
+            rubrics: Breaker::default(),
         })
     }
 

@@ -128,7 +128,11 @@ impl Subject<'_> {
                 _ => ranges.push(sentence.clone()),
             }
         }
-        ranges.into_iter().map(|range| cut(text, quote(&document, range))).collect()
+        // Each runs up to the next, so that it keeps its closing brackets and quotes.
+        let starts = ranges.iter().skip(1).map(|range| document.tokens[range.start].from);
+        let cuts: Vec<u32> = [0].into_iter().chain(starts).chain([u32::MAX]).collect();
+        let spans = cuts.windows(2).take(ranges.len());
+        spans.map(|span| cut(text, (span[0], span[1])).trim().to_owned()).collect()
     }
 }
 

@@ -2,8 +2,9 @@
 //! answers show, and with which words.
 //!
 //! A competency is looked for in the answers to its questions, a requirement by the skills that it
-//! names, whole words and their aliases, or by its own words. What somebody did or brought about
-//! counts as shown; what is only mentioned is thin.
+//! names, whole words and their aliases, or by its own words. A requirement is met by something
+//! done or brought about, and thin if only mentioned. A competency is met only if a content check
+//! confirmed an answer: a well-told story can still be a bad one.
 
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +34,7 @@ pub enum Wanted {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Shown {
-    /// By something done or brought about.
+    /// By a content check, or for a requirement by something done or brought about.
     Met,
     /// It is mentioned.
     Thin,
@@ -181,14 +182,21 @@ fn competency(name: &str, questions: &[String], answers: &[AnsweredItem]) -> Cov
             let found = answer.analysis.sentences.iter().filter(move |one| one.star == star);
             found.map(|sentence| place(answer, sentence)).collect::<Vec<Place>>()
         };
-        let (actions, results) = (of(Star::Action), of(Star::Result));
-        let whole = !actions.is_empty() && !results.is_empty();
-        let clear = label != Some(AnsweredLabel::Partial);
-        let shown = if whole && clear { Shown::Met } else { Shown::Thin };
+        let content = answer.analysis.content.as_ref().filter(|content| content.is_confirmed());
+        let shown = if content.is_some() { Shown::Met } else { Shown::Thin };
         if shown == Shown::Met || status == Shown::None {
             status = shown;
         }
-        evidence.extend(results.into_iter().chain(actions));
+        match content {
+            Some(content) => {
+                let quotes = content.points.iter().filter_map(|point| {
+                    let id = point.answer_id.map_or(answer.answer_id.clone(), |id| id.to_string());
+                    Some(Place { answer_id: id, from: point.from?, to: point.to? })
+                });
+                evidence.splice(..0, quotes);
+            }
+            None => evidence.extend(of(Star::Result).into_iter().chain(of(Star::Action))),
+        }
     }
     evidence.truncate(PLACES_MAX);
     Covered { of: "kit".to_owned(), name: name.to_owned(), weight: None, status, evidence }
@@ -218,6 +226,7 @@ fn stems(document: &Document) -> Vec<u32> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::domain::content::{Content, Point, PointStatus, RedFlag};
     use crate::insight::AnswerInput;
 
     fn answer(engine: &Engine, question: &str, text: &str) -> AnsweredItem {
@@ -278,7 +287,17 @@ mod tests {
         });
         let covered = engine.coverage(&wanted, &answers);
         let told: Vec<Shown> = covered.iter().map(|one| one.status).collect();
-        assert_eq!(told, [Shown::Met, Shown::None, Shown::Thin, Shown::None]);
+        assert_eq!(told, [Shown::Thin, Shown::None, Shown::Thin, Shown::None], "none was checked");
         assert!(!covered[0].evidence.is_empty());
+
+        let [mut checked, ..] = answers;
+        let points = vec![Point::new("I fixed it.", PointStatus::Covered, Some((0, 8)))];
+        let flag = RedFlag { text: "I hid it.".to_owned(), from: 0, to: 8 };
+        for (red_flags, expected) in [(vec![], Shown::Met), (vec![flag], Shown::Thin)] {
+            let points = points.clone();
+            checked.analysis.content = Some(Content { points, red_flags, ..Content::default() });
+            let covered = engine.coverage(&wanted, std::slice::from_ref(&checked));
+            assert_eq!(covered[0].status, expected);
+        }
     }
 }

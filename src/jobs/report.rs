@@ -1,7 +1,8 @@
 //! Making reports: whoever leads makes the report of every finished interview that has none.
 //!
 //! It is told of each `interview.finished` and also looks once at the start, so a node that was
-//! killed between the two makes the report when it is back.
+//! killed between the two makes the report when it is back. A report is written again when a
+//! content check of one of its answers ends later.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,9 +10,9 @@ use std::time::Duration;
 use tokio::sync::mpsc;
 
 use crate::cluster::{Replica, Seat, Unavailable};
-use crate::domain::command::{Command, Envelope, Outcome};
+use crate::domain::command::{Command, ContentCheck, Envelope, Outcome};
 use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::{Kind, Question};
+use crate::domain::interview::{Kind, Question, State};
 use crate::domain::kit::Kit;
 use crate::domain::limit;
 use crate::domain::refusal::Code;
@@ -19,6 +20,8 @@ use crate::domain::room::{Act, Room};
 use crate::insight::coverage::Wanted;
 use crate::insight::report::{AnsweredItem, QuestionText, Report, ReportInput};
 use crate::insight::{Engine, Stop};
+use crate::room::attempts::Attempts;
+use crate::room::calibrations::Calibrations;
 use crate::room::desk::Desk;
 use crate::store::Fault;
 use crate::store::query::{self, interview::StoredAnswer};
@@ -74,7 +77,11 @@ pub async fn run(replica: Replica, maker: Maker, mut finished: mpsc::Receiver<In
 }
 
 async fn make_missing(replica: &Replica, maker: &Maker) {
-    let read = |db: &query::Connection| query::interview::unreported(db, limit::PAGE_ITEMS_MAX);
+    let read = |db: &query::Connection| {
+        let mut missing = query::interview::unreported(db, limit::PAGE_ITEMS_MAX)?;
+        missing.extend(query::content::stale_reports(db, limit::PAGE_ITEMS_MAX)?);
+        Ok(missing)
+    };
     match replica.read(read).await {
         Ok(missing) => {
             for interview in missing {
@@ -107,23 +114,34 @@ async fn try_to_make(
     interview: InterviewId,
 ) -> Result<Result<(), Unavailable>, Fault> {
     let (kits, engine) = (maker.kits.clone(), maker.engine.clone());
+    let calibrations = Calibrations::new(engine.clone());
     let read = move |db: &query::Connection| {
         let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
-        if room.report_ready {
+        let is_current = room.report_ready && !query::content::has_results(db, interview)?;
+        if is_current || room.state != State::Finished {
             return Ok(None);
         }
-        let answers = query::interview::answers(db, interview)?;
+        let attempts = Attempts::load(db, interview)?;
+        let mut answers = attempts.latest(query::interview::answers(db, interview)?);
+        attempts.credit_follow_ups(&mut answers, calibrations.in_force(db)?.calibration());
         let (kit, job) = (kit(db, &kits, &room)?, job(db, &room)?);
-        Ok(Some(Rows { room, answers, kit, job }))
+        Ok(Some(Rows { room, answers, attempts, kit, job }))
     };
     let work = move |rows: Option<Rows>, stop: &Stop| {
-        let report = rows.map(|rows| compose(&engine.until(stop), rows));
-        report.map(|report| Ok((serde_json::to_string(&report)?, report.score))).transpose()
+        let Some(rows) = rows else { return Ok(None) };
+        let replaces = rows.room.report_ready;
+        let composed = compose(&engine.until(stop), rows);
+        let (report, score) = (serde_json::to_string(&composed)?, composed.score);
+        Ok(Some(match replaces {
+            true => {
+                Command::CheckContent(Box::new(ContentCheck::Report { interview, report, score }))
+            }
+            false => Command::Act { interview, act: Box::new(Act::ReportReady { report, score }) },
+        }))
     };
     let made: Result<_, Fault> = maker.desk.compute_from(None, read, work).await?;
-    let Some((report, score)) = made? else { return Ok(Ok(())) };
-    let act = Act::ReportReady { report, score };
-    let envelope = Envelope::own(replica.now(), Command::Act { interview, act: Box::new(act) });
+    let Some(command) = made? else { return Ok(Ok(())) };
+    let envelope = Envelope::own(replica.now(), command);
     match replica.propose(envelope).await {
         Ok(Outcome::Refused { refusal }) if refusal.code != Code::ConflictState => {
             Err(Fault::plain(format!("the report was refused: {refusal}")))
@@ -137,6 +155,7 @@ async fn try_to_make(
 struct Rows {
     room: Room,
     answers: Vec<StoredAnswer>,
+    attempts: Attempts,
     kit: Option<Kit>,
     /// The job description.
     job: String,
@@ -170,7 +189,10 @@ fn job(db: &query::Connection, room: &Room) -> Result<String, Fault> {
 /// What the answers should show: the kit's competencies, and in a practice the job description.
 fn wanted(engine: &Engine, rows: &Rows) -> Vec<Wanted> {
     let competencies = rows.kit.iter().flat_map(|kit| &kit.competencies).map(|competency| {
-        let asks = |question: &&Question| question.competency.as_ref() == Some(&competency.id);
+        let asks = |question: &&Question| {
+            let original = rows.room.question(rows.attempts.original(question.id));
+            original.is_some_and(|one| one.competency.as_ref() == Some(&competency.id))
+        };
         let questions = rows.room.questions.iter().filter(asks);
         Wanted::Competency {
             name: competency.name.clone(),
@@ -183,11 +205,11 @@ fn wanted(engine: &Engine, rows: &Rows) -> Vec<Wanted> {
 
 fn compose(engine: &Engine, rows: Rows) -> Report {
     let wanted = wanted(engine, &rows);
-    let Rows { room, answers, .. } = rows;
+    let Rows { room, answers, attempts, .. } = rows;
     let unanswered = room
         .questions
         .iter()
-        .filter(|question| question.answer_id.is_none())
+        .filter(|question| question.answer_id.is_none() && !attempts.is_extra(question.id))
         .map(|question| QuestionText {
             question_id: question.id.to_string(),
             text: question.text.clone(),

@@ -102,7 +102,7 @@ impl Analyst {
         room::decide(room, Some(by), &act).map_err(Unfit::Refused)?;
         let (calibrations, metrics) = (self.calibrations.clone(), self.metrics.clone());
         let brief = Brief::of(room, by, question_id);
-        let (rubrics, plan) = (self.rubrics.clone(), room.plan.clone());
+        let (rubrics, whole) = (self.rubrics.clone(), room.clone());
         let read = move |db: &query::Connection| {
             let (text, words) = match text {
                 Some(text) => (text, words),
@@ -119,7 +119,7 @@ impl Analyst {
             // Below this schema version the cluster may have nodes that do not store `content`.
             let stores_content = query::level::current(db)? >= RUBRICS;
             let rubric = match stores_content {
-                true => rubrics.find(db, &plan, &brief.question)?,
+                true => rubrics.find(db, &whole, question_id)?.rubric(),
                 false => Rubric::default(),
             };
             let input = input(db, brief, text, words, duration_s)?;

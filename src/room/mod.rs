@@ -8,6 +8,7 @@ pub mod protocol;
 pub mod view;
 
 pub mod answer;
+pub mod attempts;
 pub mod calibrations;
 pub mod desk;
 pub mod rubrics;

@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::domain::content::Rubric;
+use super::attempts::Attempts;
+use crate::domain::id::QuestionId;
 use crate::domain::interview::{Kind, Plan};
-use crate::domain::kit::Kit;
+use crate::domain::kit::{Kit, KitQuestion};
+use crate::domain::room::Room;
 use crate::insight::coach::BankQuestion;
 use crate::store::{Fault, query};
 
@@ -21,18 +23,40 @@ impl Rubrics {
         Rubrics { kits: kits.into(), bank: bank.into() }
     }
 
-    /// The rubric of the question with this text; empty if it has none.
+    /// A question of a room with its rubric, which is empty if it has none. A rubric's follow-up
+    /// question has the one point that it asks for.
     pub fn find(
+        &self,
+        db: &query::Connection,
+        room: &Room,
+        question: QuestionId,
+    ) -> Result<KitQuestion, Fault> {
+        let point = match room.plan.kind {
+            Kind::Practice => Attempts::load(db, room.plan.id)?.point(question),
+            Kind::Live => None,
+        };
+        let asked = room.question(point.map_or(question, |(first, _)| first));
+        let found = self.by_text(db, &room.plan, asked.map_or("", |one| &one.text))?;
+        let Some((_, point)) = point else { return Ok(found) };
+        let looks_for = found.looks_for.get(point).cloned().into_iter().collect();
+        Ok(KitQuestion { looks_for, red_flags: found.red_flags, ..KitQuestion::default() })
+    }
+
+    fn by_text(
         &self,
         db: &query::Connection,
         plan: &Plan,
         question: &str,
-    ) -> Result<Rubric, Fault> {
+    ) -> Result<KitQuestion, Fault> {
         let is_asked = |text: &str| text.trim() == question.trim();
-        let kit = self.kit(db, plan)?;
-        let in_kit = kit.iter().flat_map(|kit| &kit.questions).find(|one| is_asked(&one.text));
-        let in_bank = || self.bank.iter().find(|one| is_asked(&one.text)).map(BankQuestion::rubric);
-        Ok(in_kit.map(|one| one.rubric()).or_else(in_bank).unwrap_or_default())
+        let in_kit = self.kit(db, plan)?.into_iter().flat_map(|kit| kit.questions);
+        let in_bank = self.bank.iter().filter(|one| is_asked(&one.text)).map(|one| {
+            let BankQuestion { looks_for, follow_ups, example, reference, red_flags, .. } =
+                one.clone();
+            let rest = KitQuestion::default();
+            KitQuestion { looks_for, follow_ups, example, reference, red_flags, ..rest }
+        });
+        Ok(in_kit.filter(|one| is_asked(&one.text)).chain(in_bank).next().unwrap_or_default())
     }
 
     fn kit(&self, db: &query::Connection, plan: &Plan) -> Result<Option<Kit>, Fault> {

@@ -10,7 +10,10 @@ type Home = (&'static str, &'static [&'static str]);
 /// Crates with a home.
 const HOMES: &[Home] = &[
     ("rusqlite", &["src/store"]),
-    ("rustix", &["src/store", "src/jobs/document", "src/speech", "src/cli/serve"]),
+    (
+        "rustix",
+        &["src/store", "src/jobs/document", "src/speech", "src/api/content", "src/cli/serve"],
+    ),
     ("pdfboss_core", &["src/jobs/document"]),
     ("pdfboss_text", &["src/jobs/document"]),
     ("quick_xml", &["src/jobs/document"]),

@@ -8,6 +8,7 @@ use axum::extract::{Path, State};
 use serde_json::{Value, json};
 
 use crate::domain::analysis::{Analysis, Sentence, Star};
+use crate::domain::content::PointStatus;
 use crate::domain::id::QuestionId;
 use crate::domain::interview::Part;
 use crate::domain::may::{InRoom, OnCards};
@@ -58,7 +59,11 @@ fn view(answer: &StoredAnswer, competency: Option<&Option<String>>, spoken: bool
         view["sentences"] = json!(analysis.sentences);
         view["conflicts"] = json!(analysis.conflicts);
         let marked = analysis.sentences.iter().filter_map(|one| quote(&answer.text, one));
-        view["quotes"] = marked.collect();
+        let points = analysis.content.iter().flat_map(|content| &content.points);
+        let covered = points
+            .filter(|point| point.status == PointStatus::Covered)
+            .filter_map(|point| Some(passage(&answer.text, (point.from?, point.to?), &point.text)));
+        view["quotes"] = covered.chain(marked).collect();
     } else {
         let (none, empty) = (json!([]), json!({}));
         view["signals"] = empty;
@@ -89,9 +94,13 @@ fn quote(text: &str, sentence: &Sentence) -> Option<Value> {
         Star::Reflection => "what they learned",
         _ => return None,
     };
-    let (from, to) = (sentence.from as usize, sentence.to as usize);
-    let words: String = text.chars().skip(from).take(to.saturating_sub(from)).collect();
-    Some(json!({"text": words, "from": sentence.from, "to": sentence.to, "why": why}))
+    Some(passage(text, (sentence.from, sentence.to), why))
+}
+
+fn passage(text: &str, (from, to): (u32, u32), why: &str) -> Value {
+    let length = to.saturating_sub(from) as usize;
+    let words: String = text.chars().skip(from as usize).take(length).collect();
+    json!({"text": words, "from": from, "to": to, "why": why})
 }
 
 /// The kit of a live interview, for whoever interviews: questions, follow-ups, scales.

@@ -36,7 +36,8 @@ pub(crate) async fn reissue(
     let step = Box::new(Access::ReissueLink { interview, person, tell });
     let done = write.run(&app, async || Ok(Command::Access(step))).await?;
     let member = app.replica.read(move |db| query::person::by_id(db, person)).await?;
-    let link = link(&app, &write, interview, (&member.ok_or_else(absent)?, part)).await?;
+    let member = (&member.ok_or_else(absent)?, part);
+    let link = link(&app, &write, (interview, done.is_replayed()), member).await?;
     let url = link.map(|link| format!("{}/{link}", site.0));
     Ok(done.response(StatusCode::CREATED, Json(json!({"person_id": person, "invite_url": url}))))
 }

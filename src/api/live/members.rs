@@ -86,8 +86,9 @@ pub(crate) async fn add(
     };
     // A refused request shows no link, so it must not be audited as if it had.
     let is_member = done.is_ok() || room.part(member.id) == Some(part);
+    let is_replay = done.as_ref().is_ok_and(|done| done.is_replayed());
     let link = match is_member {
-        true => link(&app, &write, interview, (&member, part)).await?,
+        true => link(&app, &write, (interview, is_replay), (&member, part)).await?,
         false => None,
     };
     let mut body = json!({
@@ -161,7 +162,7 @@ async fn refuse_applicant(
 pub(crate) async fn link<T>(
     app: &Shared,
     write: &Write<T>,
-    interview: InterviewId,
+    (interview, is_replay): (InterviewId, bool),
     (member, part): (&Person, Part),
 ) -> Result<Option<String>, Error> {
     let (caller, id) = (&write.caller, member.id);
@@ -177,7 +178,8 @@ pub(crate) async fn link<T>(
         let current = (interview, app.replica.read(read).await?);
         visit::link(app, current, (member, part), Audience::of(caller.person()?))
     };
-    if link.is_some() {
+    // The first request under the same idempotency key was audited.
+    if link.is_some() && !is_replay {
         witness(app, caller, write.origin(), Witnessed::LinkView, id.to_string()).await?;
     }
     Ok(link)

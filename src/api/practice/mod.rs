@@ -3,6 +3,7 @@
 pub(crate) mod coach;
 pub mod cv;
 pub(crate) mod example;
+pub(crate) mod follow_up;
 pub(crate) mod progress;
 pub(crate) mod reading;
 pub(crate) mod rephrase;

@@ -210,8 +210,8 @@ fn checked(written: Written, model: &str, answer: &str) -> Reading {
     let holds = told.iter().all(|part| place_of(&part.said, answer).is_some());
     let answered = match (told.is_empty(), open.is_empty()) {
         _ if !holds => None,
-        (true, true) => None,
-        (true, false) => Some(AnsweredLabel::Declined),
+        // Without a quote the model does not override the engine.
+        (true, _) => None,
         (false, false) => Some(AnsweredLabel::Partial),
         (false, true) => Some(AnsweredLabel::Clear),
     };
@@ -257,7 +257,7 @@ mod tests {
         let answered = |parts| read(parts).answered;
         assert_eq!(answered(json!([told])), Some(AnsweredLabel::Clear));
         assert_eq!(answered(json!([told, open])), Some(AnsweredLabel::Partial));
-        assert_eq!(answered(json!([open])), Some(AnsweredLabel::Declined));
+        assert_eq!(answered(json!([open])), None, "a claim without a quote");
         assert_eq!(answered(json!([told, invented])), None, "words that stand nowhere");
         assert_eq!(answered(json!([])), None);
         let linked = json!({"asked": "see http://x.org", "said": "", "told": false});

@@ -111,8 +111,8 @@ pub(super) const READ: Setting = Setting {
     long: "Needs `chat.url`. Question and answer are then sent to it after each answer, without \
         being asked for; the page says so. It tells what is answered, what stays open and what is \
         strong, with quotes that are looked up in the answer, and takes back hints that are wrong. \
-        What it says is marked with its name and kept beside the answer; no score comes from it, \
-        and it never reads in a live interview.",
+        What it says is marked with its name and kept beside the answer. It also checks the \
+        answer against its rubric, which moves the score. It never reads in a live interview.",
     set: |settings, value| {
         settings.chat_read = value.switch()?;
         Ok(())

@@ -53,6 +53,7 @@ impl Command {
             | Command::SetContext { .. }
             | Command::TellCareer(_)
             | Command::KeepReading(_)
+            | Command::CheckContent(_)
             | Command::KeepFilePart { .. }
             | Command::KeepCv { .. }
             | Command::PutKit { .. }

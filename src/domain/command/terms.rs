@@ -3,8 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use super::Command;
+use crate::domain::analysis::Analysis;
 use crate::domain::career::Career;
-use crate::domain::id::{ClusterId, PersonId};
+use crate::domain::id::{AnswerId, ClusterId, InterviewId, PersonId};
+use crate::domain::number::Milli;
 use crate::domain::person::Role;
 use crate::domain::refusal::{Code, Refusal};
 use crate::domain::text::Email;
@@ -179,4 +181,26 @@ pub struct Told {
     pub person: PersonId,
     /// What they say.
     pub career: Career,
+}
+
+/// A step of the background content check.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum ContentCheck {
+    /// The check of one answer is done.
+    Done {
+        /// The answer.
+        answer: AnswerId,
+        /// Its analysis with the new content and score.
+        analysis: Box<Analysis>,
+    },
+    /// Replaces a report that was written before all of its checks were done.
+    Report {
+        /// The interview.
+        interview: InterviewId,
+        /// The new report, as JSON.
+        report: String,
+        /// Its score.
+        score: Option<Milli>,
+    },
 }

@@ -65,3 +65,10 @@ pub const EXAMPLE_BYTES_MAX: usize = 4_000;
 
 /// A model's `config.json` or `tokenizer.json`. A multilingual tokenizer has about 16 MB.
 pub const MODEL_JSON_BYTES_MAX: u64 = 32 << 20;
+
+/// How long an answer waits for a model. An older one keeps its result, so that installing a model
+/// does not change earlier scores.
+pub const CONTENT_PENDING_MS: i64 = 60 * 60 * 1_000;
+
+/// The pending answers from which the next one is chosen: enough to give each person a turn.
+pub const CONTENT_QUEUE_LOOKAHEAD: usize = 200;

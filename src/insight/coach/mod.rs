@@ -10,4 +10,4 @@ mod rules;
 pub mod wording;
 
 pub use hint::{Partial, Prompt, Severity, Shown, next_hint, pause_ms};
-pub use next::{BankQuestion, Chosen, Past, Practice, Turn, choose};
+pub use next::{BankQuestion, Chosen, Past, Practice, Turn, choose, probe_after};

@@ -135,10 +135,23 @@ fn follow_up(practice: &Practice<'_>) -> Option<Chosen> {
         return None;
     }
     let answer = last.answer.as_ref()?;
-    let probe = probe::find(&last.text, &answer.text, answer.analysis.as_ref()?)?;
-    let about = Some(last.question_id);
-    let because = Because { rule: probe.rule.to_owned(), text: probe.because, about };
-    Some(Chosen { planned: None, text: probe.text, because })
+    let analysis = answer.analysis.as_ref()?;
+    let (text, because) = probe_after(last.question_id, &last.text, &answer.text, analysis)?;
+    Some(Chosen { planned: None, text, because })
+}
+
+/// The follow-up question that the form of an answer calls for, with the reason.
+pub fn probe_after(
+    id: QuestionId,
+    question: &str,
+    answer: &str,
+    analysis: &Analysis,
+) -> Option<(String, Because)> {
+    let probe = probe::find(question, answer, analysis)?;
+    Some((
+        probe.text,
+        Because { rule: probe.rule.to_owned(), text: probe.because, about: Some(id) },
+    ))
 }
 
 /// Whether an answer has shown something of what its question asks for.

@@ -42,7 +42,7 @@ fn a_reference_is_split_into_statements_and_none_is_dropped() {
     let texts = |reference: &str| -> Vec<String> {
         against(reference, "Keys.").points.into_iter().map(|point| point.text).collect()
     };
-    let expected = ["Yes. Keys are sorted.", "Search is fast. Really."];
+    let expected = ["Yes. Keys are sorted.", "Search is fast. Really (often)."];
     assert_eq!(texts(&expected.join(" ")), expected);
     let many: String = (0..30).map(|n| format!("Node {n} exists. ")).collect();
     assert_eq!((texts(&many).len(), texts(&many).join(" ")), (20, many.trim().to_owned()));
@@ -85,4 +85,12 @@ fn rescoring_replaces_the_content_driver_and_can_be_reversed() {
         let other = built_in::find("core-10").expect("built in").rescore(&first, newer.clone());
         assert_eq!(other, Analysis { content: Some(newer), ..first.clone() });
     }
+}
+
+#[test]
+fn points_beyond_the_limit_are_reported() {
+    let rubric = Rubric { looks_for: vec!["I asked.".to_owned(); 21], ..Rubric::default() };
+    let analysis = analyse("Tell me about a mistake.", None, rubric, "I asked the wrong person.");
+    assert_eq!(analysis.content.expect("there").points.len(), 20);
+    assert!(analysis.hints.iter().any(|hint| hint.code == "content.too_many_points"));
 }

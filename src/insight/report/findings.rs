@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{AnsweredItem, Evidence, Signal};
 use crate::domain::analysis::{Conflict, Driver, Hint};
+use crate::domain::content::{DRIVER, PointStatus};
 use crate::domain::number::Milli;
 
 /// A strength or a risk.
@@ -95,9 +96,9 @@ pub(super) fn strengths(
     found
 }
 
-/// Conflicts first, then the advice that most answers need, then the signals that cost most.
+/// Objections to the content and conflicts first, then the advice that most answers need, then the signals that cost most.
 pub(super) fn risks(answers: &[AnsweredItem], drivers: &[Driver]) -> Vec<Finding> {
-    let mut found = Vec::new();
+    let mut found: Vec<Finding> = answers.iter().flat_map(objections).collect();
     for item in answers {
         found.extend(item.analysis.conflicts.iter().map(|one| conflict(&item.answer_id, one)));
     }
@@ -127,6 +128,27 @@ pub(super) fn risks(answers: &[AnsweredItem], drivers: &[Driver]) -> Vec<Finding
     }
     found.truncate(FINDINGS_MAX);
     found
+}
+
+/// The red flags and contradicted points of an answer. Models make mistakes, so they are questions.
+fn objections(item: &AnsweredItem) -> Vec<Finding> {
+    let Some(content) = &item.analysis.content else { return Vec::new() };
+    let objection =
+        |text: String, from, to| Finding { from, to, ..finding(DRIVER, &text, item, None) };
+    let flags = content.red_flags.iter().map(|flag| {
+        let text =
+            format!("Could an interviewer hear this as “{}”?", flag.text.trim_end_matches('.'));
+        objection(text, Some(flag.from), Some(flag.to))
+    });
+    let wrong = content.points.iter().filter(|point| point.status == PointStatus::Contradicted);
+    let wrong = wrong.map(|point| {
+        objection(
+            format!("Check this against the key point “{}”", point.text),
+            point.from,
+            point.to,
+        )
+    });
+    flags.chain(wrong).collect()
 }
 
 /// The risk that points at a conflict in an answer.

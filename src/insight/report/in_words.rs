@@ -1,4 +1,5 @@
-//! What a person would say of an interview in two sentences: how it reads, and what to do next.
+//! What a person would say of an interview in short: how it reads, what the score covers, and
+//! what to do next.
 
 use super::AnsweredItem;
 use super::findings::advice;
@@ -13,10 +14,10 @@ const NOTABLE: Milli = Milli::whole(10);
 /// A longer question is cut.
 const QUESTION_CHARS_MAX: usize = 90;
 
-/// The second sentence when there is a conflict and no advice.
+/// The last sentence when there is a conflict and no advice.
 pub(super) const CONFLICT: &str = "Something in it does not fit what was said elsewhere.";
 
-/// Two sentences.
+/// The summary.
 pub(super) fn of(
     answers: &[AnsweredItem],
     score: Option<Milli>,
@@ -44,7 +45,22 @@ pub(super) fn of(
         }
         _ => "This reads like most answers to such questions.".to_owned(),
     };
-    format!("{how} {}", next(answers))
+    format!("{how} {} {}", scope(answers), next(answers)).trim_end().to_owned()
+}
+
+/// What the score covers. Without this, finding no fault would read as praise for the content.
+fn scope(answers: &[AnsweredItem]) -> String {
+    let contents = answers.iter().filter_map(|item| item.analysis.content.as_ref());
+    match contents.filter(|content| content.score.is_some()).count() {
+        0 => "The score covers structure and wording only: content not checked.".to_owned(),
+        all if all == answers.len() => {
+            "The score covers structure, wording and content.".to_owned()
+        }
+        some => format!(
+            "The score covers structure and wording, and content in {some} of {} answers.",
+            answers.len()
+        ),
+    }
 }
 
 /// The advice that most answers need.
@@ -57,7 +73,7 @@ fn next(answers: &[AnsweredItem]) -> String {
         None if answers.iter().any(|item| !item.analysis.conflicts.is_empty()) => {
             CONFLICT.to_owned()
         }
-        None => "Nothing was surely missing.".to_owned(),
+        None => String::new(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The report behind a share link: one practice, and nothing from the owner's other data.
 
 use super::Report;
+use crate::domain::content::DRIVER;
 
 /// The rule that marks words which an answer has in common with the job ad.
 const JOB_TERM: &str = "relevance.job_term";
@@ -28,7 +29,8 @@ impl Report {
         self.risks.retain(|risk| risk.signal != "consistency");
         let kept = self.conflicts.iter();
         let risks = kept.map(|one| super::findings::conflict(&one.answer_id, &one.conflict));
-        self.risks.splice(..0, risks);
+        let at = self.risks.iter().take_while(|risk| risk.signal == DRIVER).count();
+        self.risks.splice(at..at, risks);
         self.risks.truncate(super::findings::FINDINGS_MAX);
         let consistency = super::consistency(self.answers.len(), self.conflicts.len());
         self.summary.insert("consistency".to_owned(), consistency);

@@ -52,7 +52,7 @@ fn two_sentences_say_how_it_reads_and_what_to_do_next() {
     assert!(both.starts_with("The answer to “Tell me about a time you"), "{both}");
     assert!(both.contains("What would help most"), "{both}");
     let one = words(vec![item(1, STRONG, &[])]);
-    assert!(one.ends_with("Nothing was surely missing."), "{one}");
+    assert!(one.ends_with("content not checked."), "{one}");
     assert!(words(vec![item(1, "No.", &[])]).contains("too little text"));
 }
 

@@ -52,7 +52,7 @@ fn former(out: &mut String, report: &Report) {
 /// What was found in answers.
 fn read_here(out: &mut String, report: &Report) {
     summary(out, report);
-    findings(out, report, "Strengths", &report.strengths);
+    findings(out, report, "Strengths in structure and wording", &report.strengths);
     findings(out, report, "What to work on", &report.risks);
     conflicts(out, report);
     timeline(out, report);

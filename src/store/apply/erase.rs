@@ -22,7 +22,9 @@ use super::anonymise;
 pub(super) const GONE: &str = "[erased]";
 
 /// Tables that are about one interview, in an order in which their rows can go.
-const OF_INTERVIEW: [&str; 20] = [
+const OF_INTERVIEW: [&str; 22] = [
+    "content_check",
+    "stale_report",
     "guest_link",
     "consent",
     "hold",
@@ -170,6 +172,11 @@ fn words_elsewhere(db: &Connection, person: &str, counts: &mut Counts) -> Result
         "DELETE FROM report WHERE interview IN (SELECT interview FROM answer WHERE person = ?1)",
     )?
     .execute([person])?;
+    if has(db, "content_check")? {
+        let checks =
+            "DELETE FROM content_check WHERE answer IN (SELECT id FROM answer WHERE person = ?1)";
+        db.prepare_cached(checks)?.execute([person])?;
+    }
     // Who answered stays unknown; that there was an answer does not.
     let answers = "UPDATE answer SET person = ?3, text = ?2, words = NULL, duration_ms = NULL,
                    analysis = NULL WHERE person = ?1";

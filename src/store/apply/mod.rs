@@ -12,6 +12,7 @@ mod calibrations;
 mod candidates;
 mod careers;
 mod clock;
+mod content;
 mod dispatch;
 mod doors;
 pub(super) mod erase;

@@ -12,7 +12,7 @@ use crate::domain::room::{self, Act, Room};
 
 use super::super::query;
 use super::super::state::Applied;
-use super::{Rooms, Step, audit, interviews, scorecards};
+use super::{Rooms, Step, audit, content, interviews, scorecards};
 
 /// Applies an act. It is refused before anything is written, because it may have no savepoint.
 pub(super) fn act(
@@ -235,7 +235,10 @@ fn write_besides(
 ) -> Step<()> {
     let (interview_id, by) = (interview.to_string(), envelope.by.map(|person| person.to_string()));
     match act {
-        Act::Answer { .. } => write_answer(db, envelope, interview, act, first)?,
+        Act::Answer { answer_id, analysis, .. } => {
+            write_answer(db, envelope, interview, act, first)?;
+            content::enqueue(db, (interview, *answer_id), analysis.as_deref(), envelope.at)?;
+        }
         Act::Note { note_id, text, question_id } => {
             db.prepare_cached(
                 "INSERT INTO note (id, interview, by, at, text, question_id)

@@ -132,7 +132,7 @@ pub fn reported_practices(
     Ok(summaries)
 }
 
-/// The answers of an interview in order.
+/// The answers of an interview in order, each with its newest analysis.
 pub fn answers(db: &Connection, interview: InterviewId) -> Result<Vec<StoredAnswer>, Fault> {
     let mut statement = db.prepare_cached(
         "SELECT a.id, a.question_id, q.text AS question, a.seq, a.at, a.text, a.analysis
@@ -152,8 +152,10 @@ pub fn answers(db: &Connection, interview: InterviewId) -> Result<Vec<StoredAnsw
         };
         Ok((answer, row.get::<_, Option<String>>("analysis")?))
     })?;
+    let mut checked = super::content::results(db, interview)?;
     for row in rows {
         let (mut answer, analysis) = row?;
+        let analysis = checked.remove(&answer.id).or(analysis);
         answer.analysis = analysis.map(|text| serde_json::from_str(&text)).transpose()?;
         answers.push(answer);
     }

@@ -6,6 +6,7 @@ pub mod appointment;
 pub mod calibration;
 pub mod capacity;
 pub mod cluster;
+pub mod content;
 pub mod doors;
 pub mod event;
 pub mod feedback;

@@ -53,7 +53,7 @@ const ACCOUNT: [(&str, &str, u32); 19] = [
 ];
 
 /// What is kept about an interview; the person's own words and what everybody in it sees.
-const INTERVIEW: [(&str, &str, u32); 8] = [
+const INTERVIEW: [(&str, &str, u32); 9] = [
     ("interview", "SELECT * FROM interview WHERE id = ?1 AND ?2 = ?2", 1),
     (
         "members",
@@ -77,6 +77,13 @@ const INTERVIEW: [(&str, &str, u32); 8] = [
         1,
     ),
     ("readings", "SELECT * FROM reading WHERE interview = ?1 AND ?2 = ?2 ORDER BY at", 11),
+    (
+        "content-checks",
+        "SELECT c.* FROM content_check AS c JOIN interview AS i ON i.id = c.interview
+         WHERE c.interview = ?1 AND i.kind = 'practice' AND i.owner = ?2
+         AND c.analysis IS NOT NULL ORDER BY c.at",
+        crate::domain::level::RUBRICS,
+    ),
     ("notes", "SELECT * FROM note WHERE interview = ?1 AND by = ?2 ORDER BY at", 1),
     ("shares", "SELECT * FROM share WHERE interview = ?1 AND by = ?2 ORDER BY created_at", 1),
 ];

@@ -6,6 +6,7 @@
 mod access;
 mod backups;
 mod commands;
+mod content;
 mod events;
 mod frames;
 mod hiring;

@@ -3,6 +3,7 @@
 mod careful;
 mod model;
 mod rephrase;
+mod rubric;
 mod secure;
 
 use serde_json::json;

@@ -100,6 +100,9 @@ async fn case(org: &Org, path: &str) -> Option<Case> {
     if let Some(case) = super::replays_of_hiring::case(org, path).await {
         return Some(case);
     }
+    if let Some(step @ ("retry" | "follow-up")) = path.rsplit('/').next() {
+        return Some(after_an_answer(org, step).await);
+    }
     if let Some(rest) = path.strip_prefix("/api/v1/interviews/{id}") {
         return in_an_interview(org, rest).await;
     }
@@ -395,4 +398,14 @@ async fn an_undo_goes_back_once() {
     assert!(again.is_replayed());
     assert_eq!(again.ok(200), first.ok(200));
     assert_eq!(newest().await, lowered, "nothing was done again");
+}
+
+async fn after_an_answer(org: &Org, step: &str) -> Case {
+    let owner = org.person("candidate").await.api;
+    let body = json!({"kind": "practice", "kit_id": "any-job"});
+    let practice = owner.post("/api/v1/interviews", body).await.ok(201);
+    owner.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
+    let answer = text(&scene::answer(&owner, &practice, 0, scene::ANSWER).await["answer_id"]);
+    let path = scene::path(&practice, &format!("/answers/{answer}/{step}"));
+    Case::new(&owner, &path, json!({})).watch(&scene::path(&practice, ""))
 }

@@ -1,0 +1,71 @@
+//! What an answer says, checked against its rubric: the route, and the background checks by the
+//! local model and by the operator's LLM.
+
+mod judge;
+mod local_model;
+pub(crate) mod worker;
+
+use axum::Json;
+use axum::extract::{Path, State};
+use serde_json::{Value, json};
+
+use crate::domain::id::AnswerId;
+use crate::domain::interview::Kind;
+use crate::domain::may::{InRoom, OnCards};
+use crate::domain::refusal::Refusal;
+use crate::http::app::{App, Shared};
+use crate::http::caller::Caller;
+use crate::http::chat::Chat;
+use crate::http::error::Error;
+use crate::room::attempts::Attempts;
+use crate::store::query;
+
+use crate::api::interview::cards::sheet;
+use crate::api::interview::{interview_id, room_for};
+
+/// The newest content result of an answer. A practice adds the rescored analysis and the example
+/// answer. A live interview has points only, once the scorecards are open, and never a score.
+pub(crate) async fn show(
+    State(app): State<Shared>,
+    caller: Caller,
+    Path((id, answer)): Path<(String, String)>,
+) -> Result<Json<Value>, Error> {
+    let (interview, viewer) = (interview_id(&id)?, caller.person()?);
+    let room = room_for(&app, interview, viewer, InRoom::See).await?;
+    let is_practice = room.plan.kind == Kind::Practice;
+    if !is_practice {
+        sheet(&app, interview, viewer, OnCards::Read).await?;
+    }
+    let absent = || Refusal::not_found("answer");
+    let answer: AnswerId = answer.parse().map_err(|_| absent())?;
+    let has_checker =
+        local_model::installed(&app).is_some() || (is_practice && llm(&app).is_some());
+    let (analyst, now) = (app.analyst.clone(), app.replica.now());
+    let read = move |db: &query::Connection| {
+        // First, so that a check that ends between the two reads is still reported as pending.
+        let pending = has_checker && query::content::is_pending(db, answer, now)?;
+        let mut answers = query::interview::answers(db, interview)?;
+        let engine = analyst.calibrations.in_force(db)?;
+        Attempts::load(db, interview)?.credit_follow_ups(&mut answers, engine.calibration());
+        let Some(found) = answers.into_iter().find(|one| one.id == answer) else { return Ok(None) };
+        let question = analyst.rubrics.find(db, &room, found.question_id)?;
+        Ok(Some((found.analysis, question, pending)))
+    };
+    let (analysis, question, pending) = app.replica.read(read).await?.ok_or_else(absent)?;
+    let mut content = analysis.as_ref().and_then(|one| one.content.clone()).unwrap_or_default();
+    if !is_practice {
+        (content.score, content.red_flags) = (None, Vec::new());
+    }
+    let mut body = json!(content);
+    body["pending"] = json!(pending);
+    if is_practice {
+        body["analysis"] = json!(analysis);
+        body["example"] = json!(question.example.or(question.reference));
+    }
+    Ok(Json(body))
+}
+
+/// The LLM, if the operator lets it read answers.
+fn llm(app: &App) -> Option<&Chat> {
+    app.chat.as_ref().filter(|chat| chat.reads)
+}

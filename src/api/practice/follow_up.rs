@@ -1,0 +1,142 @@
+//! What can follow an answer in a practice: a follow-up question for an open point, or a retry.
+
+use std::collections::BTreeSet;
+
+use axum::Json;
+use axum::extract::{Path, State};
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+
+use crate::cluster::fresh;
+use crate::domain::command::{Command, Outcome};
+use crate::domain::content::{Method, PointStatus};
+use crate::domain::id::{InterviewId, QuestionId};
+use crate::domain::interview::Because;
+use crate::domain::kit::KitQuestion;
+use crate::domain::may::InRoom;
+use crate::domain::refusal::Refusal;
+use crate::domain::room::{Act, Room, follow_up_id};
+use crate::http::app::Shared;
+use crate::http::body::{Empty, Write};
+use crate::http::error::Error;
+use crate::insight::coach::probe_after;
+use crate::room::attempts::{Attempts, POINT, RETRY};
+use crate::store::query::{self, interview::StoredAnswer};
+
+use super::answer_in;
+use crate::api::interview::{interview_id, room_for};
+
+/// The result of the person's self-check.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct FollowUpBody {
+    /// Indexes of the points that the person has ticked as covered. They change no score.
+    #[serde(default)]
+    covered: Vec<usize>,
+}
+
+/// Words are compared by this many letters, so that "measured" matches "measurement".
+const STEM_CHARS: usize = 5;
+
+/// Asks for the most important point that is not covered yet. Each question has one follow-up at
+/// most, so asking again, or with nothing open, responds with `question_id: null`.
+pub(crate) async fn ask(
+    State(app): State<Shared>,
+    Path((id, answer)): Path<(String, String)>,
+    write: Write<FollowUpBody>,
+) -> Result<Response, Error> {
+    let interview = interview_id(&id)?;
+    let room = room_for(&app, interview, write.caller.person()?.id, InRoom::Next).await?;
+    let answer = answer_in(&app, interview, &answer).await?;
+    let question_id = follow_up_id(answer.question_id);
+    let was_asked = room.question(question_id).is_some();
+    let chosen = choose(&app, room, answer, &write.body.covered).await?;
+    // A request with a key goes on, because it may be the one that asked.
+    let Some((text, because)) = chosen.filter(|_| !was_asked || write.has_key()) else {
+        return Ok(Json(json!({"question_id": null})).into_response());
+    };
+    put(&app, &write, interview, Act::Next { question_id, text, because }).await
+}
+
+/// Asks the question again. In the report the new answer replaces this one.
+pub(crate) async fn retry(
+    State(app): State<Shared>,
+    Path((id, answer)): Path<(String, String)>,
+    write: Write<Empty>,
+) -> Result<Response, Error> {
+    let interview = interview_id(&id)?;
+    room_for(&app, interview, write.caller.person()?.id, InRoom::Next).await?;
+    let answer = answer_in(&app, interview, &answer).await?;
+    let because = Because {
+        rule: RETRY.to_owned(),
+        text: "This answer replaces your last attempt.".to_owned(),
+        about: Some(answer.question_id),
+    };
+    let act = Act::Next { question_id: QuestionId(fresh()), text: answer.question, because };
+    put(&app, &write, interview, act).await
+}
+
+async fn put<T>(
+    app: &Shared,
+    write: &Write<T>,
+    interview: InterviewId,
+    act: Act,
+) -> Result<Response, Error> {
+    let done = write.run(app, async || Ok(Command::Act { interview, act: Box::new(act) })).await?;
+    let Outcome::Acted { seq, question_id: Some(question), .. } = done.outcome else {
+        return Err(Refusal::not_found("question").into());
+    };
+    let room = app.replica.read(move |db| query::room::load(db, interview)).await?;
+    let text = room.as_ref().and_then(|room| room.question(question)).map(|one| &one.text);
+    let body = json!({"question_id": question, "seq": seq, "text": text});
+    Ok(done.response(StatusCode::CREATED, Json(body)))
+}
+
+/// The follow-up from the rubric, or the coach's for a question whose rubric has none.
+async fn choose(
+    app: &Shared,
+    room: Room,
+    answer: StoredAnswer,
+    ticked: &[usize],
+) -> Result<Option<(String, Because)>, Error> {
+    let (rubrics, asked) = (app.analyst.rubrics.clone(), answer.question_id);
+    let read = move |db: &query::Connection| {
+        let is_follow_up = Attempts::load(db, room.plan.id)?.is_follow_up(asked);
+        Ok((is_follow_up, rubrics.find(db, &room, asked)?))
+    };
+    let (is_follow_up, question) = app.replica.read(read).await?;
+    let Some(analysis) = answer.analysis.as_ref().filter(|_| !is_follow_up) else {
+        return Ok(None);
+    };
+    if question.follow_up(0).is_none() {
+        return Ok(probe_after(asked, &answer.question, &answer.text, analysis));
+    }
+    Ok(open_point(&question, &answer, ticked).and_then(|point| {
+        let text = "An interviewer might ask this next.".to_owned();
+        let because = Because { rule: format!("{POINT}{point}"), text, about: Some(asked) };
+        Some((question.follow_up(point)?.to_owned(), because))
+    }))
+}
+
+/// Points are listed by importance, so after a check it is the first open one. Without a check all
+/// are open, and the one that shares the fewest words with the answer is the least likely to have
+/// been made already.
+fn open_point(question: &KitQuestion, answer: &StoredAnswer, ticked: &[usize]) -> Option<usize> {
+    let content = answer.analysis.as_ref()?.content.as_ref()?;
+    let is_open =
+        |n: &usize| !ticked.contains(n) && content.points[*n].status != PointStatus::Covered;
+    let mut open = (0..content.points.len().min(question.looks_for.len())).filter(is_open);
+    if content.method != Method::None {
+        return open.next();
+    }
+    let said = stems(&answer.text);
+    open.min_by_key(|n| stems(&question.looks_for[*n]).intersection(&said).count())
+}
+
+fn stems(text: &str) -> BTreeSet<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 3);
+    words.map(|word| word.to_lowercase().chars().take(STEM_CHARS).collect()).collect()
+}

@@ -1,0 +1,80 @@
+//! How the questions of a practice relate: retries replace an attempt, and the answer to a rubric's
+//! follow-up question counts toward that rubric.
+//!
+//! Both are ordinary questions whose `because` names the question that they belong to, so clients
+//! that ask for neither see no change.
+
+use std::collections::BTreeMap;
+
+use crate::domain::id::{InterviewId, QuestionId};
+use crate::domain::interview::Because;
+use crate::insight::Calibration;
+use crate::store::Fault;
+use crate::store::query::{self, interview::StoredAnswer};
+
+/// The rule of a question that is asked again to replace its answer.
+pub const RETRY: &str = "retry";
+
+/// The rule of a rubric's follow-up question is this prefix and the index of the point.
+pub const POINT: &str = "rubric.";
+
+/// The retries and follow-ups of one interview.
+pub struct Attempts {
+    reasons: BTreeMap<QuestionId, Because>,
+}
+
+impl Attempts {
+    /// Reads them from the interview's events.
+    pub fn load(db: &query::Connection, interview: InterviewId) -> Result<Attempts, Fault> {
+        Ok(Attempts { reasons: query::event::chosen(db, interview)? })
+    }
+
+    /// The question that this one is a retry of, or itself.
+    pub fn original(&self, question: QuestionId) -> QuestionId {
+        let retried = |id: &QuestionId| self.reasons.get(id).filter(|why| why.rule == RETRY)?.about;
+        let chain = std::iter::successors(Some(question), retried);
+        chain.take(self.reasons.len() + 1).last().unwrap_or(question)
+    }
+
+    /// The question and the rubric point that this one follows up.
+    pub fn point(&self, question: QuestionId) -> Option<(QuestionId, usize)> {
+        let because = self.reasons.get(&self.original(question))?;
+        Some((because.about?, because.rule.strip_prefix(POINT)?.parse().ok()?))
+    }
+
+    /// Whether this is a follow-up question of any kind, or a retry of one.
+    pub fn is_follow_up(&self, question: QuestionId) -> bool {
+        self.reasons.get(&self.original(question)).is_some_and(|why| why.about.is_some())
+    }
+
+    /// Whether a question is a retry or a rubric's follow-up, and so not a question of its own.
+    pub fn is_extra(&self, question: QuestionId) -> bool {
+        self.original(question) != question || self.point(question).is_some()
+    }
+
+    /// The answers that count: without replaced attempts and their follow-ups.
+    pub fn latest(&self, mut answers: Vec<StoredAnswer>) -> Vec<StoredAnswer> {
+        let last: BTreeMap<QuestionId, QuestionId> =
+            answers.iter().map(|one| (self.original(one.question_id), one.question_id)).collect();
+        let counts = |question| last.get(&self.original(question)) == Some(&question);
+        answers.retain(|one| {
+            counts(one.question_id) && self.point(one.question_id).is_none_or(|(of, _)| counts(of))
+        });
+        answers
+    }
+
+    /// Credits each follow-up answer to the answer that it follows, and rescores that one.
+    pub fn credit_follow_ups(&self, answers: &mut [StoredAnswer], calibration: &Calibration) {
+        let follow_up = |one: &StoredAnswer| {
+            Some((self.point(one.question_id)?, one.id, one.analysis.as_ref()?.content.clone()?))
+        };
+        let follow_ups: Vec<_> = answers.iter().filter_map(follow_up).collect();
+        for ((question, point), answer, found) in follow_ups {
+            let first = answers.iter_mut().find(|one| one.question_id == question);
+            let Some(analysis) = first.and_then(|one| one.analysis.as_mut()) else { continue };
+            let Some(mut content) = analysis.content.clone() else { continue };
+            content.add_follow_up(point, answer, &found);
+            *analysis = calibration.rescore(analysis, content);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+//! The queue of answers that wait for a content check, and the results.
+
+use rusqlite::{Connection, params};
+
+use crate::domain::analysis::Analysis;
+use crate::domain::command::{ContentCheck, Outcome};
+use crate::domain::id::{AnswerId, InterviewId};
+use crate::domain::refusal::Refusal;
+use crate::domain::time::Time;
+
+use super::Step;
+
+/// Queues a new answer if it has a rubric. The queue is replicated, so a new leader continues it.
+pub(super) fn enqueue(
+    db: &Connection,
+    (interview, answer): (InterviewId, AnswerId),
+    analysis: Option<&Analysis>,
+    at: Time,
+) -> Step<()> {
+    let content = analysis.and_then(|analysis| analysis.content.as_ref());
+    if content.is_some_and(|content| !content.points.is_empty()) {
+        db.prepare_cached("INSERT INTO content_check (answer, interview, at) VALUES (?1, ?2, ?3)")?
+            .execute(params![answer.to_string(), interview.to_string(), at.0])?;
+    }
+    Ok(())
+}
+
+pub(super) fn apply(db: &Connection, step: &ContentCheck) -> Step<Outcome> {
+    match step {
+        ContentCheck::Done { answer, analysis } => {
+            let answer = answer.to_string();
+            let stored = db
+                .prepare_cached(
+                    "UPDATE content_check SET analysis = ?2 WHERE answer = ?1 AND analysis IS NULL",
+                )?
+                .execute([&answer, &serde_json::to_string(analysis)?])?;
+            if stored == 0 {
+                return Err(Refusal::not_found("pending content check").into());
+            }
+            db.prepare_cached(
+                "INSERT OR IGNORE INTO stale_report (interview)
+                 SELECT i.id FROM content_check AS c JOIN interview AS i ON i.id = c.interview
+                 WHERE c.answer = ?1 AND i.state = 'finished'",
+            )?
+            .execute([answer])?;
+        }
+        ContentCheck::Report { interview, report, score } => {
+            let id = interview.to_string();
+            db.prepare_cached("UPDATE report SET body = ?2, score = ?3 WHERE interview = ?1")?
+                .execute(params![id, report, score.map(|score| score.0)])?;
+            db.prepare_cached("DELETE FROM stale_report WHERE interview = ?1")?.execute([id])?;
+        }
+    }
+    Ok(Outcome::Done)
+}

@@ -1,0 +1,87 @@
+//! Content checks: which answers wait for one, and what was found.
+
+use std::collections::BTreeMap;
+
+use rusqlite::{Connection, params};
+
+use super::{Fault, id, level};
+use crate::domain::id::{AnswerId, InterviewId, PersonId};
+use crate::domain::level::RUBRICS;
+use crate::domain::limit;
+use crate::domain::time::Time;
+
+/// An answer that waits for a content check.
+#[derive(Clone, Copy, Debug)]
+pub struct Pending {
+    /// The answer.
+    pub answer: AnswerId,
+    /// Its interview.
+    pub interview: InterviewId,
+    /// Its author.
+    pub person: PersonId,
+}
+
+/// The oldest pending answers. With `practice_only`, those of live interviews are left out.
+pub fn pending(db: &Connection, now: Time, practice_only: bool) -> Result<Vec<Pending>, Fault> {
+    if level::current(db)? < RUBRICS {
+        return Ok(Vec::new());
+    }
+    let most = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
+    let found = db
+        .prepare_cached(
+            "SELECT c.answer, c.interview, a.person FROM content_check AS c
+             CROSS JOIN answer AS a ON a.id = c.answer
+             CROSS JOIN interview AS i ON i.id = c.interview
+             WHERE c.analysis IS NULL AND c.at > ?1 AND (i.kind = 'practice' OR NOT ?2)
+             ORDER BY c.at LIMIT ?3",
+        )?
+        .query_map(params![now.0 - limit::CONTENT_PENDING_MS, practice_only, most], |row| {
+            let (answer, interview) = (id(row, "answer")?, id(row, "interview")?);
+            Ok(Pending { answer, interview, person: id(row, "person")? })
+        })?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Whether an answer still waits for its check.
+pub fn is_pending(db: &Connection, answer: AnswerId, now: Time) -> Result<bool, Fault> {
+    let sql = "SELECT EXISTS (SELECT 1 FROM content_check
+               WHERE answer = ?1 AND analysis IS NULL AND at > ?2)";
+    let values = params![answer.to_string(), now.0 - limit::CONTENT_PENDING_MS];
+    Ok(level::current(db)? >= RUBRICS && db.query_row(sql, values, |row| row.get(0))?)
+}
+
+/// The analyses of an interview's checked answers, as JSON.
+pub(super) fn results(
+    db: &Connection,
+    interview: InterviewId,
+) -> Result<BTreeMap<AnswerId, String>, Fault> {
+    if level::current(db)? < RUBRICS {
+        return Ok(BTreeMap::new());
+    }
+    let found = db
+        .prepare_cached(
+            "SELECT answer, analysis FROM content_check
+             WHERE interview = ?1 AND analysis IS NOT NULL",
+        )?
+        .query_map([interview.to_string()], |row| Ok((id(row, "answer")?, row.get("analysis")?)))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Interviews whose report must be written again. The rest follow when these are done.
+pub fn stale_reports(db: &Connection, items_max: usize) -> Result<Vec<InterviewId>, Fault> {
+    if level::current(db)? < RUBRICS {
+        return Ok(Vec::new());
+    }
+    let found = db
+        .prepare_cached("SELECT interview FROM stale_report ORDER BY interview LIMIT ?1")?
+        .query_map([items_max as i64], |row| id(row, "interview"))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Whether any answer of an interview was checked by a model.
+pub fn has_results(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    Ok(!results(db, interview)?.is_empty())
+}
