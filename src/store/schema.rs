@@ -15,6 +15,7 @@ use rusqlite::{Connection, TransactionBehavior, params};
 use sha2::{Digest, Sha256};
 
 use super::Fault;
+use crate::domain::level::RUBRICS;
 
 /// One step from a schema to the next.
 #[derive(Debug)]
@@ -168,7 +169,7 @@ pub struct Step {
 /// Something that lowering the level would destroy.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loss {
-    /// The table, or `table.column`.
+    /// The table, `table.column`, or `kit.rubrics`.
     pub what: String,
     /// How many rows have something there.
     pub rows: u64,
@@ -252,6 +253,12 @@ pub(super) fn losses(db: &Connection, to: u32) -> Result<Vec<Loss>, Fault> {
         losses.push(Loss { what, rows });
         Ok(())
     };
+    if (to + 1..=level(db)?).contains(&RUBRICS) {
+        // Rubrics are fields of a JSON document, so comparing columns does not find them.
+        let fields = ["follow_ups", "example", "reference", "red_flags"];
+        let has = fields.map(|field| format!("instr(body, '\"{field}\":')")).join(" OR ");
+        add("kit.rubrics".to_owned(), format!("SELECT count(*) FROM kit WHERE {has}"))?;
+    }
     let mut gone: Option<String> = None;
     for (table, column) in columns(db)? {
         if !kept.iter().any(|(known, _)| *known == table) {

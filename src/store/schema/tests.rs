@@ -129,6 +129,8 @@ fn rubrics_are_removed_from_kits_when_their_schema_version_is_rolled_back() {
     for row in rows.into_iter().chain(["kit_draft VALUES ('a', ?1, 'p', 0)"]) {
         db.execute(&format!("INSERT INTO {row}"), [&kit]).unwrap();
     }
+    let lost = Loss { what: "kit.rubrics".to_owned(), rows: 1 };
+    assert!(losses(&db, version - 1).unwrap().contains(&lost));
     lower_state(&db, version, version - 1).unwrap();
     for table in ["kit", "pinned_kit", "kit_draft"] {
         let select = format!("SELECT body FROM {table}");
