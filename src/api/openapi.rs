@@ -181,7 +181,6 @@ fn schemas() -> Value {
         ("QuestionBody", json!(acts::QuestionBody::schema())),
         ("SkipBody", json!(acts::SkipBody::schema())),
         ("AnswerBody", json!(acts::AnswerBody::schema())),
-        ("FollowUpBody", json!(super::practice::follow_up::FollowUpBody::schema())),
         ("MemberBody", json!(members::MemberBody::schema())),
         ("FeedbackBody", json!(reports::FeedbackBody::schema())),
         ("CalibrationBody", json!(calibrations::CalibrationBody::schema())),
@@ -207,15 +206,19 @@ fn schemas() -> Value {
         ("CandidatesBody", json!(candidates::CandidatesBody::schema())),
         ("UndoBody", json!(upgrade::UndoBody::schema())),
     ];
-    for (name, schema) in bodies.into_iter().chain(shapes::bodies()).chain(import_bodies()) {
+    for (name, schema) in bodies.into_iter().chain(shapes::bodies()).chain(other_bodies()) {
         schemas[name] = schema;
     }
     schemas
 }
 
-fn import_bodies() -> [(&'static str, Value); 2] {
+fn other_bodies() -> [(&'static str, Value); 3] {
     let (rows, owner) = (imports::ImportBody::schema(), imports::OwnerBody::schema());
-    [("ImportBody", json!(rows)), ("OwnerBody", json!(owner))]
+    [
+        ("FollowUpBody", json!(super::practice::follow_up::FollowUpBody::schema())),
+        ("ImportBody", json!(rows)),
+        ("OwnerBody", json!(owner)),
+    ]
 }
 
 fn kit_schema() -> Value {

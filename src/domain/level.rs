@@ -58,9 +58,8 @@ pub const BATCHES: u32 = 15;
 /// The schema version that stores rubrics in kits, and `content` in the analyses of answers.
 pub const RUBRICS: u32 = 15;
 
-/// The level at which a command came into being.
+/// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
-    // Without a catch-all: a new command does not compile until somebody has said its level.
     match command {
         Command::Batch(_) => command.parts().map(needed_by).fold(BATCHES, u32::max),
         Command::AddPerson { person } if person.role == Role::Service => KEYS,
@@ -108,6 +107,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::KeepFilePart { .. } | Command::KeepCv { .. } => 3,
         Command::SetRateLimits { .. } | Command::Welcome { .. } => DOORS,
         Command::Access(_) | Command::Witness { what: Witnessed::LinkView, .. } => ACCESS,
+        Command::CheckContent(_) => RUBRICS,
         Command::Witness { what: Witnessed::SignInFailed, .. } => SUCCESSORS,
         Command::Consent { .. }
         | Command::SetRetention { .. }
@@ -125,7 +125,6 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::NextKey { .. } | Command::NoteUses { .. } => SUCCESSORS,
         Command::ChangeLocks(_) | Command::TurnBack(_) => LOCKS,
         Command::TellCareer(_) | Command::KeepReading(_) => CAREERS,
-        Command::CheckContent(_) => RUBRICS,
         Command::Hire(_) => HIRING,
         Command::KeepMinute(_) | Command::Import(_) => OPERATIONS,
     }

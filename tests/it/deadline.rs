@@ -17,15 +17,23 @@ pub(crate) async fn soon<T>(what: &str, future: impl Future<Output = T>) -> T {
 }
 
 /// Looks until there is something.
-pub(crate) async fn until<T>(what: &str, mut look: impl AsyncFnMut() -> Option<T>) -> T {
-    let look_on = async {
-        let mut looks = tokio::time::interval(LOOK_EVERY);
-        loop {
-            if let Some(found) = look().await {
-                return found;
-            }
-            looks.tick().await;
+pub(crate) async fn until<T>(what: &str, look: impl AsyncFnMut() -> Option<T>) -> T {
+    soon(what, poll(LOOK_EVERY, look)).await
+}
+
+/// The same for work at the lowest priority, which gets only the CPU time that this loop and other
+/// tests leave.
+pub(crate) async fn until_idle<T>(what: &str, look: impl AsyncFnMut() -> Option<T>) -> T {
+    let found = tokio::time::timeout(10 * PATIENCE, poll(20 * LOOK_EVERY, look)).await;
+    found.unwrap_or_else(|_| panic!("timed out waiting for {what}"))
+}
+
+async fn poll<T>(interval: Duration, mut look: impl AsyncFnMut() -> Option<T>) -> T {
+    let mut looks = tokio::time::interval(interval);
+    loop {
+        if let Some(found) = look().await {
+            return found;
         }
-    };
-    soon(what, look_on).await
+        looks.tick().await;
+    }
 }

@@ -45,8 +45,8 @@ pub(crate) async fn show(
         // First, so that a check that ends between the two reads is still reported as pending.
         let pending = has_checker && query::content::is_pending(db, answer, now)?;
         let mut answers = query::interview::answers(db, interview)?;
-        let engine = analyst.calibrations.in_force(db)?;
-        Attempts::load(db, interview)?.credit_follow_ups(&mut answers, engine.calibration());
+        let active = analyst.calibrations.in_force(db)?;
+        Attempts::load(db, interview)?.credit_follow_ups(&mut answers, active.calibration());
         let Some(found) = answers.into_iter().find(|one| one.id == answer) else { return Ok(None) };
         let question = analyst.rubrics.find(db, &room, found.question_id)?;
         Ok(Some((found.analysis, question, pending)))

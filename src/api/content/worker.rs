@@ -117,10 +117,8 @@ async fn load(app: &App, next: Pending) -> Result<Option<Job>, Fault> {
         let mut answers = query::interview::answers(db, next.interview)?.into_iter();
         let Some(answer) = answers.find(|one| one.id == next.answer) else { return Ok(None) };
         let Some(analysis) = answer.analysis else { return Ok(None) };
-        let engine = match analyst.calibrations.find(db, &analysis.calibration.version)? {
-            Some(engine) => engine,
-            None => analyst.calibrations.in_force(db)?,
-        };
+        let scored_with = analyst.calibrations.find(db, &analysis.calibration.version)?;
+        let scored_with = scored_with.map_or_else(|| analyst.calibrations.in_force(db), Ok)?;
         let input = AnswerInput {
             question: Some(answer.question),
             asks: room.question(answer.question_id).and_then(|question| room.asks(question)),
@@ -128,7 +126,8 @@ async fn load(app: &App, next: Pending) -> Result<Option<Job>, Fault> {
             rubric: analyst.rubrics.find(db, &room, answer.question_id)?.rubric(),
             ..AnswerInput::default()
         };
-        Ok(Some(Job { input, analysis, engine, kind: room.plan.kind }))
+        Ok(Some((input, analysis, scored_with, room.plan.kind)))
     };
-    app.replica.read(read).await
+    let found = app.replica.read(read).await?;
+    Ok(found.map(|(input, analysis, engine, kind)| Job { input, analysis, engine, kind }))
 }

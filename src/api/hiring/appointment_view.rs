@@ -8,6 +8,7 @@ use crate::domain::interview::Part;
 use crate::domain::may::{Action, InRoom, may};
 use crate::domain::refusal::Refusal;
 use crate::http::app::Shared;
+use crate::http::body::{Done, Write};
 use crate::http::caller::Caller;
 use crate::http::error::Error;
 use crate::http::letter::{Occasion, occasion};
@@ -23,12 +24,28 @@ pub(super) async fn of(app: &Shared, interview: InterviewId) -> Result<Occasion,
     Ok(found.ok_or_else(|| Refusal::conflict(detail))?)
 }
 
-/// The appointment. With an `origin` it includes the emails, and each guest link shown is audited.
+/// Whether a view includes the emails, and with them the guest links.
+pub(super) enum Emails {
+    Omitted,
+    /// Each link shown is audited.
+    Shown(Origin),
+    /// The first request under the same idempotency key was audited.
+    Replayed,
+}
+
+impl Emails {
+    /// For the response to a write.
+    pub(super) fn after<T>(write: &Write<T>, done: &Done) -> Emails {
+        if done.is_replayed() { Emails::Replayed } else { Emails::Shown(write.origin()) }
+    }
+}
+
+/// The appointment.
 pub(super) async fn view(
     app: &Shared,
     site: &Site,
     caller: &Caller,
-    origin: Option<Origin>,
+    shown: Emails,
     interview: InterviewId,
 ) -> Result<Value, Error> {
     let viewer = caller.person()?;
@@ -69,8 +86,8 @@ pub(super) async fn view(
         "round": round.map(|round| &round.title),
         "people": people,
     });
-    if let Some(origin) = origin.filter(|_| leads) {
-        view["letters"] = emails(app, site, (caller, origin), &occasion, &sent).await?.into();
+    if leads && !matches!(shown, Emails::Omitted) {
+        view["letters"] = emails(app, site, (caller, shown), &occasion, &sent).await?.into();
     }
     Ok(view)
 }
@@ -79,7 +96,7 @@ pub(super) async fn view(
 async fn emails(
     app: &Shared,
     site: &Site,
-    (caller, origin): (&Caller, Origin),
+    (caller, shown): (&Caller, Emails),
     occasion: &Occasion,
     sent: &[StoredDelivery],
 ) -> Result<Vec<Value>, Error> {
@@ -88,7 +105,7 @@ async fn emails(
     for (person, _) in occasion.people.iter().filter(|(person, _)| person.id != viewer.id) {
         let audience = Audience::of(viewer);
         let Some(email) = occasion.letter(app, &site.0, person.id, audience) else { continue };
-        if email.has_guest_link {
+        if let (true, Emails::Shown(origin)) = (email.has_guest_link, &shown) {
             witness(app, caller, origin.clone(), Witnessed::LinkView, person.id.to_string())
                 .await?;
         }

@@ -27,7 +27,7 @@ use crate::http::site::Site;
 use crate::http::witness::Origin;
 use crate::store::query::{self, Connection};
 
-use super::appointment_view::{of, view};
+use super::appointment_view::{Emails, of, view};
 use super::deliveries;
 use super::positions::{existing, position_id};
 use super::scheduling::{completion, new_interview, resume};
@@ -89,7 +89,8 @@ pub(crate) async fn show(
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, InRoom::See).await?;
     let origin = wanted.letters.unwrap_or(true).then(|| Origin::from(&extensions));
-    Ok(Json(view(&app, &site, &caller, origin, room.plan.id).await?))
+    let shown = origin.map_or(Emails::Omitted, Emails::Shown);
+    Ok(Json(view(&app, &site, &caller, shown, room.plan.id).await?))
 }
 
 /// The appointment for people's calendars: the same one as long as it lives.
@@ -136,7 +137,7 @@ pub(crate) async fn replace(
     let done = write.run(&app, appoint).await?;
     Ok(done.response(
         StatusCode::OK,
-        Json(view(&app, &site, &write.caller, Some(write.origin()), interview).await?),
+        Json(view(&app, &site, &write.caller, Emails::after(&write, &done), interview).await?),
     ))
 }
 
@@ -205,7 +206,8 @@ pub(crate) async fn schedule(
     if done.is_replayed() {
         resume(&app, &write, interview, rest(interview)).await?;
     }
-    let body = Json(view(&app, &site, &write.caller, Some(write.origin()), interview).await?);
+    let body =
+        Json(view(&app, &site, &write.caller, Emails::after(&write, &done), interview).await?);
     Ok(done.response(StatusCode::CREATED, body))
 }
 

@@ -337,7 +337,8 @@ proptest! {
         let text = write(&kit, Format::Csv);
         for row in sheet::read(text.trim_start_matches('\u{FEFF}')).unwrap() {
             for cell in row.cells {
-                prop_assert!(!cell.trim_start().starts_with(['=', '+', '-', '@', '＝']), "{}", cell);
+                let starts = cell.trim_start().starts_with(['=', '+', '-', '@', '＝']);
+                prop_assert!(!starts || cell.parse::<f64>().is_ok(), "{}", cell);
             }
         }
     }

@@ -96,7 +96,8 @@ pub(super) fn strengths(
     found
 }
 
-/// Objections to the content and conflicts first, then the advice that most answers need, then the signals that cost most.
+/// Objections to the content and conflicts first, then the advice that most answers need, then the
+/// signals that cost most.
 pub(super) fn risks(answers: &[AnsweredItem], drivers: &[Driver]) -> Vec<Finding> {
     let mut found: Vec<Finding> = answers.iter().flat_map(objections).collect();
     for item in answers {

@@ -315,11 +315,6 @@ fn rows(csv: &str) -> Vec<Vec<String>> {
     rows
 }
 
-fn without_apostrophe(cell: &str) -> &str {
-    let starts = cell.trim_start_matches('\'').starts_with(FORMULA);
-    cell.strip_prefix('\'').filter(|_| starts).unwrap_or(cell)
-}
-
 const FORMULA: [char; 11] = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];
 
 /// Text with a taste for trouble.
@@ -386,7 +381,7 @@ proptest! {
         prop_assert_eq!(rows.len(), 1 + report.answers.len());
         prop_assert!(rows.iter().all(|row| row.len() == rows[0].len()));
         for cell in [rows[1].last().unwrap(), &rows[1][2]] {
-            prop_assert_eq!(without_apostrophe(cell), &text);
+            prop_assert_eq!(&crate::domain::csv::unescape(cell), &text);
             let number = cell.parse::<f64>().is_ok();
             prop_assert!(number || !cell.starts_with(FORMULA), "{cell:?} could be a formula");
         }

@@ -344,6 +344,7 @@ mod tests {
             )
             .unwrap();
             db.execute("INSERT INTO member VALUES (?1, ?2, 'interviewer')", [&id, &rater]).unwrap();
+            db.execute("INSERT INTO member VALUES (?1, ?2, 'observer')", [&id, &manager]).unwrap();
             if let Some(state) = card {
                 let add = "INSERT INTO scorecard (interview, person, state, body, private_note,
                            saved_at) VALUES (?1, ?2, ?3, '{}', '', 0)";
@@ -377,7 +378,8 @@ mod tests {
         assert_eq!(waits(2, 2), [4, 6], "cards that are still to be written");
         assert_eq!(waits(1, 9), [1, 3, 6], "decisions, and a card to be reminded of");
         // Who leads an interview and rates in it too has that before everything else.
-        db.execute("INSERT INTO member VALUES (?1, ?2, 'interviewer')", [key(15), key(1)]).unwrap();
+        db.execute("REPLACE INTO member VALUES (?1, ?2, 'interviewer')", [key(15), key(1)])
+            .unwrap();
         assert_eq!(waits(1, 2), [5, 1]);
     }
 }

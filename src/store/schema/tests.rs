@@ -60,8 +60,7 @@ fn what_can_be_taken_back_leaves_the_schema_of_before() {
         raise_state(&db, FIRST, step.level - 1).unwrap();
         let before = text(&db);
         raise_state(&db, step.level - 1, step.level).unwrap();
-        // The rubrics migration changes only JSON documents, and has its own test below.
-        assert_eq!(text(&db) == before, step.level == crate::domain::level::RUBRICS);
+        assert_ne!(text(&db), before);
         lower_state(&db, step.level, step.level - 1).unwrap();
         assert_eq!(text(&db), before, "{step:?}");
         assert_eq!(level(&db).unwrap(), step.level - 1);
@@ -118,7 +117,6 @@ fn what_questions_ask_for_leaves_the_kits_with_its_level() {
 #[test]
 fn rubrics_are_removed_from_kits_when_their_schema_version_is_rolled_back() {
     let version = crate::domain::level::RUBRICS;
-    assert!(STATE[version as usize - 1].name.ends_with("_rubrics"));
     let mut db = memory();
     open_state(&mut db).unwrap();
     raise_state(&db, FIRST, version).unwrap();

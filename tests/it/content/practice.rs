@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::quoted;
 use super::tiny::{self, AGREES};
 use crate::api::{Api, text};
-use crate::deadline::until;
+use crate::deadline::until_idle;
 use crate::node::run;
 use crate::org::{Org, shared};
 use crate::scene;
@@ -36,7 +36,7 @@ impl Practice {
     }
 
     async fn checked(&self, answer: &str) -> Value {
-        until("the content check", async || {
+        until_idle("the content check", async || {
             let content = self.api.get(&format!("{answer}/content")).await.ok(200);
             (content["pending"] == false).then_some(content)
         })
@@ -48,7 +48,7 @@ impl Practice {
     }
 
     async fn report(&self, is_ready: impl Fn(&Value) -> bool) -> Value {
-        until("the report", async || {
+        until_idle("the report", async || {
             let reply = self.api.get(&scene::path(&self.interview, "/report")).await;
             (reply.status == 200).then(|| reply.ok(200)).filter(&is_ready)
         })

@@ -297,6 +297,16 @@ fn acts() -> Vec<Act> {
 }
 
 /// What was heard, and put right.
+fn calibration_commands() -> [Command; 2] {
+    let put = Command::PutCalibration {
+        version: text("own-1"),
+        sha256: "0f".repeat(32),
+        toml: text("version = \"own-1\"\n"),
+        golden: text("[]"),
+    };
+    [put, Command::ActivateCalibration { version: text("own-1") }]
+}
+
 fn spoken_acts() -> [Act; 2] {
     let spoken = Spoken { listen: text("microphone-1"), from_ms: 90, to_ms: 1_300, at: AT };
     let (words, spoken) = (None, Some(spoken));
@@ -423,13 +433,7 @@ fn every_command_is_read_as_it_was_written() {
     let turns = [Act::Skip { question_id: id(2) }, Act::Lapse { seen: 7 }, next];
     let act = |act| Command::Act { interview: id(4), act: Box::new(act) };
     commands.extend(turns.map(act));
-    commands.push(Command::PutCalibration {
-        version: text("own-1"),
-        sha256: "0f".repeat(32),
-        toml: text("version = \"own-1\"\n"),
-        golden: text("[]"),
-    });
-    commands.push(Command::ActivateCalibration { version: text("own-1") });
+    commands.extend(calibration_commands());
     commands.extend(door_commands().into_iter().chain(privacy_commands()));
     let read_only = true;
     commands.push(Command::OpenToken { session: session(), name: text("Nightly"), read_only });
