@@ -92,7 +92,8 @@ async fn events_over_http_are_the_events_of_the_socket() {
     assert_eq!(items(&read("after=18446744073709551615").await.ok(200)), Vec::<Value>::new());
     // More than a page holds is a full page.
     read("limit=100000").await.ok(200);
-    for bad in ["limit=0", "limit=-1", "after=-1", "after=x", "before=1"] {
+    read("unknown=1").await.ok(200);
+    for bad in ["limit=0", "limit=-1", "after=-1", "after=x"] {
         read(bad).await.refused(400, "input.invalid");
     }
 }

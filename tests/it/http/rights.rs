@@ -91,6 +91,8 @@ async fn what_hangs_below_an_interview_is_seen_by_the_parts_of_the_table() {
     let practice = scene::reported(&owner.api).await;
     let body = json!({"kind": "live", "questions": ["Why here?"]});
     let live = owner.api.post("/api/v1/interviews", body).await.ok(201);
+    let answered = owner.api.get(&scene::path(&practice, "")).await.ok(200);
+    let answer = crate::api::text(&answered["questions"][0]["answer_id"]);
     let mut callers = vec![owner.api];
     for (role, part) in
         [("interviewer", "interviewer"), ("candidate", "candidate"), ("observer", "observer")]
@@ -111,7 +113,9 @@ async fn what_hangs_below_an_interview_is_seen_by_the_parts_of_the_table() {
         for route in all_routes(org).await.iter().filter(|route| below(route)) {
             let (mut cells, mut absent) = (Vec::new(), Vec::new());
             for caller in &callers {
-                let reply = caller.get(&route.filled(&scene::id(interview))).await;
+                let id = scene::id(interview);
+                let path = route.filled_with(|name| if name == "{id}" { &id } else { &answer });
+                let reply = caller.get(&path).await;
                 cells.push(match reply.status {
                     404 => "absent".to_owned(),
                     // There, and not now.

@@ -199,7 +199,9 @@ async fn a_candidate_without_an_account_gets_a_link() {
     assert_eq!(guest.login["person"]["role"], "candidate");
     let list = items(&guest.api.get("/api/v1/interviews").await.ok(200));
     assert_eq!(list[0]["id"], live["id"]);
-    owner.api.post(&path, body).await.refused(409, "conflict.state");
+    // A link that staff copied sets no password, so the guest still needs it.
+    assert_eq!(guest.login["password_set"], false);
+    assert_eq!(owner.api.post(&path, body).await.ok(201)["invite_url"], member["invite_url"]);
     for (body, field) in [
         (json!({"email": fresh_email("x"), "part": "interviewer"}), "email"),
         (json!({"email": "x", "part": "candidate"}), "email"),
