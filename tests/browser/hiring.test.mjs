@@ -183,6 +183,12 @@ step('an interview is scheduled, and the letters are there to be copied', async 
   const copy = button(dialog, 'Copy the letter to Noor Haddad');
   assert.match(await copy.getAttribute('class'), /primary/, 'the letter comes next');
   await look('marta', 'letters');
+  await button(dialog, 'Replace link').click();
+  await button(dialog, 'Replace link for Noor Haddad').click();
+  await dialog.getByText('The link was replaced.').waitFor();
+  const first = letter;
+  letter = await dialog.getByRole('textbox', { name: 'Letter to Noor Haddad' }).inputValue();
+  assert.notEqual(letter, first, 'the next step joins with the new link');
   await button(dialog, 'Done').click();
   await look('marta', 'position-scheduled');
 });
@@ -485,4 +491,15 @@ step('agreement, fairness and the calendar are found, and say what they lack', a
   await button(ilse, 'Make a calendar link').click();
   await ilse.getByLabel('Calendar link').waitFor();
   await look('ilse', 'account');
+});
+
+step('an unused kit is deleted after a confirmation', async () => {
+  const { marta } = pages;
+  await go('marta', '/kits');
+  const row = marta.getByRole('listitem').filter({ has: link(marta, 'Patient relations') });
+  await row.getByRole('button').first().click();
+  await button(row, 'Delete').click();
+  await look('marta', 'kit-delete');
+  await button(dialogOf('marta'), 'Delete kit').click();
+  await row.waitFor({ state: 'detached' });
 });

@@ -141,6 +141,7 @@ test('so do the hints after an answer, each for itself', async () => {
   texts = (ours) => ours.map((one, n) => fine(one) + (n === 1 ? ' It fell by 30 percent.' : ''));
   const again = ANSWER.slice(0, ANSWER.indexOf('.') + 1);
   const nervous = `${ANSWER} ${again} Um, uh, so um, that was, uh, all of it, um.`;
+  await page.locator('[data-announced]').getByText('also sent to a language model').waitFor();
   await page.getByRole('textbox', { name: 'Your answer' }).fill(nervous);
   const answer = page.waitForResponse((response) =>
     /\/answers\/[^/]+\/rephrase$/.test(response.url()),
@@ -157,7 +158,6 @@ test('so do the hints after an answer, each for itself', async () => {
   const reading = page.locator('[data-reading]');
   await reading.getByText('“removed the second scan” It says what changed.').waitFor();
   await reading.getByText('Read by a language model (tiny)').waitFor();
-  await page.locator('[data-announced]').getByText('also sent to a language model').waitFor();
   await browser.look(page, 'rephrased-hints');
   // Nothing of it comes again after a reload: only our own words are kept.
   await page.reload();

@@ -142,7 +142,7 @@ fn a_check_opens_what_a_start_opens_and_leaves_nothing_behind() {
         ("tls.certificate_file = \"no.pem\"", "belong together"),
         ("backup.dir = \"/proc/nowhere/backups\"", "backup.dir"),
         ("backup.dir = \"bad.pem/backups\"", "bad.pem is no folder"),
-        ("log.filter = \"greenroom=inof\"", "inof"),
+        ("log.filter = \"greenroom=inof\"", "not a log filter"),
         ("chat.url = \"https://m.example.org/v1\"", "chat.model"),
         (
             "chat.url = \"https://m.example.org\"\nchat.model = \"m\"\nchat.ca_file = \"no.pem\"",

@@ -22,6 +22,9 @@ const RELEASES: [&str; 2] = ["bdee38c", "5666f39"];
 /// The recorder keeps only what this many runs agree on, so that no fact depends on timing.
 const RECORDING_RUNS: usize = 3;
 
+/// Marks an exception that depends on timing, and so is not needed in every run.
+const SOMETIMES: &str = "sometimes ";
+
 fn path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/releases").join(name)
 }
@@ -58,7 +61,11 @@ fn compare(current: &Facts) -> Vec<String> {
     let text = read("exceptions.txt");
     let exceptions: Vec<&str> =
         text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
-    let (mut messages, mut unused) = (Vec::new(), exceptions.clone());
+    let mut unused: Vec<&str> =
+        exceptions.iter().copied().filter(|line| !line.starts_with(SOMETIMES)).collect();
+    let exceptions: Vec<&str> =
+        exceptions.iter().map(|line| line.trim_start_matches(SOMETIMES)).collect();
+    let mut messages = Vec::new();
     for release in RELEASES {
         for found in Facts::parse(&read(&format!("{release}.txt"))).breaks(current) {
             unused.retain(|exception| !allows(exception, release, &found));
