@@ -183,14 +183,24 @@ step('an interview is scheduled, and the letters are there to be copied', async 
   const copy = button(dialog, 'Copy the letter to Noor Haddad');
   assert.match(await copy.getAttribute('class'), /primary/, 'the letter comes next');
   await look('marta', 'letters');
+  await button(dialog, 'Done').click();
+  await look('marta', 'position-scheduled');
+});
+
+step('the guest link is replaced, and the next step joins with the new one', async () => {
+  const { marta } = pages;
+  await marta.getByRole('button', { name: /^More\s*about Noor Haddad/ }).click();
+  await marta.getByRole('button', { name: /^Appointment and letters/ }).click();
+  const dialog = dialogOf('marta');
+  await dialog.getByText('Letters', { exact: true }).click();
   await button(dialog, 'Replace link').click();
   await button(dialog, 'Replace link for Noor Haddad').click();
   await dialog.getByText('The link was replaced.').waitFor();
+  await look('marta', 'link-replaced');
   const first = letter;
   letter = await dialog.getByRole('textbox', { name: 'Letter to Noor Haddad' }).inputValue();
-  assert.notEqual(letter, first, 'the next step joins with the new link');
-  await button(dialog, 'Done').click();
-  await look('marta', 'position-scheduled');
+  assert.notEqual(letter, first);
+  await marta.keyboard.press('Escape');
 });
 
 step('the candidate comes by the letter, asks for more time and agrees', async () => {
