@@ -119,7 +119,7 @@ async fn emails(
     Ok(emails)
 }
 
-/// What became of the newest letter to somebody.
+/// The delivery state of the newest email to a person.
 fn sent_state(
     sends: bool,
     sent: &[StoredDelivery],

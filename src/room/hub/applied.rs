@@ -86,8 +86,8 @@ impl Hub {
         }
     }
 
-    /// Something was erased: each room here is compared with its rows. Who has gone is told before,
-    /// in one go, so that they hear that their login has ended and not that somebody removed them.
+    /// Reloads each open room after an erasure or a change of appointment. An erased person is
+    /// notified first, so that they see "session ended" and not "removed from the room".
     fn look_again(&self, gone: Option<PersonId>) {
         for (interview, door) in self.open().iter() {
             let (interview, inputs) = (*interview, door.inputs.clone());

@@ -131,7 +131,7 @@ pub(super) fn corrections(
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
-/// Everything that somebody said after an event, in order and corrected. Reading stops at
+/// Everything that a person said after an event, in order and corrected. Reading stops at
 /// [`limit::SAID_BYTES_MAX`], far beyond the length at which an answer is refused.
 fn since(
     db: &Connection,
