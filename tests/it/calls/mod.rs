@@ -1,6 +1,6 @@
 //! Audio and video calls, with WebRTC clients in place of browsers.
 
-mod client;
+pub(crate) mod client;
 mod interview;
 
 mod forwarding;

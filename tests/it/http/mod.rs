@@ -27,7 +27,7 @@ mod operation;
 mod outbound_proxy;
 mod outsiders;
 mod people;
-mod post;
+pub(crate) mod post;
 pub(crate) mod programs;
 mod progress;
 mod raw;

@@ -1,7 +1,7 @@
 //! Webhook and email delivery, against a mock webhook receiver and a mock SMTP server.
 
 pub(super) mod ear;
-mod office;
+pub(crate) mod office;
 mod schedule;
 
 use greenroom::auth::webhook_signature::WebhookSigner;

@@ -1,4 +1,4 @@
-//! The public Rust paths of release `5666f39`. If one is lost, this file no longer compiles.
+//! The public Rust paths of the releases. If one is lost, this file no longer compiles.
 
 #![allow(unused_imports, reason = "importing a path is the check")]
 
@@ -278,3 +278,5 @@ paths! {
     cli::exit {Error, Exit}
     cli::serve {Passed, Running, check, run, start}
 }
+
+include!("../../golden/releases/ff91c03-paths.in");

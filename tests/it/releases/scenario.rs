@@ -5,7 +5,6 @@ use std::io::Cursor;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use hyper::Method;
 use serde_json::{Value, json};
 use tokio_tungstenite::tungstenite::Message;
 
@@ -14,7 +13,9 @@ use super::mock::Mock;
 use super::script::{Step, Variables};
 use super::{declared, response};
 use crate::api::{Api, Reply};
+use crate::calls::client::Offer;
 use crate::deadline::until;
+use crate::http::post::office::Office;
 use crate::node::{Node, greenroom, run};
 use crate::openapi;
 use crate::socket::Socket;
@@ -49,6 +50,9 @@ pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String
     scenario.variables.set("mock", json!(scenario.mock.url));
     let next_week = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24);
     scenario.variables.set("next_week", json!(format!("{next_week:.0}")));
+    scenario.variables.set("smtp_port", json!(Office::open().await.port));
+    scenario.variables.set("offer", json!(json!(Offer::new().sdp).to_string()));
+    scenario.variables.set("voice_bytes", json!(recording().len()));
     std::fs::write(scenario.file("voice.wav"), recording()).unwrap();
     for step in steps {
         match (scenario.step(step).await, &step.name) {
@@ -120,7 +124,7 @@ impl Scenario<'_> {
         let (api, status) = (self.api(&step.actor)?, status.parse::<u16>().unwrap());
         let reply = match step.verb.as_str() {
             "AWAIT" => until(subject, async || ready(api.get(path).await, status, body)).await,
-            "UPLOAD" => self.upload(&api, path, body).await,
+            "UPLOAD" | "UPLOAD_PUT" => self.upload(&api, (step.method(), path), body).await,
             method => {
                 let call = api.call(method.parse().unwrap(), path);
                 let call = call.text("application/json", body.to_owned());
@@ -132,11 +136,10 @@ impl Scenario<'_> {
         }
         response::describe(&mut self.facts, subject, &reply);
         // The document describes this build, not a release that is being recorded.
-        if self.binary == Path::new(env!("CARGO_BIN_EXE_greenroom")) {
-            let method = step.verb.replace("AWAIT", "GET").replace("UPLOAD", "POST");
-            if let Err(why) = openapi::validate(&method, path, &reply) {
-                self.failures.push(format!("{subject}: differs from the OpenAPI document: {why}"));
-            }
+        if self.binary == Path::new(env!("CARGO_BIN_EXE_greenroom"))
+            && let Err(why) = openapi::validate(step.method(), path, &reply)
+        {
+            self.failures.push(format!("{subject}: differs from the OpenAPI document: {why}"));
         }
         if ["GET", "AWAIT"].contains(&step.verb.as_str()) && status == 200 {
             let joint = if path.contains('?') { '&' } else { '?' };
@@ -147,15 +150,23 @@ impl Scenario<'_> {
         Ok(serde_json::from_slice(&reply.body).unwrap_or_default())
     }
 
-    async fn upload(&self, api: &Api, path: &str, file: &str) -> Reply {
-        let (name, media_type) = file.split_once(' ').unwrap();
-        let head = format!(
+    /// `file` is `FILE TYPE`, optionally followed by the name and the value of another field.
+    async fn upload(&self, api: &Api, (method, path): (&str, &str), file: &str) -> Reply {
+        let mut words = file.splitn(4, ' ');
+        let (name, media_type) = (words.next().unwrap(), words.next().unwrap());
+        let mut head = String::new();
+        if let Some((field, value)) = words.next().zip(words.next()) {
+            head += &format!(
+                "--boundary\r\nContent-Disposition: form-data; name=\"{field}\"\r\n\r\n{value}\r\n"
+            );
+        }
+        head += &format!(
             "--boundary\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\
              Content-Type: {media_type}\r\n\r\n"
         );
         let content = std::fs::read(self.file(name)).unwrap();
         let form = [head.as_bytes(), &content, b"\r\n--boundary--\r\n"].concat();
-        api.call(Method::POST, path)
+        api.call(method.parse().unwrap(), path)
             .text("multipart/form-data; boundary=boundary", form)
             .send()
             .await

@@ -32,7 +32,7 @@ impl Step {
     pub(super) fn subject(&self) -> Option<String> {
         let words = match self.verb.as_str() {
             "RUN" => usize::MAX,
-            "GET" | "POST" | "PUT" | "PATCH" | "DELETE" | "AWAIT" | "UPLOAD" => 2,
+            "GET" | "POST" | "PUT" | "PATCH" | "DELETE" | "AWAIT" | "UPLOAD" | "UPLOAD_PUT" => 2,
             "WAIT" | "RECEIVED" | "OPEN" => 1,
             _ => return None,
         };
@@ -41,19 +41,26 @@ impl Step {
         Some(format!("{} {} {}{name}", self.actor, self.verb, head.join(" ")))
     }
 
+    /// The HTTP method of a request.
+    pub(super) fn method(&self) -> &str {
+        match self.verb.as_str() {
+            "AWAIT" => "GET",
+            "UPLOAD" => "POST",
+            "UPLOAD_PUT" => "PUT",
+            verb => verb,
+        }
+    }
+
     /// Whether it is a request for this operation, such as `GET /api/v1/kits/{id}`, that succeeds.
     pub(super) fn reaches(&self, operation: &str) -> bool {
         let (method, template) = operation.split_once(' ').unwrap();
-        let verb = match self.verb.as_str() {
-            "AWAIT" => "GET",
-            "UPLOAD" => "POST",
-            "OPEN" => return template.ends_with("/socket"),
-            verb => verb,
-        };
+        if self.verb == "OPEN" {
+            return template.ends_with("/socket");
+        }
         let mut words = self.rest.split(' ');
         let path = words.next().unwrap().split('?').next().unwrap();
         let (parts, wanted) = (path.split('/'), template.split('/'));
-        verb == method
+        self.method() == method
             && words.next().is_some_and(|status| status.starts_with(['2', '3']))
             && parts.clone().count() == wanted.clone().count()
             && parts.zip(wanted).all(|(part, wanted)| part == wanted || wanted.starts_with('{'))

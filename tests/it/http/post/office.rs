@@ -8,8 +8,8 @@ use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncWrite, AsyncWriteExt, BufReader
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
-pub(super) struct Office {
-    pub(super) port: u16,
+pub(crate) struct Office {
+    pub(crate) port: u16,
     heard: Heard,
 }
 
@@ -18,12 +18,12 @@ type Heard = Arc<Mutex<Vec<String>>>;
 
 impl Office {
     /// Starts without TLS.
-    pub(super) async fn open() -> Office {
+    pub(crate) async fn open() -> Office {
         Office::listen(None).await
     }
 
     /// Starts with STARTTLS and a certificate for this name, which is returned as PEM.
-    pub(super) async fn open_tls(name: &str) -> (Office, String) {
+    pub(crate) async fn open_tls(name: &str) -> (Office, String) {
         let made = rcgen::generate_simple_self_signed(vec![name.to_owned()]).unwrap();
         let key = PrivateKeyDer::try_from(made.signing_key.serialize_der()).unwrap();
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
@@ -52,12 +52,12 @@ impl Office {
     }
 
     /// Everything received so far.
-    pub(super) fn heard(&self) -> Vec<String> {
+    pub(crate) fn heard(&self) -> Vec<String> {
         self.heard.lock().unwrap().clone()
     }
 
     /// The emails to this address.
-    pub(super) fn letters(&self, to: &str) -> Vec<String> {
+    pub(crate) fn letters(&self, to: &str) -> Vec<String> {
         let names = |line: &str| line.starts_with("To: ") && line.contains(to);
         let is_theirs = |text: &String| text.lines().any(names);
         self.heard().into_iter().filter(is_theirs).collect()
