@@ -1,31 +1,24 @@
-//! Parses uploaded documents and spreadsheets in a child process with limits on memory, time and
-//! output. The files are untrusted, and an endless loop, a zip bomb or a stack overflow ends only
-//! the child.
+//! Parses uploaded files in a child process with limits on memory, time and output. The files are
+//! untrusted, and an endless loop, a zip bomb or a stack overflow ends only the child.
 //!
-//! **Invariant:** no uploaded file other than plain text is parsed in the node's own process.
+//! **Invariant:** no uploaded file is parsed in the node's own process.
 
 mod docx;
 mod odt;
+mod parser_process;
 mod pdf;
 mod rtf;
 mod spreadsheet;
+pub(crate) mod uploads;
 
-use std::io::{Read, Write};
-use std::process::Stdio;
-use std::sync::LazyLock;
-use std::time::Duration;
-
-use rustix::process::{Resource, Rlimit, setrlimit};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::process::Command;
 
-use crate::domain::limit::{self, pools};
+use crate::domain::limit;
 use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::pool::Pool;
 use crate::store::Fault;
-use crate::tables::{self, Sheet};
+use crate::tables::Sheet;
+pub use parser_process::COMMAND;
 
 /// A file format that needs a parser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,24 +45,8 @@ pub struct ExtractedText {
 /// The child's output: the text, or an error message for the user.
 type ExtractResult = Result<ExtractedText, String>;
 
-/// The hidden subcommand that runs the child.
-pub const COMMAND: &str = "read-document";
-
 /// The child's argument for a spreadsheet.
 const SPREADSHEET: &str = "spreadsheet";
-
-/// Limits concurrent children.
-static CHILDREN: LazyLock<Pool> = LazyLock::new(|| Pool::new(pools::DOCUMENTS));
-
-/// A child's address space. Valid files at the size limit use less than a quarter of it.
-const MEMORY_BYTES: u64 = 1 << 30;
-
-/// A child's CPU limit and wall-clock timeout; a CV takes about ten milliseconds.
-const CPU_SECONDS: u64 = 10;
-const WALL: Duration = Duration::from_secs(15);
-
-/// A child's output limit: the text of the largest table, with every character escaped.
-const SAID_BYTES_MAX: u64 = 7 * tables::FILE_BYTES_MAX as u64;
 
 /// The fewest letters that count as text; less is a heading above a picture.
 const LETTERS_MIN: usize = 20;
@@ -142,60 +119,16 @@ pub async fn extract_sheets(bytes: &[u8]) -> Result<Result<Vec<Sheet>, Refusal>,
 }
 
 async fn parse_in_child<T: DeserializeOwned>(
-    kind: &str,
+    kind: &'static str,
     bytes: &[u8],
-    instead: &str,
+    advice: &str,
 ) -> Result<Result<T, Refusal>, Fault> {
-    let _place = CHILDREN.place().await.map_err(Fault::busy)?;
-    let said = tokio::time::timeout(WALL, ask(kind, bytes)).await;
-    let unreadable = |detail: String| Ok(Err(Refusal::new(RefusalCode::InputUnreadable, detail)));
-    match said.map(|said| said.map(|json| serde_json::from_slice(&json?).ok())) {
-        Ok(Ok(Some(Ok(extract)))) => Ok(Ok(extract)),
-        Ok(Ok(Some(Err(why)))) => unreadable(why),
-        // It timed out, hit a resource limit or crashed.
-        Ok(Ok(None)) | Err(_) => {
-            unreadable(format!("this file takes too much time or memory to read; {instead}"))
-        }
-        Ok(Err(error)) => Err(Fault::new("cannot run the document parser", error)),
-    }
-}
-
-/// Runs the child; `None` if it failed.
-async fn ask(kind: &str, bytes: &[u8]) -> std::io::Result<Option<Vec<u8>>> {
-    let mut child = Command::new(program()?)
-        .args([COMMAND, kind])
-        .env_clear()
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::null())
-        .kill_on_drop(true)
-        .spawn()?;
-    let (mut stdin, stdout) = (child.stdin.take(), child.stdout.take());
-    let send = async {
-        if let Some(stdin) = &mut stdin {
-            // The child may close its input early; only its output matters.
-            let _ = stdin.write_all(bytes).await;
-            let _ = stdin.shutdown().await;
-        }
-        drop(stdin.take());
+    let output = match parser_process::run((kind, parse), [bytes, &[]], advice).await? {
+        Ok(output) => output,
+        Err(refusal) => return Ok(Err(refusal)),
     };
-    let hear = async {
-        let mut said = Vec::new();
-        if let Some(stdout) = stdout {
-            stdout.take(SAID_BYTES_MAX).read_to_end(&mut said).await?;
-        }
-        std::io::Result::Ok(said)
-    };
-    let ((), said) = tokio::join!(send, hear);
-    let said = said?;
-    let status = child.wait().await?;
-    Ok(status.success().then_some(said))
-}
-
-/// The running executable, even if an upgrade has replaced its file.
-fn program() -> std::io::Result<std::path::PathBuf> {
-    let running = std::path::Path::new("/proc/self/exe");
-    if running.exists() { Ok(running.to_owned()) } else { std::env::current_exe() }
+    let parsed: Result<T, String> = serde_json::from_slice(&output)?;
+    Ok(parsed.map_err(|why| Refusal::new(RefusalCode::InputUnreadable, why)))
 }
 
 /// The child's entry point: sets its limits, parses standard input and prints the result.
@@ -204,30 +137,18 @@ fn program() -> std::io::Result<std::path::PathBuf> {
 ///
 /// If the limits cannot be set, in which case nothing is parsed.
 pub fn read(kind: &str) -> std::io::Result<()> {
-    for (resource, most) in [
-        (Resource::As, MEMORY_BYTES),
-        (Resource::Cpu, CPU_SECONDS),
-        (Resource::Fsize, 0),
-        (Resource::Core, 0),
-    ] {
-        setrlimit(resource, Rlimit { current: Some(most), maximum: Some(most) })?;
-    }
-    let mut bytes = Vec::new();
-    let most = limit::CV_FILE_BYTES_MAX.max(tables::FILE_BYTES_MAX) as u64 + 1;
-    std::io::stdin().lock().take(most).read_to_end(&mut bytes)?;
-    let said = match kind {
-        "pdf" => serde_json::to_vec(&text_of(DocumentKind::Pdf, &bytes)),
-        "docx" => serde_json::to_vec(&text_of(DocumentKind::Docx, &bytes)),
-        "odt" => serde_json::to_vec(&text_of(DocumentKind::Odt, &bytes)),
-        "rtf" => serde_json::to_vec(&text_of(DocumentKind::Rtf, &bytes)),
-        SPREADSHEET => serde_json::to_vec(&sheets_of(&bytes)),
-        other => {
-            serde_json::to_vec(&ExtractResult::Err(format!("{other} is not a supported file type")))
-        }
-    };
-    let mut out = std::io::stdout().lock();
-    out.write_all(&said?)?;
-    out.flush()
+    parser_process::serve(kind, parse)
+}
+
+fn parse(kind: &str, bytes: &[u8]) -> std::io::Result<Vec<u8>> {
+    Ok(match kind {
+        "pdf" => serde_json::to_vec(&text_of(DocumentKind::Pdf, bytes))?,
+        "docx" => serde_json::to_vec(&text_of(DocumentKind::Docx, bytes))?,
+        "odt" => serde_json::to_vec(&text_of(DocumentKind::Odt, bytes))?,
+        "rtf" => serde_json::to_vec(&text_of(DocumentKind::Rtf, bytes))?,
+        SPREADSHEET => serde_json::to_vec(&sheets_of(bytes))?,
+        _ => uploads::parse(kind, bytes)?,
+    })
 }
 
 /// Parses a workbook without any resource limit. Only the child and the fuzzer may call it.

@@ -7,6 +7,8 @@ pub mod domain;
 
 pub mod stats;
 
+mod toml_depth;
+
 pub mod insight;
 
 pub mod tables;
@@ -17,6 +19,8 @@ pub mod telemetry;
 pub mod kits;
 
 pub mod pool;
+
+mod child_process;
 
 mod tensor;
 

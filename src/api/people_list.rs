@@ -1,16 +1,17 @@
 //! Reads a list of people from a request, and the handler that previews it.
 
-use axum::Json;
+use axum::body::Bytes;
+use axum::http::header;
+use axum::response::IntoResponse;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::documents;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
+use crate::documents::uploads::{self, list::ListFile};
+use crate::domain::refusal::Refusal;
 use crate::http::error::ApiError;
 use crate::http::extract::body::{JsonOrFile, Upload, WriteRequest};
-use crate::store::Fault;
-use crate::tables::people::{self, ColumnField, ListOptions, PeopleList};
+use crate::http::router::reply::Reply;
+use crate::tables::people::{ColumnField, ListOptions, PeopleList};
 
 /// A list of people, and corrections to how it is read. Whatever is omitted is detected.
 #[derive(Clone, Deserialize, ToSchema)]
@@ -31,52 +32,28 @@ pub(crate) struct PeopleListBody {
 /// Shows how a list would be imported. Nothing is stored.
 pub(crate) async fn preview(
     write: WriteRequest<JsonOrFile<PeopleListBody>>,
-) -> Result<Json<PeopleList>, ApiError> {
+) -> Result<Reply<PeopleList>, ApiError> {
     let JsonOrFile { fields, file } = &write.body;
-    let mut list = read(fields.clone(), file.as_ref()).await?;
-    check_count(list.rows.len(), file.is_some())?;
-    list.reject_duplicates();
-    Ok(Json(list))
+    // The parser's JSON is passed on as it is: decoded, it would take many times the memory.
+    let json = parse(fields.clone(), file.as_ref(), None).await?;
+    let response = ([(header::CONTENT_TYPE, "application/json")], json).into_response();
+    Ok(Reply::unchecked(response, false))
 }
 
-/// Reads the file, or else the text.
-pub(crate) async fn read(
+/// Parses the file, or else the text. [`ListFile`] explains `import` and the result.
+pub(crate) async fn parse(
     body: PeopleListBody,
     file: Option<&Upload>,
-) -> Result<PeopleList, ApiError> {
+    import: Option<Vec<(String, String)>>,
+) -> Result<Bytes, ApiError> {
     let PeopleListBody { csv, columns, header, sheet, encoding } = body;
-    let options = ListOptions { columns, header, sheet, encoding };
-    let unreadable = |why| Refusal::new(RefusalCode::InputUnreadable, why).into();
-    match (file.map(|file| file.bytes.clone()), csv) {
-        (Some(_), Some(_)) => Err(Refusal::field("csv", "must be omitted with a file").into()),
-        (Some(bytes), None) if documents::is_spreadsheet(&bytes) => {
-            let sheets = documents::extract_sheets(&bytes).await??;
-            blocking(move || people::from_sheets(&sheets, &options)).await?.map_err(unreadable)
+    let bytes = match (file, &csv) {
+        (Some(_), Some(_)) => {
+            return Err(Refusal::field("csv", "must be omitted with a file").into());
         }
-        (Some(bytes), None) => {
-            blocking(move || people::from_bytes(&bytes, &options)).await?.map_err(unreadable)
-        }
-        (None, Some(text)) => {
-            let list = blocking(move || people::from_text(&text, &options)).await?;
-            Ok(list.map_err(|why| Refusal::field("csv", why))?)
-        }
-        (None, None) => Ok(PeopleList::default()),
-    }
-}
-
-async fn blocking<T: Send + 'static>(
-    work: impl FnOnce() -> T + Send + 'static,
-) -> Result<T, Fault> {
-    tokio::task::spawn_blocking(work).await.map_err(|error| Fault::new("cannot read a list", error))
-}
-
-/// Refuses an empty list, and one that is longer than a position can be.
-pub(crate) fn check_count(rows: usize, is_file: bool) -> Result<(), Refusal> {
-    let most = limit::CANDIDATES_PER_UPLOAD_MAX;
-    let detail = match rows {
-        0 => "nobody is listed; write lines such as Noor Haddad, noor@example.org".to_owned(),
-        n if n > most => format!("{n} rows are too many for one import; send at most {most}"),
-        _ => return Ok(()),
+        (Some(file), None) => &file.bytes[..],
+        (None, text) => text.as_deref().unwrap_or_default().as_bytes(),
     };
-    Err(Refusal::field(if is_file { "file" } else { "csv" }, detail))
+    let options = ListOptions { columns, header, sheet, encoding };
+    Ok(uploads::run(&ListFile { options, is_file: file.is_some(), import }, bytes).await??)
 }

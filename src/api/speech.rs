@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use utoipa::ToSchema;
 
 use crate::cluster::Unavailable;
+use crate::documents::uploads::{self, wav};
 use crate::domain::analysis::TimedWord;
 use crate::domain::limit;
 use crate::domain::refusal::{Refusal, RefusalCode};
@@ -100,13 +101,8 @@ pub(crate) async fn read(
         return Ok(Json(transcription(&parts, audio_s, began.elapsed().as_secs_f64())));
     }
     let _place = app.recordings.take(asker, bytes.len()).map_err(|_| too_many())?;
-    let samples = tokio::task::spawn_blocking(move || audio::wav(&bytes)).await;
-    let samples = samples.map_err(|error| Fault::new("cannot decode a recording", error))?;
-    let samples = samples.map_err(|error| crate::speech::refusal(&error))?;
+    let samples = wav::samples(&uploads::run(&wav::WavFile, &bytes).await??);
     let audio_s = samples.len() as f64 / f64::from(RATE);
-    if audio_s > limit::RECORDING_SECONDS_MAX as f64 {
-        return Err(too_long(audio_s).into());
-    }
     let parts = app
         .speech
         .read_all(asker, samples, TranscriptionOptions::default())
@@ -241,14 +237,6 @@ fn broken() -> Refusal {
     let detail = "transcription is unavailable at the moment; an admin can find the reason with \
          `greenroom speech status` and in the log";
     Refusal::new(RefusalCode::SpeechUnavailable, detail)
-}
-
-fn too_long(audio_s: f64) -> Refusal {
-    let (minutes, most) = ((audio_s / 60.0).ceil(), limit::RECORDING_SECONDS_MAX / 60);
-    let detail = format!(
-        "this recording lasts {minutes} minutes, and the limit is {most}; split it into parts"
-    );
-    Refusal::new(RefusalCode::InputTooLarge, detail)
 }
 
 fn too_many() -> Refusal {

@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 
 use axum::Json;
-use axum::body::Bytes;
 use axum::extract::{Path, State};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
 use crate::api::interview_context::{interview_id, room_for};
-use crate::documents::{self, DocumentKind};
+use crate::documents::uploads;
+use crate::documents::uploads::transcript::{EXPORT_AGAIN, TranscriptFile};
 use crate::domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
 use crate::domain::id::PersonId;
 use crate::domain::limit;
@@ -20,23 +20,13 @@ use crate::http::error::ApiError;
 use crate::http::extract::body::{TranscriptForm, WriteRequest};
 use crate::http::router::reply::Created;
 use crate::http::state::SharedApp;
-use crate::speech::transcript_file::{self, TranscriptLine, one_line};
-use crate::store::Fault;
-use crate::tables::encoding;
-
-/// The most lines of a file: half of an interview's events. Two hours have about 2,500 cues.
-const LINES_MAX: usize = 10_000;
-
-/// The most text of a file, which is one log entry. Two hours have about 120 kB.
-const TEXT_BYTES_MAX: usize = 1 << 20;
+use crate::speech::transcript_file::{TranscriptLine, one_line};
 
 /// The most speaker labels of a file. More mean that it is not the transcript of an interview.
 const SPEAKERS_MAX: usize = 100;
 
 /// The length of a speaker's sample.
 const SAMPLE_CHARS: usize = 160;
-
-const EXPORT_AGAIN: &str = "export the transcript as WebVTT, SRT or DOCX";
 
 /// The result of an import.
 #[derive(Serialize, ToSchema)]
@@ -70,7 +60,7 @@ pub(crate) async fn preview(
     write: WriteRequest<TranscriptForm>,
 ) -> Result<Json<TranscriptPreviewResponse>, ApiError> {
     room_for(&app, interview_id(&id)?, write.caller.person()?, RoomPermission::Note).await?;
-    let lines = lines_of(write.body.file.clone(), Vec::new()).await?;
+    let lines = lines_of(&write.body.file, Vec::new()).await?;
     Ok(Json(TranscriptPreviewResponse { speakers: speakers_of(&lines)? }))
 }
 
@@ -82,7 +72,7 @@ pub(crate) async fn import(
     let interview = interview_id(&id)?;
     room_for(&app, interview, write.caller.person()?, RoomPermission::Note).await?;
     let people = speaker_map(&write.body.speakers)?;
-    let lines = lines_of(write.body.file.clone(), people.keys().cloned().collect()).await?;
+    let lines = lines_of(&write.body.file, people.keys().cloned().collect()).await?;
     let lines = attributed(&lines, &people)?;
     let response = TranscriptImportResponse { lines: lines.len() };
     let source = source(&Sha256::digest(&write.body.file));
@@ -98,18 +88,6 @@ pub(super) fn source(digest: &[u8]) -> String {
     format!("import-{digest}")
 }
 
-/// Refuses a transcript with too many lines or bytes of text.
-pub(super) fn check_length(lines: usize, bytes: usize) -> Result<(), Refusal> {
-    if lines <= LINES_MAX && bytes <= TEXT_BYTES_MAX {
-        return Ok(());
-    }
-    let detail = format!(
-        "this transcript has {lines} lines and {bytes} bytes of text, and the limits are \
-         {LINES_MAX} and {TEXT_BYTES_MAX}; import only the part with the interview"
-    );
-    Err(Refusal::new(RefusalCode::InputTooLarge, detail))
-}
-
 fn speaker_map(json: &[u8]) -> Result<SpeakerMap, Refusal> {
     let json: &[u8] = if json.trim_ascii().is_empty() { b"{}" } else { json };
     let given: SpeakerMap = serde_json::from_slice(json).map_err(|error| {
@@ -123,34 +101,8 @@ fn speaker_map(json: &[u8]) -> Result<SpeakerMap, Refusal> {
 }
 
 /// Parses a file of any supported type.
-async fn lines_of(file: Bytes, known: Vec<String>) -> Result<Vec<TranscriptLine>, ApiError> {
-    let document = match DocumentKind::of(&file) {
-        Some(kind) => Some(documents::extract(kind, &file).await?.map_err(about_a_transcript)?),
-        None => None,
-    };
-    let parse = move || -> Result<Vec<TranscriptLine>, Refusal> {
-        let text = match document {
-            Some(document) => document.text,
-            None => encoding::decode(&file).map_err(not_text)?.text,
-        };
-        let known: Vec<&str> = known.iter().map(String::as_str).collect();
-        transcript_file::parse(&text, &known)
-            .map_err(|error| Refusal::new(RefusalCode::InputUnreadable, error.to_string()))
-    };
-    let lines = tokio::task::spawn_blocking(parse).await;
-    let lines = lines.map_err(|error| Fault::new("cannot parse a transcript", error))??;
-    check_length(lines.len(), lines.iter().map(|line| line.text.len()).sum())?;
-    Ok(lines)
-}
-
-/// Replaces the document parser's advice, which is about CVs.
-fn about_a_transcript(refusal: Refusal) -> Refusal {
-    let cause = refusal.detail.split("; ").next().unwrap_or_default();
-    Refusal::new(refusal.code, format!("{cause}; export the transcript again, or as WebVTT"))
-}
-
-fn not_text(cause: String) -> Refusal {
-    Refusal::new(RefusalCode::InputUnsupportedType, format!("{cause}; {EXPORT_AGAIN}"))
+async fn lines_of(file: &[u8], speakers: Vec<String>) -> Result<Vec<TranscriptLine>, ApiError> {
+    Ok(uploads::run_json(&TranscriptFile { speakers }, file).await??)
 }
 
 fn speakers_of(lines: &[TranscriptLine]) -> Result<Vec<TranscriptSpeaker>, Refusal> {

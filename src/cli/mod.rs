@@ -41,7 +41,8 @@ use clap::{Parser, Subcommand};
 
 use crate::config::load;
 use crate::config::settings::{SettingFlags, Settings};
-use crate::documents;
+use crate::speech::decoder_process;
+use crate::{child_process, documents};
 
 use client::NodeClient;
 use exit::{CliError, ExitKind};
@@ -133,7 +134,7 @@ pub enum CliCommand {
     /// Parse a document from stdin under resource limits; the node runs this for each upload
     #[command(name = documents::COMMAND, hide = true)]
     ReadDocument {
-        /// pdf or docx
+        /// The kind of file, such as pdf or list
         kind: String,
     },
     /// Print the OpenAPI document of the HTTP API
@@ -166,6 +167,11 @@ struct GlobalOptions {
 pub fn main() -> ExitCode {
     crate::telemetry::crash_on_panic();
     let cli = Cli::parse();
+    // Before the runtime starts, because its threads would count against a child's memory limit.
+    if let Some(result) = run_child(&cli.command) {
+        return exit_kind(result).into();
+    }
+    child_process::enable();
     // This changes the environment, so it must run before other threads start.
     let passed = serve::ActivatedSockets::take();
     let runtime = match tokio::runtime::Builder::new_multi_thread().enable_all().build() {
@@ -192,7 +198,24 @@ async fn run_with(cli: Cli, passed: Result<serve::ActivatedSockets, CliError>) -
         Ok(passed) => dispatch(cli, passed).await,
         Err(error) => Err(error),
     };
-    match done {
+    exit_kind(done)
+}
+
+/// Runs the command if it is one that a node starts as its child process.
+fn run_child(command: &CliCommand) -> Option<Result<(), CliError>> {
+    let (result, what) = match command {
+        CliCommand::ReadDocument { kind } => (documents::read(kind), "cannot read the document"),
+        CliCommand::Speech(speech::SpeechCommand::Decode) => {
+            (decoder_process::run_child(), "cannot decode the recording")
+        }
+        _ => return None,
+    };
+    Some(result.map_err(|error| CliError::fault(what).why(error.to_string())))
+}
+
+/// Prints any error on stderr.
+fn exit_kind(result: Result<(), CliError>) -> ExitKind {
+    match result {
         Ok(()) => ExitKind::Done,
         Err(error) => {
             error.print();
@@ -228,12 +251,11 @@ async fn dispatch(cli: Cli, passed: serve::ActivatedSockets) -> Result<(), CliEr
         CliCommand::Audit(command) => audit::run(&context, command).await,
         CliCommand::Bench(args) => benchmark::run(&context, args).await,
         CliCommand::Calibration(command) => calibration::run(&context, command).await,
+        CliCommand::ReadDocument { .. } => run_child(&command).unwrap_or(Ok(())),
         CliCommand::Speech(command) => speech::run(&context, command).await,
         CliCommand::Model(command) => model::run(&context, command).await,
         CliCommand::Config(command) => config::run(&context, &command).await,
         CliCommand::Doctor(args) => doctor::run(&context, args).await,
-        CliCommand::ReadDocument { kind } => documents::read(&kind)
-            .map_err(|error| CliError::fault("cannot read the document").why(error.to_string())),
         CliCommand::Openapi => openapi::run(),
         CliCommand::Completions { shell } => completions::run(shell),
         CliCommand::Man { dir } => man::run(dir.as_deref()),

@@ -164,7 +164,7 @@ impl CandidateDetails {
         let mut has_location = false;
         for (label, value) in row.other.iter().filter(|(_, value)| !value.trim().is_empty()) {
             let label = line(label).unwrap_or_else(|| "Other".to_owned());
-            if !has_location && LOCATION_LABELS.contains(&label.to_ascii_lowercase().as_str()) {
+            if !has_location && is_location(&label) {
                 has_location = true;
                 self.location = self.location.take().or_else(|| line(value));
             } else if !self.other[..known].iter().any(|field| field.label == label) {
@@ -172,13 +172,22 @@ impl CandidateDetails {
                 self.other.push(CandidateField { label, value });
             }
         }
-        if self.other.len() > FIELDS_MAX {
-            let detail =
-                format!("a candidate has at most {FIELDS_MAX} fields; remove some columns");
-            return Err(Refusal::field("file", detail));
-        }
-        Ok(())
+        check_field_count(self.other.len())
     }
+}
+
+/// Whether an imported column with this heading fills in the location.
+pub(crate) fn is_location(label: &str) -> bool {
+    LOCATION_LABELS.iter().any(|known| known.eq_ignore_ascii_case(label))
+}
+
+/// Refuses an import that gives a candidate too many fields.
+pub(crate) fn check_field_count(fields: usize) -> Result<(), Refusal> {
+    if fields > FIELDS_MAX {
+        let detail = format!("a candidate has at most {FIELDS_MAX} fields; remove some columns");
+        return Err(Refusal::field("file", detail));
+    }
+    Ok(())
 }
 
 impl CandidateDetailsPatch {

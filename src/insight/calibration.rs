@@ -111,6 +111,10 @@ impl Calibration {
                 "the file is larger than {FILE_BYTES_MAX} bytes"
             )));
         }
+        if let Some(line) = crate::toml_depth::too_deep(text) {
+            let why = format!("not a calibration file: line {line} is nested too deeply");
+            return Err(CalibrationError(why));
+        }
         let head: toml::Table = toml::from_str(text)
             .map_err(|error| CalibrationError(format!("not a calibration file: {error}")))?;
         validate::engine(&head).map_err(CalibrationError)?;

@@ -17,7 +17,7 @@ mod yaml_parser;
 
 mod build;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::domain::kit::Kit;
 use crate::domain::refusal::{FieldError, Refusal};
@@ -32,7 +32,7 @@ pub const FILE_BYTES_MAX: usize = 256 << 10;
 const WRONG_MAX: usize = 50;
 
 /// A kit file format.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum KitFormat {
     /// The format of the built-in kits.

@@ -8,21 +8,17 @@
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Write};
 use std::os::fd::AsFd;
-use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
-use rustix::process::{Resource, Rlimit, setrlimit};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::process::{Child, Command};
+use tokio::process::Child;
 
 use super::recording::Recording;
 use super::vad::SpeechSegmenter;
 use super::{Passage, RATE};
+use crate::child_process;
 use crate::domain::limit;
 use crate::domain::refusal::{Refusal, RefusalCode};
-
-/// A child's writable memory. A file at the size limit needs less than a tenth of it.
-const MEMORY_BYTES: u64 = 1 << 30;
 
 /// A child's CPU time. The longest recording takes a few seconds.
 const CPU_SECONDS: u64 = 60;
@@ -135,20 +131,11 @@ impl DecoderProcess {
 }
 
 fn spawn(input: Stdio) -> io::Result<Child> {
-    Command::new(program()?)
-        .args(["speech", "decode"])
-        .env_clear()
+    child_process::command(&["speech", "decode"])?
         .stdin(input)
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
-        .kill_on_drop(true)
         .spawn()
-}
-
-/// The running executable, even if an upgrade has replaced its file.
-fn program() -> io::Result<PathBuf> {
-    let running = Path::new("/proc/self/exe");
-    if running.exists() { Ok(running.to_owned()) } else { std::env::current_exe() }
 }
 
 /// The child's entry point.
@@ -159,14 +146,7 @@ fn program() -> io::Result<PathBuf> {
 pub fn run_child() -> io::Result<()> {
     let input = File::from(io::stdin().as_fd().try_clone_to_owned()?);
     let is_import = input.metadata()?.is_file();
-    for (resource, most) in [
-        (Resource::Data, MEMORY_BYTES),
-        (Resource::Cpu, if is_import { IMPORT_CPU_SECONDS } else { CPU_SECONDS }),
-        (Resource::Fsize, 0),
-        (Resource::Core, 0),
-    ] {
-        setrlimit(resource, Rlimit { current: Some(most), maximum: Some(most) })?;
-    }
+    child_process::limit_parser(if is_import { IMPORT_CPU_SECONDS } else { CPU_SECONDS })?;
     let recording = if is_import {
         Recording::of_file(input)
     } else {

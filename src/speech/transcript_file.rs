@@ -10,11 +10,13 @@ mod turns;
 #[cfg(test)]
 mod tests;
 
+use serde::{Deserialize, Serialize};
+
 /// The label of speech that the file attributes to no one.
 pub const UNKNOWN_SPEAKER: &str = "Unknown speaker";
 
 /// One cue, or one speaker's turn.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TranscriptLine {
     /// The speaker's label in the file.
     pub speaker: String,

@@ -27,10 +27,19 @@ pub struct Parsed {
 ///
 /// If it has more than [`CELLS_MAX`] cells.
 pub fn read<S: Ord>(text: &str, score: impl Fn(&[Row]) -> S) -> Result<Parsed, String> {
+    read_within(text, CELLS_MAX, score)
+}
+
+/// Like [`read`], but stops with an error at the first row beyond `rows_max`.
+pub(super) fn read_within<S: Ord>(
+    text: &str,
+    rows_max: usize,
+    score: impl Fn(&[Row]) -> S,
+) -> Result<Parsed, String> {
     let text = text.trim_start_matches('\u{feff}');
     if let Some((separator, rest)) = declared(text) {
         // A spreadsheet does not show that line.
-        let mut parsed = parse(rest, Some(separator))?;
+        let mut parsed = parse_within(rest, Some(separator), rows_max)?;
         parsed.rows.iter_mut().for_each(|row| row.line += 1);
         return Ok(parsed);
     }
@@ -42,7 +51,7 @@ pub fn read<S: Ord>(text: &str, score: impl Fn(&[Row]) -> S) -> Result<Parsed, S
             best = (rating, Some(separator));
         }
     }
-    parse(text, best.1)
+    parse_within(text, best.1, rows_max)
 }
 
 /// The separator of Excel's `sep=;` line, and the text after that line.
@@ -61,6 +70,10 @@ pub(super) fn declared(text: &str) -> Option<(char, &str)> {
 ///
 /// If it has more than [`CELLS_MAX`] cells.
 pub fn parse(text: &str, separator: Option<char>) -> Result<Parsed, String> {
+    parse_within(text, separator, CELLS_MAX)
+}
+
+fn parse_within(text: &str, separator: Option<char>, rows_max: usize) -> Result<Parsed, String> {
     let mut parsed = Parsed::default();
     let mut row = Row { number: 1, line: 1, cells: Vec::new() };
     let (mut rest, mut line, mut cells) = (text, 1, 0);
@@ -82,6 +95,9 @@ pub fn parse(text: &str, separator: Option<char>) -> Result<Parsed, String> {
         if complete.width() > 0 {
             cells += complete.cells.len();
             parsed.rows.push(complete);
+        }
+        if parsed.rows.len() > rows_max {
+            return Err(format!("has more than {rows_max} rows; split it into smaller files"));
         }
         if after.is_empty() {
             return Ok(parsed);

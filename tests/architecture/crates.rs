@@ -12,7 +12,17 @@ type Home = (&'static str, &'static [&'static str]);
 /// Crates that are restricted to certain paths.
 const HOMES: &[Home] = &[
     ("rusqlite", &["src/store"]),
-    ("rustix", &["src/store", "src/documents", "src/speech", "src/api/content", "src/cli/serve"]),
+    (
+        "rustix",
+        &[
+            "src/store",
+            "src/child_process",
+            "src/media",
+            "src/speech",
+            "src/api/content",
+            "src/cli/serve",
+        ],
+    ),
     ("pdfboss_core", &["src/documents"]),
     ("pdfboss_text", &["src/documents"]),
     ("calamine", &["src/documents"]),
@@ -81,6 +91,7 @@ const HOMES: &[Home] = &[
     ("aws_lc_rs", &["src/auth"]),
     // Settings, kits, calibrations and the demo script.
     ("toml", &["src/config", "src/kits", "src/insight/calibration", "src/cli/demo"]),
+    ("toml_parser", &["src/toml_depth"]),
     ("serde_saphyr", &["src/kits/file"]),
     ("prometheus_client", &["src/telemetry"]),
     ("tracing_subscriber", &["src/telemetry"]),

@@ -5,14 +5,16 @@ use super::names::{Name, names};
 use super::tree::Violation;
 
 /// The layers, lowest first. Each may import from those before it.
-pub(crate) const FOLDERS: [&str; 23] = [
+pub(crate) const FOLDERS: [&str; 25] = [
     "domain",
     "stats",
+    "toml_depth",
     "insight",
     "tables",
     "config",
     "kits",
     "pool",
+    "child_process",
     "tensor",
     "speech",
     "entailment",

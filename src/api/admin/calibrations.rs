@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
+use crate::documents::uploads::{self, calibration::CalibrationFile};
 use crate::domain::command::Command;
 use crate::domain::id::PersonId;
 use crate::domain::limit;
@@ -146,6 +147,7 @@ pub(crate) async fn create(
 ) -> Result<Created<CalibrationResponse>, ApiError> {
     let CalibrationBody { version, toml } = &write.body;
     let command = async || {
+        uploads::run(&CalibrationFile, toml.as_bytes()).await??;
         let calibration =
             Calibration::parse(toml).map_err(|error| Refusal::field("toml", error.to_string()))?;
         let id = calibration.id().clone();

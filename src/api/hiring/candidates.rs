@@ -1,14 +1,17 @@
 //! Handlers that add candidates to a position by name and email address, and remove them.
 
+use std::time::{Duration, Instant};
+
 use axum::Json;
+use axum::body::Bytes;
 use axum::extract::{Path, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::cluster::fresh;
-use crate::domain::command::{
-    Command, CommandOutcome, HiringCommand, ImportedProfile, NewPerson, ProfileCommand,
-};
+use crate::documents::uploads;
+use crate::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
+use crate::domain::command::{Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand};
 use crate::domain::id::PersonId;
 use crate::domain::limit;
 use crate::domain::person::{BY_INTERVIEW, Role};
@@ -19,12 +22,20 @@ use crate::http::error::ApiError;
 use crate::http::extract::body::{EmptyBody, JsonOrFile, WriteRequest};
 use crate::http::router::reply::{NoContent, Reply};
 use crate::http::state::SharedApp;
-use crate::store::query;
-use crate::tables::people::{ColumnField, ListedPerson, PeopleList};
+use crate::store::{Fault, query};
+use crate::tables::people::{ColumnField, PeopleList};
 
 use super::positions::{existing, position_id};
 use crate::api::interviews::room_commands::strange;
 use crate::api::people_list::{self, PeopleListBody};
+
+/// The imported details in one log entry. A larger one would delay all other writes.
+const DETAILS_BYTES_PER_ENTRY: usize = 256 << 10;
+
+/// When an import stops storing details, so that it can still say so before the request times out.
+const DETAILS_TIME: Duration = Duration::from_secs(limit::REQUEST_SECONDS - 5);
+
+type ImportRequest = WriteRequest<JsonOrFile<CandidatesBody>>;
 
 /// Candidates as a list, as text, or in the file of a form.
 #[derive(Clone, Deserialize, ToSchema)]
@@ -77,30 +88,29 @@ pub(crate) struct RejectedLine {
 pub(crate) async fn add(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    write: WriteRequest<JsonOrFile<CandidatesBody>>,
+    write: ImportRequest,
 ) -> Result<Reply<AddCandidatesResponse>, ApiError> {
-    let viewer = write.caller.person()?;
+    let (viewer, began) = (write.caller.person()?, Instant::now());
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
-    let PeopleList { rows, mut warnings, .. } = listed(&write.body).await?;
-    let (rows, rejected): (Vec<_>, Vec<_>) = rows.into_iter().partition(|r| r.problem.is_none());
-    let reason = |row: ListedPerson| Some(RejectedLine { line: row.line, detail: row.problem? });
-    let wrong = rejected.into_iter().filter_map(reason).collect();
+    let (CandidateList { people: rows, skipped, mut warnings }, _counted) =
+        listed(&write.body).await?;
     let mut people = Vec::with_capacity(rows.len());
     for row in &rows {
-        people.push((row.display_name().to_owned(), Email::parse("email", &row.email)?));
+        people.push((row.name.clone(), Email::parse("email", &row.email)?));
     }
-    let stores_details = app.has_schema(RECRUITING).await?;
-    if !stores_details && rows.iter().any(has_details) {
+    let mut parts = parts_with_details(&rows);
+    if !parts.is_empty() && !app.has_schema(RECRUITING).await? {
         let why = too_low(RECRUITING, app.replica.read(query::schema_version::current).await?);
         warnings.push(format!("only names and email addresses were stored: {why}"));
+        parts.clear();
     }
     let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
     let done = loop {
         let enter = async || {
             let people = find_or_stage(&app, &write, people.clone()).await?;
-            let profiles = profiles(&people, &rows);
-            if stores_details && !profiles.is_empty() {
-                write.staged.after([ProfileCommand::Import { profiles }.into()]);
+            // An ordinary list has one part, and so is imported atomically.
+            if let Some(first) = parts.first() {
+                write.staged.after([import_details(first, people.iter().copied().map(Some))?]);
             }
             Ok(Command::Hire(Box::new(HiringCommand::Enter { position, people })))
         };
@@ -110,46 +120,97 @@ pub(crate) async fn add(
             done => break done?,
         }
     };
+    for part in parts.iter().skip(1) {
+        let stored = tokio::time::timeout_at(
+            (began + DETAILS_TIME).into(),
+            store_details(&app, &write, part),
+        );
+        if let Some(why) = failure(stored.await.ok()) {
+            warnings.push(format!(
+                "all candidates were added, but the details from {} on were not stored ({why}); \
+                 import the same file again to complete them",
+                part[0].email
+            ));
+            break;
+        }
+    }
     let CommandOutcome::Entered { added, known } = &done.outcome else { return Err(strange()) };
+    let wrong = skipped.into_iter().map(|(line, detail)| RejectedLine { line, detail }).collect();
     let body = AddCandidatesResponse { added: *added, known: *known, wrong, warnings };
     Ok(done.reply(Json(body)))
 }
 
-fn has_details(row: &ListedPerson) -> bool {
-    row.phone.is_some() || row.source.is_some() || !row.other.is_empty()
-}
-
-/// The columns besides name and address. `people` has the account of each row.
-fn profiles(people: &[PersonId], rows: &[ListedPerson]) -> Vec<ImportedProfile> {
-    let profile = |(person, row): (&PersonId, &ListedPerson)| ImportedProfile {
-        person: *person,
-        phone: row.phone.clone(),
-        source: row.source.clone(),
-        other: row.other.clone(),
-    };
-    people.iter().zip(rows).filter(|(_, row)| has_details(row)).map(profile).collect()
-}
-
-/// The rows of a request. Refuses a list that is ambiguous, empty or too long.
-async fn listed(body: &JsonOrFile<CandidatesBody>) -> Result<PeopleList, ApiError> {
+/// The rows of a request, and the parser's output, which counts their memory against the caller.
+async fn listed(body: &JsonOrFile<CandidatesBody>) -> Result<(CandidateList, Bytes), ApiError> {
     let CandidatesBody { candidates, csv, columns, header, sheet, encoding } = body.fields.clone();
+    let more = candidates.into_iter().map(|one| (one.email, one.name.unwrap_or_default()));
+    if csv.is_none() && body.file.is_none() {
+        return Ok((
+            CandidateList::of(PeopleList::default(), more.collect(), "csv")?,
+            Bytes::new(),
+        ));
+    }
     let text = PeopleListBody { csv, columns, header, sheet, encoding };
-    let mut list = people_list::read(text, body.file.as_ref()).await?;
-    if !list.questions.is_empty() {
-        return Err(Refusal::fields(list.questions).into());
+    let json = people_list::parse(text, body.file.as_ref(), Some(more.collect())).await?;
+    Ok((uploads::decode(json.clone()).await?, json))
+}
+
+/// Splits the rows, from the first to the last with details, into parts for one log entry each.
+fn parts_with_details(rows: &[ListedCandidate]) -> Vec<&[ListedCandidate]> {
+    let end = rows.iter().rposition(|row| row.details.is_some()).map_or(0, |last| last + 1);
+    let mut bytes = 0;
+    let fills_entry = |row: &ListedCandidate| {
+        bytes += row.details.as_ref().map_or(0, EncodedDetails::bytes);
+        let is_full = bytes >= DETAILS_BYTES_PER_ENTRY;
+        bytes = if is_full { 0 } else { bytes };
+        is_full
+    };
+    rows[..end].split_inclusive(fills_entry).collect()
+}
+
+/// The command that stores the details of these rows. `people` has the account of each.
+fn import_details(
+    rows: &[ListedCandidate],
+    people: impl IntoIterator<Item = Option<PersonId>>,
+) -> Result<Command, Fault> {
+    let decode = |(row, person): (&ListedCandidate, Option<PersonId>)| {
+        Some(row.details.as_ref()?.decode(person?))
+    };
+    let profiles = rows.iter().zip(people).filter_map(decode).collect::<Result<_, _>>()?;
+    Ok(ProfileCommand::Import { profiles }.into())
+}
+
+/// Stores the details of candidates who have been added.
+async fn store_details(
+    app: &SharedApp,
+    write: &ImportRequest,
+    rows: &[ListedCandidate],
+) -> Result<(), ApiError> {
+    let emails: Vec<String> = rows.iter().map(|row| row.email.clone()).collect();
+    let read = move |db: &query::Connection| {
+        let id = |email: &String| Ok(query::person::by_email(db, email)?.map(|(one, _)| one.id));
+        emails.iter().map(id).collect::<Result<Vec<_>, Fault>>()
+    };
+    write.prepare(app, import_details(rows, app.replica.read(read).await?)?).await.map(drop)
+}
+
+/// Why a part was not stored. `result` is `None` after a timeout.
+fn failure(result: Option<Result<(), ApiError>>) -> Option<String> {
+    match result {
+        Some(Ok(())) => None,
+        Some(Err(ApiError::Refused(refusal))) => Some(refusal.detail),
+        Some(Err(ApiError::Fault(fault))) if !fault.is_busy() => {
+            tracing::error!(%fault, "cannot store imported details");
+            Some("an internal error, which is in the log".to_owned())
+        }
+        _ => Some("the server is busy".to_owned()),
     }
-    for (line, CandidateBody { email, name }) in (1..).zip(candidates) {
-        list.rows.push(ListedPerson::new(line, &email, &name.unwrap_or_default(), &email));
-    }
-    people_list::check_count(list.rows.len(), body.file.is_some())?;
-    list.reject_duplicates();
-    Ok(list)
 }
 
 /// The id of each person's account. Missing accounts are staged with the request's command.
 async fn find_or_stage(
     app: &SharedApp,
-    write: &WriteRequest<JsonOrFile<CandidatesBody>>,
+    write: &ImportRequest,
     people: Vec<(String, Email)>,
 ) -> Result<Vec<PersonId>, ApiError> {
     let read = move |db: &query::Connection| {

@@ -13,13 +13,13 @@ use utoipa::ToSchema;
 
 use crate::cluster::fresh;
 use crate::documents;
+use crate::documents::uploads::{self, plain_text, plain_text::PlainText};
 use crate::domain::command::{Command, CommandOutcome};
 use crate::domain::file::NewFile;
 use crate::domain::id::{FileId, PersonId};
 use crate::domain::limit;
 use crate::domain::refusal::{Refusal, RefusalCode};
 use crate::store::{Fault, query};
-use crate::tables::encoding;
 
 use crate::http::auth::caller::Caller;
 use crate::http::error::ApiError;
@@ -79,16 +79,17 @@ pub(crate) async fn read(
     if let Some(kind) = documents::DocumentKind::of(&file.bytes) {
         return Ok((kind.media_type(), documents::extract(kind, &file.bytes).await??));
     }
-    let (media_type, text) = plain(file)?;
+    let media_type = plain_media_type(file)?;
+    let text = uploads::run_json(&PlainText, &file.bytes).await??;
     Ok((media_type, documents::ExtractedText { text, pages: None }))
 }
 
-/// The media type and text of a plain text or Markdown file.
-fn plain(file: &Upload) -> Result<(&'static str, String), Refusal> {
-    let (media_type, text) = (media_type(file)?, text_of(&file.bytes)?);
+/// The media type of a plain text or Markdown file.
+fn plain_media_type(file: &Upload) -> Result<&'static str, Refusal> {
+    let media_type = media_type(file)?;
     // The download is the original file, which may be in another encoding.
     let is_utf8 = str::from_utf8(&file.bytes).is_ok() && !file.bytes.contains(&0);
-    Ok((if is_utf8 { media_type } else { media_type.trim_end_matches("; charset=utf-8") }, text))
+    Ok(if is_utf8 { media_type } else { media_type.trim_end_matches("; charset=utf-8") })
 }
 
 /// The fuzzing entry point. Returns an upload's `Content-Disposition` and media type, or the status
@@ -102,7 +103,9 @@ pub async fn sort(content_type: &str, body: Bytes) -> Result<(String, &'static s
     let file = form_of(request).await.map_err(refused)?;
     let media_type = match documents::DocumentKind::of(&file.bytes) {
         Some(kind) => kind.media_type(),
-        None => plain(&file).map_err(|refusal| refused(refusal.into()))?.0,
+        None => plain_media_type(&file)
+            .and_then(|media_type| plain_text::text_of(&file.bytes).map(|_| media_type))
+            .map_err(|refusal| refused(refusal.into()))?,
     };
     Ok((disposition(&name(&file.name)), media_type))
 }
@@ -173,26 +176,6 @@ fn media_type(file: &Upload) -> Result<&'static str, Refusal> {
     }
 }
 
-/// Decodes text and normalises its line endings.
-fn text_of(bytes: &[u8]) -> Result<String, Refusal> {
-    let unreadable = |detail: String| Err(Refusal::new(RefusalCode::InputUnreadable, detail));
-    let text = match encoding::decode(bytes) {
-        Ok(decoded) => decoded.text.replace("\r\n", "\n").replace('\r', "\n"),
-        Err(why) => return unreadable(format!("{why}; paste the text of the CV instead")),
-    };
-    if text.trim().is_empty() {
-        return unreadable("there is no text in the file".to_owned());
-    }
-    if text.len() > limit::CV_BYTES_MAX {
-        return unreadable(format!(
-            "the text has {} bytes and the limit is {}; shorten it",
-            text.len(),
-            limit::CV_BYTES_MAX
-        ));
-    }
-    Ok(text)
-}
-
 /// The last component of a path, without control characters and within the name limit.
 pub(crate) fn name(given: &str) -> String {
     let last = given.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -226,29 +209,6 @@ pub(crate) fn sha256(bytes: &[u8]) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn text_is_decoded_and_has_one_kind_of_line_end() {
-        for (bytes, wanted) in [
-            (b"one\r\ntwo\rthree\n".as_slice(), "one\ntwo\nthree\n"),
-            (b"\xef\xbb\xbfZo\xc3\xab", "Zo\u{eb}"),
-            (b"caf\xe9", "caf\u{e9}"),
-            (b"\xff\xfeh\0i\0", "hi"),
-        ] {
-            assert_eq!(text_of(bytes).unwrap(), wanted);
-        }
-        let large = vec![b'x'; limit::CV_BYTES_MAX + 1];
-        for (bytes, why) in [
-            (b"a\0b".as_slice(), "character 2 is NUL"),
-            (b"\xef\xbb\xbf \r\n", "no text"),
-            (b"", "no text"),
-            (&large, "shorten"),
-        ] {
-            let refusal = text_of(bytes).unwrap_err();
-            assert_eq!(refusal.code, RefusalCode::InputUnreadable);
-            assert!(refusal.detail.contains(why), "{why}: {refusal}");
-        }
-    }
 
     #[test]
     fn a_name_is_the_last_part_and_harms_no_header() {

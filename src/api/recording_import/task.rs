@@ -8,6 +8,7 @@ use sha2::Digest;
 use tokio::time::{sleep, timeout};
 
 use crate::api::{speech, speech_terms, transcript_import};
+use crate::documents::uploads::transcript;
 use crate::domain::id::PersonId;
 use crate::domain::limit;
 use crate::domain::refusal::{Refusal, RefusalCode};
@@ -40,7 +41,12 @@ pub(super) async fn run(
         sleep(Duration::from_secs(limit::RECORDING_DRAFT_SECONDS)).await;
     };
     let forbidden = async {
-        while !matches!(check(&app, key, &import.speakers).await, Ok(Err(_))) {
+        loop {
+            match check(&app, key, &import.speakers).await {
+                Ok(Ok(())) => {}
+                Ok(Err(_)) => return,
+                Err(fault) => tracing::error!(%fault, "cannot check the consent for a recording"),
+            }
             sleep(CHECK_EVERY).await;
         }
     };
@@ -117,7 +123,7 @@ async fn transcribe(
         voices.extend(analyse.await.map_err(failed)?);
         all.extend(found);
         bytes += heard.text.len();
-        transcript_import::check_length(all.len(), bytes)?;
+        transcript::check_length(all.len(), bytes)?;
     }
     if all.iter().all(|sentence| sentence.text == crate::speech::GAP_TEXT) {
         let detail = "no speech was understood in this recording; check that it has sound, and \

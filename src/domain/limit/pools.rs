@@ -51,9 +51,14 @@ pub const RECORDINGS: PoolLimits =
 pub const RECORDING_IMPORTS: PoolLimits =
     PoolLimits { units: 32, reserve: 0, person: 4, network: 0, waiting: 0 };
 
-/// Uploaded documents parsed concurrently: each may take a core and a GiB.
+/// Uploaded files parsed concurrently: each may take a core and 384 MiB. A waiting one is a request
+/// body, which [`BODIES`] limits.
 pub const DOCUMENTS: PoolLimits =
-    PoolLimits { units: 2, reserve: 0, person: 1, network: 1, waiting: 4 };
+    PoolLimits { units: 2, reserve: 0, person: 1, network: 1, waiting: 16 };
+
+/// Bytes of parsed files in memory, until they are stored or sent. The largest list takes 40 MB.
+pub(crate) const PARSER_RESULTS: PoolLimits =
+    PoolLimits { units: 192 << 20, reserve: 0, person: 96 << 20, network: 96 << 20, waiting: 0 };
 
 /// Exports assembled concurrently: each reads all of a person's data.
 pub const EXPORTS: PoolLimits =

@@ -1,10 +1,14 @@
-//! Parses TOML into the kit tree. The parser bounds its depth.
+//! Parses TOML into the kit tree.
 
 use toml::de::{DeTable, DeValue};
 
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue};
 
 pub(super) fn read(text: &str) -> Result<TreeNode, Vec<KitFileError>> {
+    if let Some(line) = crate::toml_depth::too_deep(text) {
+        let detail = "is nested too deeply for a kit";
+        return Err(vec![KitFileError::new(FileLocation::line(line), detail)]);
+    }
     let (root, errors) = DeTable::parse_recoverable(text);
     let lines = LineIndex { ends: text.match_indices('\n').map(|(at, _)| at).collect() };
     if errors.is_empty() {
