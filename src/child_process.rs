@@ -10,8 +10,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 use tokio::process::Command;
 
-/// A child's writable memory. Two parsers at this limit still fit beside a node in 1 GiB.
-const MEMORY_BYTES: u64 = 384 << 20;
+/// A parser's writable memory. Two at this limit still fit beside a node in 1 GiB.
+const PARSER_MEMORY_BYTES: u64 = 384 << 20;
 
 static IS_ENABLED: AtomicBool = AtomicBool::new(false);
 
@@ -40,16 +40,16 @@ fn program() -> io::Result<PathBuf> {
 }
 
 /// Limits a child's memory, and has the kernel kill it before the node when memory runs out.
-pub(crate) fn limit_memory() -> io::Result<()> {
+pub(crate) fn limit_memory(bytes: u64) -> io::Result<()> {
     // Without `/proc` the limit below still applies.
     let _ = std::fs::write("/proc/self/oom_score_adj", "1000");
-    lower(Resource::Data, MEMORY_BYTES)?;
+    lower(Resource::Data, bytes)?;
     lower(Resource::Core, 0)
 }
 
 /// Limits a child that parses one file: its memory, its CPU time, and no writes to files.
 pub(crate) fn limit_parser(cpu_seconds: u64) -> io::Result<()> {
-    limit_memory()?;
+    limit_memory(PARSER_MEMORY_BYTES)?;
     lower(Resource::Cpu, cpu_seconds)?;
     lower(Resource::Fsize, 0)
 }

@@ -69,7 +69,7 @@ step_install() {
   if wanted handbook; then commands+=(curl:curl); fi
   if wanted browser gates; then
     commands+=(certutil:libnss3-tools openssl:openssl nginx:nginx-light caddy:caddy)
-    commands+=(apache2:apache2-bin)
+    commands+=(apache2:apache2-bin pkill:procps)
     find_chromium >/dev/null || commands+=("chromium:chromium,fonts-dejavu-core")
   fi
   if wanted packages; then

@@ -196,7 +196,14 @@ async fn admit(
     request: JoinRequest,
 ) -> Result<(CallSeat, String, RoomAccess), ApiError> {
     let media = app.media.get().ok_or_else(|| refusal(JoinError::Unavailable))?;
-    let (seat, answer) = media.join(request).await.map_err(refusal)?;
+    let (interview, person) = (holder.interview, holder.person);
+    // Anyone can create guests, so their seats count against the person who invited them.
+    let inviter = match request.identity.part {
+        MemberRole::Interviewer => None,
+        _ => app.replica.read(move |db| query::event::added_by(db, interview, person)).await?,
+    };
+    let sponsor = inviter.unwrap_or(person);
+    let (seat, answer) = media.join_sponsored(request, sponsor).await.map_err(refusal)?;
     let (queue, frames) = outbox();
     // If the member was removed just now, the client's retry is told so.
     let connection = app.hub.join(holder, None, queue).await.ok_or(Unavailable::NoLeader)?;
@@ -244,11 +251,14 @@ async fn closed(frames: &mut SendQueueReader) -> LeaveReason {
     LeaveReason::Moved
 }
 
-fn refusal(error: JoinError) -> Refusal {
+fn refusal(error: JoinError) -> ApiError {
     let detail = error.to_string();
-    match error {
+    ApiError::Refused(match error {
+        JoinError::Restarting => return ApiError::Restarting(detail),
         JoinError::Offer(_) => Refusal::field("offer", detail),
-        JoinError::CallFull | JoinError::NodeFull => Refusal::new(RefusalCode::RoomFull, detail),
+        JoinError::CallFull | JoinError::NodeFull | JoinError::ShareUsed => {
+            Refusal::new(RefusalCode::RoomFull, detail)
+        }
         JoinError::OtherDevice | JoinError::Unavailable => Refusal::conflict(detail),
-    }
+    })
 }

@@ -41,6 +41,7 @@ use clap::{Parser, Subcommand};
 
 use crate::config::load;
 use crate::config::settings::{SettingFlags, Settings};
+use crate::media::call_process;
 use crate::speech::decoder_process;
 use crate::{child_process, documents};
 
@@ -137,6 +138,9 @@ pub enum CliCommand {
         /// The kind of file, such as pdf or list
         kind: String,
     },
+    /// Forward audio and video; the node runs this as its call process
+    #[command(name = call_process::COMMAND, hide = true)]
+    ForwardCalls,
     /// Print the OpenAPI document of the HTTP API
     Openapi,
     /// Print a shell completion script
@@ -208,6 +212,7 @@ fn run_child(command: &CliCommand) -> Option<Result<(), CliError>> {
         CliCommand::Speech(speech::SpeechCommand::Decode) => {
             (decoder_process::run_child(), "cannot decode the recording")
         }
+        CliCommand::ForwardCalls => (call_process::run(), "cannot forward calls"),
         _ => return None,
     };
     Some(result.map_err(|error| CliError::fault(what).why(error.to_string())))
@@ -251,7 +256,9 @@ async fn dispatch(cli: Cli, passed: serve::ActivatedSockets) -> Result<(), CliEr
         CliCommand::Audit(command) => audit::run(&context, command).await,
         CliCommand::Bench(args) => benchmark::run(&context, args).await,
         CliCommand::Calibration(command) => calibration::run(&context, command).await,
-        CliCommand::ReadDocument { .. } => run_child(&command).unwrap_or(Ok(())),
+        CliCommand::ReadDocument { .. } | CliCommand::ForwardCalls => {
+            run_child(&command).unwrap_or(Ok(()))
+        }
         CliCommand::Speech(command) => speech::run(&context, command).await,
         CliCommand::Model(command) => model::run(&context, command).await,
         CliCommand::Config(command) => config::run(&context, &command).await,

@@ -30,6 +30,8 @@ pub(crate) enum ApiError {
     },
     /// An optional external service is unavailable.
     Down(String),
+    /// The call process is being replaced.
+    Restarting(String),
 }
 
 /// Problem details, which `layers` turns into the response body.
@@ -170,6 +172,10 @@ impl IntoResponse for ApiError {
             },
             ApiError::Fault(fault) if fault.is_busy() => Problem::of(too_much()),
             ApiError::Fault(fault) => Problem::of_fault(&fault),
+            ApiError::Restarting(detail) => Problem {
+                retry_after_ms: Some(500),
+                ..Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "call.unavailable", &detail)
+            },
             ApiError::Down(detail) => {
                 Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "chat.unavailable", &detail)
             }

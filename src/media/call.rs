@@ -9,10 +9,11 @@ use str0m::rtp::RtpPacket;
 
 use super::active_speaker::ActiveSpeaker;
 use super::congestion::VideoAllowance;
+use super::control::PeerId;
 use super::limits::SEATS;
 use super::messages::{Identity, JoinError, Roster, RosterEntry};
 use super::negotiation::{Track, slot_of, track_in};
-use super::peer::{Peer, PeerEvent, PeerId};
+use super::peer::{Peer, PeerEvent};
 use super::transport::Transport;
 use crate::domain::interview::MemberRole;
 

@@ -1,22 +1,23 @@
 //! The media thread's loop: reads the sockets, runs the timers and handles the node's requests.
 //!
-//! It has its own thread, so that packets and HTTP requests never wait for each other. Without a
-//! call it sets no timer.
+//! It has its own thread, so that packets never wait for an offer. Without a call it sets no timer.
 
 use std::io;
 use std::net::SocketAddr;
 use std::pin::pin;
+use std::sync::mpsc::Sender;
 use std::time::Instant;
 
 use tokio::net::{TcpListener, TcpStream, UdpSocket};
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::mpsc;
 use tokio::time::sleep_until;
 
+use super::control::{PeerId, Report};
 use super::forwarder::Forwarder;
 use super::ice_tcp::{self, PendingConnections, TcpInput};
 use super::limits::{PACKET_BYTES_MAX, TCP_QUEUE_PACKETS_MAX, TICK};
-use super::messages::{Identity, JoinError, LeaveReason};
-use super::peer::{Peer, PeerId};
+use super::messages::LeaveReason;
+use super::peer::Peer;
 use super::ports::MediaPorts;
 use super::transport::{Remote, Transport, canonical};
 use crate::domain::id::InterviewId;
@@ -27,10 +28,11 @@ pub(super) enum Request {
         interview: InterviewId,
         peer: Box<Peer>,
         resumes: bool,
-        reply: oneshot::Sender<Result<(), JoinError>>,
+        /// The SDP answer, to report if there is a seat.
+        answer: String,
     },
     Leave(InterviewId, PeerId, LeaveReason),
-    Participants(InterviewId, oneshot::Sender<Vec<Identity>>),
+    Ping,
 }
 
 /// The sockets and calls of the media thread.
@@ -45,9 +47,9 @@ pub(super) struct EventLoop {
 
 impl EventLoop {
     /// Registers the sockets with the current runtime.
-    pub(super) fn new(ports: MediaPorts) -> io::Result<EventLoop> {
+    pub(super) fn new(ports: MediaPorts, reports: Sender<Report>) -> io::Result<EventLoop> {
         Ok(EventLoop {
-            forwarder: Forwarder::new(Transport::new(UdpSocket::from_std(ports.udp)?)),
+            forwarder: Forwarder::new(Transport::new(UdpSocket::from_std(ports.udp)?), reports),
             listener: TcpListener::from_std(ports.tcp)?,
             accepting: true,
             pending: PendingConnections::default(),
@@ -104,13 +106,13 @@ impl EventLoop {
 
     fn handle(&mut self, request: Request) {
         match request {
-            Request::Join { interview, peer, resumes, reply } => {
-                let _ = reply.send(self.forwarder.join(interview, peer, resumes));
+            Request::Join { interview, peer, resumes, answer } => {
+                let id = peer.id;
+                let joined = self.forwarder.join(interview, peer, resumes);
+                self.forwarder.report(Report::Joined(id, joined.map(|()| answer)));
             }
             Request::Leave(interview, id, reason) => self.forwarder.leave(interview, id, reason),
-            Request::Participants(interview, reply) => {
-                let _ = reply.send(self.forwarder.participants(interview));
-            }
+            Request::Ping => self.forwarder.report(Report::Pong),
         }
     }
 

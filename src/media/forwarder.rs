@@ -4,14 +4,16 @@
 //! check. It allocates nothing that lasts and gets no response.
 
 use std::collections::HashMap;
+use std::sync::mpsc::Sender;
 use std::time::Instant;
 
 use str0m::ice::StunMessage;
 
 use super::call::Call;
+use super::control::{PeerId, Report};
 use super::limits::PARTICIPANTS_MAX;
-use super::messages::{Identity, JoinError, LeaveReason};
-use super::peer::{Peer, PeerId};
+use super::messages::{JoinError, LeaveReason};
+use super::peer::Peer;
 use super::transport::{Remote, Transport};
 use crate::domain::id::InterviewId;
 
@@ -21,6 +23,7 @@ type Place = (InterviewId, usize);
 /// The calls and the lookup tables for incoming packets.
 pub(super) struct Forwarder {
     pub(super) transport: Transport,
+    reports: Sender<Report>,
     /// Each call, and when it must be polled.
     calls: HashMap<InterviewId, (Call, Instant)>,
     by_username: HashMap<String, Place>,
@@ -28,9 +31,14 @@ pub(super) struct Forwarder {
 }
 
 impl Forwarder {
-    pub(super) fn new(transport: Transport) -> Forwarder {
+    pub(super) fn new(transport: Transport, reports: Sender<Report>) -> Forwarder {
         let (calls, by_username, by_remote) = Default::default();
-        Forwarder { transport, calls, by_username, by_remote }
+        Forwarder { transport, reports, calls, by_username, by_remote }
+    }
+
+    /// Tells the node, unless it has gone.
+    pub(super) fn report(&self, report: Report) {
+        let _ = self.reports.send(report);
     }
 
     /// Seats a peer. It replaces the same person's connection, unless it `resumes` a call that has
@@ -82,7 +90,7 @@ impl Forwarder {
                 self.disconnect(*remote);
             }
         }
-        tracing::info!(%interview, ?reason, "a participant left a call");
+        self.report(Report::Left { id: peer.id, reason, error: peer.last_error.take() });
     }
 
     /// Forgets an address, and closes its connection if it has one.
@@ -91,12 +99,6 @@ impl Forwarder {
         if let Remote::Tcp(address) = remote {
             self.transport.tcp.remove(&address);
         }
-    }
-
-    /// The people in a call.
-    pub(super) fn participants(&self, interview: InterviewId) -> Vec<Identity> {
-        let peers = self.calls.get(&interview).into_iter().flat_map(|(call, _)| call.peers());
-        peers.map(|(_, peer)| peer.identity.clone()).collect()
     }
 
     /// Handles a packet, and returns whether a connection accepted it.

@@ -85,3 +85,18 @@ pub(super) const UDP_BUFFER_BYTES: usize = 2 * 1_024 * 1_024;
 
 /// The shortest sleep that a connection can ask for, so that none can keep the thread spinning.
 pub(super) const POLL_INTERVAL_MIN: Duration = Duration::from_millis(1);
+
+/// The call process's writable memory: several times what all participants' resend buffers take.
+pub(super) const PROCESS_MEMORY_BYTES: u64 = 1 << 30;
+
+/// How often the node checks that the call process responds.
+pub(super) const PING_INTERVAL: Duration = Duration::from_secs(1);
+
+/// The unanswered checks after which the call process is replaced. An overloaded one misses a few.
+pub(super) const PINGS_MISSED_MAX: u32 = 6;
+
+/// The pause before a new call process starts, so that a crash loop leaves the node its CPU.
+pub(super) const RESTART_PAUSE: Duration = Duration::from_millis(100);
+
+/// The longest such pause, after processes that failed before they responded.
+pub(super) const RESTART_PAUSE_MAX: Duration = Duration::from_secs(2);

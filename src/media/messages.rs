@@ -6,7 +6,7 @@ use crate::domain::id::PersonId;
 use crate::domain::interview::MemberRole;
 
 /// Who a participant is.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Identity {
     /// The person.
     pub person_id: PersonId,
@@ -28,7 +28,7 @@ pub struct Sending {
 }
 
 /// Why a participant's connection ends.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LeaveReason {
     /// The connection closed or went silent.
@@ -44,7 +44,7 @@ pub enum LeaveReason {
 }
 
 /// Why a person cannot join a call.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum JoinError {
     /// The SDP offer is invalid, for this reason.
     #[error("{0}")]
@@ -61,6 +61,14 @@ pub enum JoinError {
     /// The media port is not open.
     #[error("calls are unavailable because the media port is not open; run `greenroom doctor`")]
     Unavailable,
+    /// The person, or the one who invited them, has their share of the node's seats.
+    #[error(
+        "too many calls of one organiser are running on this server; try again when one has ended"
+    )]
+    ShareUsed,
+    /// The call process ended before it answered.
+    #[error("the call server is restarting; try again in a moment")]
+    Restarting,
 }
 
 /// A message to a client.

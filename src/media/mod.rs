@@ -3,6 +3,8 @@
 //! `DESIGN.md` explains the protocol and its limits.
 //!
 //! **Invariant:** media is forwarded packet by packet and never decoded or stored.
+//!
+//! **Invariant:** offers and packets are read only in the call process, never in the node's own.
 
 pub mod limits;
 pub mod messages;
@@ -13,6 +15,7 @@ mod ports;
 mod rewriter;
 mod token_bucket;
 
+mod control;
 mod negotiation;
 mod transport;
 
@@ -22,8 +25,15 @@ mod call;
 mod forwarder;
 mod ice_tcp;
 
+pub(crate) mod call_process;
 mod event_loop;
-mod server;
 
+mod seats;
+mod server;
+mod supervisor;
+
+pub use control::JoinRequest;
 pub use messages::JoinError;
-pub use server::{CallSeat, JoinRequest, MediaOptions, MediaServer};
+#[doc(hidden)]
+pub use negotiation::answer_for_fuzzing;
+pub use server::{CallSeat, MediaOptions, MediaServer};

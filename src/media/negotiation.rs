@@ -10,7 +10,7 @@ use str0m::change::SdpOffer;
 use str0m::format::Codec;
 use str0m::media::{Mid, Pt};
 use str0m::net::TcpType;
-use str0m::{Candidate, Rtc};
+use str0m::{Candidate, Input, Output, Rtc};
 
 use super::limits::{
     CHANNEL_BYTES_MAX, MESSAGE_BYTES_MAX, OFFER_BYTES_MAX, OFFER_SSRC_LINES_MAX, SEATS,
@@ -80,14 +80,37 @@ pub(super) fn accept(
     let offer = SdpOffer::from_sdp_string(&offer).map_err(|_| invalid("is not valid SDP"))?;
     let answer = rtc.sdp_api().accept_offer(offer);
     let answer = answer.map_err(|error| invalid(format!("cannot be accepted: {error}")))?;
-    let payload_type = |codec, mid| {
+    let sent = TRACKS.into_iter().zip(&incoming);
+    let sections = sent.chain((0..SLOTS).map(track_in).zip(&outgoing));
+    // Packets are forwarded with one payload type per codec, so every section must have it.
+    let payload_type = |codec, is_audio: bool| {
         let found = rtc.codec_config().find(|params| params.spec().codec == codec)?.pt();
-        rtc.media(mid)?.remote_pts().contains(&found).then_some(found)
+        let mut own =
+            sections.clone().filter(|(track, _)| (*track == Track::Microphone) == is_audio);
+        let offers = |mid: Mid| rtc.media(mid).is_some_and(|one| one.remote_pts().contains(&found));
+        own.all(|(_, mid)| offers(*mid)).then_some(found)
     };
-    let codecs = payload_type(Codec::Opus, incoming[0]).zip(payload_type(Codec::Vp8, incoming[1]));
-    let (opus, vp8) = codecs.ok_or_else(|| invalid("must offer the codecs Opus and VP8"))?;
+    let codecs = payload_type(Codec::Opus, true).zip(payload_type(Codec::Vp8, false));
+    let (opus, vp8) = codecs.ok_or_else(|| {
+        invalid("must offer Opus in every audio section and VP8 in every video section")
+    })?;
     let answer = group_by_seat(answer.to_sdp_string(), &rtc, &outgoing);
     Ok((Connection { rtc, incoming, outgoing, opus, vp8, local }, answer))
+}
+
+/// The fuzzing entry point: answers an offer, and lets the connection run its first timers.
+///
+/// # Errors
+///
+/// If the offer is refused.
+pub fn answer_for_fuzzing(offer: &str) -> Result<String, JoinError> {
+    let (mut connection, answer) = accept(offer, &[SocketAddr::from(([127, 0, 0, 1], 7_490))])?;
+    let (rtc, start) = (&mut connection.rtc, Instant::now());
+    for seconds in 0..3 {
+        let _ = rtc.handle_input(Input::Timeout(start + Duration::from_secs(seconds)));
+        while let Ok(Output::Event(_) | Output::Transmit(_)) = rtc.poll_output() {}
+    }
+    Ok(answer)
 }
 
 /// Gives each seat's camera the stream id and CNAME of its audio, by which browsers decide what to
@@ -158,7 +181,8 @@ fn section_ids(offer: &str) -> Result<Vec<Mid>, JoinError> {
         })
         .collect();
     let has_channel = sections.next().is_some_and(|section| section.starts_with("application "));
-    ids.filter(|_| has_channel && sections.next().is_none()).ok_or_else(|| {
+    let are_distinct = |ids: &Vec<Mid>| (1..ids.len()).all(|n| !ids[..n].contains(&ids[n]));
+    ids.filter(|ids| are_distinct(ids) && has_channel && sections.next().is_none()).ok_or_else(|| {
         invalid(format!(
             "must have these sections in order: 1 audio and 2 video (sendonly), {SEATS} audio and \
              {} video (recvonly), and a data channel",

@@ -10,18 +10,15 @@ use str0m::net::Receive;
 use str0m::rtp::{ExtensionValues, RtpPacket, RtpWrite, Vp8Descriptor};
 use str0m::stats::PeerStats;
 use str0m::{Event, Input, Output};
-use tokio::sync::oneshot;
 
 use super::congestion::{CongestionControl, VideoAllowance};
+use super::control::PeerId;
 use super::limits::{self, PACKET_COST_MIN};
 use super::messages::{Identity, LeaveReason, Quality, Roster, Sending, ServerMessage};
 use super::negotiation::{Connection, SLOTS, TRACKS, Track, track_in};
 use super::rewriter::{Counters, Rewriter};
 use super::token_bucket::TokenBucket;
 use super::transport::{Remote, Transport};
-
-/// Identifies a connection within this process.
-pub(super) type PeerId = u64;
 
 /// What a peer's packets mean for the rest of its call.
 pub(super) enum PeerEvent {
@@ -56,6 +53,8 @@ pub(super) struct Peer {
     pub(super) sending: Sending,
     /// The addresses that have authenticated as this peer.
     pub(super) remotes: Vec<Remote>,
+    /// The last error of its connection, for the log.
+    pub(super) last_error: Option<String>,
     connection: Connection,
     channel: Option<ChannelId>,
     slots: Vec<Slot>,
@@ -71,8 +70,6 @@ pub(super) struct Peer {
     told: Option<Roster>,
     told_at: Instant,
     due_at: Instant,
-    /// Dropped with the peer, which tells its `CallSeat`.
-    _alive: oneshot::Sender<()>,
 }
 
 impl Peer {
@@ -80,7 +77,6 @@ impl Peer {
         (id, identity, device): (PeerId, Identity, String),
         sending: Sending,
         connection: Connection,
-        alive: oneshot::Sender<()>,
     ) -> Peer {
         let now = Instant::now();
         let slot = |slot| {
@@ -98,6 +94,7 @@ impl Peer {
             device,
             sending,
             remotes: Vec::new(),
+            last_error: None,
             connection,
             channel: None,
             slots: (0..SLOTS).map(slot).collect(),
@@ -114,7 +111,6 @@ impl Peer {
             told: None,
             told_at: now,
             due_at: now,
-            _alive: alive,
         }
     }
 
@@ -142,7 +138,7 @@ impl Peer {
         self.remotes.extend(is_new.then_some(from));
         (self.heard_at, self.due_at) = (now, now);
         if let Err(error) = self.connection.rtc.handle_input(input) {
-            tracing::debug!(%error, "dropped a call packet");
+            self.last_error = Some(error.to_string());
         }
         true
     }
@@ -189,7 +185,7 @@ impl Peer {
                 Err(error) => Err(error),
             };
             if let Err(error) = result {
-                tracing::debug!(%error, "a call connection failed");
+                self.last_error = Some(error.to_string());
                 self.connection.rtc.disconnect();
             }
         }
@@ -275,8 +271,7 @@ impl Peer {
         let (codec, payload) = (if is_video { *video } else { *opus }, packet.payload.clone());
         let mut write = RtpWrite::new(codec, sent.sequence.into(), sent.timestamp, now, payload)
             .marker(header.marker)
-            .ext_vals(extensions)
-            .nackable(is_video);
+            .ext_vals(extensions);
         let patch = vp8.filter(|_| picture.is_some()).and_then(|vp8| {
             let patch = vp8.patch().picture_id(sent.picture);
             base_layer.map_or(patch, |_| patch.tl0_pic_idx(sent.base_layer)).build().ok()
@@ -285,7 +280,9 @@ impl Peer {
             write = write.vp8_patch(patch);
         }
         if let Some(stream) = rtc.direct_api().stream_tx_by_mid(outgoing[slot], None) {
-            stream.write_rtp(write);
+            // str0m panics if it is asked to resend on a stream without an SSRC for that.
+            let can_resend = is_video && stream.rtx().is_some();
+            stream.write_rtp(write.nackable(can_resend));
             self.due_at = now;
         }
     }

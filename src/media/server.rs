@@ -1,17 +1,17 @@
-//! The node's handle to its media port and thread.
+//! The node's handle to its media port and call process.
 
 use std::io;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::Arc;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::event_loop::{EventLoop, Request};
-use super::messages::{Identity, JoinError, LeaveReason, Sending};
-use super::negotiation;
-use super::peer::{Peer, PeerId};
-use super::ports::{self, MediaPorts};
-use crate::domain::id::InterviewId;
+use super::control::{Instruction, JoinRequest, PeerId};
+use super::messages::{Identity, JoinError, LeaveReason};
+use super::ports;
+use super::seats::{Reservation, Seats};
+use super::supervisor::Supervisor;
+use crate::domain::id::{InterviewId, PersonId};
 
 /// Where calls are served.
 #[derive(Clone, Copy, Debug)]
@@ -24,32 +24,14 @@ pub struct MediaOptions {
     pub public: Option<SocketAddr>,
 }
 
-/// A person's request to join a call.
-pub struct JoinRequest {
-    /// The interview.
-    pub interview: InterviewId,
-    /// The person, whose access the caller has checked.
-    pub identity: Identity,
-    /// The client's name for its browser tab.
-    pub device: String,
-    /// Whether this is an automatic reconnect.
-    pub resumes: bool,
-    /// The tracks that are on from the start.
-    pub sending: Sending,
-    /// The SDP offer.
-    pub offer: String,
-    /// The addresses to announce.
-    pub addresses: Vec<SocketAddr>,
-}
-
-/// The forwarding unit of a node. Its thread ends when this and all seats are dropped.
+/// The forwarding unit of a node. Its process ends when this and all seats are dropped.
 pub struct MediaServer {
     options: MediaOptions,
     address: Option<SocketAddr>,
     problem: Option<String>,
+    seats: Arc<Seats>,
     /// Unbounded, but each entry belongs to a seat or to a running HTTP request.
-    requests: mpsc::UnboundedSender<Request>,
-    next_id: AtomicU64,
+    instructions: mpsc::UnboundedSender<Instruction>,
 }
 
 /// A participant's place in a call. Dropping it ends their media.
@@ -57,16 +39,24 @@ pub struct CallSeat {
     interview: InterviewId,
     id: PeerId,
     reason: LeaveReason,
-    alive: oneshot::Receiver<()>,
-    requests: mpsc::UnboundedSender<Request>,
+    vacated: oneshot::Receiver<()>,
+    instructions: mpsc::UnboundedSender<Instruction>,
 }
 
 impl MediaServer {
-    /// Opens the port and starts the thread. After a failure, every join is refused and
+    /// Opens the port and starts the call process. After a failure, every join is refused and
     /// [`MediaServer::problem`] says why.
     pub fn start(options: MediaOptions) -> MediaServer {
-        let (requests, received) = mpsc::unbounded_channel();
-        let mut problem = None;
+        MediaServer::start_observed(options, Box::new(|| {}))
+    }
+
+    /// Like [`MediaServer::start`], and calls `on_restart` whenever the process is replaced.
+    pub(crate) fn start_observed(
+        options: MediaOptions,
+        on_restart: Box<dyn Fn() + Send>,
+    ) -> MediaServer {
+        let (instructions, received) = mpsc::unbounded_channel();
+        let (seats, mut problem) = (Arc::<Seats>::default(), None);
         let mut note = |error: &io::Error| {
             problem = Some(format!("cannot open port {}: {error}", options.listen.port()));
         };
@@ -74,8 +64,11 @@ impl MediaServer {
             let free = SocketAddr::new(options.listen.ip(), 0);
             if options.any_port { ports::open(free) } else { Err(error) }
         });
-        let address = opened.and_then(|ports| spawn(ports, received)).inspect_err(note).ok();
-        MediaServer { options, address, problem, requests, next_id: AtomicU64::new(0) }
+        let supervise = |ports| {
+            spawn(Supervisor { ports, seats: seats.clone(), instructions: received, on_restart })
+        };
+        let address = opened.and_then(supervise).inspect_err(note).ok();
+        MediaServer { options, address, problem, seats, instructions }
     }
 
     /// The bound address; `None` if calls are unavailable.
@@ -96,44 +89,42 @@ impl MediaServer {
 
     /// Adds a participant to a call, and returns their seat and the SDP answer.
     pub async fn join(&self, request: JoinRequest) -> Result<(CallSeat, String), JoinError> {
-        let JoinRequest { interview, identity, device, resumes, sending, offer, addresses } =
-            request;
-        // Parsing and generating a key take milliseconds, which running calls must not wait for.
-        let accepted = tokio::task::spawn_blocking(move || negotiation::accept(&offer, &addresses));
-        let (connection, answer) = accepted.await.map_err(|_| JoinError::Unavailable)??;
-        let id = self.next_id.fetch_add(1, Ordering::Relaxed);
-        let ((held, alive), (reply, joined)) = (oneshot::channel(), oneshot::channel());
-        let peer = Box::new(Peer::new((id, identity, device), sending, connection, held));
+        let sponsor = request.identity.person_id;
+        self.join_sponsored(request, sponsor).await
+    }
+
+    /// Like [`MediaServer::join`], with the seat counted against the share of `sponsor`.
+    pub(crate) async fn join_sponsored(
+        &self,
+        request: JoinRequest,
+        sponsor: PersonId,
+    ) -> Result<(CallSeat, String), JoinError> {
+        self.address.ok_or(JoinError::Unavailable)?;
+        let Reservation { id, answer, vacated } = self.seats.reserve(&request, sponsor)?;
         // The seat exists first, so that a cancelled request leaves no participant behind.
-        let (reason, requests) = (LeaveReason::Disconnected, self.requests.clone());
-        let seat = CallSeat { interview, id, reason, alive, requests };
-        let _ = self.requests.send(Request::Join { interview, peer, resumes, reply });
-        joined.await.map_err(|_| JoinError::Unavailable)??;
-        Ok((seat, answer))
+        let (reason, instructions) = (LeaveReason::Disconnected, self.instructions.clone());
+        let seat = CallSeat { interview: request.interview, id, reason, vacated, instructions };
+        let _ = self.instructions.send(Instruction::Join(id, Box::new(request)));
+        Ok((seat, answer.await.map_err(|_| JoinError::Restarting)??))
     }
 
     /// The people in a call.
     pub async fn participants(&self, interview: InterviewId) -> Vec<Identity> {
-        let (reply, participants) = oneshot::channel();
-        let _ = self.requests.send(Request::Participants(interview, reply));
-        participants.await.unwrap_or_default()
+        self.seats.participants(interview)
     }
 }
 
-/// Starts the media thread, and returns its address.
-fn spawn(ports: MediaPorts, requests: mpsc::UnboundedReceiver<Request>) -> io::Result<SocketAddr> {
-    let address = ports.address;
+/// Starts the supervisor on a thread of its own, and returns the port's address.
+fn spawn(supervisor: Supervisor) -> io::Result<SocketAddr> {
+    let address = supervisor.ports.address;
     let (report, started) = std::sync::mpsc::channel();
-    std::thread::Builder::new().name("media".to_owned()).spawn(move || {
-        let run = async {
-            let event_loop = EventLoop::new(ports)?;
-            let _ = report.send(Ok(address));
-            event_loop.run(requests).await;
-            Ok(())
-        };
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-        if let Err(error) = runtime.and_then(|runtime| runtime.block_on(run)) {
-            let _ = report.send(Err(error));
+    std::thread::Builder::new().name("call-supervisor".to_owned()).spawn(move || {
+        match tokio::runtime::Builder::new_current_thread().enable_all().build() {
+            Ok(runtime) => {
+                let _ = report.send(Ok(address));
+                runtime.block_on(supervisor.run());
+            }
+            Err(error) => drop(report.send(Err(error))),
         }
     })?;
     started.recv().map_err(io::Error::other)?
@@ -142,7 +133,7 @@ fn spawn(ports: MediaPorts, requests: mpsc::UnboundedReceiver<Request>) -> io::R
 impl CallSeat {
     /// Waits until the participant is no longer in the call. Call it once.
     pub async fn vacated(&mut self) {
-        let _ = (&mut self.alive).await;
+        let _ = (&mut self.vacated).await;
     }
 
     /// Ends the participant's media and tells them why.
@@ -153,6 +144,6 @@ impl CallSeat {
 
 impl Drop for CallSeat {
     fn drop(&mut self) {
-        let _ = self.requests.send(Request::Leave(self.interview, self.id, self.reason));
+        let _ = self.instructions.send(Instruction::Leave(self.interview, self.id, self.reason));
     }
 }

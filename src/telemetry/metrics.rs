@@ -58,6 +58,8 @@ pub struct Metrics {
     pub backup_time: LatencyHistogram,
     /// Hints shown in practices.
     pub hints: Counter,
+    /// Call processes that ended and were replaced.
+    pub(crate) call_restarts: Counter,
     /// Open sockets.
     pub sockets: Gauge,
     /// Rooms in memory.
@@ -145,6 +147,7 @@ impl Metrics {
             snapshot: seconds(to, "snapshot", "Time to build a snapshot"),
             backup_time: seconds(to, "backup", "Time to create and verify a backup"),
             hints: metric(to, "hints", "Hints shown in practices"),
+            call_restarts: metric(to, "call_process_restarts", "Restarts of the call process"),
             sockets: metric(to, "sockets", "Open sockets"),
             rooms: metric(to, "rooms", "Rooms in memory"),
             speakers: metric(to, "speakers", "Open audio streams"),

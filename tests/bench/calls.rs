@@ -23,6 +23,7 @@ mod scene;
 #[path = "../it/socket.rs"]
 mod socket;
 
+use std::fs;
 use std::time::{Duration, Instant};
 
 use serde_json::json;
@@ -117,13 +118,13 @@ async fn one_call(node: &Node, interview: &Interview, browsers: &Handle) {
         tokio::time::sleep(MEASURED).await;
         100.0 * (cpu_seconds(node, "") - before) / MEASURED.as_secs_f64()
     };
-    let (idle, memory) = (share().await, node.resident_kib());
+    let (idle, memory) = (share().await, anonymous_kib(node));
     let clients = call(interview, browsers).await;
     tokio::time::sleep(WARM_UP).await;
     let before: usize = clients.iter().map(video_packets).sum();
     let busy = share().await;
     let received = clients.iter().map(video_packets).sum::<usize>() - before;
-    let megabytes = node.resident_kib().saturating_sub(memory) as f64 * 1_024.0 / 1e6;
+    let megabytes = anonymous_kib(node).saturating_sub(memory) as f64 * 1_024.0 / 1e6;
     println!(
         "one call of three: {busy:.1} % of a core (idle {idle:.1} %), {megabytes:.1} MB more \
          memory, {} of {} video packets a second delivered",
@@ -161,15 +162,26 @@ async fn writes(writer: &mut Socket, series: usize) -> Vec<f64> {
     times
 }
 
-/// The CPU time of the node's threads whose names start with `name`.
+/// The node and its call process.
+fn processes(node: &Node) -> impl Iterator<Item = u32> {
+    [node.pid()].into_iter().chain(node.call_process())
+}
+
+/// The CPU time of the threads whose names start with `name`.
 fn cpu_seconds(node: &Node, name: &str) -> f64 {
-    let threads = std::fs::read_dir(format!("/proc/{}/task", node.pid())).unwrap();
+    let threads =
+        processes(node).flat_map(|pid| fs::read_dir(format!("/proc/{pid}/task")).unwrap());
     let nanoseconds = threads.flatten().filter_map(|thread| {
-        let read = |file| std::fs::read_to_string(thread.path().join(file)).ok();
+        let read = |file| fs::read_to_string(thread.path().join(file)).ok();
         read("comm").filter(|comm| comm.starts_with(name))?;
         read("schedstat")?.split(' ').next()?.parse::<f64>().ok()
     });
     nanoseconds.sum::<f64>() / 1e9
+}
+
+/// The memory that is not shared with the binary's file.
+fn anonymous_kib(node: &Node) -> u64 {
+    processes(node).map(|pid| node::status_kib(pid, "RssAnon:")).sum()
 }
 
 fn percentile(times: &mut [f64], percent: usize) -> f64 {

@@ -1,6 +1,7 @@
 // A call between an interviewer and a candidate on loopback. `call-network.mjs` has the cases that
 // need a network.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -124,6 +125,13 @@ test('two people see and hear each other, and muting also stops transcription', 
   await button(host, 'Stop sharing').click();
   await screen.waitFor({ state: 'detached' });
   await browser.look(guest, 'call');
+
+  // The node's only lasting child forwards the calls. The pages recover from its death unaided.
+  await guest.evaluate(() => (window.lost = window.connection));
+  execFileSync('pkill', ['-KILL', '-P', String(server.child.pid), '-f', 'forward-calls']);
+  await until('a new connection', () => guest.evaluate(() => window.lost !== window.connection));
+  await Promise.all([inPhase(host, 'connected'), inPhase(guest, 'connected')]);
+  await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);
 
   await button(guest, 'Leave call').click();
   await host.getByText('You are the only one in the call.').waitFor();

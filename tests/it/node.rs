@@ -63,6 +63,19 @@ pub(crate) fn run(command: &mut Command, input: &[u8]) -> Output {
     output
 }
 
+/// Sends a signal to a process.
+pub(crate) fn signal(pid: u32, name: &str) {
+    let kill = format!("kill -{name} {pid}");
+    assert!(Command::new("sh").args(["-c", &kill]).status().unwrap().success());
+}
+
+/// One of a process's memory figures in KiB.
+pub(crate) fn status_kib(pid: u32, name: &str) -> u64 {
+    let status = std::fs::read_to_string(format!("/proc/{pid}/status")).unwrap();
+    let line = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
+    line.trim().trim_end_matches(" kB").parse().unwrap()
+}
+
 /// Parses the address from a node's `listening` line.
 fn address_in(line: &str) -> Option<SocketAddr> {
     let url = line.strip_prefix("listening ")?;
@@ -197,9 +210,7 @@ impl Node {
 
     /// Sends it a signal.
     pub(crate) fn signal(&self, name: &str) {
-        let running = self.running.as_ref().expect("it runs");
-        let kill = format!("kill -{name} {}", running.child.id());
-        assert!(Command::new("sh").args(["-c", &kill]).status().unwrap().success());
+        signal(self.pid(), name);
     }
 
     /// The data directory.
@@ -215,19 +226,13 @@ impl Node {
     /// The resident memory in KiB.
     #[allow(dead_code, reason = "the bench beside these tests reads it")]
     pub(crate) fn resident_kib(&self) -> u64 {
-        self.status_kib("VmRSS:")
+        status_kib(self.pid(), "VmRSS:")
     }
 
     /// The peak resident memory in KiB.
     #[allow(dead_code, reason = "only the tests read it")]
     pub(crate) fn peak_kib(&self) -> u64 {
-        self.status_kib("VmHWM:")
-    }
-
-    fn status_kib(&self, name: &str) -> u64 {
-        let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid())).unwrap();
-        let line = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
-        line.trim().trim_end_matches(" kB").parse().unwrap()
+        status_kib(self.pid(), "VmHWM:")
     }
 
     /// An anonymous client.
@@ -244,6 +249,18 @@ impl Node {
     /// The process id.
     pub(crate) fn pid(&self) -> u32 {
         self.running.as_ref().expect("it runs").child.id()
+    }
+
+    /// The id of its call process, unless that is being replaced.
+    #[allow(dead_code, reason = "only the tests and the calls bench read it")]
+    pub(crate) fn call_process(&self) -> Option<u32> {
+        let threads = std::fs::read_dir(format!("/proc/{}/task", self.pid())).unwrap().flatten();
+        let lists = threads.flat_map(|one| std::fs::read_to_string(one.path().join("children")));
+        let children = lists.collect::<Vec<_>>().join(" ");
+        children.split_whitespace().map(|pid| pid.parse().unwrap()).find(|pid| {
+            let command = std::fs::read_to_string(format!("/proc/{pid}/cmdline"));
+            command.is_ok_and(|command| command.contains("forward-calls"))
+        })
     }
 
     /// Whether it runs.

@@ -8,11 +8,16 @@ use crate::media::{MediaOptions, MediaServer};
 /// them.
 pub(super) fn start(app: &App, settings: &Settings) {
     let media = app.media.get_or_init(|| {
-        MediaServer::start(MediaOptions {
+        let restarts = app.metrics.call_restarts.clone();
+        let on_restart = Box::new(move || {
+            restarts.inc();
+        });
+        let options = MediaOptions {
             listen: settings.media.address(settings.listen),
             any_port: settings.media.listen.is_none(),
             public: settings.media.public_address,
-        })
+        };
+        MediaServer::start_observed(options, on_restart)
     });
     match (media.address(), media.problem().unwrap_or_default()) {
         (Some(address), "") => tracing::info!(%address, "calls use this UDP and TCP port"),

@@ -5,7 +5,7 @@ mod transcript;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use rusqlite::{Connection, params};
+use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, optional_id, time};
 use crate::domain::event::{Event, EventKind};
@@ -101,6 +101,20 @@ pub fn begun(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault
     let place = params![room.plan.id.to_string(), since as i64, room.last_seq as i64];
     let rows = statement.query_map(place, |row| optional_id(row, "question"))?;
     Ok(rows.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect())
+}
+
+/// The person who last added a member to an interview.
+pub(crate) fn added_by(
+    db: &Connection,
+    interview: InterviewId,
+    member: PersonId,
+) -> Result<Option<PersonId>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT by FROM event WHERE interview = ?1 AND kind = 'member.added'
+         AND json_extract(data, '$.person_id') = ?2 ORDER BY seq DESC LIMIT 1",
+    )?;
+    let key = [interview.to_string(), member.to_string()];
+    Ok(statement.query_row(key, |row| optional_id(row, "by")).optional()?.flatten())
 }
 
 /// The questions that the coach chose, with the reason for each.

@@ -12,7 +12,8 @@ use super::interview::{Interview, address};
 use super::{receives, sees};
 use crate::api::text;
 use crate::deadline::soon;
-use crate::org::shared;
+use crate::node::Node;
+use crate::org::{Org, shared};
 use crate::scene;
 
 #[tokio::test]
@@ -27,6 +28,10 @@ async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate(
         "v=0\r\n".repeat(30_000),
         sdp.replace("a=recvonly", "a=sendrecv"),
         sdp.replace("VP8", "H264"),
+        // The sections that receive, and one that sends a screen.
+        sdp.replace("VP8", "H264").replacen("H264", "VP8", 2),
+        sdp.replace("VP8", "H264").replacen("H264", "VP8", 1),
+        sdp.replace("opus", "G722").replacen("G722", "opus", 1),
         sdp.replace("a=fingerprint", "a=other"),
         format!("{sdp}m=audio 9 UDP/TLS/RTP/SAVPF 111\r\n"),
         format!("{sdp}a=rid:high send\r\n"),
@@ -51,6 +56,37 @@ async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate(
     offer(0).await.ok(200);
     let call = manager.get(&interview.path("/call")).await.ok(200);
     assert_eq!(call["participants"].as_array().unwrap().len(), 6);
+}
+
+#[tokio::test]
+async fn one_interviewer_and_their_guests_cannot_take_all_seats() {
+    let within = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
+    let org = Org::on(Node::start_in(&within, "127.0.0.1:0")).await;
+    let (greedy, sdp) = (org.person("interviewer").await.api, Offer::new().sdp);
+    let mut guests = Vec::new();
+    for _ in 0..4 {
+        guests.push(org.person("candidate").await);
+    }
+    let other = Interview::with(&org, &["candidate"]).await;
+    let mut interviews = Vec::new();
+    for _ in 0..12 {
+        let live = greedy.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+        for guest in &guests {
+            let member = json!({"person_id": guest.id, "part": "observer"});
+            greedy.post(&scene::path(&live, "/members"), member).await.ok(201);
+        }
+        interviews.push(Interview { live, members: vec![] });
+    }
+    let mut statuses = Vec::new();
+    for interview in &interviews {
+        for api in guests.iter().map(|guest| &guest.api).chain([&greedy]) {
+            statuses.push(interview.offer(api, &sdp, json!({})).await.status);
+        }
+    }
+    assert!(statuses[..40] == [200; 40] && statuses.contains(&409), "{statuses:?}");
+    for member in &other.members {
+        other.offer(&member.api, &sdp, json!({})).await.ok(200);
+    }
 }
 
 /// A STUN binding request for this username fragment, with a wrong signature.

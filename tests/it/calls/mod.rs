@@ -6,6 +6,7 @@ mod interview;
 mod forwarding;
 mod limits;
 mod port;
+mod recovery;
 
 use client::{Client, State};
 

@@ -45,6 +45,7 @@ export const BY_CODE: Readonly<Record<string, string>> = {
   'speech.unavailable':
     'Transcription is unavailable right now. Type instead, or ask an admin to check the speech ' +
     'service.',
+  'call.unavailable': 'Calls are restarting on the server. Try again in a moment.',
   'chat.unavailable': 'The language model is unavailable. Try again later.',
   'cluster.no_leader':
     'The server cannot handle this right now: it may be restarting, overloaded or out of disk ' +
