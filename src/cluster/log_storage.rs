@@ -30,6 +30,9 @@ pub(super) const VOTE: &str = "vote";
 /// saves a disk read and a parse. 256 large answers take about 10 MB.
 const DECODED_MAX: usize = 256;
 
+/// The largest encoded entry in that cache. Decoded, an import takes ten times its size.
+const DECODED_BYTES_MAX: usize = 64 << 10;
+
 /// The log storage for openraft. Clones share their state.
 #[derive(Clone)]
 pub(super) struct LogAdapter<R = ThreadedRuntime> {
@@ -134,8 +137,12 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
                 if let (Some(allowance), Some(by)) = (&self.allowance, author(&entry)) {
                     allowance.add(by, bytes.len() as u64);
                 }
+                if bytes.len() <= DECODED_BYTES_MAX {
+                    map.insert(index, entry);
+                } else {
+                    map.remove(&index);
+                }
                 encoded.push((index, bytes));
-                map.insert(index, entry);
             }
             while map.len() > DECODED_MAX {
                 map.pop_first();

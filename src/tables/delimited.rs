@@ -20,6 +20,9 @@ pub struct Parsed {
     pub misquoted: Option<(usize, &'static str)>,
 }
 
+/// The rows that are read for each record: lists also have titles, rules and wrapped lines.
+pub(super) const ROWS_PER_RECORD: usize = 4;
+
 /// Parses text with the separator that its `sep=` line declares, or else with the one whose rows
 /// `score` rates highest. Reading it as a single column wins a tie.
 ///
@@ -30,16 +33,16 @@ pub fn read<S: Ord>(text: &str, score: impl Fn(&[Row]) -> S) -> Result<Parsed, S
     read_within(text, CELLS_MAX, score)
 }
 
-/// Like [`read`], but stops with an error at the first row beyond `rows_max`.
+/// Like [`read`], but stops with an error once there are far more than `records_max` rows.
 pub(super) fn read_within<S: Ord>(
     text: &str,
-    rows_max: usize,
+    records_max: usize,
     score: impl Fn(&[Row]) -> S,
 ) -> Result<Parsed, String> {
     let text = text.trim_start_matches('\u{feff}');
     if let Some((separator, rest)) = declared(text) {
         // A spreadsheet does not show that line.
-        let mut parsed = parse_within(rest, Some(separator), rows_max)?;
+        let mut parsed = parse_within(rest, Some(separator), records_max)?;
         parsed.rows.iter_mut().for_each(|row| row.line += 1);
         return Ok(parsed);
     }
@@ -51,7 +54,7 @@ pub(super) fn read_within<S: Ord>(
             best = (rating, Some(separator));
         }
     }
-    parse_within(text, best.1, rows_max)
+    parse_within(text, best.1, records_max)
 }
 
 /// The separator of Excel's `sep=;` line, and the text after that line.
@@ -73,7 +76,7 @@ pub fn parse(text: &str, separator: Option<char>) -> Result<Parsed, String> {
     parse_within(text, separator, CELLS_MAX)
 }
 
-fn parse_within(text: &str, separator: Option<char>, rows_max: usize) -> Result<Parsed, String> {
+fn parse_within(text: &str, separator: Option<char>, records_max: usize) -> Result<Parsed, String> {
     let mut parsed = Parsed::default();
     let mut row = Row { number: 1, line: 1, cells: Vec::new() };
     let (mut rest, mut line, mut cells) = (text, 1, 0);
@@ -96,8 +99,8 @@ fn parse_within(text: &str, separator: Option<char>, rows_max: usize) -> Result<
             cells += complete.cells.len();
             parsed.rows.push(complete);
         }
-        if parsed.rows.len() > rows_max {
-            return Err(format!("has more than {rows_max} rows; split it into smaller files"));
+        if parsed.rows.len() > ROWS_PER_RECORD * records_max {
+            return Err(format!("has more than {records_max} rows; split it into smaller files"));
         }
         if after.is_empty() {
             return Ok(parsed);

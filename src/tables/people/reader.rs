@@ -10,10 +10,6 @@ use crate::tables::{
     COLUMNS_MAX, FILE_BYTES_MAX, Row, Sheet, delimited, encoding, quoted_list, sheet_named,
 };
 
-/// The rows or addresses that are read for each person: lists also have titles, rules and wrapped
-/// lines, and Outlook repeats each address.
-const ROWS_PER_PERSON: usize = 4;
-
 /// Warnings about single lines. The preview shows every row anyway.
 const LINE_WARNINGS_MAX: usize = 5;
 
@@ -72,7 +68,7 @@ impl ListReader<'_> {
         }
         let parse = |text| {
             let parsed =
-                delimited::read_within(text, self.rows_max(), |rows| rating(rows, options));
+                delimited::read_within(text, self.people_max, |rows| rating(rows, options));
             parsed.map(|parsed| parsed.rows).map_err(|why| format!("the list {why}"))
         };
         let rows = parse(text)?;
@@ -146,10 +142,6 @@ impl ListReader<'_> {
         Ok(list)
     }
 
-    fn rows_max(self) -> usize {
-        ROWS_PER_PERSON * self.people_max
-    }
-
     fn check_count(self, people: usize) -> Result<(), String> {
         let most = self.people_max;
         if people > most {
@@ -185,7 +177,8 @@ fn header_index(rows: &[Row], options: &ListOptions) -> Option<usize> {
 impl PeopleList {
     fn read_line(&mut self, line: usize, text: &str, reader: ListReader<'_>) -> Result<(), String> {
         // One line can list any number of people.
-        reader.check_count(text.matches('@').count() / ROWS_PER_PERSON)?;
+        // Outlook repeats each address, so this is only a bound.
+        reader.check_count(text.matches('@').count() / delimited::ROWS_PER_RECORD)?;
         let (people, warning) = lines::read(line, text);
         self.rows.extend(people);
         match self.warnings.len() {

@@ -3,6 +3,7 @@
 mod candidates;
 mod cvs;
 mod kits;
+mod limits;
 mod workbooks;
 
 use hyper::Method;

@@ -1,0 +1,74 @@
+//! Files that are made to exhaust a parser cost the node neither its life nor its memory.
+
+use futures_util::future::join_all;
+use serde_json::{Value, json};
+
+use super::form;
+use crate::api::text;
+use crate::org::Org;
+use crate::scene;
+use crate::speech::transcript_import;
+
+/// What the node's peak memory may grow by. Parsing one of these files takes several times that.
+const GROWTH_KIB_MAX: u64 = 100 << 10;
+
+#[tokio::test]
+async fn deeply_nested_files_are_refused_with_their_cause() {
+    let org = Org::found().await;
+    let key = format!("{}a", "a.".repeat(70));
+    let toml = format!("{}1{}", format!("{key} = {{").repeat(70) + "a = ", "}".repeat(70));
+    let author = org.person("interviewer").await.api;
+    let texts = [
+        ("toml", toml.clone()),
+        ("toml", format!("a = {}", "[".repeat(100_000))),
+        ("yaml", format!("a: {}", "[".repeat(100_000))),
+        ("yaml", format!("a:\n{}x", "- ".repeat(100_000))),
+    ];
+    for (format, text) in texts {
+        let read = author.post("/api/v1/kits/read", json!({"text": text, "format": format})).await;
+        let read = read.ok(200);
+        assert!(read["kit"].is_null() && read["wrong"][0]["detail"].is_string(), "{read}");
+    }
+    let calibration = json!({"version": "deep", "toml": toml});
+    let refused = org.admin.api.post("/api/v1/calibrations", calibration).await;
+    assert!(refused.refused(400, "input.invalid").to_string().contains("nested"));
+}
+
+#[tokio::test]
+async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() {
+    let org = Org::found().await;
+    let list: String = (0..1_000_000).map(|n| format!("{n:x}@b.c\n")).collect();
+    let cues = format!("WEBVTT\n\n{}", "00:01.000 --> 00:02.000\na\n\n".repeat(190_000));
+    let mut managers = Vec::new();
+    for _ in 0..3 {
+        managers.push(org.person("manager").await.api);
+    }
+    let live = managers[0].post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+    let before = org.node.peak_kib();
+    let file = ("list.csv", list.as_bytes());
+    let sent = managers.iter().map(|api| form(api, "/api/v1/lists/read", file, Value::Null).send());
+    for reply in join_all(sent).await {
+        assert!(reply.refused(422, "input.unreadable").to_string().contains("5000"));
+    }
+    let path = scene::path(&live, "/transcript");
+    let reply = transcript_import::form(&managers[0], &path, cues.as_bytes(), &json!({})).send();
+    reply.await.refused(413, "input.too_large");
+    assert!(org.node.peak_kib() < before + GROWTH_KIB_MAX, "{}", org.node.peak_kib() - before);
+}
+
+#[tokio::test]
+async fn a_very_wide_list_is_imported_whole_in_bounded_memory() {
+    let org = Org::found().await;
+    let header: String = (0..290).map(|n| format!(",Field {n}")).collect();
+    let rows: String = (0..2_000).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
+    let made = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
+    let (path, before) = (format!("/api/v1/positions/{}", text(&made["id"])), org.node.peak_kib());
+    let file = format!("Email{header}\n{rows}");
+    let candidates = format!("{path}/candidates");
+    let import = form(&org.admin.api, &candidates, ("wide.csv", file.as_bytes()), Value::Null);
+    assert_eq!(import.send().await.ok(200)["added"], 2_000);
+    assert!(org.node.peak_kib() < before + GROWTH_KIB_MAX, "{}", org.node.peak_kib() - before);
+    let last = org.admin.api.get("/api/v1/people?q=p1999@wide.org").await.ok(200);
+    let page = format!("/api/v1/candidates/{}", text(&last["items"][0]["id"]));
+    assert!(org.admin.api.get(&page).await.text().contains("Field 289"));
+}
