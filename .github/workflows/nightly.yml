@@ -150,7 +150,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [frame, token, form, document, job_ad, settings, sound]
+        target: [frame, token, form, document, job_ad, settings, sound, model, table, transcript, offer, toml]
     env:
       GREENROOM_UI: skip
     steps:

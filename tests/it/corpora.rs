@@ -10,6 +10,9 @@ use greenroom::auth::external_token::{ExpectedClaims, IssuerKeys, peek};
 use greenroom::config::settings::Settings;
 use greenroom::documents::{self, DocumentKind};
 use greenroom::domain::time::Time;
+use greenroom::insight::calibration::Calibration;
+use greenroom::kits::file::{self, KitFormat};
+use greenroom::media::answer_for_fuzzing;
 use greenroom::speech::audio;
 use serde_json::Value;
 
@@ -59,6 +62,26 @@ fn settings_are_read_whole_or_refused_with_a_line() {
         }
         as_named(&name, read.is_ok());
     }
+}
+
+fn is_kit_or_calibration(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes);
+    file::draft(KitFormat::Toml, &text).1.is_empty() || Calibration::parse(&text).is_ok()
+}
+
+fn is_answered(offer: &[u8]) -> bool {
+    answer_for_fuzzing(&String::from_utf8_lossy(offer)).is_ok()
+}
+
+#[test]
+fn toml_files_and_call_offers_are_accepted_or_refused() {
+    for (name, bytes) in corpus("toml") {
+        as_named(&name, is_kit_or_calibration(&bytes));
+    }
+    for (name, bytes) in corpus("offer") {
+        as_named(&name, is_answered(&bytes));
+    }
+    assert!((1..BENT).contains(&bent("toml", is_kit_or_calibration)));
 }
 
 #[test]
