@@ -37,9 +37,9 @@ const CAUSAL: &[SignalAnchor] =
 /// Lower values get no anchor, because half of those answers do address the question.
 const RELEVANCE: &[SignalAnchor] = &[(75, "It reads like answers to the question.")];
 const WORDING: &[SignalAnchor] = &[
-    (0, "Words like these stand more often in answers that were graded low."),
+    (0, "Words like these are more common in answers that a language model graded low."),
     (40, "Words as in most answers."),
-    (60, "Words like these stand more often in answers that were graded high."),
+    (60, "Words like these are more common in answers that a language model graded high."),
 ];
 /// Lower is better here: the first anchor whose upper bound is not exceeded applies.
 const FILLERS: &[SignalAnchor] = &[
