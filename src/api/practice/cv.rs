@@ -28,7 +28,7 @@ use crate::http::router::reply::Reply;
 use crate::http::state::SharedApp;
 
 /// The default name of an unnamed upload.
-const NAMELESS: &str = "cv.txt";
+const NAMELESS: &str = "cv";
 
 const PLAIN: &str = "text/plain; charset=utf-8";
 const MARKDOWN: &str = "text/markdown; charset=utf-8";
@@ -54,7 +54,7 @@ pub(crate) async fn upload(
         send_parts(&app, &write, person, id).await?;
         let file = NewFile {
             id,
-            name: name(&write.body.name),
+            name: name(&write.body.name, media_type),
             media_type: media_type.to_owned(),
             bytes: write.body.bytes.len() as u64,
             sha256: sha256(&write.body.bytes),
@@ -107,7 +107,7 @@ pub async fn sort(content_type: &str, body: Bytes) -> Result<(String, &'static s
             .and_then(|media_type| plain_text::text_of(&file.bytes).map(|_| media_type))
             .map_err(|refusal| refused(refusal.into()))?,
     };
-    Ok((disposition(&name(&file.name)), media_type))
+    Ok((disposition(&file.name, media_type), media_type))
 }
 
 pub(crate) async fn download(
@@ -125,8 +125,8 @@ pub(crate) async fn download(
     let found = app.replica.read(read).await?;
     let (file, content) = found.ok_or_else(|| Refusal::not_found("file"))?;
     let headers = [
+        (header::CONTENT_DISPOSITION, disposition(&file.name, &file.media_type)),
         (header::CONTENT_TYPE, file.media_type),
-        (header::CONTENT_DISPOSITION, disposition(&file.name)),
         (header::CACHE_CONTROL, "private, no-store".to_owned()),
     ];
     Ok((headers, content).into_response())
@@ -176,20 +176,43 @@ fn media_type(file: &Upload) -> Result<&'static str, Refusal> {
     }
 }
 
-/// The last component of a path, without control characters and within the name limit.
-pub(crate) fn name(given: &str) -> String {
+/// The last component of a path, without invisible characters and within the name limit. Its
+/// extension matches the file's type, because the extension decides what opening it does.
+pub(crate) fn name(given: &str, media_type: &str) -> String {
     let last = given.rsplit(['/', '\\']).next().unwrap_or_default();
-    let mut name: String = last.chars().filter(|c| !c.is_control()).collect();
-    while name.len() > limit::NAME_BYTES_MAX {
-        name.remove(0);
+    let is_bidi = |c: &char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let visible: String = last.chars().filter(|c| !c.is_control() && !is_bidi(c)).collect();
+    let mut name =
+        Some(visible.trim()).filter(|name| !name.is_empty()).unwrap_or(NAMELESS).to_owned();
+    let extensions = extensions(media_type);
+    let has_extension = |name: &str| {
+        let given = name.rsplit_once('.').map_or("", |(_, extension)| extension);
+        extensions.iter().any(|extension| extension.eq_ignore_ascii_case(given))
+    };
+    if !has_extension(&name) {
+        name = match name.rsplit_once('.') {
+            Some((stem, _)) if has_extension(stem) => stem.to_owned(),
+            _ => format!("{name}.{}", extensions[0]),
+        };
     }
-    let name = name.trim();
-    if name.is_empty() { NAMELESS.to_owned() } else { name.to_owned() }
+    let excess = name.len().saturating_sub(limit::NAME_BYTES_MAX);
+    name[name.ceil_char_boundary(excess)..].trim_start().to_owned()
+}
+
+/// The extensions of a type, the usual one first.
+fn extensions(media_type: &str) -> Vec<&'static str> {
+    use documents::DocumentKind::{Docx, Odt, Pdf, Rtf};
+    match [Pdf, Docx, Odt, Rtf].into_iter().find(|kind| kind.media_type() == media_type) {
+        Some(kind) => vec![kind.as_str()],
+        None if media_type.starts_with("text/markdown") => vec!["md", "markdown"],
+        None => vec!["txt", "text"],
+    }
 }
 
 /// A `Content-Disposition` with both forms of RFC 6266: `filename` for old clients, and
-/// `filename*`.
-pub(crate) fn disposition(name: &str) -> String {
+/// `filename*`. A name that was stored without the right extension gets it here.
+pub(crate) fn disposition(stored_name: &str, media_type: &str) -> String {
+    let name = name(stored_name, media_type);
     let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.' | b'_');
     let old: String = name
         .chars()
@@ -212,17 +235,21 @@ mod tests {
 
     #[test]
     fn a_name_is_the_last_part_and_harms_no_header() {
-        for (given, wanted) in [
-            ("../../etc/cv.md", "cv.md"),
-            ("C:\\Users\\Zo\u{eb}\\cv.txt", "cv.txt"),
-            ("a\r\nb.txt", "ab.txt"),
-            ("", NAMELESS),
-            ("folder/", NAMELESS),
+        for (given, media_type, wanted) in [
+            ("../../etc/cv.md", MARKDOWN, "cv.md"),
+            ("C:\\Users\\Zo\u{eb}\\cv.txt", PLAIN, "cv.txt"),
+            ("a\r\nb.txt", PLAIN, "ab.txt"),
+            ("", PLAIN, "cv.txt"),
+            ("folder/", "application/pdf", "cv.pdf"),
+            ("CV.PDF", "application/pdf", "CV.PDF"),
+            ("cv.pdf.bat", "application/pdf", "cv.pdf"),
+            ("J. Doe", "application/rtf", "J. Doe.rtf"),
+            ("cv\u{202e}fdp.exe", "application/pdf", "cvfdp.exe.pdf"),
         ] {
-            assert_eq!(name(given), wanted);
+            assert_eq!(name(given, media_type), wanted);
         }
-        assert!(name(&"\u{eb}".repeat(300)).len() <= limit::NAME_BYTES_MAX);
-        let header = disposition("Zo\u{eb} \"CV\";.txt");
+        assert!(name(&"\u{eb}".repeat(300), PLAIN).len() <= limit::NAME_BYTES_MAX);
+        let header = disposition("Zo\u{eb} \"CV\";.txt", PLAIN);
         let wanted = "attachment; filename=\"Zo_ _CV__.txt\"; \
             filename*=UTF-8''Zo%C3%AB%20%22CV%22%3B.txt";
         assert_eq!(header, wanted);

@@ -27,6 +27,17 @@ async fn refused(api: &Api, name: &str, bytes: &[u8], why: &str) {
     assert!(detail.contains(why), "{name}: {detail}");
 }
 
+#[tokio::test]
+async fn a_cv_is_downloaded_with_the_extension_of_its_real_type() {
+    let api = shared().await.person("candidate").await.api;
+    let bytes = pdf(1, "Led the night shift in a bakery for three years", "");
+    for (sent, stored) in [("cv.pdf.bat", "cv.pdf"), ("cv.html", "cv.html.pdf")] {
+        upload(&api, sent, "text/plain", &bytes).send().await.ok(200);
+        let header = api.get("/api/v1/me/cv").await.header("content-disposition").to_owned();
+        assert!(header.contains(&format!("filename=\"{stored}\"")), "{header}");
+    }
+}
+
 /// An archive with this as its document.
 fn docx(document: &[u8]) -> Vec<u8> {
     archive(&[(DOCUMENT, document)])

@@ -44,8 +44,8 @@ pub(crate) async fn download(
     };
     let (content, file) = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
     let headers = [
+        (header::CONTENT_DISPOSITION, files::disposition(&file.name, &file.media_type)),
         (header::CONTENT_TYPE, file.media_type),
-        (header::CONTENT_DISPOSITION, files::disposition(&file.name)),
         (header::CACHE_CONTROL, "private, no-store".to_owned()),
     ];
     Ok((headers, content).into_response())
@@ -168,7 +168,7 @@ async fn store(
         let (media_type, text) = text_of(&write.body).await?;
         let file = NewFile {
             id: FileId(fresh()),
-            name: files::name(&write.body.name),
+            name: files::name(&write.body.name, media_type),
             media_type: media_type.to_owned(),
             bytes: write.body.bytes.len() as u64,
             sha256: files::sha256(&write.body.bytes),
