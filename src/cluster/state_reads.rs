@@ -19,6 +19,11 @@ type Query = Box<dyn FnOnce(&Connection) -> Result<Rows, Fault> + Send>;
 type Rows = Box<dyn Any + Send>;
 
 impl Replica {
+    /// A number that grows whenever this node's state may have got other signing keys.
+    pub(crate) fn key_changes(&self) -> u64 {
+        self.inner.state.key_changes.load(std::sync::atomic::Ordering::SeqCst)
+    }
+
     /// Reads this node's state on a blocking thread, after waiting for a reader permit.
     pub fn read<T: Send + 'static>(
         &self,

@@ -66,6 +66,8 @@ pub struct App {
     pub passwords: Passwords,
     /// The cluster's secret keys.
     pub secrets: Secrets,
+    /// The value of [`Replica::key_changes`] that `secrets` reflects.
+    key_changes_seen: tokio::sync::Mutex<Option<u64>>,
     /// The `iss` claim of our access tokens.
     pub issuer: String,
     /// Counters and histograms.
@@ -245,6 +247,7 @@ impl App {
             tickets: TicketStore::new(),
             passwords: Passwords::new(),
             secrets,
+            key_changes_seen: tokio::sync::Mutex::default(),
             issuer: format!("greenroom:{}", identity.cluster_id),
             metrics: parts.metrics,
             engine: parts.engine,
@@ -332,16 +335,21 @@ impl App {
         self.replica.read(move |db| calibrations.in_force(db)).await
     }
 
-    /// Reloads the signing keys from the state, because another node may have rotated them.
+    /// Reloads the signing keys if the state has changed them, as another node may have asked.
     pub(crate) async fn renew_keys(&self) -> Result<(), Fault> {
-        match self.replica.read(query::tokens_and_keys::keys).await? {
-            Some(keys) => self.take_over(&keys),
-            None => Ok(()),
+        let mut seen = self.key_changes_seen.lock().await;
+        let changes = self.replica.key_changes();
+        if *seen != Some(changes) {
+            if let Some(keys) = self.replica.read(query::tokens_and_keys::keys).await? {
+                self.take_over(&keys)?;
+            }
+            *seen = Some(changes);
         }
+        Ok(())
     }
 
     /// Installs signing keys that were read from the state.
-    pub(crate) fn take_over(&self, keys: &query::tokens_and_keys::StoredKeys) -> Result<(), Fault> {
+    fn take_over(&self, keys: &query::tokens_and_keys::StoredKeys) -> Result<(), Fault> {
         let next = keys.next.as_ref().map(|next| next.public_key.as_str());
         let turned = self.secrets.turn(&keys.signing_key, &keys.former, next);
         turned.map_err(|e| Fault::new("cannot read the cluster's keys", e))

@@ -10,7 +10,7 @@ mod install;
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -66,6 +66,8 @@ pub struct StateDb {
     returned: Condvar,
     /// Accounts and sessions that requests have read.
     pub(crate) accounts: AccountCache,
+    /// Counts the times that the signing keys may have changed.
+    pub(crate) key_changes: AtomicU64,
     /// Held while a snapshot is built, because all builds use the same temporary file.
     pub(super) building: Mutex<()>,
 }
@@ -116,6 +118,7 @@ impl StateDb {
             readers: Mutex::new(readers),
             returned: Condvar::new(),
             accounts: AccountCache::default(),
+            key_changes: AtomicU64::new(0),
             building: Mutex::default(),
         })
     }
@@ -133,12 +136,17 @@ impl StateDb {
     /// Applies a batch in one transaction: all of it or nothing.
     pub fn apply(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
         let applied = self.apply_all(entries);
-        let changes_accounts = |entry: &StateEntry<'_>| match entry.what {
-            StatePayload::Command(envelope) => account_cache::is_invalidated_by(&envelope.command),
-            StatePayload::Blank | StatePayload::Membership(_) => false,
-        };
-        if entries.iter().any(changes_accounts) {
+        let commands = entries.iter().filter_map(|entry| match entry.what {
+            StatePayload::Command(envelope) => Some(&envelope.command),
+            StatePayload::Blank | StatePayload::Membership(_) => None,
+        });
+        if commands.clone().any(account_cache::is_invalidated_by) {
             self.accounts.clear();
+        }
+        for command in commands {
+            if matches!(command, Command::RotateKey(_) | Command::NextKey { .. }) {
+                self.key_changes.fetch_add(1, Ordering::SeqCst);
+            }
         }
         self.watched(applied)
     }

@@ -260,9 +260,7 @@ pub(crate) async fn identify(
             Err(ApiError::Refused(_)) if open_to_all => return Ok((Caller::Anonymous, false)),
             Err(error) => return Err(error),
         }
-        if app.secrets.names_another_key(token, app.replica.now()) {
-            app.renew_keys().await?;
-        }
+        app.renew_keys().await?;
         match app.secrets.read_access(token, app.replica.now(), &app.issuer) {
             Ok(claims) => Some((claims.sid, claims.interview, false)),
             // Stale credentials must not block public routes.

@@ -83,7 +83,6 @@ pub(crate) async fn guard(
 async fn check(guarded: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResult, ApiError> {
     open_yet(guarded, head.operator).await?;
     // These routes sign tokens and need the newest key, which another node may have created.
-    // Reloading takes 0.4 ms of a 5 ms refresh (debug build), so it is not cached.
     if guarded.class == Some(RateClass::Auth) {
         guarded.app.renew_keys().await?;
     }

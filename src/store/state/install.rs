@@ -73,6 +73,7 @@ impl StateDb {
         readers.clear();
         let done = work(self, writer, &mut mover);
         self.accounts.clear();
+        self.key_changes.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
         // If reopening fails, waiting readers get empty connections and fail instead of hanging.
         *readers = match open_readers(&self.path) {
             Ok(opened) => opened,

@@ -304,6 +304,12 @@ async fn another_key_signs_and_nobody_is_signed_out() {
     let at_once = json!({"at_once": true});
     fresh.api.post("/api/v1/admin/keys/rotate", at_once).await.ok(200);
     fresh.api.get("/api/v1/me").await.refused(401, "auth.invalid");
+    // Also on a node that answers by itself and has not seen a token of the new key.
+    until("the other node's refusal", async || {
+        let read = fresh.api.at(second.address()).get("/api/v1/me?stale=ok").await;
+        (read.status == 401).then_some(())
+    })
+    .await;
     // The key before it was not revoked, so it stays valid until it expires.
     admin.get("/api/v1/me").await.ok(200);
     let refresh = json!({"refresh_token": fresh.login["refresh_token"]});
