@@ -81,9 +81,19 @@ const HISTORY: &str = "models.json";
 
 impl ModelStore {
     pub(super) fn new(directory: Arc<DataDir>) -> ModelStore {
-        let history = std::fs::read(directory.root().join(HISTORY)).ok();
-        let history = history.and_then(|bytes| serde_json::from_slice(&bytes).ok());
-        let history = Arc::new(Mutex::new(history.unwrap_or_default()));
+        let file = directory.root().join(HISTORY);
+        let history = std::fs::read(&file).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
+        let history = history.unwrap_or_else(|error| {
+            if error.kind() != io::ErrorKind::NotFound {
+                tracing::warn!(
+                    file = %file.display(), %error,
+                    "cannot read the list of installed models, so a model that was removed may be \
+                     copied here again; the next installation rewrites the file"
+                );
+            }
+            BTreeMap::new()
+        });
+        let history = Arc::new(Mutex::new(history));
         ModelStore { directory, activity: Arc::default(), history }
     }
 

@@ -7,6 +7,7 @@ use std::time::Duration;
 use axum::extract::ws::{CloseFrame, Message, WebSocket};
 use futures_util::SinkExt;
 use futures_util::stream::SplitSink;
+use tokio_tungstenite::tungstenite::error::{Error, ProtocolError};
 
 use crate::domain::limit;
 use crate::room::protocol::close;
@@ -50,19 +51,22 @@ pub(crate) async fn in_time<E>(sending: impl Future<Output = Result<(), E>>) -> 
 
 /// Whether the client disconnected without a close frame, as when its network drops.
 pub(crate) fn is_gone(error: &axum::Error) -> bool {
-    let words = error.to_string();
-    words.contains("without closing handshake") || words.contains("IO error")
+    matches!(
+        cause(error),
+        Some(Error::Io(_) | Error::Protocol(ProtocolError::ResetWithoutClosingHandshake))
+    )
 }
 
 /// The close code for a read error.
 pub(crate) fn close_code(error: &axum::Error) -> u16 {
-    let words = error.to_string().to_lowercase();
-    if words.contains("utf-8") {
-        close::NOT_UTF8
-    } else if words.contains("too long") || words.contains("too big") || words.contains("capacity")
-    {
-        close::TOO_BIG
-    } else {
-        1002
+    match cause(error) {
+        Some(Error::Utf8(_)) => close::NOT_UTF8,
+        Some(Error::Capacity(_)) => close::TOO_BIG,
+        _ => 1002,
     }
+}
+
+/// The protocol library's error, which axum wraps. The socket tests fail if their versions differ.
+fn cause(error: &axum::Error) -> Option<&Error> {
+    std::error::Error::source(error)?.downcast_ref()
 }

@@ -31,7 +31,7 @@ use super::positions::{existing, position_id};
 use super::scheduling::{Invitations, completion, new_interview, resume};
 use crate::api::interview_context::appointment::{AppointmentInput, checked};
 use crate::api::interview_context::{interview_id, room_for};
-use crate::api::interviews::room_commands::strange;
+use crate::api::interviews::room_commands::unexpected_outcome;
 
 /// The time, place and panel of an interview.
 #[derive(Deserialize, ToSchema)]
@@ -221,7 +221,9 @@ pub(crate) async fn schedule(
         Ok(create)
     };
     let done = write.run(&app, make).await?;
-    let CommandOutcome::Interview { interview } = done.outcome else { return Err(strange()) };
+    let CommandOutcome::Interview { interview } = done.outcome else {
+        return Err(unexpected_outcome());
+    };
     if done.is_replayed() {
         resume(&app, &write, interview, rest(interview)).await?;
     }

@@ -26,7 +26,7 @@ use crate::store::{Fault, query};
 use crate::tables::people::{ColumnField, PeopleList};
 
 use super::positions::{existing, position_id};
-use crate::api::interviews::room_commands::strange;
+use crate::api::interviews::room_commands::unexpected_outcome;
 use crate::api::people_list::{self, PeopleListBody};
 
 /// The imported details in one log entry. A larger one would delay all other writes.
@@ -134,7 +134,9 @@ pub(crate) async fn add(
             break;
         }
     }
-    let CommandOutcome::Entered { added, known } = &done.outcome else { return Err(strange()) };
+    let CommandOutcome::Entered { added, known } = &done.outcome else {
+        return Err(unexpected_outcome());
+    };
     let wrong = skipped.into_iter().map(|(line, detail)| RejectedLine { line, detail }).collect();
     let body = AddCandidatesResponse { added: *added, known: *known, wrong, warnings };
     Ok(done.reply(Json(body)))

@@ -23,7 +23,7 @@ use crate::domain::time::Time;
 use crate::store::{Fault, query};
 
 use crate::api::interview_context::{interview_id, room_for, room_of};
-use crate::api::interviews::room_commands::{command, strange};
+use crate::api::interviews::room_commands::{command, unexpected_outcome};
 use crate::http::audit::witness;
 use crate::http::auth::caller::Caller;
 use crate::http::auth::guest_session::{self, LinkAudience};
@@ -290,7 +290,7 @@ async fn find_or_make(
         NewPerson { id, email, display_name, role, password_hash: None, invite_expires_at };
     match write.prepare(app, Command::AddPerson { person: Box::new(person) }).await? {
         CommandOutcome::Person { person } => Ok(person.id),
-        _ => Err(strange()),
+        _ => Err(unexpected_outcome()),
     }
 }
 

@@ -7,7 +7,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 
 use super::crud::seen_after;
-use super::room_commands::{command, strange};
+use super::room_commands::{command, unexpected_outcome};
 use crate::api::interview_context::{interview_id, room_of};
 use crate::domain::command::CommandOutcome;
 use crate::domain::interview::MemberRole;
@@ -37,6 +37,8 @@ pub(crate) async fn join(
         Ok(command(interview, RoomCommand::AddMember { person: caller.id, part }))
     };
     let done = write.run(&app, add).await?;
-    let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else { return Err(strange()) };
+    let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else {
+        return Err(unexpected_outcome());
+    };
     Ok(done.reply(Json(seen_after(&app, interview, caller, seq).await?)))
 }

@@ -176,7 +176,7 @@ pub(crate) async fn ask(
         RoomCommand::Ask { question_id: planned.unwrap_or_else(|| QuestionId(fresh())), text };
     let done = write.run(&app, async || Ok(command(interview, act))).await?;
     let CommandOutcome::Acted { seq, question_id, .. } = &done.outcome else {
-        return Err(strange());
+        return Err(unexpected_outcome());
     };
     let body = QuestionEventResponse { question_id: *question_id, seq: *seq };
     Ok(done.reply(Json(body)))
@@ -191,7 +191,7 @@ pub(crate) async fn skip(
     let question_id = write.body.question_id.parse().map_err(|_| Refusal::not_found("question"))?;
     let done =
         write.run(&app, async || Ok(command(interview, RoomCommand::Skip { question_id }))).await?;
-    let CommandOutcome::Acted { seq, .. } = &done.outcome else { return Err(strange()) };
+    let CommandOutcome::Acted { seq, .. } = &done.outcome else { return Err(unexpected_outcome()) };
     let body = QuestionEventResponse { question_id: Some(question_id), seq: *seq };
     Ok(done.reply(Json(body)))
 }
@@ -222,7 +222,7 @@ pub(crate) async fn answer(
         })
         .await?;
     let CommandOutcome::Acted { seq, answer_id: Some(answer), .. } = done.outcome else {
-        return Err(strange());
+        return Err(unexpected_outcome());
     };
     let analysis = shown_analysis(&app, interview, answer, person).await?;
     let body = AnswerResponse { answer_id: answer, seq, analysis };
@@ -311,7 +311,9 @@ async fn lifecycle(
     let interview = interview_id(id)?;
     let person = write.caller.person()?;
     let done: WriteOutcome = write.run(app, async || Ok(command(interview, act))).await?;
-    let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else { return Err(strange()) };
+    let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else {
+        return Err(unexpected_outcome());
+    };
     Ok(done.reply(Json(seen_after(app, interview, person, seq).await?)))
 }
 
@@ -333,8 +335,9 @@ async fn shown_analysis(
     Ok(app.replica.read(move |db| query::interview::analysis(db, answer)).await?)
 }
 
-/// The error for an outcome of the wrong kind. It should be unreachable, because a different
-/// command under the same idempotency key has a different fingerprint.
-pub(crate) fn strange() -> ApiError {
-    Refusal::new(RefusalCode::IdempotencyMismatch, "this key was used for another request").into()
+/// The fault of a command whose outcome is of the wrong kind. The caller cannot cause it: another
+/// command under the same idempotency key is refused for its fingerprint.
+#[track_caller]
+pub(crate) fn unexpected_outcome() -> ApiError {
+    Fault::plain(format!("unexpected command outcome at {}", std::panic::Location::caller())).into()
 }
