@@ -207,7 +207,11 @@ async fn admit(
     let (queue, frames) = outbox();
     // If the member was removed just now, the client's retry is told so.
     let connection = app.hub.join(holder, None, queue).await.ok_or(Unavailable::NoLeader)?;
-    // Check after joining: from then on the room is notified when a session ends.
+    // Check after joining: from then on the room is notified of what ends the access.
+    if super::ws::is_barred(app, &holder).await {
+        connection.leave(Disconnect::SentAway).await;
+        return Err(Refusal::not_found("interview").into());
+    }
     let session = match holder.session {
         Some(id) => login(app, id).await.map(|found| found.map(|(_, session)| Some(session))),
         None => Ok(Some(None)),

@@ -50,8 +50,9 @@ fn application_cv(
         ref several if several.contains(&speaker) => speaker,
         _ => return Ok(None),
     };
-    let Some(cv) = query::candidate_profile::cv(db, candidate)? else { return Ok(None) };
     let interviews = query::candidate_access::candidacies(db, candidate, speaker)?;
-    let is_shared = interviews.iter().any(|one| one.interview == room.plan.id && one.shares(&cv));
-    Ok(is_shared.then_some(cv.text))
+    match interviews.iter().find(|one| one.interview == room.plan.id) {
+        Some(here) if here.opens_cv(db, speaker)? => Ok(here.cv(db, candidate)?.map(|cv| cv.text)),
+        _ => Ok(None),
+    }
 }

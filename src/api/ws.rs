@@ -280,7 +280,11 @@ async fn greet(
         way_in.greet(tunnel_frames::frame(&seated).into());
     }
     match app.hub.join(holder, after, way_in.clone()).await {
-        // Check after joining: from then on the room is notified when a session ends.
+        // Check after joining: from then on the room is notified of what ends the access.
+        Some(seat) if is_barred(app, &holder).await => {
+            seat.leave(Disconnect::SentAway).await;
+            Err(turn_away(sink, CloseReason::Removed, None).await)
+        }
         Some(seat) => match signed_in(app, &holder).await {
             Some(login) => {
                 let until = holder.until;
@@ -302,6 +306,17 @@ async fn greet(
             Err(why)
         }
     }
+}
+
+/// Whether the interview has been hidden from a ticket's holder since the ticket was issued.
+pub(crate) async fn is_barred(app: &SharedApp, holder: &TicketHolder) -> bool {
+    let TicketHolder { interview, person, .. } = *holder;
+    let read =
+        move |db: &_| crate::store::query::position_access::hides_interview(db, interview, person);
+    app.replica.read(read).await.unwrap_or_else(|fault| {
+        tracing::error!(%fault, "cannot check the access to a room");
+        true
+    })
 }
 
 /// Returns the session behind a ticket, or `None` if it has ended, since a ticket can outlive a

@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::domain::limit;
-use crate::store::query::audit::{AuditChain, AuditEntry};
+use crate::store::query::audit::{AuditChain, AuditEntry, WITHHELD};
 
 use super::GlobalOptions;
 use super::client::NodeClient;
@@ -122,6 +122,11 @@ async fn each(
             // Guard against an endless loop.
             if entry.seq <= after {
                 return Err(CliError::fault("the node returned the same rows twice"));
+            }
+            if entry.action == WITHHELD {
+                let why = "it is about a position that you apply for, or a scorecard is still due";
+                let refused = format!("entry {} is withheld from your account", entry.seq);
+                return Err(CliError::refused(refused).why(format!("{why}; run this on a node")));
             }
             after = entry.seq;
             if !take(row, &entry)? {

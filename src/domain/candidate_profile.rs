@@ -28,7 +28,7 @@ pub const COMMENTS_MAX: usize = 200;
 /// One comment: about 650 words.
 pub const COMMENT_BYTES_MAX: usize = 4_000;
 
-/// Changes that the timeline keeps for one candidate. The oldest are deleted first.
+/// Changes that the timeline keeps for one application. The oldest are deleted first.
 pub const CHANGES_MAX: usize = 200;
 
 /// Interviews on a candidate's page: several applications with every round.
@@ -150,6 +150,17 @@ impl CandidateDetails {
         if let Some(other) = &patch.other {
             self.other.clone_from(other);
         }
+    }
+
+    /// Whether these details still have every value of the earlier ones.
+    pub(crate) fn keeps(&self, earlier: &CandidateDetails) -> bool {
+        let kept =
+            |now: &Option<String>, before: &Option<String>| before.is_none() || now == before;
+        kept(&self.phone, &earlier.phone)
+            && kept(&self.location, &earlier.location)
+            && kept(&self.source, &earlier.source)
+            && earlier.links.iter().all(|link| self.links.contains(link))
+            && earlier.other.iter().all(|field| self.other.contains(field))
     }
 
     /// Fills in what is missing, so that importing a file again undoes no correction. A value over

@@ -1,6 +1,7 @@
 //! Commands: every durable write, with all that applying it needs. Their stored JSON only grows.
 
 mod access;
+mod application;
 mod candidate_profile;
 mod envelope;
 mod hiring;
@@ -16,6 +17,7 @@ mod schedule;
 mod transcript_import;
 mod variants;
 
+pub use application::ApplicationCommand;
 pub use kit_precondition::KitPrecondition;
 pub use transcript_import::{ImportedLine, TranscriptImport};
 pub use variants::Command;

@@ -39,6 +39,8 @@ pub mod pipeline;
 pub mod position;
 pub mod scorecard;
 
+pub mod application;
+
 pub mod permission;
 
 pub mod command;

@@ -4,7 +4,7 @@
 //! cannot read.
 
 use super::command::AuditedAction::{LinkView, ModelInstall};
-use super::command::{AuditedAction, Command, HiringCommand};
+use super::command::{AuditedAction, Command, HiringCommand, RecruitingCommand};
 use super::interview::Question;
 use super::kit::Kit;
 use super::person::Role;
@@ -66,6 +66,9 @@ pub const JOB_ADS: u32 = 15;
 /// The schema version that adds candidate profiles, pipeline statuses and changes of plan.
 pub const RECRUITING: u32 = 16;
 
+/// The schema version that ties a candidate's data to their application, and adds hiring teams.
+pub const APPLICATIONS: u32 = 17;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -113,7 +116,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::Access(_) | Command::Witness { what: LinkView | ModelInstall, .. } => ACCESS,
         Command::CheckContent(_) => RUBRICS,
         Command::JobAd(_) => JOB_ADS,
-        Command::Recruit(_) => RECRUITING,
+        Command::Recruit(step) => needed_by_recruiting(step),
         Command::Witness { what: AuditedAction::SignInFailed, .. } => SUCCESSORS,
         Command::Consent { .. }
         | Command::SetRetention { .. }
@@ -134,6 +137,10 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::Hire(_) => HIRING,
         Command::KeepMinute(_) | Command::Import(_) => OPERATIONS,
     }
+}
+
+fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
+    if matches!(step, RecruitingCommand::Application(_)) { APPLICATIONS } else { RECRUITING }
 }
 
 /// Whether a question says what it asks for.

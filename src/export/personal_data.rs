@@ -27,9 +27,11 @@ account.json, context.json    your account; your CV and job description as text
 career.json                   your corrections to the parsed CV
 job-ads.json                  the job ads that you saved
 cv/                           the CV that you uploaded for practice
-candidate-profile.json        your contact details and source as a candidate
-candidate-cv.json             the CV of your applications as text
-candidate-cv/                 the same as it was uploaded
+applications.json             the positions that you are a candidate for
+application-history.json      when you were added, rejected or removed, and why
+candidate-profile.json        your contact details and source, for each application
+candidate-cv.json             the CVs of your applications as text
+candidate-cv/                 the same as they were uploaded
 candidate-changes.json        when these were changed
 candidate-comments.json       the comments that you wrote on candidates
 sign-ins.json                 when you signed in
@@ -139,8 +141,9 @@ impl Read for ExportFile {
 fn account(db: &Connection, person: PersonId) -> Result<AccountData, Fault> {
     let mut files = Vec::new();
     for (folder, purpose) in [("cv", query::uploaded_file::CV), ("candidate-cv", APPLICATION_CV)] {
-        if let Some(file) = query::uploaded_file::of(db, person, purpose)? {
+        for (n, file) in (1..).zip(query::uploaded_file::all_of(db, person, purpose)?) {
             let name: String = file.name.chars().map(plain).collect();
+            let name = if n == 1 { name } else { format!("{n}/{name}") };
             files.push((format!("{folder}/{name}"), query::uploaded_file::content(db, &file)?));
         }
     }

@@ -39,6 +39,7 @@ use crate::speech;
 use crate::store::Fault;
 use crate::store::data_dir::DataDir;
 use crate::store::query;
+use crate::store::query::tokens_and_keys::StoredKeys;
 use crate::telemetry::metrics::Metrics;
 
 use crate::clients::jwks::ExternalIssuers;
@@ -220,11 +221,8 @@ const WORK: &str = "backup-work";
 impl App {
     /// Builds the application state.
     pub async fn new(parts: AppParts) -> Result<SharedApp, Fault> {
-        let identity = parts
-            .replica
-            .read(query::cluster::identity)
-            .await?
-            .ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
+        let identity = parts.replica.read(query::cluster::identity).await?;
+        let identity = identity.ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
         let secrets =
             Secrets::of(&identity).map_err(|e| Fault::new("cannot read the cluster's keys", e))?;
         let analyst = AnswerAnalyser {
@@ -337,19 +335,24 @@ impl App {
 
     /// Reloads the signing keys if the state has changed them, as another node may have asked.
     pub(crate) async fn renew_keys(&self) -> Result<(), Fault> {
-        let mut seen = self.key_changes_seen.lock().await;
-        let changes = self.replica.key_changes();
-        if *seen != Some(changes) {
-            if let Some(keys) = self.replica.read(query::tokens_and_keys::keys).await? {
-                self.take_over(&keys)?;
-            }
-            *seen = Some(changes);
+        if *self.key_changes_seen.lock().await != Some(self.replica.key_changes()) {
+            self.reload_keys().await?;
         }
         Ok(())
     }
 
+    /// Reloads the signing keys and returns them. The lock keeps an older read from coming last.
+    pub(crate) async fn reload_keys(&self) -> Result<Option<StoredKeys>, Fault> {
+        let mut seen = self.key_changes_seen.lock().await;
+        let changes = self.replica.key_changes();
+        let keys = self.replica.read(query::tokens_and_keys::keys).await?;
+        keys.as_ref().map(|keys| self.take_over(keys)).transpose()?;
+        *seen = Some(changes);
+        Ok(keys)
+    }
+
     /// Installs signing keys that were read from the state.
-    fn take_over(&self, keys: &query::tokens_and_keys::StoredKeys) -> Result<(), Fault> {
+    fn take_over(&self, keys: &StoredKeys) -> Result<(), Fault> {
         let next = keys.next.as_ref().map(|next| next.public_key.as_str());
         let turned = self.secrets.turn(&keys.signing_key, &keys.former, next);
         turned.map_err(|e| Fault::new("cannot read the cluster's keys", e))

@@ -195,7 +195,7 @@ fn tree(format: KitFormat, text: &str) -> Result<(TreeNode, Vec<KitFileError>), 
         return Err(vec![KitFileError::new(FileLocation::line(line), detail)]);
     }
     let (root, wrong) = match format {
-        KitFormat::Toml => (toml_parser::read(text)?, Vec::new()),
+        KitFormat::Toml => (self::toml_parser::read(text)?, Vec::new()),
         KitFormat::Yaml => yaml_parser::read(text).map_err(|wrong| vec![wrong])?,
         KitFormat::Csv => spreadsheet::read(text).map_err(|wrong| vec![wrong])?,
     };

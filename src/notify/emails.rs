@@ -4,6 +4,7 @@
 
 use crate::clients::notifications::{DeliveryError, OutgoingEmail};
 use crate::cluster::fresh;
+use crate::domain::application::PositionRole;
 use crate::domain::appointment::invitation::EmailKind;
 use crate::domain::id::PersonId;
 use crate::domain::interview::{InterviewState, MemberRole};
@@ -56,7 +57,10 @@ fn render(
     if !has_address(&to) {
         return Ok(Err("this account has no email address; an admin can add one"));
     }
-    let is_hidden = query::applicant_conflicts::is_hidden(db, delivery.interview, to.id)?;
+    // A former member of a restricted position's panel is still told what was cancelled.
+    let position = query::position_access::position_of(db, delivery.interview)?;
+    let is_hidden = query::position_access::role(db, to.id, position)? == PositionRole::Applicant
+        && query::position_access::hides_interview(db, delivery.interview, to.id)?;
     match EmailKind::parse(&delivery.event).unwrap_or(EmailKind::Invitation) {
         EmailKind::Decision => decision(db, to, delivery),
         EmailKind::Cancellation => cancellation(db, app, to, delivery, is_hidden),

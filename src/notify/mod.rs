@@ -1,5 +1,6 @@
 //! Emails and webhooks: their templates, and the worker that sends them from the outbox.
 
+mod cancellations;
 pub(crate) mod emails;
 pub mod outbox;
 pub mod reminders;

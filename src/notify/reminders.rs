@@ -1,5 +1,5 @@
 //! Reminder worker. The leader queues a reminder for each upcoming interview and overdue scorecard,
-//! and records whether it has a mail server.
+//! completes cancellations that waited, and records whether it has a mail server.
 //!
 //! **Invariant:** the state records each reminder together with its delivery, so a restart or a new
 //! leader neither repeats nor loses one.
@@ -11,11 +11,11 @@ use crate::config::reminders::Reminders;
 use crate::domain::command::{Envelope, ScheduleCommand};
 use crate::http::state::{App, SharedApp};
 use crate::store::Fault;
-use crate::store::query::{Connection, appointment::invitation};
+use crate::store::query::{Connection, appointment::invitation, reminders};
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 
-/// The polling interval. Each poll is two indexed reads.
+/// The polling interval. Each poll is three indexed reads.
 const POLL: Duration = Duration::from_secs(3);
 
 /// Reminders of each kind in one poll, which keeps the command small. The rest follow in the next.
@@ -38,9 +38,13 @@ pub async fn run(app: SharedApp, settings: Reminders) {
                 return;
             },
         }
-        if *seat.borrow_and_update() == LeaderLocation::Here
-            && let Err(fault) = remind(&app, settings).await
-        {
+        if *seat.borrow_and_update() != LeaderLocation::Here {
+            continue;
+        }
+        if let Err(fault) = super::cancellations::complete(&app).await {
+            tracing::error!(%fault, "cannot read due cancellations");
+        }
+        if let Err(fault) = remind(&app, settings).await {
             tracing::error!(%fault, "cannot read due reminders");
         }
     }
@@ -67,8 +71,8 @@ async fn remind(app: &App, settings: Reminders) -> Result<(), Fault> {
     let overdue = now.plus_ms(-i64::from(settings.scorecard_hours) * HOUR_MS);
     let finished = (overdue.plus_ms(-LATE_MS_MAX), overdue);
     let read = move |db: &Connection| {
-        let interviews = invitation::interview_reminders(db, now, notice_ms, PER_POLL_MAX)?;
-        Ok((interviews, invitation::scorecard_reminders(db, finished, PER_POLL_MAX)?))
+        let interviews = reminders::interview_reminders(db, now, notice_ms, PER_POLL_MAX)?;
+        Ok((interviews, reminders::scorecard_reminders(db, finished, PER_POLL_MAX)?))
     };
     let (interviews, scorecards) = app.replica.read(read).await?;
     if !interviews.is_empty() || !scorecards.is_empty() {

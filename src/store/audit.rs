@@ -27,6 +27,9 @@ pub struct AuditChain {
     pub broken_at: Option<i64>,
 }
 
+/// The action of an entry whose content is hidden from the admin who asks.
+pub(crate) const WITHHELD: &str = "withheld";
+
 /// One audit entry, as shown and exported.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuditEntry {

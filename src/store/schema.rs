@@ -148,6 +148,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0016_recruiting.down.sql")),
         about: "candidate profiles, pipeline statuses, kits per round, reminder emails",
     },
+    Migration {
+        name: "0017_applications",
+        sql: include_str!("../../migrations/state/0017_applications.sql"),
+        down: Some(include_str!("../../migrations/state/0017_applications.down.sql")),
+        about: "restricted positions, a CV and details per application, application history",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An

@@ -90,7 +90,10 @@ const HOMES: &[Home] = &[
     ("governor", &["src/auth"]),
     ("aws_lc_rs", &["src/auth"]),
     // Settings, kits, calibrations and the demo script.
-    ("toml", &["src/config", "src/kits", "src/insight/calibration", "src/cli/demo"]),
+    (
+        "toml",
+        &["src/config", "src/kits", "src/insight/calibration", "src/cli/demo", "src/toml_depth"],
+    ),
     ("toml_parser", &["src/toml_depth"]),
     ("serde_saphyr", &["src/kits/file"]),
     ("prometheus_client", &["src/telemetry"]),

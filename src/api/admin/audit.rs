@@ -40,6 +40,7 @@ pub(crate) struct AuditEntryResponse {
     from: Option<String>,
     #[schema(required)]
     request_id: Option<String>,
+    /// `withheld` if the entry is about the caller's rival, or an outcome hidden from them.
     action: String,
     subject: String,
     /// The SHA-256 of the previous hash and this entry.
@@ -62,6 +63,7 @@ pub(crate) async fn show(
         Some(most) => most.min(limit::AUDIT_PAGE_ITEMS_MAX),
         None => limit::PAGE_ITEMS,
     };
+    let is_filtered = wanted.after.is_none() && wanted.action.is_some();
     let read = move |db: &query::Connection| match wanted.after {
         Some(after) => audit::entries(db, after, most),
         None => {
@@ -74,14 +76,18 @@ pub(crate) async fn show(
         let full = entries.len() == most;
         let next = entries.last().filter(|_| full).map(|entry| entry.seq.to_string());
         let mut items = Vec::with_capacity(entries.len());
-        let hidden =
-            viewer.map(|id| query::applicant_conflicts::hidden_interviews(db, id)).transpose()?;
-        let hidden = hidden.unwrap_or_default();
-        for entry in entries {
-            // Keep the row, so that the hash chain can be verified. It holds only ids.
-            let is_hidden = entry.subject.parse().is_ok_and(|id| hidden.contains(&id));
+        for mut entry in entries {
+            let hides = |viewer| query::log_access::hides_entry(db, &entry, viewer);
+            if viewer.map(hides).transpose()? == Some(true) {
+                if is_filtered {
+                    continue;
+                }
+                // The row stays, so that the sequence has no gap.
+                (entry.action, entry.subject) = (audit::WITHHELD.to_owned(), String::new());
+                (entry.by, entry.from, entry.request_id) = (None, None, None);
+            }
             // Free text is stored outside the hash chain, so that it can be erased.
-            let reason = query::scorecard::why_early(db, &entry)?.filter(|_| !is_hidden);
+            let reason = query::scorecard::why_early(db, &entry)?;
             let audit::AuditEntry { seq, at, by, from, request_id, action, subject, hash } = entry;
             items.push(AuditEntryResponse {
                 seq,

@@ -64,8 +64,7 @@ pub(crate) async fn rotate(
 }
 
 async fn view(app: &SharedApp) -> Result<SigningKeysResponse, ApiError> {
-    let keys = app.replica.read(query::tokens_and_keys::keys).await?.ok_or_else(unfounded)?;
-    app.renew_keys().await?;
+    let keys = app.reload_keys().await?.ok_or_else(unfounded)?;
     let names = app.secrets.key_names(app.replica.now());
     let next = keys.next.map(|next| NextSigningKey { kid: names.next, made_at: next.made_at });
     Ok(SigningKeysResponse {

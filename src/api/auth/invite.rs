@@ -10,10 +10,11 @@ use utoipa::ToSchema;
 
 use crate::auth::cluster_secrets::{LinkClaims, TokenPurpose};
 use crate::auth::password::check_strength;
-use crate::domain::command::{Command, CommandOutcome};
+use crate::domain::command::{ApplicationCommand, Command, CommandOutcome};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::person::{BY_INTERVIEW, Person};
 use crate::domain::refusal::{Refusal, RefusalCode};
+use crate::domain::schema_version::APPLICATIONS;
 use crate::domain::text_validation;
 use crate::domain::text_validation::Email;
 use crate::domain::time::Time;
@@ -174,6 +175,12 @@ async fn come_in(app: &SharedApp, write: &WriteRequest<AcceptBody>) -> Result<Co
             let (person, email, role, disabled) = (person.id, None, None, None);
             let change = Command::ChangePerson { person, display_name, email, role, disabled };
             write.staged.before(change);
+        }
+        if let Some((interview, _)) = only
+            && app.has_schema(APPLICATIONS).await?
+        {
+            let label = ApplicationCommand::LabelSession { session: session.id, interview };
+            write.staged.after([label.into()]);
         }
         return Ok(Command::OpenSession { session });
     };

@@ -165,11 +165,11 @@ fn rows(
     kit_id: Option<&str>,
 ) -> Result<(RatingRows, bool), Fault> {
     let mut found = Vec::new();
-    let hidden = query::applicant_conflicts::hidden_interviews(db, viewer.id)?;
     for interview in rated.iter().copied().take(limit::RATED_INTERVIEWS_MAX) {
-        if hidden.contains(&interview) {
+        if query::position_access::hides_interview(db, interview, viewer.id)? {
             continue;
         }
+        let viewer = &query::position_access::acting_in(db, interview, viewer.clone())?;
         let Some(room) = query::room::load(db, interview)? else { continue };
         let standing = query::scorecard::standing(db, interview)?;
         if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &standing)).is_err() {

@@ -12,8 +12,9 @@ use utoipa::ToSchema;
 use crate::cluster::fresh;
 use crate::domain::appointment::Appointment;
 use crate::domain::command::{Command, CommandOutcome, HiringCommand};
-use crate::domain::id::{InterviewId, PersonId};
+use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::permission::RoomPermission;
+use crate::domain::pipeline::CandidateStatus;
 use crate::domain::refusal::{FieldError, Refusal};
 use crate::domain::text_validation::wrong;
 use crate::http::audit::AuditOrigin;
@@ -197,9 +198,7 @@ pub(crate) async fn schedule(
         unfit.push(wrong("interviewers", "the candidate cannot be their own interviewer"));
     }
     let (of, who) = (position.id, body.candidate);
-    if !app.replica.read(move |db| query::position::has_applicant(db, of, who)).await? {
-        unfit.push(wrong("candidate", "is not a candidate for this position; add them first"));
-    }
+    unfit.extend(check_candidate(&app, viewer.id, of, who).await?);
     unfit.extend(panel::unfit(&app, Some(of), &hosts).await?.map(|why| wrong("interviewers", why)));
     if !unfit.is_empty() {
         return Err(Refusal::fields(unfit).into());
@@ -231,4 +230,23 @@ pub(crate) async fn schedule(
         view(&app, &site, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
     );
     Ok(done.reply(body))
+}
+
+/// Scheduling returns a candidate to the pipeline, so a rejected one needs a decision maker.
+async fn check_candidate(
+    app: &SharedApp,
+    viewer: PersonId,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Option<FieldError>, ApiError> {
+    let read = move |db: &query::Connection| {
+        let Some(application) = query::pipeline::application(db, position, person)? else {
+            return Ok(Some("is not a candidate for this position; add them first"));
+        };
+        let status = application.status_for(viewer).map(|stored| stored.status);
+        let is_final = status == Some(CandidateStatus::Rejected)
+            && !query::position_access::may_decide(db, viewer, Some(position))?;
+        Ok(is_final.then_some("was rejected; ask a decision maker to return them to the pipeline"))
+    };
+    Ok(app.replica.read(read).await?.map(|why| wrong("candidate", why)))
 }

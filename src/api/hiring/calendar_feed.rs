@@ -107,7 +107,7 @@ pub(crate) async fn read(
         let Some(person) = query::appointment::calendar_of(db, id)? else { return Ok(None) };
         let open = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
         let mut ahead = query::appointment::ahead(db, person, after, query::ALL)?;
-        let hidden = query::applicant_conflicts::hidden_interviews(db, person)?;
+        let hidden = query::position_access::hidden_memberships(db, person)?;
         ahead.retain(|(one, ..)| !hidden.contains(&one.appointment.interview));
         Ok(open.then_some(ahead))
     };

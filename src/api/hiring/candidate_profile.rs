@@ -7,70 +7,168 @@ mod page;
 mod responses;
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::{Path, Query, State};
+use serde::Deserialize;
 
+use crate::domain::application::ProfileScope;
 use crate::domain::candidate_profile::CandidateDetailsPatch;
-use crate::domain::command::ProfileCommand;
-use crate::domain::id::PersonId;
+use crate::domain::command::{ApplicationCommand, Command, ProfileCommand};
+use crate::domain::id::{PersonId, PositionId};
 use crate::domain::person::Person;
 use crate::domain::refusal::Refusal;
+use crate::domain::schema_version::APPLICATIONS;
 use crate::http::auth::caller::Caller;
 use crate::http::error::ApiError;
 use crate::http::extract::body::WriteRequest;
 use crate::http::router::reply::Reply;
 use crate::http::state::SharedApp;
+use crate::store::Fault;
 use crate::store::query::Connection;
 use crate::store::query::candidate_access::{self, CandidateAccess, Viewer};
+use crate::store::query::candidate_profile::StoredCv;
 
 use responses::CandidateResponse;
+
+/// Selects one of a candidate's applications.
+#[derive(Clone, Copy, Default, Deserialize)]
+pub(crate) struct ApplicationQuery {
+    position_id: Option<PositionId>,
+}
 
 /// A candidate whom the caller may see.
 struct Visible {
     person: PersonId,
     viewer: Viewer,
     access: CandidateAccess,
+    /// The application that the request names, or else all that the caller may read.
+    scopes: Vec<ProfileScope>,
+    /// The one of these whose CV and details are shown.
+    shown: Option<ProfileScope>,
 }
 
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
+    Query(wanted): Query<ApplicationQuery>,
 ) -> Result<Json<CandidateResponse>, ApiError> {
-    view(&app, caller.person()?, candidate_id(&id)?).await
+    view(&app, caller.person()?, &id, wanted).await
 }
 
 pub(crate) async fn update(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
+    Query(wanted): Query<ApplicationQuery>,
     write: WriteRequest<CandidateDetailsPatch>,
 ) -> Result<Reply<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
-    let person = visible(&app, caller, &id).await?.person;
-    let patch = write.body.validated()?;
-    let done =
-        write.run(&app, async || Ok(ProfileCommand::Update { person, patch }.into())).await?;
-    Ok(done.reply(view(&app, caller, person).await?))
+    let found = managed(&app, caller, &id, wanted).await?;
+    let scope = found.details_scope().ok_or_else(removed)?;
+    let change = ProfileCommand::Update { person: found.person, patch: write.body.validated()? };
+    let done = write.run(&app, async || scoped(&app, &[scope], change).await).await?;
+    Ok(done.reply(view(&app, caller, &id, wanted).await?))
+}
+
+/// The command that makes a change within these scopes, if the schema version has scopes.
+pub(super) async fn scoped(
+    app: &SharedApp,
+    scopes: &[ProfileScope],
+    change: ProfileCommand,
+) -> Result<Command, ApiError> {
+    Ok(match app.has_schema(APPLICATIONS).await? {
+        true => ApplicationCommand::Scoped { scopes: scopes.to_vec(), change }.into(),
+        false => change.into(),
+    })
 }
 
 async fn view(
     app: &SharedApp,
     caller: &Person,
-    person: PersonId,
+    id: &str,
+    wanted: ApplicationQuery,
 ) -> Result<Json<CandidateResponse>, ApiError> {
-    let (of, caller) = (app.clone(), caller.clone());
-    let page = app.replica.read(move |db| page::read(&of, db, &caller, person)).await?;
-    Ok(Json(page.ok_or_else(absent)?))
+    let (of, caller, person) = (app.clone(), caller.clone(), candidate_id(id)?);
+    let read = move |db: &Connection| match Visible::of(db, &caller, person, wanted)? {
+        Some(found) => page::read(&of, db, &caller, &found),
+        None => Ok(None),
+    };
+    Ok(Json(app.replica.read(read).await?.ok_or_else(absent)?))
 }
 
 /// Loads what the caller may see of the candidate in a path. If that is nothing, it is `not_found`.
-async fn visible(app: &SharedApp, caller: &Person, id: &str) -> Result<Visible, ApiError> {
+async fn visible(
+    app: &SharedApp,
+    caller: &Person,
+    id: &str,
+    wanted: ApplicationQuery,
+) -> Result<Visible, ApiError> {
     let (person, caller) = (candidate_id(id)?, caller.clone());
-    let read = move |db: &Connection| {
-        let viewer = Viewer::of(db, &caller)?;
-        let access = candidate_access::of(db, &viewer, person)?;
-        Ok(access.map(|access| Visible { person, viewer, access }))
-    };
+    let read = move |db: &Connection| Visible::of(db, &caller, person, wanted);
     Ok(app.replica.read(read).await?.ok_or_else(absent)?)
+}
+
+/// The same for a change, which a seat on a panel does not allow.
+async fn managed(
+    app: &SharedApp,
+    caller: &Person,
+    id: &str,
+    wanted: ApplicationQuery,
+) -> Result<Visible, ApiError> {
+    let mut found = visible(app, caller, id, wanted).await?;
+    if !found.manages() {
+        return Err(Refusal::denied("only the position's hiring team can do this").into());
+    }
+    found.scopes.retain(|scope| !found.viewer.hides(scope.position()));
+    Ok(found)
+}
+
+impl Visible {
+    fn of(
+        db: &Connection,
+        caller: &Person,
+        person: PersonId,
+        wanted: ApplicationQuery,
+    ) -> Result<Option<Visible>, Fault> {
+        let viewer = Viewer::of(db, caller)?;
+        let Some(access) = candidate_access::of(db, &viewer, person)? else { return Ok(None) };
+        let mut scopes = access.scopes(db, &viewer)?;
+        if let Some(position) = wanted.position_id {
+            scopes.retain(|scope| scope.position() == Some(position));
+            if scopes.is_empty() {
+                return Ok(None);
+            }
+        }
+        // A manager sees an application of their own before one that they only interview for.
+        let mut own = scopes.clone();
+        own.retain(|scope| !viewer.hides(scope.position()));
+        let shown = candidate_access::default_scope(
+            db,
+            person,
+            if own.is_empty() { &scopes } else { &own },
+        )?;
+        Ok(Some(Visible { person, viewer, access, scopes, shown }))
+    }
+
+    /// Whether the caller is on the hiring team of what is shown.
+    fn manages(&self) -> bool {
+        let position = self.shown.and_then(ProfileScope::position);
+        self.access.is_managed_by(&self.viewer) && !self.viewer.hides(position)
+    }
+
+    /// Where the details are stored. An interview has none of its own.
+    fn details_scope(&self) -> Option<ProfileScope> {
+        let shown = self.shown.filter(|_| self.manages())?;
+        Some(shown.position().map_or(ProfileScope::General, ProfileScope::Position))
+    }
+
+    fn cv(&self, db: &Connection) -> Result<Option<StoredCv>, Fault> {
+        candidate_access::cv_in(db, &self.viewer, &self.access, (self.person, self.shown))
+    }
+}
+
+/// The refusal for a change to a former candidate, of whom only the history is left.
+fn removed() -> Refusal {
+    Refusal::conflict("this candidate was removed; add them to a position again first")
 }
 
 fn candidate_id(text: &str) -> Result<PersonId, Refusal> {

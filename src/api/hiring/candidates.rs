@@ -11,8 +11,9 @@ use utoipa::ToSchema;
 use crate::cluster::fresh;
 use crate::documents::uploads;
 use crate::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
+use crate::domain::application::ProfileScope;
 use crate::domain::command::{Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand};
-use crate::domain::id::PersonId;
+use crate::domain::id::{PersonId, PositionId};
 use crate::domain::limit;
 use crate::domain::person::{BY_INTERVIEW, Role};
 use crate::domain::refusal::Refusal;
@@ -25,6 +26,7 @@ use crate::http::state::SharedApp;
 use crate::store::{Fault, query};
 use crate::tables::people::{ColumnField, PeopleList};
 
+use super::candidate_profile::scoped;
 use super::positions::{existing, position_id};
 use crate::api::interviews::room_commands::unexpected_outcome;
 use crate::api::people_list::{self, PeopleListBody};
@@ -110,7 +112,10 @@ pub(crate) async fn add(
             let people = find_or_stage(&app, &write, people.clone()).await?;
             // An ordinary list has one part, and so is imported atomically.
             if let Some(first) = parts.first() {
-                write.staged.after([import_details(first, people.iter().copied().map(Some))?]);
+                let import = import_details(first, people.iter().copied().map(Some))?;
+                write
+                    .staged
+                    .after([scoped(&app, &[ProfileScope::Position(position)], import).await?]);
             }
             Ok(Command::Hire(Box::new(HiringCommand::Enter { position, people })))
         };
@@ -123,7 +128,7 @@ pub(crate) async fn add(
     for part in parts.iter().skip(1) {
         let stored = tokio::time::timeout_at(
             (began + DETAILS_TIME).into(),
-            store_details(&app, &write, part),
+            store_details(&app, &write, position, part),
         );
         if let Some(why) = failure(stored.await.ok()) {
             warnings.push(format!(
@@ -174,18 +179,19 @@ fn parts_with_details(rows: &[ListedCandidate]) -> Vec<&[ListedCandidate]> {
 fn import_details(
     rows: &[ListedCandidate],
     people: impl IntoIterator<Item = Option<PersonId>>,
-) -> Result<Command, Fault> {
+) -> Result<ProfileCommand, Fault> {
     let decode = |(row, person): (&ListedCandidate, Option<PersonId>)| {
         Some(row.details.as_ref()?.decode(person?))
     };
     let profiles = rows.iter().zip(people).filter_map(decode).collect::<Result<_, _>>()?;
-    Ok(ProfileCommand::Import { profiles }.into())
+    Ok(ProfileCommand::Import { profiles })
 }
 
 /// Stores the details of candidates who have been added.
 async fn store_details(
     app: &SharedApp,
     write: &ImportRequest,
+    position: PositionId,
     rows: &[ListedCandidate],
 ) -> Result<(), ApiError> {
     let emails: Vec<String> = rows.iter().map(|row| row.email.clone()).collect();
@@ -193,7 +199,11 @@ async fn store_details(
         let id = |email: &String| Ok(query::person::by_email(db, email)?.map(|(one, _)| one.id));
         emails.iter().map(id).collect::<Result<Vec<_>, Fault>>()
     };
-    write.prepare(app, import_details(rows, app.replica.read(read).await?)?).await.map(drop)
+    let import = import_details(rows, app.replica.read(read).await?)?;
+    write
+        .prepare(app, scoped(app, &[ProfileScope::Position(position)], import).await?)
+        .await
+        .map(drop)
 }
 
 /// Why a part was not stored. `result` is `None` after a timeout.

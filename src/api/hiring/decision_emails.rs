@@ -85,7 +85,7 @@ pub(crate) struct DecisionRecipient {
     /// The time of that decision.
     #[schema(required)]
     decided_at: Option<Time>,
-    /// The emails so far, newest first. Empty while a decision is hidden from the caller.
+    /// The emails so far, newest first. Those that could reveal a hidden decision are left out.
     sent: Vec<SentDecisionEmail>,
 }
 
@@ -193,24 +193,24 @@ fn recipient(
     let Some(person) = query::person::by_id(db, id)?.filter(|_| is_candidate) else {
         return Ok(None);
     };
-    let (mut latest, mut is_blind) = (None, false);
+    let mut latest = None;
     for one in interviews.iter().filter(|one| one.decision.is_some()) {
         let Some(room) = query::room::load(db, one.interview)? else { continue };
         let standing = query::scorecard::standing(db, one.interview)?;
         let visible = decided(db, viewer, &room, &standing)?;
-        is_blind |= visible.len() < query::scorecard::decisions(db, one.interview)?.len();
         let last = visible.last().map(|last| (last.at, last.outcome));
         latest = latest.into_iter().chain(last).max_by_key(|(at, _)| *at);
     }
     if let Some(application) = query::pipeline::application(db, position, id)? {
         let status = application.status_for(viewer.id);
-        is_blind |= status.is_none() && query::applicant_status::of(db, position, id)?.is_some();
         let rejection = status.filter(|stored| stored.status == CandidateStatus::Rejected);
         latest = rejection.map(|stored| (stored.at, HiringDecision::Decline)).or(latest);
     }
     // An email would reveal the decision to a viewer who has yet to rate.
-    let emails =
-        if is_blind { Vec::new() } else { decision_email::to_candidate(db, position, id)? };
+    let blind_since = query::application_history::blind_since(db, (position, id), viewer.id)?;
+    let mut emails = decision_email::to_candidate(db, position, id)?;
+    emails
+        .retain(|one| one.by == Some(viewer.id) || blind_since.is_none_or(|since| one.at < since));
     let mut sent = Vec::new();
     for email in emails {
         let delivery = query::appointment::delivery_by_id(db, email.id)?;

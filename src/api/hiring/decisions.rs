@@ -5,6 +5,7 @@ use axum::extract::{Path, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::domain::application::not_a_decider;
 use crate::domain::command::ScorecardCommand;
 use crate::domain::id::PersonId;
 use crate::domain::limit;
@@ -47,6 +48,8 @@ pub(crate) struct DecisionBody {
 pub(crate) struct DecisionListResponse {
     items: Vec<DecisionResponse>,
     may_decide: bool,
+    /// Whether the caller can decide, if need be with `anyway`.
+    is_decider: bool,
     /// Why the caller cannot decide now. Empty if they can.
     why: String,
 }
@@ -118,8 +121,11 @@ async fn view(app: &SharedApp, sheet: CardAccess) -> Result<Json<DecisionListRes
         let cards = query::scorecard::all(db, interview)?;
         let counted = cards.iter().map(StoredCard::counted);
         let gap = Card::gap(sheet.competencies(), counted, sheet.may(CardPermission::Read).is_ok());
+        let position = query::position_access::position_of(db, interview)?;
+        let is_decider = query::position_access::may_decide(db, sheet.viewer.id, position)?;
         let why = match sheet.may(CardPermission::Decide) {
             Err(refusal) => refusal.detail,
+            Ok(()) if !is_decider => not_a_decider().detail,
             Ok(()) => gap.unwrap_or_default(),
         };
         let item = |one: StoredDecision| DecisionResponse {
@@ -131,7 +137,8 @@ async fn view(app: &SharedApp, sheet: CardAccess) -> Result<Json<DecisionListRes
             at: one.at,
         };
         let items = decisions.into_iter().map(item).collect();
-        Ok(DecisionListResponse { items, may_decide: why.is_empty(), why })
+        let is_decider = is_decider && sheet.may(CardPermission::Decide).is_ok();
+        Ok(DecisionListResponse { items, may_decide: why.is_empty(), is_decider, why })
     };
     Ok(Json(app.replica.read(read).await?))
 }

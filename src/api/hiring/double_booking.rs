@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 use crate::api::interview_context::moment;
 use crate::domain::appointment::is_link;
 use crate::domain::id::{InterviewId, PersonId};
+use crate::domain::interview::MemberRole;
 use crate::domain::position;
 use crate::domain::refusal::Refusal;
 use crate::domain::text_validation::wrong;
@@ -18,7 +19,8 @@ use crate::http::auth::caller::Caller;
 use crate::http::error::ApiError;
 use crate::http::state::SharedApp;
 use crate::store::Fault;
-use crate::store::query::{self, Connection, appointment::double_booking};
+use crate::store::query::appointment::double_booking::{self, Booking};
+use crate::store::query::{self, Connection, position_access};
 
 /// A time that is being considered for an interview.
 #[derive(Deserialize)]
@@ -90,12 +92,12 @@ pub(super) fn find(
     viewer: PersonId,
     mut slot: Slot,
 ) -> Result<Vec<DoubleBooking>, Fault> {
-    let hidden = query::applicant_conflicts::hidden_interviews(db, viewer)?;
     let mut room =
         slot.place.filter(|place| !is_link(place)).map(|name| name.trim().to_lowercase());
     let mut warnings = Vec::new();
     for other in double_booking::during(db, slot.period.0, slot.period.1)? {
-        if Some(other.interview) == slot.interview || hidden.contains(&other.interview) {
+        let is_needed = slot.people.contains(&other.person) || room.is_some();
+        if Some(other.interview) == slot.interview || !is_needed || is_secret(db, viewer, &other)? {
             continue;
         }
         let mut warn = |person_id, name: &str| {
@@ -117,4 +119,16 @@ pub(super) fn find(
         }
     }
     Ok(warnings)
+}
+
+/// Whether a booking would reveal a hidden interview, or that a colleague is a candidate.
+fn is_secret(db: &Connection, viewer: PersonId, booking: &Booking) -> Result<bool, Fault> {
+    let interview = booking.interview;
+    if position_access::hides_interview(db, interview, viewer)? {
+        return Ok(true);
+    }
+    let part = |person| query::person::visit(db, person, interview);
+    Ok(matches!(part(booking.person)?, Some((MemberRole::Candidate, _)))
+        && part(viewer)?.is_none()
+        && !position_access::manages(db, viewer, position_access::position_of(db, interview)?)?)
 }

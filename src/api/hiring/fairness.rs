@@ -3,6 +3,8 @@
 //!
 //! **Invariant:** small groups are never reported, because they could identify a person.
 
+mod sample;
+
 use std::collections::BTreeMap;
 
 use axum::extract::{Query, State};
@@ -12,16 +14,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::domain::candidate_requests::Demographics;
-use crate::domain::id::{PersonId, PositionId};
 use crate::domain::limit;
-use crate::domain::scorecard::HiringDecision;
 use crate::export;
 use crate::http::auth::caller::Caller;
 use crate::http::error::ApiError;
 use crate::http::router::reply::Reply;
 use crate::http::state::SharedApp;
 use crate::stats::{Estimate, SelectionCount};
-use crate::store::query::{self, Connection};
 
 use super::agreement::rounded;
 use super::positions::{existing, position_id};
@@ -29,7 +28,8 @@ use super::positions::{existing, position_id};
 const ABOUT: &str = "Covers candidates who filled in the voluntary form and have a decision. \
      Selected means an offer or advancing to the next round. The ratio is a group's selection \
      rate divided by the highest rate. A ratio below four fifths is a reason to investigate, \
-     not proof: check the interval.";
+     not proof: check the interval. So that a change reveals no one's answers, a position's \
+     figures are updated once five candidates have a new decision.";
 
 /// The position to report on, and the output format.
 #[derive(Deserialize)]
@@ -106,15 +106,14 @@ pub(crate) async fn show(
         None => None,
     };
     let viewer = caller.person()?.id;
-    let read = move |db: &Connection| decided(db, viewer, position);
-    let (people, unknown) = app.replica.read(read).await?;
-    let divisions = [
-        divide("sex", "Sex", &people, |one| Some([one.sex?.label(), ""])),
-        divide("ethnicity", "Ethnicity", &people, |one| Some([one.ethnicity?.label(), ""])),
-        divide("both", "Sex and ethnicity", &people, |one| {
-            Some([one.sex?.label(), one.ethnicity?.label()])
-        }),
-    ];
+    let read =
+        |may_advance| app.replica.read(move |db| sample::of(db, viewer, position, may_advance));
+    let mut sample = read(true).await?;
+    let mut divisions = tables(&sample.people);
+    if divisions.iter().any(|table| !table.rows.is_empty()) && !sample.record(&app, viewer).await? {
+        sample = read(false).await?;
+        divisions = tables(&sample.people);
+    }
     if wanted.format.as_deref() == Some("csv") {
         let headers = [
             (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
@@ -122,39 +121,17 @@ pub(crate) async fn show(
         ];
         return Ok(Reply::unchecked((headers, table(&divisions)).into_response(), false));
     }
-    Ok(Reply::new(view(&divisions, people.len(), unknown)))
+    Ok(Reply::new(view(&divisions, sample.people.len() + sample.held_back, sample.unknown)))
 }
 
-/// Returns the demographics of each candidate with a decision and whether they were selected, and
-/// the number of candidates who gave none.
-fn decided(
-    db: &Connection,
-    viewer: PersonId,
-    position: Option<PositionId>,
-) -> Result<(Vec<(Demographics, bool)>, usize), crate::store::Fault> {
-    let said: BTreeMap<PersonId, Demographics> =
-        query::guest_request::all_demographics(db, position)?;
-    let mut outcomes = query::position::outcomes(db, position)?;
-    // The totals over all positions leave out those that the viewer applies for.
-    let hidden = query::applicant_conflicts::hidden_positions(db, viewer)?;
-    for hidden in hidden.into_iter().filter(|_| position.is_none()) {
-        for outcome in query::position::outcomes(db, Some(hidden))? {
-            if let Some(at) = outcomes.iter().position(|other| *other == outcome) {
-                outcomes.swap_remove(at);
-            }
-        }
-    }
-    let all = outcomes.len();
-    let known: Vec<(Demographics, bool)> = outcomes
-        .into_iter()
-        .filter_map(|(person, outcome)| {
-            let of = said.get(&person)?;
-            let selected = matches!(outcome, HiringDecision::Advance | HiringDecision::Offer);
-            (of.sex.is_some() || of.ethnicity.is_some()).then_some((*of, selected))
-        })
-        .collect();
-    let unknown = all - known.len();
-    Ok((known, unknown))
+fn tables(people: &[(Demographics, bool)]) -> [ImpactTable; 3] {
+    [
+        divide("sex", "Sex", people, |one| Some([one.sex?.label(), ""])),
+        divide("ethnicity", "Ethnicity", people, |one| Some([one.ethnicity?.label(), ""])),
+        divide("both", "Sex and ethnicity", people, |one| {
+            Some([one.sex?.label(), one.ethnicity?.label()])
+        }),
+    ]
 }
 
 fn divide(

@@ -118,7 +118,8 @@ async fn view(
         let ending = ending.map(|(end, days)| end.plus_ms(i64::from(days) * DAY_MS));
         // The retention rule that expires first applies.
         let kept_until = ending.into_iter().chain(closing).min();
-        let asks = position.is_some_and(|one| one.position.asks_demographics);
+        let asks = position.is_some_and(|one| one.position.asks_demographics)
+            && !query::position_access::is_unassigned(db, interview, viewer)?;
         let place = appointed.as_ref();
         Ok(Some(CandidateGuideResponse {
             interview_id: interview,
@@ -284,7 +285,9 @@ async fn form(
             Some(id) => query::position::by_id(db, id)?,
             None => None,
         };
-        let asked = position.is_some_and(|one| one.position.asks_demographics);
+        // Whoever added an unassigned candidate has their link, and could overwrite the answers.
+        let asked = position.is_some_and(|one| one.position.asks_demographics)
+            && !query::position_access::is_unassigned(db, interview, person)?;
         let hidden = asked && query::guest_session::hides_demographics(db, person, guest_session)?;
         let answers = match asked && !hidden {
             true => query::guest_request::demographics(db, person)?,

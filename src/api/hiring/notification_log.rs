@@ -128,15 +128,19 @@ pub(crate) async fn log(
     let (most, before) = (paging.limit()?, paging.cursor()?);
     let unsent = wanted.unsent.as_deref() == Some("true");
     let read = move |db: &query::Connection| {
-        let hidden = match viewer {
-            Some(viewer) => query::applicant_conflicts::hidden_interviews(db, viewer)?,
-            None => Default::default(),
-        };
-        // Hidden rows must not shorten a page. The table's size is bounded, so read it all.
-        let rows = if hidden.is_empty() && !unsent { most + 1 } else { query::ALL };
-        let mut log = query::appointment::log_before(db, before, rows)?;
-        log.retain(|one| !hidden.contains(&one.interview));
-        log.retain(|one| !unsent || can_retry(one));
+        // Rows that are left out must not shorten a page. The table's size is bounded.
+        let (mut log, mut before) = (Vec::new(), before);
+        while log.len() <= most {
+            let rows = query::appointment::log_before(db, before, limit::PAGE_ITEMS_MAX + 1)?;
+            let Some(last) = rows.last() else { break };
+            before = Some(last.id);
+            for one in rows.into_iter().filter(|one| !unsent || can_retry(one)) {
+                let hides = |viewer| query::log_access::hides_delivery(db, &one, viewer);
+                if viewer.map(hides).transpose()? != Some(true) {
+                    log.push(one);
+                }
+            }
+        }
         let next = (log.len() > most).then(|| log[most - 1].id);
         let items = log.into_iter().take(most).map(|one| describe(db, one));
         Ok((items.collect::<Result<Vec<_>, Fault>>()?, next))

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::domain::application::PositionRole;
 use crate::domain::command::ScheduleCommand;
 use crate::domain::id::{PersonId, PositionId};
 use crate::domain::interview::MemberRole;
@@ -82,8 +83,7 @@ pub(super) async fn unfit(
             if !query::person::by_id(db, id)?.as_ref().is_some_and(Person::can_interview) {
                 return Ok(Some(format!("{id} is not an interviewer")));
             }
-            let applied_for = query::applicant_conflicts::hidden_positions(db, id)?;
-            if position.is_some_and(|position| applied_for.contains(&position)) {
+            if query::position_access::role(db, id, position)? == PositionRole::Applicant {
                 return Ok(Some(format!(
                     "{id} is a candidate for this position; choose another interviewer"
                 )));

@@ -1,5 +1,6 @@
 //! Handlers for positions: the kit, the rounds and the candidates' progress.
 
+mod access;
 pub(crate) mod export;
 pub(crate) mod pipeline;
 pub(crate) mod plan;
@@ -14,7 +15,7 @@ use serde::Deserialize;
 use crate::auth::cluster_secrets::hash_token;
 use crate::cluster::fresh;
 use crate::domain::command::{Command, HiringCommand};
-use crate::domain::id::{PersonId, PositionId};
+use crate::domain::id::PositionId;
 use crate::domain::person::Person;
 use crate::domain::refusal::Refusal;
 use crate::http::auth::caller::Caller;
@@ -23,7 +24,6 @@ use crate::http::extract::body::{EmptyBody, WriteRequest};
 use crate::http::extract::pagination::{Page, Paging};
 use crate::http::router::reply::{Created, Reply};
 use crate::http::state::SharedApp;
-use crate::store::Fault;
 use crate::store::query::position::StoredPosition;
 use crate::store::query::{self, Connection};
 
@@ -45,8 +45,8 @@ pub(crate) async fn list(
     let viewer = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<PositionId>()?);
     let read = move |db: &Connection| {
-        // An applicant sees nothing of the position, not even its id as a cursor.
-        let hidden = query::applicant_conflicts::hidden_positions(db, viewer)?;
+        // Nothing of a hidden position shows, not even its id as a cursor.
+        let hidden = query::position_access::hidden_positions(db, viewer)?;
         let mut found = query::position::list(db, before, limit + hidden.len())?;
         found.retain(|stored| !hidden.contains(&stored.position.id));
         found.truncate(limit);
@@ -149,20 +149,16 @@ fn derived(name: &str) -> PositionId {
     PositionId(uuid::Builder::from_custom_bytes(bytes).into_uuid())
 }
 
-fn applies(db: &Connection, position: PositionId, person: PersonId) -> Result<bool, Fault> {
-    Ok(query::applicant_conflicts::hidden_positions(db, person)?.contains(&position))
-}
-
-/// Loads a position. For its own candidates it is `not_found`.
+/// Loads a position. For anyone but its hiring team it is `not_found`.
 pub(super) async fn existing(
     app: &SharedApp,
     viewer: &Person,
     id: PositionId,
 ) -> Result<StoredPosition, ApiError> {
     let viewer = viewer.id;
-    let read = move |db: &Connection| match applies(db, id, viewer)? {
-        true => Ok(None),
-        false => query::position::by_id(db, id),
+    let read = move |db: &Connection| match query::position_access::manages(db, viewer, Some(id))? {
+        true => query::position::by_id(db, id),
+        false => Ok(None),
     };
     Ok(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("position"))?)
 }
@@ -179,7 +175,7 @@ async fn whole(
 ) -> Result<Json<PositionResponse>, ApiError> {
     let stored = existing(app, viewer, id).await?;
     let updates = plan::kit_updates(app, viewer, &stored).await?;
-    let people_for = (wanted.people.as_deref() != Some("false")).then_some(viewer.id);
-    let read = move |db: &Connection| view::whole(db, &stored, updates, people_for);
+    let (viewer, with_people) = (viewer.id, wanted.people.as_deref() != Some("false"));
+    let read = move |db: &Connection| view::whole(db, &stored, updates, viewer, with_people);
     Ok(Json(app.replica.read(read).await?))
 }

@@ -20,8 +20,9 @@ use crate::http::extract::pagination::{Page, Paging};
 use crate::http::state::SharedApp;
 use crate::store::Fault;
 use crate::store::query::hiring_todos::PendingInterview;
-use crate::store::query::{self, Connection};
+use crate::store::query::{self, Connection, position_access};
 
+use super::decisions::decided;
 use crate::api::interview_context::scorecards::names;
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
@@ -97,15 +98,20 @@ fn tasks(
     items_max: usize,
 ) -> Result<Vec<(TaskCursor, TaskResponse)>, Fault> {
     let mut items = Vec::new();
-    let hidden = query::applicant_conflicts::hidden_interviews(db, viewer.id)?;
-    let is_wanted = |place: TaskCursor| Some(place) > after && !hidden.contains(&place.interview);
+    let is_wanted = |place: TaskCursor, listed: usize| {
+        let is_next = Some(place) > after && listed < items_max;
+        Ok::<_, Fault>(
+            is_next && !position_access::hides_interview(db, place.interview, viewer.id)?,
+        )
+    };
+    let is_moot = |interview| query::hiring_todos::is_moot_for(db, interview, Some(viewer.id));
     let ahead = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
     for (one, state, part) in ahead {
         let (id, at) = (one.appointment.interview, one.appointment.starts_at);
         let place = TaskCursor { group: 0, at, interview: id };
-        let fits = is_wanted(place) && items.len() < items_max;
         let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over();
-        if fits && soon && part != MemberRole::Candidate && !query::hiring_todos::is_moot(db, id)? {
+        if soon && part != MemberRole::Candidate && is_wanted(place, items.len())? && !is_moot(id)?
+        {
             let title = query::interview::named(db, id)?;
             items.push((place, task(TaskKind::Interview, (id, &title), at, now, &[])));
         }
@@ -116,14 +122,14 @@ fn tasks(
     for one in query::hiring_todos::pending(db, viewer.id)? {
         let group = if one.rates { 1 } else { 2 };
         let place = TaskCursor { group, at: one.at, interview: one.interview };
-        if is_wanted(place) && items.len() < items_max {
+        if is_wanted(place, items.len())? {
             items.extend(of(db, viewer, &one, now)?.map(|task| (place, task)));
         }
     }
     for one in query::hiring_todos::understaffed(db, viewer.id, now)? {
         let (id, at) = (one.interview, one.at);
         let place = TaskCursor { group: 3, at, interview: id };
-        if is_wanted(place) && items.len() < items_max && !query::hiring_todos::is_moot(db, id)? {
+        if is_wanted(place, items.len())? && !is_moot(id)? {
             let title = query::interview::named(db, id)?;
             let kind = TaskKind::ReplaceInterviewer;
             items.push((place, task(kind, (id, &title), at, now, &one.names)));
@@ -155,7 +161,11 @@ fn of(
     if one.rates && rates && missing.contains(&viewer.id) {
         return Ok(task(TaskKind::Card, &[]));
     }
-    let decided = query::scorecard::decisions(db, one.interview)?.last().map(|last| last.at);
+    let position = position_access::position_of(db, one.interview)?;
+    if !position_access::manages(db, viewer.id, position)? {
+        return Ok(None);
+    }
+    let decided = decided(db, viewer, &room, &standing)?.last().map(|last| last.at);
     let contests = query::guest_request::contests(db, one.interview, None)?;
     let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &standing)).is_ok();
     // A dispute matters if it came after the last decision.
@@ -182,7 +192,8 @@ fn of(
     if !open && missing.is_empty() {
         return Ok(None);
     }
-    Ok(decided.is_none().then(|| task(TaskKind::Decision, &[])).flatten())
+    let decides = decided.is_none() && position_access::may_decide(db, viewer.id, position)?;
+    Ok(decides.then(|| task(TaskKind::Decision, &[])).flatten())
 }
 
 fn task(

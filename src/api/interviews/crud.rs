@@ -114,7 +114,7 @@ pub(crate) async fn list(
     // A guest sees one interview, so all are read: it may come after the first page.
     let most = if caller.visits().is_some() { query::ALL } else { limit };
     let read = move |db: &query::Connection| {
-        let hidden = query::applicant_conflicts::hidden_interviews(db, person)?;
+        let hidden = query::position_access::hidden_memberships(db, person)?;
         let mut summaries = query::interview::of_member(db, person, before, most + hidden.len())?;
         summaries.retain(|summary| !hidden.contains(&summary.id));
         summaries.truncate(most);

@@ -10,6 +10,7 @@ use utoipa::ToSchema;
 
 use crate::auth::cluster_secrets::TokenPurpose;
 use crate::cluster::fresh;
+use crate::domain::application::PositionRole;
 use crate::domain::command::{AuditedAction, Command, CommandOutcome, NewPerson};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::interview::{InterviewKind, MemberRole};
@@ -168,11 +169,8 @@ async fn refuse_applicant(
     person: PersonId,
 ) -> Result<(), ApiError> {
     let read = move |db: &query::Connection| {
-        let appointed = query::appointment::of(db, interview)?;
-        let Some(position) = appointed.and_then(|one| one.appointment.position) else {
-            return Ok(false);
-        };
-        Ok(query::applicant_conflicts::hidden_positions(db, person)?.contains(&position))
+        let position = query::position_access::position_of(db, interview)?;
+        Ok(query::position_access::role(db, person, position)? == PositionRole::Applicant)
     };
     let detail = "this person has a conflict of interest in this position; choose another";
     match app.replica.read(read).await? {

@@ -169,6 +169,14 @@ fn of_hiring(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value
             let about = "`false` leaves out the emails and their guest links";
             vec![("letters", about, json!({"type": "boolean"}))]
         }
+        (_, "/api/v1/candidates/{id}" | "/api/v1/candidates/{id}/cv") => {
+            let about = "The application. Defaults to the oldest open one with a CV or details; \
+                uploading and deleting a CV default to all that the caller manages";
+            let id = json!({"type": "string", "format": "uuid"});
+            let room = ("interview_id", "The CV that this interview shows", id.clone());
+            let room = (method == "GET" && path.ends_with("cv")).then_some(room);
+            [("position_id", about, id)].into_iter().chain(room).collect()
+        }
         ("GET", "/api/v1/double-bookings") => vec![
             ("starts_at", "RFC 3339. Defaults to now", text.clone()),
             ("minutes", "Defaults to 60", number),

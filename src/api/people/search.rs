@@ -97,7 +97,7 @@ fn find(
         found.candidates.push(CandidateMatch {
             id: person.id,
             display_name: person.display_name,
-            email: viewer.manages.then_some(person.email),
+            email: access.is_managed_by(&viewer).then_some(person.email),
             positions: access.applications.into_iter().map(|one| one.title).collect(),
         });
     }

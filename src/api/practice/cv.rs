@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use crate::cluster::fresh;
 use crate::documents;
 use crate::documents::uploads::{self, plain_text, plain_text::PlainText};
-use crate::domain::command::{Command, CommandOutcome};
+use crate::domain::command::{Batch, Command, CommandOutcome};
 use crate::domain::file::NewFile;
 use crate::domain::id::{FileId, PersonId};
 use crate::domain::limit;
@@ -51,7 +51,7 @@ pub(crate) async fn upload(
     let (media_type, documents::ExtractedText { text, pages }) = read(&write.body).await?;
     let command = async || {
         let id = FileId(fresh());
-        send_parts(&app, &write, person, id).await?;
+        send_parts(&app, &write, (person, id), None).await?;
         let file = NewFile {
             id,
             name: name(&write.body.name, media_type),
@@ -136,12 +136,16 @@ pub(crate) async fn download(
 pub(crate) async fn send_parts(
     app: &SharedApp,
     write: &WriteRequest<Upload>,
-    person: PersonId,
-    file: FileId,
+    (person, file): (PersonId, FileId),
+    mut with_first: Option<Command>,
 ) -> Result<(), ApiError> {
     for (number, part) in (0..).zip(write.body.bytes.chunks(limit::FILE_PART_BYTES)) {
         let content = STANDARD.encode(part);
-        write.prepare(app, Command::KeepFilePart { person, file, number, content }).await?;
+        let mut main = Command::KeepFilePart { person, file, number, content };
+        if let Some(more) = with_first.take() {
+            main = Command::Batch(Box::new(Batch { before: Vec::new(), main, after: vec![more] }));
+        }
+        write.prepare(app, main).await?;
     }
     Ok(())
 }

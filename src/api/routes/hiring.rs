@@ -194,7 +194,8 @@ fn position_routes() -> Vec<Route> {
             ManageHiring,
             candidates::remove,
             "Remove a candidate from a position",
-        ),
+        )
+        .in_person(),
         get(
             "/api/v1/positions/{id}/candidates/{person}/record",
             ManageHiring,

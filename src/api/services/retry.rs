@@ -29,12 +29,11 @@ pub(crate) async fn run(
     let delivery: Uuid = id.parse().map_err(|_| Refusal::not_found("delivery"))?;
     let viewer = write.caller.person_id();
     let is_visible = move |db: &query::Connection| {
-        Ok(match (query::outbox::interview_of(db, delivery)?, viewer) {
-            (Some(interview), Some(viewer)) => {
-                !query::applicant_conflicts::hidden_interviews(db, viewer)?.contains(&interview)
-            }
-            (interview, _) => interview.is_some(),
-        })
+        let Some(found) = query::appointment::delivery_by_id(db, delivery)? else {
+            return Ok(false);
+        };
+        let hides = |viewer| query::log_access::hides_delivery(db, &found, viewer);
+        Ok(viewer.map(hides).transpose()? != Some(true))
     };
     let command = async || match app.replica.read(is_visible).await? {
         true => Ok(OutboxCommand::Retry { delivery }.into()),

@@ -17,8 +17,7 @@ impl Command {
                 person.role == Role::Admin || person.password_hash.is_some()
             }
             Command::ChangePerson { role, email: None, .. } => *role == Some(Role::Admin),
-            // Decisions and early access to scorecards must be attributable to a person.
-            Command::Hire(step) => decides_or_looks(step),
+            Command::Hire(step) => is_personal_step(step),
             Command::Recruit(step) => step.is_personal(),
             Command::Access(step) => matches!(**step, AccessCommand::ReissueLink { .. }),
             Command::ChangePerson { .. } // emails with links go to the new address
@@ -80,7 +79,10 @@ impl Command {
     }
 }
 
-fn decides_or_looks(step: &HiringCommand) -> bool {
-    let HiringCommand::Rate { card, .. } = step else { return false };
+/// Decisions, removals and early access to scorecards must be attributable to a person.
+fn is_personal_step(step: &HiringCommand) -> bool {
+    let HiringCommand::Rate { card, .. } = step else {
+        return matches!(step, HiringCommand::Withdraw { .. });
+    };
     matches!(**card, ScorecardCommand::Decide { .. } | ScorecardCommand::Look { .. })
 }

@@ -1,8 +1,10 @@
-//! The hiring commands of schema version 16, by subject.
+//! The hiring commands since schema version 16, by subject.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Command, OutboxCommand, PipelineCommand, ProfileCommand, ScheduleCommand};
+use super::{
+    ApplicationCommand, Command, OutboxCommand, PipelineCommand, ProfileCommand, ScheduleCommand,
+};
 
 /// A command for day-to-day recruiting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,6 +22,8 @@ pub enum RecruitingCommand {
     Kit(super::KitPrecondition),
     /// The import of a transcript.
     Transcript(super::TranscriptImport),
+    /// Applications, and who has access to them.
+    Application(ApplicationCommand),
 }
 
 impl RecruitingCommand {
@@ -29,6 +33,7 @@ impl RecruitingCommand {
             Self::Pipeline(step) => step.is_personal(),
             Self::Schedule(step) => step.is_personal(),
             Self::Outbox(step) => step.is_personal(),
+            Self::Application(step) => step.is_personal(),
             Self::Kit(_) => false,
             Self::Transcript(_) => false,
         }
@@ -40,6 +45,7 @@ impl RecruitingCommand {
             Self::Pipeline(step) => step.is_vital(),
             Self::Schedule(step) => step.is_vital(),
             Self::Outbox(step) => step.is_vital(),
+            Self::Application(step) => step.is_vital(),
             // The change that it guards decides.
             Self::Kit(_) => true,
             Self::Transcript(_) => false,
@@ -68,5 +74,11 @@ impl From<ScheduleCommand> for Command {
 impl From<OutboxCommand> for Command {
     fn from(step: OutboxCommand) -> Command {
         Command::Recruit(Box::new(RecruitingCommand::Outbox(step)))
+    }
+}
+
+impl From<ApplicationCommand> for Command {
+    fn from(step: ApplicationCommand) -> Command {
+        Command::Recruit(Box::new(RecruitingCommand::Application(step)))
     }
 }

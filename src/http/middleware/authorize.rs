@@ -11,7 +11,7 @@ use crate::auth::rate_limiter::RateStatus;
 use crate::domain::rate_policy::RateClass;
 use crate::pool::{ClientNetwork, Requester, RequesterId};
 
-use super::applicant_filter;
+use super::position_filter;
 use super::rate_limit;
 use crate::http::auth::caller::{Caller, GuardConfig, admit, counted_as, identify, open_yet};
 use crate::http::auth::credentials::bearer;
@@ -106,11 +106,9 @@ async fn check(guarded: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResu
             Ok(caller)
         }),
     };
-    let admitted = match admitted.as_ref().ok().and_then(Caller::person_id) {
-        Some(person) => {
-            applicant_filter::check(&guarded.app, person, head.path).await.and(admitted)
-        }
-        None => admitted,
+    let admitted = match admitted {
+        Ok(caller) => position_filter::check(&guarded.app, caller, head.path).await,
+        refused => refused,
     };
     Ok(GuardResult { who, admitted, counted })
 }

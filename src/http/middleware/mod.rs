@@ -1,8 +1,8 @@
 //! Middleware: request ids, timeouts, security headers, authorisation and rate limits.
 
-pub(crate) mod applicant_filter;
 pub(crate) mod authorize;
 pub(crate) mod https_redirect;
+pub(crate) mod position_filter;
 pub(crate) mod rate_limit;
 pub(crate) mod request_context;
 pub(crate) mod timeout;

@@ -9,6 +9,8 @@ use crate::domain::command::RecruitingCommand::Schedule;
 use crate::domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
 use crate::domain::event::EventKind;
 use crate::domain::id::{InterviewId, PersonId, SessionId};
+use crate::domain::interview::MemberRole;
+use crate::domain::room::RoomCommand;
 use crate::store::query;
 use crate::store::state::Applied;
 use crate::telemetry::metrics::ShareLink;
@@ -72,6 +74,11 @@ impl Hub {
             Command::Hire(step) if matches!(**step, HiringCommand::Enter { .. }) => {
                 self.remove_applicants()
             }
+            Command::Act { act, .. }
+                if matches!(**act, RoomCommand::AddMember { part: MemberRole::Candidate, .. }) =>
+            {
+                self.remove_applicants();
+            }
             Command::Share { .. } if !is_again(applied) => {
                 self.metrics().share_link(ShareLink::Made);
             }
@@ -131,15 +138,21 @@ impl Hub {
             AccessCommand::GuestConsent { interview, person, given, .. } => {
                 self.consent(*interview, *person, *given);
             }
-            AccessCommand::ReissueLink { person, .. } => self.end_person(*person, None),
+            AccessCommand::ReissueLink { interview, person, .. } => {
+                self.tell_room(*interview, RoomInput::PersonGone(*person, None));
+            }
             AccessCommand::GuestDemographics { .. } | AccessCommand::DeleteKit { .. } => {}
         }
     }
 
     fn consent(&self, interview: InterviewId, person: PersonId, given: bool) {
+        self.tell_room(interview, RoomInput::Consent(person, given));
+    }
+
+    fn tell_room(&self, interview: InterviewId, input: RoomInput) {
         let door = self.open().get(&interview).cloned();
         if let Some(door) = door {
-            tell(door.inputs, RoomInput::Consent(person, given));
+            tell(door.inputs, input);
         }
     }
 
@@ -150,7 +163,7 @@ impl Hub {
             let replica = self.replica().clone();
             tokio::spawn(async move {
                 match replica
-                    .read(move |db| query::applicant_conflicts::barred_members(db, interview))
+                    .read(move |db| query::position_access::barred_members(db, interview))
                     .await
                 {
                     Ok(members) => {

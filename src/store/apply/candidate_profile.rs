@@ -1,30 +1,50 @@
 //! Applies the commands on candidate profiles: contact details, CVs and comments.
+//!
+//! A candidate with a CV, a comment or a change has a row in `candidate_profile`, which dates them
+//! for retention.
+
+mod comments;
 
 use rusqlite::{Connection, params};
-use uuid::Uuid;
 
+use crate::domain::application::{ProfileScope, held};
 use crate::domain::candidate_profile::{
-    CHANGES_MAX, COMMENTS_MAX, CandidateDetails, ProfileChange, not_correctable,
+    CHANGES_MAX, CandidateDetails, ProfileChange, not_correctable,
 };
 use crate::domain::command::{CommandOutcome, Envelope, ProfileCommand};
 use crate::domain::file::NewFile;
 use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::privacy::DeletionCounts;
 use crate::domain::refusal::Refusal;
-use crate::store::query::{self, candidate_profile::APPLICATION_CV};
+use crate::store::query::candidate_profile::{
+    APPLICATION_CV, as_json, cv_in, details_in, in_scope,
+};
+use crate::store::query::{self, position_access};
 
-use super::{ApplyError, ApplyResult, RoomCache, erase, people, uploaded_files};
+use super::{ApplyResult, erase, people, uploaded_files};
 
+/// One candidate's profile, within the scopes of a command.
+struct Profile<'a> {
+    db: &'a Connection,
+    envelope: &'a Envelope,
+    person: PersonId,
+    scopes: Vec<ProfileScope>,
+    /// Whether the schema version stores scopes.
+    is_scoped: bool,
+}
+
+/// Without `scopes`, a command applies to all applications of its candidate.
 pub(super) fn apply(
     db: &Connection,
-    _rooms: &mut RoomCache,
     envelope: &Envelope,
+    scopes: Option<&[ProfileScope]>,
     step: &ProfileCommand,
 ) -> ApplyResult<CommandOutcome> {
+    let profile = |person: &PersonId| Profile::of(db, envelope, *person, scopes);
     match step {
         ProfileCommand::Import { profiles } => {
             for row in profiles {
-                edit(db, envelope, row.person, |details| details.fill_in(row))?;
+                profile(&row.person)?.edit(|details| details.fill_in(row))?;
             }
         }
         ProfileCommand::Update { person, patch } => {
@@ -32,96 +52,222 @@ pub(super) fn apply(
                 details.update(patch);
                 Ok(())
             };
-            if edit(db, envelope, *person, update)? {
-                record(db, envelope, *person, ProfileChange::Details)?;
+            let profile = profile(person)?;
+            if profile.edit(update)? {
+                profile.record(ProfileChange::Details)?;
             }
         }
         ProfileCommand::Correct { person, name, email } => {
             check_correction(db, envelope, *person)?;
+            let profile = Profile::of(db, envelope, *person, Some(&[ProfileScope::General]))?;
             for (changes, kind) in [(name, ProfileChange::Name), (email, ProfileChange::Email)] {
                 if *changes {
-                    record(db, envelope, *person, kind)?;
+                    profile.record(kind)?;
                 }
             }
         }
         ProfileCommand::SetCv { person, file, text, interview } => {
-            set_cv(db, envelope, *person, (file, text), *interview)?;
+            profile(person)?.set_cv(file, text, *interview)?;
         }
         ProfileCommand::DeleteCv { person } => {
-            if !delete_cv(db, *person)? {
+            let profile = profile(person)?;
+            if !profile.delete_cv()? {
                 return Err(Refusal::not_found("CV").into());
             }
-            record(db, envelope, *person, ProfileChange::CvDeleted)?;
+            profile.record(ProfileChange::CvDeleted)?;
         }
         ProfileCommand::AddComment { comment, person, position, text } => {
-            add_comment(db, envelope, *comment, (*person, *position), text)?;
+            let scope = position.map_or(ProfileScope::General, ProfileScope::Position);
+            Profile::of(db, envelope, *person, Some(&[scope]))?.touch()?;
+            let about = (*person, *position, scopes.unwrap_or_default());
+            comments::add(db, (author(envelope)?, envelope.at), *comment, about, text)?;
         }
-        ProfileCommand::DeleteComment { comment, person } => delete_comment(db, *comment, *person)?,
+        ProfileCommand::DeleteComment { comment, person } => {
+            comments::delete(db, *comment, *person)?;
+        }
     }
     Ok(CommandOutcome::Done)
 }
 
-/// Changes a candidate's details, and returns whether they differ afterwards.
-fn edit(
+/// Moves what managers stored about a candidate without an application into their first one.
+pub(super) fn adopt_general(
     db: &Connection,
-    envelope: &Envelope,
     person: PersonId,
-    change: impl FnOnce(&mut CandidateDetails) -> Result<(), Refusal>,
-) -> ApplyResult<bool> {
-    let before = query::candidate_profile::details(db, person)?;
-    let mut details = before.clone();
-    change(&mut details)?;
-    if details == before {
-        return Ok(false);
-    }
-    touch(db, envelope, person)?;
-    db.prepare_cached(
-        "UPDATE candidate_profile SET phone = ?2, source = ?3, location = ?4, links = ?5, other = ?6
-         WHERE person = ?1",
-    )?
-    .execute(params![
-        person.to_string(),
-        details.phone,
-        details.source,
-        details.location,
-        serde_json::to_string(&details.links)?,
-        serde_json::to_string(&details.other)?
-    ])?;
-    Ok(true)
-}
-
-/// Creates the profile if there is none, and restarts its retention period.
-fn touch(db: &Connection, envelope: &Envelope, person: PersonId) -> ApplyResult<()> {
-    people::existing(db, person)?;
-    db.prepare_cached(
-        "INSERT INTO candidate_profile (person, updated_at) VALUES (?1, ?2)
-         ON CONFLICT (person) DO UPDATE SET updated_at = excluded.updated_at",
-    )?
-    .execute(params![person.to_string(), envelope.at.0])?;
-    Ok(())
-}
-
-/// Adds a change to the timeline.
-fn record(
-    db: &Connection,
-    envelope: &Envelope,
-    person: PersonId,
-    kind: ProfileChange,
+    position: PositionId,
 ) -> ApplyResult<()> {
-    touch(db, envelope, person)?;
-    let (id, by) = (person.to_string(), envelope.by.map(|by| by.to_string()));
-    let number: i64 = db
-        .prepare_cached(
-            "SELECT coalesce(max(number), 0) + 1 FROM candidate_change WHERE person = ?1",
-        )?
-        .query_row([&id], |row| row.get(0))?;
-    db.prepare_cached(
-        "INSERT INTO candidate_change (person, number, kind, by, at) VALUES (?1, ?2, ?3, ?4, ?5)",
-    )?
-    .execute(params![id, number, kind.as_str(), by, envelope.at.0])?;
-    db.prepare_cached("DELETE FROM candidate_change WHERE person = ?1 AND number <= ?2")?
-        .execute(params![id, number - CHANGES_MAX as i64])?;
+    if position_access::known(db)? {
+        for table in ["candidate_profile", "candidate_cv"] {
+            let sql =
+                format!("UPDATE OR IGNORE {table} SET scope = ?2 WHERE person = ?1 AND scope = ''");
+            db.prepare_cached(&sql)?.execute([person.to_string(), position.to_string()])?;
+        }
+    }
     Ok(())
+}
+
+impl<'a> Profile<'a> {
+    fn of(
+        db: &'a Connection,
+        envelope: &'a Envelope,
+        person: PersonId,
+        scopes: Option<&[ProfileScope]>,
+    ) -> ApplyResult<Profile<'a>> {
+        let is_scoped = position_access::known(db)?;
+        let mut scopes = match scopes {
+            Some(scopes) => scopes.to_vec(),
+            None if is_scoped => query::application_history::positions(db, person)?
+                .into_iter()
+                .map(|(position, _)| ProfileScope::Position(position))
+                .collect(),
+            None => Vec::new(),
+        };
+        if scopes.is_empty() {
+            scopes.push(ProfileScope::General);
+        }
+        Ok(Profile { db, envelope, person, scopes, is_scoped })
+    }
+
+    /// Changes the details, and returns whether they differ afterwards.
+    fn edit(
+        &self,
+        change: impl Fn(&mut CandidateDetails) -> Result<(), Refusal>,
+    ) -> ApplyResult<bool> {
+        let (db, mut differ) = (self.db, false);
+        for scope in &self.scopes {
+            let before = details_in(db, self.person, Some(*scope))?;
+            let mut details = before.clone();
+            change(&mut details)?;
+            if details == before {
+                continue;
+            }
+            // Older nodes allow it, and all nodes must decide alike.
+            if self.is_scoped
+                && !details.keeps(&before)
+                && query::privacy::is_held(db, self.person)?
+            {
+                return Err(held("profile", "overwritten or cleared").into());
+            }
+            differ = true;
+            self.touch()?;
+            db.prepare_cached(&format!(
+                "UPDATE candidate_profile
+                 SET phone = ?3, source = ?4, location = ?5, links = ?6, other = ?7
+                 WHERE person = ?1 AND {}",
+                in_scope(db)?
+            ))?
+            .execute(params![
+                self.person.to_string(),
+                scope.to_string(),
+                details.phone,
+                details.source,
+                details.location,
+                serde_json::to_string(&details.links)?,
+                serde_json::to_string(&details.other)?
+            ])?;
+        }
+        Ok(differ)
+    }
+
+    /// Creates the profile if there is none, and restarts its retention period.
+    fn touch(&self) -> ApplyResult<()> {
+        people::existing(self.db, self.person)?;
+        let row = match self.is_scoped {
+            true => "(person, scope, updated_at) VALUES (?1, ?2, ?3)",
+            false => "(person, updated_at) VALUES (?1, ?3)",
+        };
+        let mut upsert = self.db.prepare_cached(&format!(
+            "INSERT INTO candidate_profile {row} ON CONFLICT DO UPDATE SET updated_at = ?3"
+        ))?;
+        for scope in &self.scopes {
+            upsert.execute(params![
+                self.person.to_string(),
+                scope.to_string(),
+                self.envelope.at.0
+            ])?;
+        }
+        Ok(())
+    }
+
+    /// Adds a change to the timeline.
+    fn record(&self, kind: ProfileChange) -> ApplyResult<()> {
+        self.touch()?;
+        let (db, id) = (self.db, self.person.to_string());
+        let by = self.envelope.by.map(|by| by.to_string());
+        let number: i64 = db
+            .prepare_cached(
+                "SELECT coalesce(max(number), 0) + 1 FROM candidate_change WHERE person = ?1",
+            )?
+            .query_row([&id], |row| row.get(0))?;
+        db.prepare_cached(
+            "INSERT INTO candidate_change (person, number, kind, by, at)
+             VALUES (?1, ?2, ?3, ?4, ?5)",
+        )?
+        .execute(params![id, number, kind.as_str(), by, self.envelope.at.0])?;
+        if self.is_scoped && !matches!(kind, ProfileChange::Name | ProfileChange::Email) {
+            let label = "UPDATE candidate_change SET scopes = ?3 WHERE person = ?1 AND number = ?2";
+            db.prepare_cached(label)?.execute(params![id, number, as_json(&self.scopes)?])?;
+        }
+        // Changes in one scope must not push out those in another, nor any under a legal hold.
+        let excess = match self.is_scoped {
+            true if query::privacy::is_held(db, self.person)? => return Ok(()),
+            true => {
+                "number IN (SELECT number FROM candidate_change WHERE person = ?1 AND scopes IS
+                     (SELECT scopes FROM candidate_change WHERE person = ?1 AND number = ?2)
+                     ORDER BY number DESC LIMIT -1 OFFSET ?3)"
+            }
+            false => "number <= ?2 - ?3",
+        };
+        db.prepare_cached(&format!("DELETE FROM candidate_change WHERE person = ?1 AND {excess}"))?
+            .execute(params![id, number, CHANGES_MAX as i64])?;
+        Ok(())
+    }
+
+    fn set_cv(
+        &self,
+        file: &NewFile,
+        text: &str,
+        interview: Option<InterviewId>,
+    ) -> ApplyResult<()> {
+        let (by, at) = (author(self.envelope)?, self.envelope.at);
+        self.record(ProfileChange::CvUploaded)?;
+        self.delete_cv()?;
+        uploaded_files::complete(self.db, at, by, (self.person, APPLICATION_CV), file)?;
+        let row = match self.is_scoped {
+            true => "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
+            false => "VALUES (?1, ?4, ?5, ?6, ?7)",
+        };
+        for scope in &self.scopes {
+            self.db.prepare_cached(&format!("INSERT INTO candidate_cv {row}"))?.execute(
+                params![
+                    self.person.to_string(),
+                    scope.to_string(),
+                    file.id.to_string(),
+                    by.to_string(),
+                    interview.map(|id| id.to_string()),
+                    at.0,
+                    text
+                ],
+            )?;
+        }
+        Ok(())
+    }
+
+    /// Deletes the CV, and returns whether there was one.
+    fn delete_cv(&self) -> ApplyResult<bool> {
+        let mut found = false;
+        for scope in &self.scopes {
+            if cv_in(self.db, self.person, Some(*scope))?.is_none() {
+                continue;
+            }
+            if query::privacy::is_held(self.db, self.person)? {
+                return Err(held("CV", "replaced or deleted").into());
+            }
+            let (scope, counts) = (scope.to_string(), &mut DeletionCounts::new());
+            erase::profiles::cv(self.db, self.person, Some(&scope), counts)?;
+            found = true;
+        }
+        Ok(found)
+    }
 }
 
 fn check_correction(db: &Connection, envelope: &Envelope, person: PersonId) -> ApplyResult<()> {
@@ -133,90 +279,6 @@ fn check_correction(db: &Connection, envelope: &Envelope, person: PersonId) -> A
     }
 }
 
-fn set_cv(
-    db: &Connection,
-    envelope: &Envelope,
-    person: PersonId,
-    (file, text): (&NewFile, &str),
-    interview: Option<InterviewId>,
-) -> ApplyResult<()> {
-    let by = author(envelope)?;
-    record(db, envelope, person, ProfileChange::CvUploaded)?;
-    delete_cv(db, person)?;
-    uploaded_files::complete(db, envelope.at, by, (person, APPLICATION_CV), file)?;
-    db.prepare_cached(
-        "INSERT INTO candidate_cv (person, by, interview, at, text) VALUES (?1, ?2, ?3, ?4, ?5)",
-    )?
-    .execute(params![
-        person.to_string(),
-        by.to_string(),
-        interview.map(|id| id.to_string()),
-        envelope.at.0,
-        text
-    ])?;
-    Ok(())
-}
-
-/// Deletes the CV, and returns whether there was one.
-fn delete_cv(db: &Connection, person: PersonId) -> ApplyResult<bool> {
-    if query::uploaded_file::of(db, person, APPLICATION_CV)?.is_none() {
-        return Ok(false);
-    }
-    if query::privacy::is_held(db, person)? {
-        return Err(held("CV"));
-    }
-    erase::application_cv(db, person, &mut DeletionCounts::new())?;
-    Ok(true)
-}
-
-fn add_comment(
-    db: &Connection,
-    envelope: &Envelope,
-    comment: Uuid,
-    (person, position): (PersonId, Option<PositionId>),
-    text: &str,
-) -> ApplyResult<()> {
-    let count = "SELECT count(*) FROM candidate_comment WHERE person = ?1";
-    let stored: u32 = db.query_row(count, [person.to_string()], |row| row.get(0))?;
-    if stored as usize >= COMMENTS_MAX {
-        let detail = format!("a candidate has at most {COMMENTS_MAX} comments; delete one first");
-        return Err(Refusal::conflict(detail).into());
-    }
-    touch(db, envelope, person)?;
-    db.prepare_cached(
-        "INSERT INTO candidate_comment (id, person, position, by, at, text)
-         VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-    )?
-    .execute(params![
-        comment.to_string(),
-        person.to_string(),
-        position.map(|id| id.to_string()),
-        author(envelope)?.to_string(),
-        envelope.at.0,
-        text
-    ])?;
-    Ok(())
-}
-
-fn delete_comment(db: &Connection, comment: Uuid, person: PersonId) -> ApplyResult<()> {
-    if query::candidate_retention::is_comment_held(db, comment)? {
-        return Err(held("comment"));
-    }
-    let sql = "DELETE FROM candidate_comment WHERE id = ?1 AND person = ?2";
-    match db.execute(sql, [comment.to_string(), person.to_string()])? {
-        0 => Err(Refusal::not_found("comment").into()),
-        _ => Ok(()),
-    }
-}
-
 fn author(envelope: &Envelope) -> Result<PersonId, Refusal> {
     envelope.by.ok_or_else(|| Refusal::denied("only a signed-in person can do this"))
-}
-
-fn held(what: &str) -> ApplyError {
-    let detail = format!(
-        "a legal hold covers this {what}, so it cannot be replaced or deleted until an admin \
-         releases the hold"
-    );
-    Refusal::conflict(detail).about("legal_hold").into()
 }

@@ -56,8 +56,10 @@ pub(super) fn turn_back(
             db.execute(&format!("UPDATE {table} SET at = ?1 WHERE at > ?1"), [to.0])?;
         }
     }
-    if erase::has(db, "applicant_status")? {
-        db.execute("UPDATE applicant_status SET at = ?1 WHERE at > ?1", [to.0])?;
+    for table in ["applicant_status", "application_event", "fairness_cutoff"] {
+        if erase::has(db, table)? {
+            db.execute(&format!("UPDATE {table} SET at = ?1 WHERE at > ?1"), [to.0])?;
+        }
     }
     super::schedule::rewind(db, to)?;
     // Expiries without a start time are capped at the longest lifetime from now.

@@ -137,7 +137,8 @@ fn recruiting(
         RecruitingCommand::Transcript(import) => {
             return super::transcript_import::apply(db, rooms, envelope, import);
         }
-        RecruitingCommand::Profile(step) => candidate_profile::apply(db, rooms, envelope, step),
+        RecruitingCommand::Profile(step) => candidate_profile::apply(db, envelope, None, step),
+        RecruitingCommand::Application(step) => super::applications::apply(db, envelope, step),
         RecruitingCommand::Pipeline(step) => pipeline::apply(db, rooms, envelope, step),
         RecruitingCommand::Schedule(step) => schedule::apply(db, rooms, envelope, step),
         RecruitingCommand::Outbox(step) => outbox::apply(db, rooms, envelope, step),

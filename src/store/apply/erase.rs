@@ -8,6 +8,7 @@
 //! (`backup::shelf`).
 
 pub(crate) mod anonymise;
+pub(super) mod profiles;
 
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -52,7 +53,10 @@ const OF_INTERVIEW: [&str; 25] = [
 ];
 
 /// Tables with rows of exactly one person, and the column that names them.
-const OF_PERSON: [(&str, &str); 28] = [
+const OF_PERSON: [(&str, &str); 31] = [
+    ("application_event", "person"),
+    ("position_team", "person"),
+    ("fairness_cutoff", "person"),
     ("candidate_comment", "by"),
     ("invitation", "person"),
     ("scorecard_reminder", "person"),
@@ -83,10 +87,6 @@ const OF_PERSON: [(&str, &str); 28] = [
     ("imported_person", "person"),
 ];
 
-/// Tables with the profile of the candidate in their column `person`.
-const OF_CANDIDATE: [&str; 4] =
-    ["candidate_change", "candidate_comment", "candidate_cv", "candidate_profile"];
-
 /// Deletes a person and all their data; does nothing if they do not exist. Without `at`, as in a
 /// backup, the removal time of an external identity is that of its latest token.
 pub(in crate::store) fn person(
@@ -106,12 +106,16 @@ pub(in crate::store) fn person(
     }
     words_elsewhere(db, &id, &mut counts)?;
     files(db, &id, &mut counts)?;
-    candidate_profile(db, person, &mut counts)?;
+    profiles::whole(db, person, &mut counts)?;
+    profiles::unfinished_uploads(db, &id, at.is_none())?;
     note_removal(db, &id, at)?;
     probably_theirs(db, &id, &mut counts)?;
     // Older nodes delete these records, and all nodes must agree. A backup has no peers.
     if has(db, "scorecard")? && (at.is_none() || query::schema_version::current(db)? >= ACCESS) {
         anonymise::keep_records(db, &id)?;
+    }
+    if has(db, "decision_email")? && (at.is_none() || has(db, "application_event")?) {
+        anonymise::redact_mentions(db, person)?;
     }
     for (table, column) in OF_PERSON {
         delete(db, table, column, &id, &mut counts)?;
@@ -149,44 +153,6 @@ pub(in crate::store) fn context(
     files(db, &id, counts)?;
     delete(db, "career", "person", &id, counts)?;
     delete(db, "context", "person", &id, counts)
-}
-
-/// Deletes a candidate's details, their CV for applications and the comments on them.
-pub(super) fn candidate_profile(
-    db: &Connection,
-    person: PersonId,
-    counts: &mut DeletionCounts,
-) -> Result<(), Fault> {
-    application_cv(db, person, counts)?;
-    let id = person.to_string();
-    OF_CANDIDATE.into_iter().try_for_each(|table| delete(db, table, "person", &id, counts))
-}
-
-/// Deletes the CV of a candidate's applications, as text and as a file.
-pub(super) fn application_cv(
-    db: &Connection,
-    person: PersonId,
-    counts: &mut DeletionCounts,
-) -> Result<(), Fault> {
-    if !has(db, "candidate_cv")? {
-        return Ok(());
-    }
-    let id = person.to_string();
-    let of_cv = "FROM file WHERE owner = ?1 AND purpose = ?2";
-    let parts = format!("DELETE FROM file_part WHERE file IN (SELECT id {of_cv})");
-    db.prepare_cached(&parts)?.execute([&*id, APPLICATION_CV])?;
-    let file = format!("DELETE {of_cv}");
-    note(counts, "file", db.prepare_cached(&file)?.execute([&*id, APPLICATION_CV])?);
-    delete(db, "candidate_cv", "person", &id, counts)
-}
-
-/// Deletes the comments that are about a position.
-pub(super) fn position_comments(
-    db: &Connection,
-    position: &str,
-    counts: &mut DeletionCounts,
-) -> Result<(), Fault> {
-    delete(db, "candidate_comment", "position", position, counts)
 }
 
 /// Interviews about this person alone: their practices, and live ones with no other candidate.
@@ -395,7 +361,7 @@ mod tests {
         schema::migrate(&mut db, schema::STATE).unwrap();
         let mut known: BTreeSet<&str> = OF_INTERVIEW.into_iter().chain(BY_NAME).collect();
         known.extend(OF_PERSON.map(|(table, _)| table));
-        known.extend(OF_CANDIDATE);
+        known.extend(profiles::TABLES);
         let referring: Vec<(String, String)> = db
             .prepare(
                 "SELECT DISTINCT t.name, f.\"table\" FROM sqlite_schema AS t,

@@ -2,17 +2,21 @@
 
 use rusqlite::{Connection, params};
 
+use crate::domain::application::ApplicationEventKind::{Added, Removed};
+use crate::domain::application::held;
 use crate::domain::appointment::Appointment;
 use crate::domain::command::{CommandOutcome, Delivery, Envelope, HiringCommand};
 use crate::domain::id::{InterviewId, PersonId, PositionId};
+use crate::domain::interview::MemberRole;
 use crate::domain::limit;
 use crate::domain::position::{PinnedKit, Position};
 use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::{ACCESS, RECRUITING};
+use crate::domain::schema_version::ACCESS;
 use crate::domain::time::Time;
 
 use super::super::query::{self, privacy::NOBODY};
-use super::{ApplyResult, RoomCache, guests, people, pipeline_index, scorecards};
+use super::{ApplyResult, RoomCache, application_history, candidate_profile};
+use super::{guests, people, pipeline_index, scorecards};
 use crate::store::audit;
 
 pub(super) fn apply(
@@ -30,12 +34,13 @@ pub(super) fn apply(
         HiringCommand::Visit { interview, word } => guests::apply(db, envelope, *interview, word)?,
         HiringCommand::Keep { position, kit } => keep(db, envelope, position, kit.as_ref())?,
         HiringCommand::Close { position } => close(db, envelope, *position)?,
-        HiringCommand::Enter { position, people } => return enter(db, *position, people, at),
+        HiringCommand::Enter { position, people } => return enter(db, envelope, *position, people),
         HiringCommand::Withdraw { position, person } => withdraw(db, envelope, *position, *person)?,
         HiringCommand::Appoint { appointment, tell } => {
             // Cached rooms hold the scheduled time.
             rooms.forget();
             appoint(db, appointment, at)?;
+            reinstate(db, envelope, appointment)?;
             send(db, tell, at)?;
         }
         HiringCommand::DraftKit { id, body } => draft_kit(db, envelope, id, body)?,
@@ -156,9 +161,9 @@ fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyRes
 
 fn enter(
     db: &Connection,
+    envelope: &Envelope,
     position: PositionId,
     people: &[PersonId],
-    at: Time,
 ) -> ApplyResult<CommandOutcome> {
     if let Some(refusal) = query::quota_checks::of_position(db, position, people)? {
         return Err(refusal.into());
@@ -166,11 +171,16 @@ fn enter(
     let mut added = 0;
     for person in people {
         people::existing(db, *person)?;
-        added += db
+        let inserted = db
             .prepare_cached(
                 "INSERT OR IGNORE INTO applicant (position, person, at) VALUES (?1, ?2, ?3)",
             )?
-            .execute(params![position.to_string(), person.to_string(), at.0])?;
+            .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
+        if inserted > 0 {
+            added += 1;
+            application_history::record(db, envelope, (position, *person), Added, "")?;
+            candidate_profile::adopt_general(db, *person, position)?;
+        }
     }
     Ok(CommandOutcome::Entered { added: added as u64, known: (people.len() - added) as u64 })
 }
@@ -187,7 +197,13 @@ fn withdraw(
     if gone == 0 {
         return Err(Refusal::not_found("candidate").into());
     }
-    // The deleted row was the only record of the application, which a legal hold may need.
+    // Older nodes allow it, and all nodes must decide alike.
+    if query::position_access::known(db)? && query::privacy::is_held(db, person)? {
+        return Err(held("candidate", "removed").into());
+    }
+    application_history::check_decider(db, envelope, Some(position))?;
+    application_history::check_space(db, (position, person))?;
+    application_history::record(db, envelope, (position, person), Removed, "")?;
     if query::schema_version::current(db)? >= ACCESS {
         audit::record(db, envelope, "candidate.remove", &format!("{person} from {position}"))?;
     }
@@ -222,18 +238,18 @@ fn appoint(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<
     ])?;
     db.prepare_cached("UPDATE interview SET scheduled_at = ?2, state = 'scheduled' WHERE id = ?1")?
         .execute(params![id, appointment.starts_at.0])?;
-    reinstate(db, appointment)
+    Ok(())
 }
 
-/// Clears the status of an appointment's candidate: scheduling returns them to the pipeline.
-fn reinstate(db: &Connection, appointment: &Appointment) -> ApplyResult<()> {
+fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) -> ApplyResult<()> {
     let Some(position) = appointment.position else { return Ok(()) };
-    if query::schema_version::current(db)? >= RECRUITING {
-        db.prepare_cached(
-            "DELETE FROM applicant_status WHERE position = ?1
-             AND person IN (SELECT person FROM interview_candidate WHERE interview = ?2)",
-        )?
-        .execute([position.to_string(), appointment.interview.to_string()])?;
+    let members = query::room::load(db, appointment.interview)?.map(|room| room.members);
+    for (person, part) in members.unwrap_or_default() {
+        let is_unassigned =
+            query::position_access::is_unassigned(db, appointment.interview, person)?;
+        if part == MemberRole::Candidate && !is_unassigned {
+            application_history::reinstate(db, envelope, (position, person))?;
+        }
     }
     Ok(())
 }

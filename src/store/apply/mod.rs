@@ -8,6 +8,8 @@
 //! **Invariant:** the idempotency record is written in the same transaction as the effect.
 
 mod access_policies;
+mod application_history;
+mod applications;
 mod calibrations;
 mod candidate_profile;
 mod clock_rewind;

@@ -339,12 +339,18 @@ pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<
 /// Enforces the session limit: deletes revoked sessions first, then the least recently used. API
 /// tokens have their own limit.
 fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
-    db.prepare_cached(
+    // Opening one guest link many times must not end the session of another.
+    let turn = match query::position_access::known(db)? {
+        true => "row_number() OVER (PARTITION BY interview ORDER BY expires_at DESC, id DESC),",
+        false => "",
+    };
+    db.prepare_cached(&format!(
         "DELETE FROM session WHERE id IN (
              SELECT s.id FROM session AS s WHERE s.person = ?1 AND s.id <> ?2
              AND NOT EXISTS (SELECT 1 FROM api_token AS t WHERE t.session = s.id)
-             ORDER BY s.revoked_at IS NOT NULL, s.expires_at DESC, s.id DESC LIMIT -1 OFFSET ?3)",
-    )?
+             ORDER BY s.revoked_at IS NOT NULL, {turn} s.expires_at DESC, s.id DESC
+             LIMIT -1 OFFSET ?3)"
+    ))?
     .execute(params![
         new.person.to_string(),
         new.id.to_string(),

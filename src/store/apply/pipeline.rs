@@ -11,7 +11,7 @@ use crate::domain::position::PinnedKit;
 use crate::domain::refusal::Refusal;
 use crate::store::{audit, query};
 
-use super::{ApplyResult, RoomCache, hiring, pipeline_index};
+use super::{ApplyResult, RoomCache, application_history, hiring, pipeline_index};
 
 pub(super) fn apply(
     db: &Connection,
@@ -44,6 +44,9 @@ fn set_status(
     if !query::position::has_applicant(db, position, person)? {
         let detail = format!("{person} is not a candidate for this position; reload the list");
         return Err(Refusal::field("people", detail).into());
+    }
+    if !application_history::change_status(db, envelope, (position, person), (status, reason))? {
+        return Ok(());
     }
     let key = [person.to_string(), position.to_string()];
     db.prepare_cached("DELETE FROM applicant_status WHERE person = ?1 AND position = ?2")?

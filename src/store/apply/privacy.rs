@@ -18,7 +18,7 @@ use super::super::query;
 use super::room_cache::RoomCache;
 use super::{ApplyResult, erase, job_ads, legacy_import, no_place, people};
 use crate::store::audit;
-use position_retention as privacy_position_retention;
+use crate::store::query::candidate_retention::{self, ProfilesDue};
 
 pub(super) fn apply(
     db: &Connection,
@@ -181,27 +181,49 @@ fn expire(
     let mut counts = DeletionCounts::new();
     let due = query::privacy::due(db, envelope.at, usize::MAX)?;
     for interview in interviews.iter().filter(|id| due.interviews.contains(id)) {
+        let guests = position_retention::guests_of(db, &interview.to_string())?;
         erase::interview_rows(db, &interview.to_string(), &mut counts)?;
+        for guest in guests {
+            position_retention::erase_if_unused(db, envelope.at, receipt, guest)?;
+        }
     }
     for person in contexts.iter().filter(|id| due.contexts.contains(id)) {
         erase::context(db, *person, &mut counts)?;
     }
     for position in positions.iter().filter(|id| due.positions.contains(id)) {
-        privacy_position_retention::expire(db, envelope.at, receipt, *position, &mut counts)?;
+        position_retention::expire(db, envelope.at, receipt, *position, &mut counts)?;
     }
     legacy_import::expire(db, &due.imported, &mut counts)?;
     job_ads::expire(db, &due.job_ads, &mut counts)?;
-    for person in due.profiles.cvs {
-        erase::application_cv(db, person, &mut counts)?;
-    }
-    for person in due.profiles.unused {
-        erase::candidate_profile(db, person, &mut counts)?;
-    }
+    expire_profiles(db, envelope.at, due.profiles, &mut counts)?;
     if counts.is_empty() {
         return Err(Refusal::conflict("none of this is due for deletion any more").into());
     }
     audit::record(db, envelope, "retention.expire", &receipt.to_string())?;
     receipt_of(db, envelope.at, receipt, None, counts)
+}
+
+fn expire_profiles(
+    db: &Connection,
+    at: Time,
+    due: ProfilesDue,
+    counts: &mut DeletionCounts,
+) -> ApplyResult<()> {
+    let rules = query::privacy::retention(db)?;
+    for rule in rules.iter().filter(|rule| rule.kind == privacy::RetentionKind::Cv) {
+        for person in &due.cvs {
+            for scope in candidate_retention::old_cv_scopes(db, *person, (at, rule.days))? {
+                erase::profiles::cv(db, *person, scope.as_deref(), counts)?;
+            }
+        }
+    }
+    for person in due.unused {
+        erase::profiles::whole(db, person, counts)?;
+    }
+    for (person, scope) in candidate_retention::orphans(db, at)? {
+        erase::profiles::scope(db, person, &scope, counts)?;
+    }
+    Ok(())
 }
 
 pub(super) fn receipt_of(

@@ -14,7 +14,7 @@ use crate::domain::schema_version::RECRUITING;
 
 use super::super::query;
 use super::Applied;
-use super::{ApplyResult, RoomCache, content_checks, interviews, scorecards};
+use super::{ApplyResult, RoomCache, application_history, content_checks, interviews, scorecards};
 use crate::store::audit;
 
 /// Applies a room command. All checks run before any write, because it may have no savepoint.
@@ -58,6 +58,9 @@ pub(super) fn act(
         }
         _ => {}
     }
+    if let Some((application, kind)) = application_history::of_member_change(db, &room, act)? {
+        application_history::record(db, envelope, application, kind, "")?;
+    }
     let (room, events) = write(db, room, envelope, happenings)?;
     write_besides(db, envelope, interview, act, events.first())?;
     rooms.keep(room);
@@ -93,7 +96,8 @@ fn in_whose_name(
     if room.is_owner(by) || !query::scorecard::known(db)? {
         return Ok(envelope.by);
     }
-    let person = query::person::by_id(db, by)?;
+    let acting = |account| query::position_access::acting_in(db, room.plan.id, account);
+    let person = query::person::by_id(db, by)?.map(acting).transpose()?;
     let arranges =
         |person| may(&person, AccessRequest::Room(RoomPermission::Arrange, room)).is_ok();
     Ok(Some(if person.is_some_and(arranges) { room.plan.owner } else { by }))
@@ -295,7 +299,8 @@ fn write_besides(
                 report
             ])?;
         }
-        RoomCommand::AddMember { .. } | RoomCommand::RemoveMember { .. } => {
+        RoomCommand::AddMember { person, .. } | RoomCommand::RemoveMember { person } => {
+            application_history::mark_unassigned(db, envelope, interview, *person)?;
             audit::record(db, envelope, "interview.members", &interview_id)?;
         }
         RoomCommand::Lapse { .. } => {

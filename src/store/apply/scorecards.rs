@@ -16,7 +16,7 @@ use crate::domain::scorecard::{Amendment, Card, CardPatch, CardState};
 use crate::domain::time::Time;
 
 use super::super::query::{self, privacy::NOBODY, scorecard::StoredCard};
-use super::{ApplyResult, erase, people};
+use super::{ApplyResult, application_history, erase, people};
 use crate::store::audit;
 
 /// The caller and the interview that a scorecard command acts on.
@@ -59,6 +59,9 @@ pub(super) fn apply(
             audit::record(db, envelope, query::scorecard::LOOKED, &id)?;
         }
         ScorecardCommand::Decide { outcome, reason, anyway } => {
+            let position = query::position_access::position_of(db, interview)?;
+            desk.may(CardPermission::Decide)?;
+            application_history::check_decider(db, envelope, position)?;
             desk.decide(outcome.as_str(), reason, anyway.as_deref())?;
             // Omit the outcome, which must stay hidden from those who still have to rate.
             audit::record(db, envelope, "decision.make", &id)?;
@@ -152,6 +155,7 @@ impl<'a> CardContext<'a> {
     ) -> ApplyResult<CardContext<'a>> {
         let absent = || Refusal::not_found("interview");
         let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
+        let person = query::position_access::acting_in(db, interview, person)?;
         let room = query::room::load(db, interview)?.ok_or_else(absent)?;
         let standing = query::scorecard::standing(db, interview)?;
         let kit = query::scorecard::kit(db, interview)?;
@@ -273,7 +277,6 @@ impl<'a> CardContext<'a> {
     }
 
     fn decide(&self, outcome: &str, reason: &str, anyway: Option<&str>) -> ApplyResult<()> {
-        self.may(CardPermission::Decide)?;
         let cards = query::scorecard::all(self.db, self.interview)?;
         let counted = cards.iter().map(StoredCard::counted);
         let gap = Card::gap(&self.competencies, counted, self.may(CardPermission::Read).is_ok());

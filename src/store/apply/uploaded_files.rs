@@ -85,7 +85,9 @@ pub(super) fn complete(
     if (parts as u64, bytes as u64) != (wanted, new.bytes) {
         return Err(given_up());
     }
-    if let Some(old) = query::uploaded_file::of(db, owner, purpose)? {
+    // Each application has a CV of its own, which the caller replaces.
+    let is_only = purpose != query::candidate_profile::APPLICATION_CV;
+    if let Some(old) = query::uploaded_file::of(db, owner, purpose)?.filter(|_| is_only) {
         remove_parts(db, old.id)?;
         db.prepare_cached("DELETE FROM file WHERE id = ?1")?.execute([old.id.to_string()])?;
     }

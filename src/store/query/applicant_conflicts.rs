@@ -1,5 +1,5 @@
 //! Conflicts of interest: an applicant sees nothing of their position except their own interviews,
-//! whatever their role.
+//! whatever their role. `position_access` adds the restricted positions.
 
 use std::collections::BTreeSet;
 
@@ -27,6 +27,15 @@ pub fn hidden_positions(db: &Connection, person: PersonId) -> Result<BTreeSet<Po
         .query_map([person.to_string()], |row| id(row, "position"))?
         .collect::<Result<_, _>>()?;
     Ok(found)
+}
+
+/// Whether a person applies for a position, or was interviewed for it.
+pub(super) fn applies_for(
+    db: &Connection,
+    person: PersonId,
+    position: PositionId,
+) -> Result<bool, Fault> {
+    Ok(hidden_positions(db, person)?.contains(&position))
 }
 
 /// The interviews that are hidden from a person: those of their rivals.

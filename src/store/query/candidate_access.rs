@@ -1,15 +1,18 @@
 //! Decides what a viewer may see of a candidate. The candidate page, the CV in the room and search
 //! all start here, so that they agree.
 //!
-//! **Invariant:** a viewer sees nothing of themselves, and nothing of a position that they apply
-//! for, whatever their role.
+//! **Invariant:** a viewer sees nothing of themselves. They see an application only from its hiring
+//! team or a panel that the team assigned. Any other interview grants nothing beyond itself.
 
 use std::collections::BTreeSet;
 
 use rusqlite::Connection;
 
-use super::{Fault, applicant_conflicts, candidate_profile, id, optional_id, optional_time};
+use super::candidate_profile::{self, StoredComment, StoredCv};
+use super::{Fault, application_history, id, optional_id, optional_time, position_access};
 use super::{scorecard, time, word};
+use crate::domain::application::{ApplicationEventKind, PositionRole, ProfileScope};
+use crate::domain::candidate_profile::CandidateDetails;
 use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::interview::MemberRole;
 use crate::domain::permission::{AccessRequest, Permission, may};
@@ -24,7 +27,7 @@ pub struct Viewer {
     pub id: PersonId,
     /// Whether they manage hiring, and so see candidates whom they do not interview.
     pub manages: bool,
-    /// The positions that they apply for.
+    /// The positions that they apply for, and the restricted ones that they do not manage.
     pub hidden: BTreeSet<PositionId>,
 }
 
@@ -48,8 +51,8 @@ pub struct Candidacy {
     pub interview: InterviewId,
     /// Its position.
     pub position: Option<PositionId>,
-    /// Whether a manager chose this candidate for it. Any interviewer can create an interview and
-    /// add an email address to it, which must not open that person's CV.
+    /// Whether the hiring team of its position chose this candidate for it. Any interviewer can add
+    /// an email address to an interview, which must not open that person's CV.
     pub is_approved: bool,
     /// The viewer's role in it.
     pub viewer_part: Option<MemberRole>,
@@ -72,7 +75,7 @@ impl Viewer {
         Ok(Viewer {
             id: person.id,
             manages: may(person, AccessRequest::In(Permission::ManageHiring)).is_ok(),
-            hidden: applicant_conflicts::hidden_positions(db, person.id)?,
+            hidden: position_access::hidden_positions(db, person.id)?,
         })
     }
 
@@ -80,12 +83,82 @@ impl Viewer {
     pub fn hides(&self, position: Option<PositionId>) -> bool {
         position.is_some_and(|position| self.hidden.contains(&position))
     }
+
+    /// The comments on a candidate, except those that may be about a hidden position.
+    pub(crate) fn comments(
+        &self,
+        db: &Connection,
+        person: PersonId,
+    ) -> Result<Vec<StoredComment>, Fault> {
+        let mut visible = Vec::new();
+        for one in candidate_profile::comments(db, person)? {
+            let others = candidate_profile::other_positions(db, one.id)?.into_iter().map(Some);
+            if !others.chain([one.position]).any(|position| self.hides(position)) {
+                visible.push(one);
+            }
+        }
+        Ok(visible)
+    }
 }
 
 impl Candidacy {
-    /// Whether the participants of this interview may read this CV.
-    pub fn shares(&self, cv: &candidate_profile::StoredCv) -> bool {
+    /// Whether this interview may show a CV that is stored without a scope.
+    pub fn shares(&self, cv: &StoredCv) -> bool {
         self.is_approved || cv.interview == Some(self.interview)
+    }
+
+    /// What the candidate's CV in this interview belongs to.
+    pub(crate) fn scope(&self) -> ProfileScope {
+        let position = self.position.filter(|_| self.is_approved);
+        position.map_or(ProfileScope::Interview(self.interview), ProfileScope::Position)
+    }
+
+    /// The CV that the candidate, and the panel that the hiring team assigned, see in it.
+    pub(crate) fn cv(&self, db: &Connection, person: PersonId) -> Result<Option<StoredCv>, Fault> {
+        let is_scoped = position_access::known(db)?;
+        let cv = candidate_profile::cv_in(db, person, Some(self.scope()))?;
+        Ok(cv.filter(|cv| is_scoped || self.shares(cv)))
+    }
+
+    /// Whether a viewer who may see this interview may also read its CV.
+    pub(crate) fn opens_cv(&self, db: &Connection, viewer: PersonId) -> Result<bool, Fault> {
+        Ok(self.scope().position().is_none()
+            || position_access::manages(db, viewer, self.position)?
+            || !position_access::is_unassigned(db, self.interview, viewer)?)
+    }
+}
+
+impl CandidateAccess {
+    /// The scopes whose data the viewer may read: the applications, open and older ones first.
+    /// Only without any is it what was stored outside a position, which anyone could have sent.
+    pub(crate) fn scopes(
+        &self,
+        db: &Connection,
+        viewer: &Viewer,
+    ) -> Result<Vec<ProfileScope>, Fault> {
+        let mut applications: Vec<&Application> = self.applications.iter().rev().collect();
+        applications.sort_by_key(|one| one.closed_at.is_some());
+        let mut scopes: Vec<_> =
+            applications.iter().map(|one| ProfileScope::Position(one.position)).collect();
+        for one in &self.interviews {
+            if !scopes.contains(&one.scope()) && one.opens_cv(db, viewer.id)? {
+                scopes.push(one.scope());
+            }
+        }
+        if scopes.iter().any(|scope| scope.position().is_some()) {
+            scopes.retain(|scope| scope.position().is_some());
+        } else if viewer.manages && self.interviews.iter().any(|one| !viewer.hides(one.position)) {
+            scopes.insert(0, ProfileScope::General);
+        }
+        Ok(scopes)
+    }
+
+    /// Whether the viewer sees this candidate as a manager, and not only from a panel.
+    pub(crate) fn is_managed_by(&self, viewer: &Viewer) -> bool {
+        let is_on_panel_only = self.applications.is_empty()
+            && !self.interviews.is_empty()
+            && self.interviews.iter().all(|one| viewer.hides(one.position));
+        viewer.manages && !is_on_panel_only
     }
 }
 
@@ -98,30 +171,81 @@ pub fn of(
     if viewer.id == person || !scorecard::known(db)? {
         return Ok(None);
     }
-    let (mut applications, mut interviews) =
+    let (mut applications, interviews) =
         (applications(db, person)?, candidacies(db, person, viewer.id)?);
     let is_rival = applications.iter().any(|one| viewer.hides(Some(one.position)))
         || interviews.iter().any(|one| viewer.hides(one.position));
     applications.retain(|one| viewer.manages && !viewer.hides(Some(one.position)));
-    interviews.retain(|one| match one.viewer_part {
-        _ if viewer.hides(one.position) => false,
-        Some(MemberRole::Candidate) => false,
-        Some(MemberRole::Interviewer) => true,
-        Some(MemberRole::Observer) | None => viewer.manages,
-    });
-    let is_visible = !applications.is_empty() || !interviews.is_empty();
-    Ok(is_visible.then_some(CandidateAccess { applications, interviews, is_rival }))
+    let mut visible = Vec::new();
+    for one in interviews {
+        let sees = match (position_access::role(db, viewer.id, one.position)?, one.viewer_part) {
+            (PositionRole::Applicant, _) | (_, Some(MemberRole::Candidate)) => false,
+            (PositionRole::Outsider, part) => part == Some(MemberRole::Interviewer),
+            (PositionRole::HiringTeam, _) => true,
+        };
+        visible.extend(sees.then_some(one));
+    }
+    let is_visible =
+        !applications.is_empty() || !visible.is_empty() || had_status(db, viewer, person)?;
+    Ok(is_visible.then_some(CandidateAccess { applications, interviews: visible, is_rival }))
 }
 
-/// The candidate's CV, if a viewer with this access may read it.
+/// Whether a former candidate was once given a status that the viewer may see.
+fn had_status(db: &Connection, viewer: &Viewer, person: PersonId) -> Result<bool, Fault> {
+    use ApplicationEventKind::{NoShow, Rejected, Withdrawn};
+    for (position, _) in application_history::positions(db, person)? {
+        if viewer.manages && !viewer.hides(Some(position)) {
+            let events = application_history::events_for(db, (position, person), viewer.id)?;
+            if events.iter().any(|event| matches!(event.kind, Rejected | Withdrawn | NoShow)) {
+                return Ok(true);
+            }
+        }
+    }
+    Ok(false)
+}
+
+/// The candidate's CV, if a viewer with this access may read one.
 pub fn cv(
     db: &Connection,
     viewer: &Viewer,
     access: &CandidateAccess,
     person: PersonId,
-) -> Result<Option<candidate_profile::StoredCv>, Fault> {
-    let cv = candidate_profile::cv(db, person)?;
-    Ok(cv.filter(|cv| viewer.manages || access.interviews.iter().any(|one| one.shares(cv))))
+) -> Result<Option<StoredCv>, Fault> {
+    let scope = default_scope(db, person, &access.scopes(db, viewer)?)?;
+    cv_in(db, viewer, access, (person, scope))
+}
+
+/// The same for one of [`CandidateAccess::scopes`].
+pub(crate) fn cv_in(
+    db: &Connection,
+    viewer: &Viewer,
+    access: &CandidateAccess,
+    (person, scope): (PersonId, Option<ProfileScope>),
+) -> Result<Option<StoredCv>, Fault> {
+    let cv = if scope.is_some() { candidate_profile::cv_in(db, person, scope)? } else { None };
+    // Until CVs have scopes, the one CV may be that of a hidden application.
+    let is_open = position_access::known(db)?
+        || (viewer.manages && (!access.is_rival || !access.applications.is_empty()));
+    Ok(cv.filter(|cv| is_open || access.interviews.iter().any(|one| one.shares(cv))))
+}
+
+/// The scope to show if the request names none: the first application with a CV, or else with
+/// details. Without an application it is the scope of the newest CV.
+pub(crate) fn default_scope(
+    db: &Connection,
+    person: PersonId,
+    scopes: &[ProfileScope],
+) -> Result<Option<ProfileScope>, Fault> {
+    let mut ranked = Vec::new();
+    for scope in scopes {
+        let cv = candidate_profile::cv_in(db, person, Some(*scope))?.map(|cv| cv.file.at);
+        let age = cv.filter(|_| scope.position().is_none()).map(std::cmp::Reverse);
+        let is_blank = scope.position().is_some()
+            && candidate_profile::details_in(db, person, Some(*scope))?
+                == CandidateDetails::default();
+        ranked.push(((cv.is_none(), age, cv.is_none() && is_blank), *scope));
+    }
+    Ok(ranked.into_iter().min_by_key(|(rank, _)| *rank).map(|(_, scope)| scope))
 }
 
 /// Whether the viewer may change a candidate's name and email address.
@@ -129,6 +253,24 @@ pub fn cv(
 /// Links into the account go to its email address, so a manager may change only a guest that
 /// hiring created and that holds nothing private. A rival could read hidden interviews that way.
 pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<bool, Fault> {
+    is_correctable(db, viewer, person, |access| !access.is_rival)
+}
+
+/// The same as far as the viewer can know, for a page: it must not reveal a hidden application.
+pub(crate) fn seems_correctable(
+    db: &Connection,
+    viewer: &Person,
+    person: &Person,
+) -> Result<bool, Fault> {
+    is_correctable(db, viewer, person, |_| true)
+}
+
+fn is_correctable(
+    db: &Connection,
+    viewer: &Person,
+    person: &Person,
+    allows: fn(&CandidateAccess) -> bool,
+) -> Result<bool, Fault> {
     if may(viewer, AccessRequest::In(Permission::ManagePeople)).is_ok() {
         return Ok(true);
     }
@@ -138,7 +280,8 @@ pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<
     let viewer = Viewer::of(db, viewer)?;
     Ok(is_guest
         && viewer.manages
-        && of(db, &viewer, person.id)?.is_some_and(|access| !access.is_rival)
+        && of(db, &viewer, person.id)?
+            .is_some_and(|access| access.is_managed_by(&viewer) && allows(&access))
         && !has_private_data(db, person.id)?)
 }
 
@@ -172,17 +315,19 @@ pub fn candidacies(
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
+    let approved = match position_access::known(db)? {
+        true => "a.position IS NOT NULL AND m.unassigned IS NULL",
+        false => "EXISTS (SELECT 1 FROM applicant WHERE position = a.position AND person = ?1)",
+    };
     let found = db
-        .prepare_cached(
-            "SELECT i.id, a.position, v.part, o.role IN ('manager', 'admin') OR EXISTS (
-                 SELECT 1 FROM applicant WHERE position = a.position AND person = ?1) AS approved
+        .prepare_cached(&format!(
+            "SELECT i.id, a.position, v.part, {approved} AS approved
              FROM member AS m CROSS JOIN interview AS i ON i.id = m.interview
-             CROSS JOIN person AS o ON o.id = i.owner
              LEFT JOIN appointment AS a ON a.interview = i.id
              LEFT JOIN member AS v ON v.interview = i.id AND v.person = ?2
              WHERE m.person = ?1 AND m.part = 'candidate' AND i.kind = 'live'
-             ORDER BY m.interview DESC",
-        )?
+             ORDER BY m.interview DESC"
+        ))?
         .query_map([person.to_string(), viewer.to_string()], |row| {
             let part: Option<String> = row.get("part")?;
             Ok(Candidacy {

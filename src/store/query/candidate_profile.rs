@@ -1,11 +1,12 @@
 //! Queries for a candidate's details, CV, comments and changes. Below schema version
-//! [`RECRUITING`] each is empty.
+//! [`RECRUITING`] each is empty, and until details and CVs have scopes, every scope has the same.
 
-use rusqlite::{Connection, OptionalExtension};
+use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::uploaded_file::{self, StoredFile};
-use super::{Fault, id, optional_id, schema_version, time, word};
+use super::{Fault, id, optional_id, position_access, schema_version, time, word};
+use crate::domain::application::ProfileScope;
 use crate::domain::candidate_profile::{CandidateDetails, ProfileChange};
 use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::schema_version::RECRUITING;
@@ -14,7 +15,7 @@ use crate::domain::time::Time;
 /// The purpose of the file that staff may read. The practice CV has another, and stays private.
 pub const APPLICATION_CV: &str = "application_cv";
 
-/// The CV of a candidate's applications.
+/// The CV of an application.
 #[derive(Clone, Debug)]
 pub struct StoredCv {
     /// The original file.
@@ -58,13 +59,30 @@ pub fn known(db: &Connection) -> Result<bool, Fault> {
     Ok(schema_version::current(db)? >= RECRUITING)
 }
 
-/// A candidate's details.
+/// The condition that a row is in scope `?2`, or in any if that is NULL.
+pub(in crate::store) fn in_scope(db: &Connection) -> Result<&'static str, Fault> {
+    Ok(if position_access::known(db)? { "coalesce(scope = ?2, 1)" } else { "?2 IS ?2" })
+}
+
+/// A candidate's newest details, whoever may see them.
 pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fault> {
+    details_in(db, person, None)
+}
+
+/// A candidate's details in one scope, or else the newest.
+pub(crate) fn details_in(
+    db: &Connection,
+    person: PersonId,
+    scope: Option<ProfileScope>,
+) -> Result<CandidateDetails, Fault> {
     if !known(db)? {
         return Ok(CandidateDetails::default());
     }
-    let mut statement = db.prepare_cached("SELECT * FROM candidate_profile WHERE person = ?1")?;
-    let mut rows = statement.query([person.to_string()])?;
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT * FROM candidate_profile WHERE person = ?1 AND {} ORDER BY updated_at DESC",
+        in_scope(db)?
+    ))?;
+    let mut rows = statement.query(params![person.to_string(), scope.map(|s| s.to_string())])?;
     let Some(row) = rows.next()? else { return Ok(CandidateDetails::default()) };
     Ok(CandidateDetails {
         phone: row.get("phone")?,
@@ -75,16 +93,47 @@ pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fa
     })
 }
 
-/// The CV of a candidate's applications.
+/// A candidate's newest CV, whoever may see it.
 pub fn cv(db: &Connection, person: PersonId) -> Result<Option<StoredCv>, Fault> {
-    let Some(file) = uploaded_file::of(db, person, APPLICATION_CV)? else { return Ok(None) };
+    cv_in(db, person, None)
+}
+
+/// A candidate's CV in one scope, or else the newest.
+pub(crate) fn cv_in(
+    db: &Connection,
+    person: PersonId,
+    scope: Option<ProfileScope>,
+) -> Result<Option<StoredCv>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let is_its_file = if position_access::known(db)? { "f.id = c.file" } else { "1" };
+    let sql = format!(
+        "SELECT f.*, c.by, c.interview, c.text FROM candidate_cv AS c CROSS JOIN file AS f
+         WHERE c.person = ?1 AND {} AND f.owner = ?1 AND f.purpose = ?3 AND {is_its_file}
+         ORDER BY c.at DESC",
+        in_scope(db)?
+    );
+    let key = params![person.to_string(), scope.map(|s| s.to_string()), APPLICATION_CV];
+    let found = db.prepare_cached(&sql)?.query_row(key, |row| {
+        let (by, interview) = (id(row, "by")?, optional_id(row, "interview")?);
+        Ok(StoredCv { file: uploaded_file::of_row(row)?, by, interview, text: row.get("text")? })
+    });
+    Ok(found.optional()?)
+}
+
+/// The positions besides its own that a comment may be about.
+pub(crate) fn other_positions(db: &Connection, comment: Uuid) -> Result<Vec<PositionId>, Fault> {
+    if !position_access::known(db)? {
+        return Ok(Vec::new());
+    }
     let found = db
-        .prepare_cached("SELECT * FROM candidate_cv WHERE person = ?1")?
-        .query_row([person.to_string()], |row| {
-            let (by, interview) = (id(row, "by")?, optional_id(row, "interview")?);
-            Ok(StoredCv { file, by, interview, text: row.get("text")? })
-        })
-        .optional()?;
+        .prepare_cached(
+            "SELECT value FROM candidate_comment AS c, json_each(c.other_positions)
+             WHERE c.id = ?1",
+        )?
+        .query_map([comment.to_string()], |row| id(row, "value"))?
+        .collect::<Result<_, _>>()?;
     Ok(found)
 }
 
@@ -112,15 +161,38 @@ pub fn comments(db: &Connection, person: PersonId) -> Result<Vec<StoredComment>,
 
 /// The changes to a candidate's profile, oldest first.
 pub fn changes(db: &Connection, person: PersonId) -> Result<Vec<StoredChange>, Fault> {
+    changes_in(db, person, None)
+}
+
+/// The changes to their name and address, and those in any of these scopes, or in all.
+pub(crate) fn changes_in(
+    db: &Connection,
+    person: PersonId,
+    scopes: Option<&[ProfileScope]>,
+) -> Result<Vec<StoredChange>, Fault> {
     if !known(db)? {
         return Ok(Vec::new());
     }
+    let applies = match position_access::known(db)? {
+        true => {
+            "?2 IS NULL OR scopes IS NULL OR EXISTS (SELECT 1 FROM json_each(scopes)
+                 WHERE value IN (SELECT value FROM json_each(?2)))"
+        }
+        false => "?2 IS ?2",
+    };
+    let sql =
+        format!("SELECT * FROM candidate_change WHERE person = ?1 AND ({applies}) ORDER BY number");
     let found = db
-        .prepare_cached("SELECT * FROM candidate_change WHERE person = ?1 ORDER BY number")?
-        .query_map([person.to_string()], |row| {
+        .prepare_cached(&sql)?
+        .query_map(params![person.to_string(), scopes.map(as_json).transpose()?], |row| {
             let (kind, by) = (word(row, "kind")?, optional_id(row, "by")?);
             Ok(StoredChange { kind, by, at: time(row, "at")? })
         })?
         .collect::<Result<_, _>>()?;
     Ok(found)
+}
+
+/// Scopes as a JSON array of their stored values.
+pub(in crate::store) fn as_json(scopes: &[ProfileScope]) -> Result<String, Fault> {
+    Ok(serde_json::to_string(&scopes.iter().map(ProfileScope::to_string).collect::<Vec<_>>())?)
 }

@@ -1,8 +1,8 @@
 //! Which candidate profiles are due for deletion, and which a legal hold protects.
 
-use rusqlite::Connection;
+use rusqlite::{Connection, params};
 
-use super::{Fault, candidate_profile, id};
+use super::{Fault, candidate_profile, id, position_access};
 use crate::domain::candidate_profile::UNUSED_PROFILE_DAYS;
 use crate::domain::id::{PersonId, PositionId};
 use crate::domain::time::Time;
@@ -23,6 +23,39 @@ const AUTHOR_IS_HELD: &str = "k.by IN (SELECT person FROM hold WHERE ended_at IS
 const IS_UNUSED: &str = "NOT EXISTS (SELECT 1 FROM applicant WHERE person = c.person)
     AND NOT EXISTS (SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
         WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live')";
+
+/// The condition that no application or interview needs the row `c` of a position or an interview.
+const IS_ORPHAN: &str = "c.scope <> ''
+    AND NOT EXISTS (SELECT 1 FROM applicant WHERE person = c.person AND position = c.scope)
+    AND NOT EXISTS (SELECT 1 FROM member AS m LEFT JOIN appointment AS a USING (interview)
+        WHERE m.person = c.person AND m.part = 'candidate'
+        AND c.scope IN (m.interview, a.position))";
+
+/// The CVs that were uploaded until `?1` and whose candidate has no interview ahead.
+const OLD_CVS: &str = "candidate_cv AS c WHERE at <= ?1 AND NOT EXISTS (
+    SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
+    WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live'
+    AND i.state IN ('scheduled', 'lobby', 'live'))";
+
+/// The columns in which staff write to or about the candidate in the column `person`.
+pub(in crate::store) const STAFF_TEXTS: [(&str, &str); 4] = [
+    ("decision_email", "subject"),
+    ("decision_email", "text"),
+    ("applicant_status", "reason"),
+    ("application_event", "reason"),
+];
+
+/// The rows `c` in which such a text names the person `?1`. In a colleague's text only the address
+/// or full name of a member of staff counts, and not if the candidate has the same name.
+pub(in crate::store) fn mentions(table: &str, column: &str) -> String {
+    format!(
+        "FROM person AS p CROSS JOIN {table} AS c WHERE p.id = ?1 AND c.person <> ?1
+         AND (p.role <> 'candidate' OR p.demoted_at IS NOT NULL)
+         AND (instr(c.{column}, p.email) OR (instr(c.{column}, p.display_name)
+             AND (c.by = ?1 OR (instr(p.display_name, ' ')
+                 AND p.display_name <> (SELECT display_name FROM person WHERE id = c.person)))))"
+    )
+}
 
 /// The candidates whose data is due for deletion.
 #[derive(Clone, Debug, Default)]
@@ -46,25 +79,56 @@ pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesD
         return Ok(ProfilesDue::default());
     }
     let people = |from: &str, days: i64| -> Result<Vec<PersonId>, Fault> {
-        let sql = format!("SELECT person FROM {from} AND NOT {IS_HELD} ORDER BY person LIMIT ?2");
+        let sql =
+            format!("SELECT DISTINCT person FROM {from} AND NOT {IS_HELD} ORDER BY 1 LIMIT ?2");
         let found = db
             .prepare_cached(&sql)?
             .query_map([now.plus_ms(-days * DAY_MS).0, EXPIRED_MAX], |row| id(row, "person"))?
             .collect::<Result<_, _>>()?;
         Ok(found)
     };
-    let old_cvs = "candidate_cv AS c WHERE at <= ?1 AND NOT EXISTS (
-        SELECT 1 FROM member AS m JOIN interview AS i ON i.id = m.interview
-        WHERE m.person = c.person AND m.part = 'candidate' AND i.kind = 'live'
-        AND i.state IN ('scheduled', 'lobby', 'live'))";
     let unused = format!(
-        "candidate_profile AS c WHERE updated_at <= ?1 AND {IS_UNUSED} AND NOT EXISTS (
+        "candidate_profile AS c WHERE {IS_UNUSED} AND NOT EXISTS (
+             SELECT 1 FROM candidate_profile WHERE person = c.person AND updated_at > ?1)
+         AND NOT EXISTS (
              SELECT 1 FROM candidate_comment AS k WHERE k.person = c.person AND {AUTHOR_IS_HELD})"
     );
     Ok(ProfilesDue {
-        cvs: cv_days.map(|days| people(old_cvs, days.into())).transpose()?.unwrap_or_default(),
+        cvs: cv_days.map(|days| people(OLD_CVS, days.into())).transpose()?.unwrap_or_default(),
         unused: people(&unused, UNUSED_PROFILE_DAYS)?,
     })
+}
+
+/// The scopes of a candidate's CVs that are due for deletion; `None` until CVs have scopes.
+pub(in crate::store) fn old_cv_scopes(
+    db: &Connection,
+    person: PersonId,
+    (now, days): (Time, u32),
+) -> Result<Vec<Option<String>>, Fault> {
+    let scope = if position_access::known(db)? { "scope" } else { "NULL" };
+    let found = db
+        .prepare_cached(&format!("SELECT {scope} FROM {OLD_CVS} AND person = ?2 ORDER BY 1"))?
+        .query_map(params![now.0 - i64::from(days) * DAY_MS, person.to_string()], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// The details and CVs that are due because their application or interview is gone.
+pub(crate) fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fault> {
+    if !position_access::known(db)? {
+        return Ok(Vec::new());
+    }
+    let sql = format!(
+        "SELECT person, scope FROM candidate_profile AS c
+         WHERE updated_at <= ?1 AND {IS_ORPHAN} AND NOT {IS_HELD} ORDER BY 1, 2 LIMIT ?2"
+    );
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map([now.0 - UNUSED_PROFILE_DAYS * DAY_MS, EXPIRED_MAX], |row| {
+            Ok((id(row, "person")?, row.get("scope")?))
+        })?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
 }
 
 /// Whether a person has a profile that no application, interview or hold needs.
@@ -76,8 +140,15 @@ pub fn is_unused(db: &Connection, person: PersonId) -> Result<bool, Fault> {
     exists(db, &sql, &person.to_string())
 }
 
-/// Whether erasing a person would delete a comment on a held candidate, or one by a held author.
+/// Whether erasing a person would delete a comment on a held candidate, or one by a held author, or
+/// would change a text about a held candidate.
 pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    for (table, column) in STAFF_TEXTS {
+        let sql = format!("SELECT EXISTS (SELECT 1 {} AND {IS_HELD})", mentions(table, column));
+        if position_access::known(db)? && exists(db, &sql, &person.to_string())? {
+            return Ok(true);
+        }
+    }
     let sql = format!(
         "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE c.by = ?1 AND {IS_HELD})
              OR EXISTS (SELECT 1 FROM candidate_comment AS k
@@ -86,8 +157,17 @@ pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> 
     exists(db, &sql, &person.to_string())
 }
 
-/// Whether deleting a position's candidates would delete such a comment.
+/// Whether deleting a position's candidates would delete such a comment, or history that is about
+/// or by a held person.
 pub fn blocks_expiry(db: &Connection, position: PositionId) -> Result<bool, Fault> {
+    let history = format!(
+        "SELECT EXISTS (SELECT 1 FROM application_event AS c WHERE position = ?1 AND {IS_HELD})
+             OR EXISTS (SELECT 1 FROM application_event AS k
+                        WHERE position = ?1 AND reason <> '' AND {AUTHOR_IS_HELD})"
+    );
+    if position_access::known(db)? && exists(db, &history, &position.to_string())? {
+        return Ok(true);
+    }
     let sql = format!(
         "SELECT EXISTS (SELECT 1 FROM candidate_comment AS c WHERE position = ?1 AND {IS_HELD})
              OR EXISTS (SELECT 1 FROM candidate_comment AS k WHERE {AUTHOR_IS_HELD}

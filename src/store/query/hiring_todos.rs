@@ -7,7 +7,10 @@ use rusqlite::{Connection, OptionalExtension, params};
 
 use super::schema_version::RAISED;
 use super::schema_version::has_scorecards;
-use super::{Fault, id, optional_time, time};
+use super::scorecard::{ARE_ALL_IN, OpenInterviewTask};
+use super::{
+    Fault, applicant_status, application_history, id, optional_time, position_access, time,
+};
 use crate::domain::id::{InterviewId, PersonId};
 use crate::domain::schema_version::HIRING;
 use crate::domain::time::Time;
@@ -30,7 +33,12 @@ pub struct PendingInterview {
 /// was decided, or the candidate was declined in another round since it finished.
 ///
 /// Rounds are in the position's order; a repeated or removed round is placed by its start.
-const MOOT_SINCE: &str = "(
+///
+/// For a viewer `?1`, a decision counts only if its effect reveals nothing: they can read it, or
+/// all its scorecards are in and, for a later round, any outcome would have that effect.
+fn moot_since() -> String {
+    format!(
+        "(
     SELECT CASE WHEN c.person IS NOT NULL
         AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = p.id AND person = c.person)
         -- A candidate who was added as a member only never applied, and so was not withdrawn.
@@ -44,34 +52,47 @@ const MOOT_SINCE: &str = "(
             AND (coalesce(nullif(
                      (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = b.round)
                    - (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = a.round),
-                     0), b.starts_at - a.starts_at) > 0
+                     0), b.starts_at - a.starts_at) > 0 AND ({CAN_READ} OR {ARE_ALL_IN})
                  -- Rounds can be reordered: advancing does not end what was held afterwards.
                  AND (d.outcome <> 'advance' OR b.starts_at >= a.starts_at)
                  OR (d.outcome = 'decline' AND d.at >= i.finished_at AND d.number =
-                     (SELECT max(number) FROM decision WHERE interview = b.interview))))) END
+                     (SELECT max(number) FROM decision WHERE interview = b.interview)
+                     AND ({CAN_READ} OR ({OVERSEES} AND {ARE_ALL_IN})))))) END
     FROM appointment AS a CROSS JOIN position AS p
     LEFT JOIN member AS c ON c.interview = i.id AND c.part = 'candidate'
-    WHERE a.interview = i.id AND p.id = a.position)";
+    WHERE a.interview = i.id AND p.id = a.position)"
+    )
+}
 
-/// Interviews in which the person `?1` owes a scorecard. A decision other than `hold` ends that.
+/// The condition that the viewer `?1` can read the decision `d` even while scorecards are due.
+const CAN_READ: &str = "(?1 IS NULL OR d.by = ?1
+    OR EXISTS (SELECT 1 FROM early_look WHERE interview = d.interview AND person = ?1)
+    OR EXISTS (SELECT 1 FROM scorecard
+               WHERE interview = d.interview AND person = ?1 AND state = 'submitted'))";
+
+/// The condition that the viewer `?1` is a manager or an admin.
+const OVERSEES: &str =
+    "EXISTS (SELECT 1 FROM person WHERE id = ?1 AND role IN ('manager', 'admin'))";
+
+/// Interviews in which the person `?1` owes a scorecard. Decisions are hidden from them until then.
 const OWN_CARDS: &str = "
     SELECT m.interview, 1 AS rates FROM member AS m WHERE m.person = ?1 AND m.part = 'interviewer'
     AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
                     AND s.person = ?1 AND s.state <> 'draft')
-    AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)
-    AND coalesce((SELECT outcome FROM decision WHERE interview = m.interview
-                  ORDER BY number DESC LIMIT 1), 'hold') = 'hold'";
+    AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)";
 
-/// Undecided or newly contested interviews that the manager or admin `?1` leads, or whose position
-/// they own or are named in. An interview's owner is always one of its members.
-const OVERSEEN: &str = "
-    SELECT x.interview, 0 FROM (
+/// Interviews that the manager or admin `?1` leads, or whose position they own or are named in,
+/// and that are newly contested or, as far as they know, undecided. An interview's owner is always
+/// one of its members.
+fn overseen() -> String {
+    format!(
+        "SELECT x.interview, 0 FROM (
         SELECT m.interview FROM member AS m CROSS JOIN interview AS i
         WHERE ?2 AND m.person = ?1 AND i.id = m.interview AND i.owner = ?1 AND i.kind = 'live'
         UNION ALL SELECT a.interview FROM position AS p CROSS JOIN appointment AS a
         WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0) AND a.position = p.id) AS x
-    WHERE coalesce((SELECT at FROM decision WHERE interview = x.interview
-                    ORDER BY number DESC LIMIT 1)
+    WHERE coalesce((SELECT at FROM decision AS d WHERE interview = x.interview
+                    AND ({CAN_READ} OR {ARE_ALL_IN}) ORDER BY number DESC LIMIT 1)
                    < coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0), 1)
     AND (EXISTS (SELECT 1 FROM scorecard WHERE interview = x.interview AND state = 'submitted')
          OR EXISTS (SELECT 1 FROM member AS m WHERE m.interview = x.interview
@@ -79,17 +100,18 @@ const OVERSEEN: &str = "
              AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
                              AND s.person = m.person AND s.state <> 'draft')
              AND NOT EXISTS (SELECT 1 FROM early_look AS e WHERE e.interview = m.interview
-                             AND e.person = m.person)))";
+                             AND e.person = m.person)))"
+    )
+}
 
 /// What may need a person: their own scorecards first, then what they oversee; each oldest first.
 pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview>, Fault> {
     if !has_scorecards(db)? {
         return Ok(Vec::new());
     }
+    let (moot_since, overseen) = (moot_since(), overseen());
     let oversees: bool = db
-        .prepare_cached(
-            "SELECT EXISTS (SELECT 1 FROM person WHERE id = ?1 AND role IN ('manager', 'admin'))",
-        )?
+        .prepare_cached(&format!("SELECT {OVERSEES}"))?
         .query_row([person.to_string()], |row| row.get(0))?;
     // An interview from before scorecards existed needs none, unless one was begun since.
     let mut statement = db.prepare_cached(&format!(
@@ -97,9 +119,9 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
              SELECT i.id, i.finished_at, w.rates, w.oversees,
                  CASE WHEN i.finished_at < ?3
                      AND NOT EXISTS (SELECT 1 FROM scorecard WHERE interview = i.id)
-                 THEN ?3 ELSE {MOOT_SINCE} END AS moot_since
+                 THEN ?3 ELSE {moot_since} END AS moot_since
              FROM (SELECT interview, max(rates) AS rates, NOT min(rates) AS oversees
-                   FROM ({OWN_CARDS} UNION ALL {OVERSEEN}) GROUP BY interview) AS w
+                   FROM ({OWN_CARDS} UNION ALL {overseen}) GROUP BY interview) AS w
              CROSS JOIN interview AS i
              WHERE i.id = w.interview AND i.kind = 'live' AND i.state = 'finished')
          SELECT id, finished_at, rates AND moot_since IS NULL AS due, moot_since FROM found
@@ -119,22 +141,61 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
     let mut found = Vec::new();
     for one in rows {
         let one = one?;
-        if !super::applicant_status::is_abandoned(db, one.interview)? {
+        if !is_abandoned(db, one.interview, Some(person))? {
             found.push(one);
         }
     }
     Ok(found)
 }
 
+/// Finished live interviews that need a person: first for their own card, then, for a manager or
+/// admin who oversees them, for other cards or a decision. Oldest first.
+pub fn waiting(
+    db: &Connection,
+    person: PersonId,
+    items_max: usize,
+) -> Result<Vec<OpenInterviewTask>, Fault> {
+    let pending = pending(db, person)?.into_iter().take(items_max);
+    Ok(pending.map(|one| OpenInterviewTask { interview: one.interview, at: one.at }).collect())
+}
+
 /// Whether nothing is gained any more by holding or rating an interview.
 pub fn is_moot(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
-    let moot = db
-        .prepare_cached(&format!(
-            "SELECT {MOOT_SINCE} IS NOT NULL FROM interview AS i WHERE i.id = ?1"
-        ))?
-        .query_row([interview.to_string()], |row| row.get(0))
-        .optional()?;
-    Ok(moot.unwrap_or(true) || super::applicant_status::is_abandoned(db, interview)?)
+    is_moot_for(db, interview, None)
+}
+
+/// The same as far as a viewer can know.
+pub(crate) fn is_moot_for(
+    db: &Connection,
+    interview: InterviewId,
+    viewer: Option<PersonId>,
+) -> Result<bool, Fault> {
+    let sql = format!("SELECT {} IS NOT NULL FROM interview AS i WHERE i.id = ?2", moot_since());
+    let key = params![viewer.map(|id| id.to_string()), interview.to_string()];
+    let moot = db.prepare_cached(&sql)?.query_row(key, |row| row.get(0)).optional()?;
+    Ok(moot.unwrap_or(true) || is_abandoned(db, interview, viewer)?)
+}
+
+/// Whether the interview's candidate has a status that the viewer can know of.
+fn is_abandoned(
+    db: &Connection,
+    interview: InterviewId,
+    viewer: Option<PersonId>,
+) -> Result<bool, Fault> {
+    if !applicant_status::is_abandoned(db, interview)? {
+        return Ok(false);
+    }
+    let Some((viewer, position)) = viewer.zip(position_access::position_of(db, interview)?) else {
+        return Ok(true);
+    };
+    let mut candidates =
+        db.prepare_cached("SELECT person FROM interview_candidate WHERE interview = ?1")?;
+    for candidate in candidates.query_map([interview.to_string()], |row| id(row, "person"))? {
+        if application_history::hides_rejection(db, (position, candidate?), viewer)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Whether a person's scorecard for an interview is outstanding and still of use.
@@ -142,7 +203,7 @@ pub fn owes_card(db: &Connection, interview: InterviewId, person: PersonId) -> R
     let is_open = db
         .prepare_cached(&format!("{OWN_CARDS} AND m.interview = ?2"))?
         .exists([person.to_string(), interview.to_string()])?;
-    Ok(is_open && !is_moot(db, interview)?)
+    Ok(is_open && !is_moot_for(db, interview, Some(person))?)
 }
 
 /// An upcoming interview with interviewers whose accounts are disabled.

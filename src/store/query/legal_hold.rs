@@ -26,8 +26,12 @@ const TOOK_PART: &str = "took_part (person, interview, is_candidate) AS NOT MATE
 /// candidate, or would delete the work of a held interviewer together with the interview.
 /// The same holds for comments on a candidate.
 pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let holds = active(db)?;
+    if holds.is_empty() {
+        return Ok(false);
+    }
     let own = participation(db, person)?;
-    for (subject, interview) in active(db)? {
+    for (subject, interview) in holds {
         let held = match subject {
             Some(subject) => participation(db, subject)?,
             None => interview.map(|id| (id, true)).into_iter().collect(),

@@ -140,6 +140,11 @@ pub fn is_elsewhere(
             HIRING,
             "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)",
         ),
+        (
+            "application_event",
+            crate::domain::schema_version::APPLICATIONS,
+            "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)",
+        ),
         ("imported_person", OPERATIONS, "?2 = ?2"),
     ] {
         if since > level {

@@ -9,7 +9,7 @@ use serde_json::{Map, Value};
 
 use super::{Fault, schema_version};
 use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::schema_version::{JOB_ADS, RECRUITING};
+use crate::domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, RECRUITING};
 use crate::domain::time::{Day, Time};
 
 /// A section of the export: its name and rows.
@@ -24,7 +24,8 @@ const SECRETS: [&str; 6] =
 const OF_KITS: [&str; 4] = ["kit_id", "competency", "focus", "asks"];
 
 /// Columns that hold JSON.
-const DOCUMENTS: [&str; 7] = ["analysis", "data", "body", "words", "counts", "links", "other"];
+const DOCUMENTS: [&str; 8] =
+    ["analysis", "data", "body", "words", "counts", "links", "other", "other_positions"];
 
 /// The account's sections: name, query by person id, and the schema version that added the table.
 const ACCOUNT: [(&str, &str, u32); 23] = [
@@ -59,9 +60,33 @@ const ACCOUNT: [(&str, &str, u32); 23] = [
 
 /// The sections of a candidate's profile. Comments are exported to their author, like notes: they
 /// may quote scorecards, which a candidate never sees.
-const PROFILE: [(&str, &str, u32); 4] = [
-    ("candidate-profile", "SELECT * FROM candidate_profile WHERE person = ?1", RECRUITING),
-    ("candidate-cv", "SELECT at, text FROM candidate_cv WHERE person = ?1", RECRUITING),
+const PROFILE: [(&str, &str, u32); 7] = [
+    (
+        "applications",
+        "SELECT p.id AS position_id, p.body ->> 'title' AS position, a.at, p.closed_at
+         FROM applicant AS a JOIN position AS p ON p.id = a.position
+         WHERE a.person = ?1 ORDER BY a.at",
+        HIRING,
+    ),
+    (
+        "application-history",
+        "SELECT p.id AS position_id, p.body ->> 'title' AS position, e.kind, e.reason, e.at
+         FROM application_event AS e JOIN position AS p ON p.id = e.position
+         WHERE e.person = ?1 ORDER BY e.at, e.number",
+        APPLICATIONS,
+    ),
+    ("hiring-teams", "SELECT position FROM position_team WHERE person = ?1", APPLICATIONS),
+    (
+        "candidate-profile",
+        "SELECT * FROM candidate_profile WHERE person = ?1
+         ORDER BY coalesce(phone, source, location) IS NULL, updated_at DESC",
+        RECRUITING,
+    ),
+    (
+        "candidate-cv",
+        "SELECT DISTINCT at, text FROM candidate_cv WHERE person = ?1 ORDER BY at DESC",
+        RECRUITING,
+    ),
     (
         "candidate-changes",
         "SELECT at, kind FROM candidate_change WHERE person = ?1 ORDER BY number",
@@ -142,7 +167,7 @@ pub fn interviews(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>,
         db.prepare_cached("SELECT interview FROM member WHERE person = ?1 ORDER BY interview")?;
     let found = statement.query_map([person.to_string()], |row| super::id(row, "interview"))?;
     let mut found: Vec<InterviewId> = found.collect::<Result<_, _>>()?;
-    let hidden = super::applicant_conflicts::hidden_interviews(db, person)?;
+    let hidden = super::position_access::hidden_memberships(db, person)?;
     found.retain(|interview| !hidden.contains(interview));
     Ok(found)
 }

@@ -62,12 +62,26 @@ impl ApplicationInterview {
     /// The latest decision that a manager or admin may see. Another person's decision reveals
     /// their opinion, so it is hidden like their scorecard while any card is due.
     pub fn decision_for(&self, viewer: PersonId) -> Option<&StoredDecision> {
-        let is_open = self.blind.as_ref().is_none_or(|(room, progress)| {
-            let who = Actor { person: Some(viewer), role: Some(Role::Manager), visits: false };
-            may(who, AccessRequest::Cards(CardPermission::Read, room, progress)).is_ok()
-                || progress.missing(room).is_empty()
-        });
+        let is_open = self.is_open_to(viewer);
         self.decisions.iter().rfind(|one| is_open || one.by == viewer)
+    }
+
+    /// The time of the first decision that a manager or admin may not see.
+    pub(super) fn first_hidden_decision(&self, viewer: PersonId) -> Option<Time> {
+        let others = self.decisions.iter().find(|one| one.by != viewer);
+        others.filter(|_| !self.is_open_to(viewer)).map(|one| one.at)
+    }
+
+    fn is_open_to(&self, viewer: PersonId) -> bool {
+        let blind = self.blind.as_ref();
+        blind.is_none_or(|(room, progress)| Self::are_decisions_open(room, progress, viewer))
+    }
+
+    /// Whether a manager or admin may see the decisions of others.
+    pub(super) fn are_decisions_open(room: &Room, cards: &CardProgress, viewer: PersonId) -> bool {
+        let who = Actor { person: Some(viewer), role: Some(Role::Manager), visits: false };
+        may(who, AccessRequest::Cards(CardPermission::Read, room, cards)).is_ok()
+            || cards.missing(room).is_empty()
     }
 
     /// The people who have seen the candidate and have yet to rate them.

@@ -9,7 +9,7 @@ use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::interview::InterviewState;
 use crate::domain::kit::Kit;
 use crate::domain::position::{Position, Round};
-use crate::domain::schema_version::{OPERATIONS, RECRUITING};
+use crate::domain::schema_version::{APPLICATIONS, OPERATIONS, RECRUITING};
 use crate::domain::scorecard::HiringDecision;
 use crate::domain::time::Time;
 
@@ -331,19 +331,21 @@ pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
     }
     // Older nodes keep those interviews, and all nodes must decide alike.
     let withdrawn = schema_version::current(db)? >= OPERATIONS;
+    let has_history = schema_version::current(db)? >= APPLICATIONS;
+    let candidates = if has_history { "application_event" } else { "applicant" };
     let found = db
-        .prepare_cached(
+        .prepare_cached(&format!(
             "SELECT p.id FROM position AS p WHERE p.closed_at IS NOT NULL
              AND p.closed_at + json_extract(p.body, '$.retention_days') * 86400000 <= ?1
-             AND (EXISTS (SELECT 1 FROM applicant AS a WHERE a.position = p.id)
+             AND (EXISTS (SELECT 1 FROM {candidates} AS a WHERE a.position = p.id)
                   OR (?2 AND EXISTS (SELECT 1 FROM appointment AS a WHERE a.position = p.id)))
              AND NOT EXISTS (SELECT 1 FROM hold AS h WHERE h.ended_at IS NULL AND (
                  h.person IN (SELECT person FROM applicant WHERE position = p.id)
                  OR h.person IN (SELECT m.person FROM member AS m JOIN appointment AS a
                                  ON a.interview = m.interview WHERE a.position = p.id)
                  OR h.interview IN (SELECT interview FROM appointment WHERE position = p.id)))
-             ORDER BY p.id",
-        )?
+             ORDER BY p.id"
+        ))?
         .query_map(params![now.0, withdrawn], |row| id(row, "id"))?
         .collect::<Result<_, _>>()?;
     Ok(found)

@@ -13,6 +13,16 @@ use crate::domain::time::Time;
 
 pub use super::schema_version::has_scorecards as known;
 
+/// The condition that no scorecard is due in the interview of the decision `d`.
+pub(super) const ARE_ALL_IN: &str = "NOT EXISTS (SELECT 1 FROM (
+        SELECT person FROM member WHERE interview = d.interview AND part = 'interviewer'
+        UNION ALL SELECT person FROM scorecard WHERE interview = d.interview
+        AND saved_at >= (SELECT started_at FROM interview WHERE id = d.interview)) AS rater
+    WHERE NOT EXISTS (SELECT 1 FROM scorecard
+        WHERE interview = d.interview AND person = rater.person AND state <> 'draft')
+    AND NOT EXISTS (SELECT 1 FROM early_look
+        WHERE interview = d.interview AND person = rater.person))";
+
 /// A scorecard with its metadata and amendments.
 #[derive(Clone, Debug)]
 pub struct StoredCard {
@@ -308,20 +318,11 @@ pub struct OpenInterviewTask {
     pub at: Time,
 }
 
-/// Finished live interviews that need a person: first for their own card, then, for a manager or
-/// admin who oversees them, for other cards or a decision. Oldest first.
-pub fn waiting(
-    db: &Connection,
-    person: PersonId,
-    items_max: usize,
-) -> Result<Vec<OpenInterviewTask>, Fault> {
-    let pending = super::hiring_todos::pending(db, person)?.into_iter().take(items_max);
-    Ok(pending.map(|one| OpenInterviewTask { interview: one.interview, at: one.at }).collect())
-}
-
 // Released paths.
 #[doc(hidden)]
 pub use self::{OpenInterviewTask as Waiting, StoredDecision as Decided, TimeRange as Period};
+#[doc(hidden)]
+pub use super::hiring_todos::waiting;
 
 #[cfg(test)]
 mod tests {
@@ -350,8 +351,16 @@ mod tests {
                 params![id, manager, at],
             )
             .unwrap();
-            db.execute("INSERT INTO member VALUES (?1, ?2, 'interviewer')", [&id, &rater]).unwrap();
-            db.execute("INSERT INTO member VALUES (?1, ?2, 'observer')", [&id, &manager]).unwrap();
+            db.execute(
+                "INSERT INTO member (interview, person, part) VALUES (?1, ?2, 'interviewer')",
+                [&id, &rater],
+            )
+            .unwrap();
+            db.execute(
+                "INSERT INTO member (interview, person, part) VALUES (?1, ?2, 'observer')",
+                [&id, &manager],
+            )
+            .unwrap();
             if let Some(state) = card {
                 let add = "INSERT INTO scorecard (interview, person, state, body, private_note,
                            saved_at) VALUES (?1, ?2, ?3, '{}', '', 0)";
@@ -385,8 +394,11 @@ mod tests {
         assert_eq!(waits(2, 2), [4, 6], "cards that are still to be written");
         assert_eq!(waits(1, 9), [1, 3, 6], "decisions, and a card to be reminded of");
         // An owner who also rates gets their own card first.
-        db.execute("REPLACE INTO member VALUES (?1, ?2, 'interviewer')", [key(15), key(1)])
-            .unwrap();
+        db.execute(
+            "REPLACE INTO member (interview, person, part) VALUES (?1, ?2, 'interviewer')",
+            [key(15), key(1)],
+        )
+        .unwrap();
         assert_eq!(waits(1, 2), [5, 1]);
     }
 }

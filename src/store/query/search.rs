@@ -5,7 +5,7 @@ use rusqlite::{Connection, Params};
 
 use super::candidate_access::{self, CandidateAccess, Viewer};
 use super::person::{self, IS_ACCOUNT};
-use super::{Fault, candidate_profile, id, scorecard};
+use super::{Fault, candidate_profile, id, position_access, scorecard};
 use crate::domain::id::{PersonId, PositionId};
 use crate::domain::person::Person;
 use crate::domain::search::{MatchRank, SearchQuery, fold};
@@ -33,9 +33,14 @@ pub fn candidates(
         return Ok(Vec::new());
     }
     let matches = if viewer.manages {
-        let phone = match candidate_profile::known(db)? {
-            true => "(SELECT phone FROM candidate_profile WHERE person = p.id)",
-            false => "NULL",
+        let hidden = serde_json::to_string(&viewer.hidden)?;
+        let phone = if position_access::known(db)? {
+            "(SELECT group_concat(phone, char(10)) FROM candidate_profile
+              WHERE person = p.id AND scope NOT IN (SELECT value FROM json_each(?1)))"
+        } else if candidate_profile::known(db)? {
+            "(SELECT phone FROM candidate_profile WHERE person = p.id AND ?1 = ?1)"
+        } else {
+            "nullif(?1, ?1)"
         };
         let sql = format!(
             "SELECT id, display_name, email, {phone} AS phone FROM person AS p
@@ -43,7 +48,7 @@ pub fn candidates(
                 OR EXISTS (SELECT 1 FROM member AS m CROSS JOIN interview AS i ON i.id = m.interview
                            WHERE m.person = p.id AND m.part = 'candidate' AND i.kind = 'live')"
         );
-        ranked(db, &sql, [], query)?
+        ranked(db, &sql, [hidden], query)?
     } else {
         let sql = "SELECT id, display_name, '' AS email, NULL AS phone FROM person WHERE id IN (
              SELECT c.person FROM member AS v CROSS JOIN member AS c ON c.interview = v.interview
@@ -56,7 +61,11 @@ pub fn candidates(
             break;
         }
         if let Some(access) = candidate_access::of(db, viewer, id)? {
-            found.extend(person::by_id(db, id)?.map(|person| (person, access)));
+            // On a panel, a manager sees no more than an interviewer does.
+            let is_match = |person: &Person| {
+                access.is_managed_by(viewer) || query.rank(&person.display_name, "").is_some()
+            };
+            found.extend(person::by_id(db, id)?.filter(is_match).map(|person| (person, access)));
         }
     }
     Ok(found)
@@ -120,7 +129,7 @@ fn ranked(
     let mut found: Vec<(MatchRank, String, PersonId)> = Vec::new();
     while let Some(row) = rows.next()? {
         let (name, mut other): (String, String) = (row.get("display_name")?, row.get("email")?);
-        if let Some(phone) = row.get::<_, Option<String>>("phone")? {
+        for phone in row.get::<_, Option<String>>("phone")?.unwrap_or_default().lines() {
             // The digits alone too, so that the grouping does not matter.
             let digits: String = phone.chars().filter(char::is_ascii_digit).collect();
             other = format!("{other} {phone} +{digits}");

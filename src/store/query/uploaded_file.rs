@@ -1,6 +1,6 @@
 //! Queries for uploaded files.
 
-use rusqlite::{Connection, OptionalExtension, params};
+use rusqlite::{Connection, Row, params};
 
 use super::{Fault, id, schema_version, time};
 use crate::domain::id::{FileId, PersonId};
@@ -31,23 +31,34 @@ pub struct StoredFile {
 
 /// A person's file for a purpose; always `None` in older schema versions.
 pub fn of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Option<StoredFile>, Fault> {
+    Ok(all_of(db, owner, purpose)?.into_iter().next())
+}
+
+/// A person's files for a purpose, newest first. Only CVs for applications can be several.
+pub(crate) fn all_of(
+    db: &Connection,
+    owner: PersonId,
+    purpose: &str,
+) -> Result<Vec<StoredFile>, Fault> {
     if schema_version::current(db)? < SINCE {
-        return Ok(None);
+        return Ok(Vec::new());
     }
     let found = db
-        .prepare_cached("SELECT * FROM file WHERE owner = ?1 AND purpose = ?2")?
-        .query_row(params![owner.to_string(), purpose], |row| {
-            Ok(StoredFile {
-                id: id(row, "id")?,
-                name: row.get("name")?,
-                media_type: row.get("media_type")?,
-                bytes: row.get::<_, i64>("bytes")? as u64,
-                sha256: row.get("sha256")?,
-                at: time(row, "at")?,
-            })
-        })
-        .optional()?;
+        .prepare_cached("SELECT * FROM file WHERE owner = ?1 AND purpose = ?2 ORDER BY at DESC")?
+        .query_map(params![owner.to_string(), purpose], of_row)?
+        .collect::<Result<_, _>>()?;
     Ok(found)
+}
+
+pub(super) fn of_row(row: &Row<'_>) -> Result<StoredFile, rusqlite::Error> {
+    Ok(StoredFile {
+        id: id(row, "id")?,
+        name: row.get("name")?,
+        media_type: row.get("media_type")?,
+        bytes: row.get::<_, i64>("bytes")? as u64,
+        sha256: row.get("sha256")?,
+        at: time(row, "at")?,
+    })
 }
 
 /// The bytes of a file.

@@ -72,7 +72,7 @@ impl ListReader<'_> {
             parsed.map(|parsed| parsed.rows).map_err(|why| format!("the list {why}"))
         };
         let rows = parse(text)?;
-        // A spreadsheet that opened a CSV file with the wrong separator saves each line as one cell.
+        // A spreadsheet that opened a CSV with the wrong separator saves each line as one cell.
         let is_quoted = text.starts_with('"') && rows.iter().all(|row| row.width() == 1);
         let unquoted = is_quoted.then(|| delimited::text_of(&rows, single_cell));
         let (text, rows) = match &unquoted {

@@ -418,6 +418,7 @@ fn all_commands() -> Vec<Command> {
     commands.extend(super::pipeline::commands());
     commands.extend(super::schedule::commands());
     commands.extend(super::outbox::commands());
+    commands.extend(super::application::commands());
     commands
 }
 

@@ -3,15 +3,16 @@
 use greenroom::domain::command::{Command, KeyStep, RecruitingCommand};
 use greenroom::domain::room::RoomCommand;
 
-use super::{candidate_profile, outbox, pipeline, schedule};
+use super::{application, candidate_profile, outbox, pipeline, schedule};
 
 const PROFILE: usize = 102;
 const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
 const SCHEDULE: usize = PIPELINE + pipeline::KINDS;
 const OUTBOX: usize = SCHEDULE + schedule::KINDS;
+const APPLICATION: usize = OUTBOX + outbox::KINDS;
 
 /// The number of kinds of command.
-pub(super) const KINDS: usize = OUTBOX + outbox::KINDS;
+pub(super) const KINDS: usize = APPLICATION + application::KINDS;
 
 /// A command's index. A new command fails to compile here, and then fails the test until it has a
 /// sample.
@@ -87,6 +88,7 @@ fn place_of_recruiting(step: &RecruitingCommand) -> usize {
         RecruitingCommand::Pipeline(step) => PIPELINE + pipeline::place(step),
         RecruitingCommand::Schedule(step) => SCHEDULE + schedule::place(step),
         RecruitingCommand::Outbox(step) => OUTBOX + outbox::place(step),
+        RecruitingCommand::Application(step) => APPLICATION + application::place(step),
     }
 }
 

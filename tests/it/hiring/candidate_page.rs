@@ -130,8 +130,8 @@ async fn a_cv_comes_from_staff_or_a_guest_and_reaches_only_the_panel() {
         assert!(api.get(&scene::path(&own, "/cv")).await.ok(200)["items"][0]["cv"].is_null());
     }
     curious.get(&page(&id, "/cv")).await.refused(404, "not_found");
-    let replaced = put_file(&copied, &scene::path(&own, "/cv"), "cv.txt", b"Forged").await;
-    replaced.refused(403, "access.denied");
+    put_file(&copied, &scene::path(&own, "/cv"), "cv.txt", b"Forged").await.ok(200);
+    assert_eq!(host.api.get(&page(&id, "/cv")).await.text(), "Night porter since 2019");
 
     // The practice CV and the CV for applications never touch each other.
     let practising = org.person("candidate").await;
@@ -192,6 +192,6 @@ async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
     }
     let other = position(&chief, None, &[&host]).await;
     enter(&chief, &other, "", &colleague.email).await;
-    assert_eq!(seen_by(&rival).await, ["555 0199"]);
+    assert_eq!(seen_by(&rival).await, [""; 0]);
     colleague.api.get(&page(id, "")).await.refused(404, "not_found");
 }

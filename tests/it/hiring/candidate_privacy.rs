@@ -71,7 +71,7 @@ async fn a_profile_is_exported_held_and_erased() {
     .await;
 
     // Older schema versions have no profiles, and version 14 has fewer columns to export.
-    for _ in 0..2 {
+    for _ in 0..3 {
         admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
         assert_eq!(admin.get("/api/v1/me/export").await.status, 200);
         admin.get("/api/v1/search?q=ada").await.ok(200);
@@ -130,7 +130,7 @@ async fn retention_deletes_what_no_application_or_hold_needs() {
         UNION ALL SELECT 'file:' || cast(content AS TEXT) FROM file_part
         UNION ALL SELECT text FROM candidate_cv)";
     let wanted = "file:heldcv file:practisescv heldcomment heldcv heldphone practisescomment \
-        practisescv practisesphone second twicephone";
+        practisescv practisesphone second";
     // The sweep at start-up may run beside the one that the new rule starts.
     until(wanted, async || {
         let db = Connection::open(&state).unwrap();

@@ -1,6 +1,7 @@
 //! Hiring tests: kits, positions, appointments, scorecards, decisions, statistics and the
 //! candidate's side.
 
+mod access;
 mod applicants;
 mod candidate_page;
 mod candidate_privacy;

@@ -3,6 +3,8 @@
 use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx};
+use greenroom::domain::schema_version::RECRUITING;
+use greenroom::store::schema::NEWEST;
 use serde_json::{Value, json};
 
 use super::{appoint, at, card, position, submit};
@@ -235,8 +237,10 @@ async fn the_pipeline_is_the_same_before_and_after_its_schema_version() {
     let indexed = seen().await;
 
     let admin = &org.admin.api;
-    admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
-    assert_eq!(seen().await, indexed);
+    for _ in RECRUITING..=NEWEST {
+        admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
+        assert_eq!(seen().await, indexed);
+    }
     let status = json!({"people": [ada], "status": "rejected"});
     let described = json!({"title": "Porter", "description": "Nights"});
     for (rest, body) in [("/pipeline/status", status), ("", described)] {

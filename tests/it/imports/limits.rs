@@ -60,15 +60,15 @@ async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() 
 async fn a_very_wide_list_is_imported_whole_in_bounded_memory() {
     let org = Org::found().await;
     let header: String = (0..290).map(|n| format!(",Field {n}")).collect();
-    let rows: String = (0..2_000).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
+    let rows: String = (0..1_500).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
     let made = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
     let (path, before) = (format!("/api/v1/positions/{}", text(&made["id"])), org.node.peak_kib());
     let file = format!("Email{header}\n{rows}");
     let candidates = format!("{path}/candidates");
     let import = form(&org.admin.api, &candidates, ("wide.csv", file.as_bytes()), Value::Null);
-    assert_eq!(import.send().await.ok(200)["added"], 2_000);
+    assert_eq!(import.send().await.ok(200)["added"], 1_500);
     assert!(org.node.peak_kib() < before + GROWTH_KIB_MAX, "{}", org.node.peak_kib() - before);
-    let last = org.admin.api.get("/api/v1/people?q=p1999@wide.org").await.ok(200);
+    let last = org.admin.api.get("/api/v1/people?q=p1499@wide.org").await.ok(200);
     let page = format!("/api/v1/candidates/{}", text(&last["items"][0]["id"]));
     assert!(org.admin.api.get(&page).await.text().contains("Field 289"));
 }

@@ -6,28 +6,29 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::cluster::fresh;
+use crate::domain::application::ProfileScope;
 use crate::domain::candidate_profile::COMMENT_BYTES_MAX;
 use crate::domain::command::ProfileCommand;
 use crate::domain::id::PositionId;
 use crate::domain::permission::{AccessRequest, Permission, may};
 use crate::domain::refusal::Refusal;
+use crate::domain::schema_version::APPLICATIONS;
 use crate::domain::text_validation;
 use crate::http::error::ApiError;
 use crate::http::extract::body::{EmptyBody, WriteRequest};
 use crate::http::router::reply::{Created, NoContent};
 use crate::http::state::SharedApp;
-use crate::store::query::{self, candidate_access::CandidateAccess};
 
 use super::responses::CandidateResponse;
-use super::{Visible, view, visible};
+use super::{ApplicationQuery, Visible, managed, removed, scoped, view};
 
 /// A comment on a candidate.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct CandidateCommentBody {
     text: String,
-    /// The position that it is about. Defaults to the candidate's newest. The comment is hidden
-    /// from that position's applicants, and deleted with its candidates.
+    /// The position that it is about: only its hiring team can read the comment. Without it, a
+    /// reader must be on the teams of all the candidate's positions that the author can see.
     #[serde(default)]
     position_id: Option<PositionId>,
 }
@@ -38,12 +39,20 @@ pub(crate) async fn add(
     write: WriteRequest<CandidateCommentBody>,
 ) -> Result<Created<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
-    let Visible { person, access, .. } = visible(&app, caller, &id).await?;
+    let found = managed(&app, caller, &id, ApplicationQuery::default()).await?;
     let text = text_validation::prose("text", write.body.text.trim(), COMMENT_BYTES_MAX)?;
-    let position = position(&access, write.body.position_id)?;
+    let mut positions = positions(&found, write.body.position_id)?.into_iter();
+    let (person, position) = (found.person, positions.next());
+    let others: Vec<ProfileScope> = positions.map(ProfileScope::Position).collect();
+    if !others.is_empty() && !app.has_schema(APPLICATIONS).await? {
+        let detail = "this candidate has several positions; say which one the comment is about";
+        return Err(Refusal::field("position_id", detail).into());
+    }
     let add = ProfileCommand::AddComment { comment: fresh(), person, position, text };
-    let done = write.run(&app, async || Ok(add.into())).await?;
-    Ok(done.reply(view(&app, caller, person).await?))
+    let done = write.run(&app, async || scoped(&app, &others, add).await).await?;
+    let shown =
+        write.body.position_id.filter(|id| found.scopes.contains(&ProfileScope::Position(*id)));
+    Ok(done.reply(view(&app, caller, &id, ApplicationQuery { position_id: shown }).await?))
 }
 
 pub(crate) async fn remove(
@@ -52,13 +61,13 @@ pub(crate) async fn remove(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let caller = write.caller.person()?;
-    let Visible { person, viewer, .. } = visible(&app, caller, &id).await?;
+    let Visible { person, viewer, .. } =
+        managed(&app, caller, &id, ApplicationQuery::default()).await?;
     let absent = || Refusal::not_found("comment");
     let comment = Uuid::try_parse(&comment).map_err(|_| absent())?;
     let delete = async || {
-        let all =
-            app.replica.read(move |db| query::candidate_profile::comments(db, person)).await?;
-        let found = all.iter().find(|one| one.id == comment && !viewer.hides(one.position));
+        let all = app.replica.read(move |db| viewer.comments(db, person)).await?;
+        let found = all.iter().find(|one| one.id == comment);
         let is_admin = may(caller, AccessRequest::In(Permission::ManagePeople)).is_ok();
         if found.ok_or_else(absent)?.by != caller.id && !is_admin {
             return Err(Refusal::denied("only its author or an admin can delete a comment").into());
@@ -68,15 +77,19 @@ pub(crate) async fn remove(
     Ok(write.run(&app, delete).await?.no_content())
 }
 
-fn position(
-    access: &CandidateAccess,
-    wanted: Option<PositionId>,
-) -> Result<Option<PositionId>, Refusal> {
-    let applied = access.applications.iter().map(|one| one.position);
-    let mut known = applied.chain(access.interviews.iter().filter_map(|one| one.position));
+/// The positions that a comment may be about, the newest application first.
+fn positions(found: &Visible, wanted: Option<PositionId>) -> Result<Vec<PositionId>, Refusal> {
+    let Visible { access, viewer, .. } = found;
+    let mut known: Vec<PositionId> = access.applications.iter().map(|one| one.position).collect();
+    for position in access.interviews.iter().filter_map(|one| one.position) {
+        if !known.contains(&position) && !viewer.hides(Some(position)) {
+            known.push(position);
+        }
+    }
     match wanted {
-        None => Ok(known.next()),
-        Some(wanted) if known.any(|position| position == wanted) => Ok(Some(wanted)),
+        None if known.is_empty() && access.interviews.is_empty() => Err(removed()),
+        None => Ok(known),
+        Some(wanted) if known.contains(&wanted) => Ok(vec![wanted]),
         Some(_) => Err(Refusal::field("position_id", "is not one of this candidate's positions")),
     }
 }

@@ -1,16 +1,18 @@
-//! Handlers for the CV of a candidate's applications, on their page and in their interviews.
+//! Handlers for the CV of an application, on the candidate's page and in their interviews.
 
 use axum::Json;
-use axum::extract::{Path, State};
+use axum::extract::{Path, Query, State};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use serde::Deserialize;
 
 use crate::api::interview_context::scorecards::names;
 use crate::api::interview_context::{interview_id, room_for, room_of};
 use crate::api::practice::cv as files;
 use crate::cluster::fresh;
 use crate::documents::DocumentKind;
-use crate::domain::command::ProfileCommand;
+use crate::domain::application::{ProfileScope, held};
+use crate::domain::command::{ApplicationCommand, ProfileCommand};
 use crate::domain::file::NewFile;
 use crate::domain::id::{FileId, InterviewId, PersonId};
 use crate::domain::interview::{InterviewKind, MemberRole};
@@ -18,28 +20,44 @@ use crate::domain::permission::{AccessRequest, RoomPermission, may};
 use crate::domain::person::Person;
 use crate::domain::refusal::{Refusal, RefusalCode};
 use crate::domain::room::Room;
-use crate::domain::schema_version::{self, RECRUITING};
+use crate::domain::schema_version::{self, APPLICATIONS, RECRUITING};
 use crate::http::auth::caller::Caller;
 use crate::http::error::ApiError;
 use crate::http::extract::body::{EmptyBody, Upload, WriteOutcome, WriteRequest};
 use crate::http::router::reply::{NoContent, Reply};
 use crate::http::state::SharedApp;
 use crate::store::Fault;
-use crate::store::query::candidate_access::{self, Viewer};
+use crate::store::query::candidate_access::{self, Candidacy};
 use crate::store::query::candidate_profile::{self, StoredCv};
-use crate::store::query::{self, Connection};
+use crate::store::query::{self, Connection, position_access};
 
 use super::responses::{CandidateCv, CandidateResponse, InterviewCv, InterviewCvsResponse};
-use super::{Visible, view, visible};
+use super::{ApplicationQuery, Visible, managed, removed, scoped, view, visible};
+
+/// Selects the CV that one interview shows.
+#[derive(Deserialize)]
+pub(crate) struct InterviewQuery {
+    interview_id: Option<InterviewId>,
+}
 
 pub(crate) async fn download(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
+    Query(wanted): Query<ApplicationQuery>,
+    Query(room): Query<InterviewQuery>,
 ) -> Result<Response, ApiError> {
-    let Visible { person, viewer, access } = visible(&app, caller.person()?, &id).await?;
+    let caller = caller.person()?.clone();
+    let found = visible(&app, &caller, &id, wanted).await?;
     let read = move |db: &Connection| {
-        let Some(cv) = candidate_access::cv(db, &viewer, &access, person)? else { return Ok(None) };
+        let cv = match room.interview_id {
+            None => found.cv(db)?,
+            Some(id) if found.access.interviews.iter().any(|one| one.interview == id) => {
+                cv_in_room(db, &caller, found.person, id)?
+            }
+            Some(_) => None,
+        };
+        let Some(cv) = cv else { return Ok(None) };
         Ok(Some((query::uploaded_file::content(db, &cv.file)?, cv.file)))
     };
     let (content, file) = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
@@ -51,25 +69,49 @@ pub(crate) async fn download(
     Ok((headers, content).into_response())
 }
 
+/// Stores the CV for one application, or else for each that the caller manages.
 pub(crate) async fn upload(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
+    Query(wanted): Query<ApplicationQuery>,
     write: WriteRequest<Upload>,
 ) -> Result<Reply<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
-    let person = visible(&app, caller, &id).await?.person;
-    let done = store(&app, &write, person, None).await?;
-    Ok(done.reply(view(&app, caller, person).await?))
+    let Visible { person, scopes, .. } = managed(&app, caller, &id, wanted).await?;
+    // Anyone can add a person to an interview, and must not get what a manager uploads later.
+    let read = move |db: &Connection| {
+        let mut wanted = Vec::new();
+        for scope in scopes {
+            let is_wanted = match scope {
+                ProfileScope::Interview(id) => is_led_by_manager(db, id)?,
+                ProfileScope::Position(_) | ProfileScope::General => true,
+            };
+            wanted.extend(is_wanted.then_some(scope));
+        }
+        Ok(wanted)
+    };
+    let scopes = Some(app.replica.read(read).await?).filter(|all| !all.is_empty());
+    let done = store(&app, &write, (person, scopes.ok_or_else(removed)?), None).await?;
+    Ok(done.reply(view(&app, caller, &id, wanted).await?))
+}
+
+fn is_led_by_manager(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    let Some(room) = query::room::load(db, interview)? else { return Ok(false) };
+    position_access::manages(db, room.plan.owner, position_access::position_of(db, interview)?)
 }
 
 pub(crate) async fn remove(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
+    Query(wanted): Query<ApplicationQuery>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
-    let person = visible(&app, write.caller.person()?, &id).await?.person;
-    let done = write.run(&app, async || Ok(ProfileCommand::DeleteCv { person }.into())).await?;
-    Ok(done.no_content())
+    let Visible { person, scopes, .. } = managed(&app, write.caller.person()?, &id, wanted).await?;
+    if scopes.is_empty() {
+        return Err(removed().into());
+    }
+    let delete = async || scoped(&app, &scopes, ProfileCommand::DeleteCv { person }).await;
+    Ok(write.run(&app, delete).await?.no_content())
 }
 
 /// Returns the candidates' CVs to the panel, and a candidate's own CV to them.
@@ -103,15 +145,15 @@ pub(crate) async fn upload_own(
         return Err(Refusal::new(RefusalCode::RoomClosed, detail).into());
     }
     let (person, interview) = (caller.id, room.plan.id);
-    // Staff can copy a guest's link, so an interview that cannot show a CV cannot replace it.
-    let is_locked = move |db: &Connection| {
-        Ok(candidate_profile::cv(db, person)?.is_some() && own(db, person, interview)?.is_none())
+    let read = move |db: &Connection| {
+        let Some(here) = candidacy(db, person, interview)? else { return Ok(None) };
+        // Staff can copy a guest's link, so an interview that cannot show a CV cannot replace it.
+        let replaced = candidate_profile::cv_in(db, person, Some(here.scope()))?;
+        Ok((replaced.is_none() || here.cv(db, person)?.is_some()).then_some(here.scope()))
     };
-    if app.replica.read(is_locked).await? {
-        let detail = "your CV cannot be replaced here; send it to the person who invited you";
-        return Err(Refusal::denied(detail).into());
-    }
-    let done = store(&app, &write, person, Some(interview)).await?;
+    let detail = "your CV cannot be replaced here; send it to the person who invited you";
+    let scope = app.replica.read(read).await?.ok_or_else(|| Refusal::denied(detail))?;
+    let done = store(&app, &write, (person, vec![scope]), Some(interview)).await?;
     Ok(done.reply(interview_view(&app, caller, room).await?))
 }
 
@@ -122,17 +164,12 @@ async fn interview_view(
 ) -> Result<Json<InterviewCvsResponse>, ApiError> {
     let caller = caller.clone();
     let read = move |db: &Connection| {
-        let viewer = Viewer::of(db, &caller)?;
         let is_candidate = |person| room.part(person) == Some(MemberRole::Candidate);
         let mut people: Vec<PersonId> = room.members.keys().copied().collect();
         people.retain(|id| is_candidate(*id) && (*id == caller.id || !is_candidate(caller.id)));
         let mut items = Vec::new();
         for (person_id, display_name) in names(db, people)? {
-            let cv = match candidate_access::of(db, &viewer, person_id)? {
-                Some(access) => candidate_access::cv(db, &viewer, &access, person_id)?,
-                None if person_id == caller.id => own(db, person_id, room.plan.id)?,
-                None => None,
-            };
+            let cv = cv_in_room(db, &caller, person_id, room.plan.id)?;
             let cv = cv.map(|cv| CandidateCv::of(person_id, cv));
             items.push(InterviewCv { person_id, display_name, cv });
         }
@@ -141,30 +178,69 @@ async fn interview_view(
     Ok(Json(app.replica.read(read).await?))
 }
 
-/// A candidate's CV, if this interview shares it.
-fn own(
+/// The CV of this interview. A manager gets the one of the candidate's page if it has none.
+fn cv_in_room(
     db: &Connection,
+    caller: &Person,
     person: PersonId,
     interview: InterviewId,
 ) -> Result<Option<StoredCv>, Fault> {
+    let Some(here) = candidacy(db, person, interview)? else { return Ok(None) };
+    if person != caller.id && !here.opens_cv(db, caller.id)? {
+        return Ok(None);
+    }
+    let cv = here.cv(db, person)?;
+    if cv.is_some() || here.is_approved {
+        return Ok(cv);
+    }
+    let page = Visible::of(db, caller, person, ApplicationQuery::default())?;
+    page.filter(Visible::manages).map_or(Ok(None), |page| page.cv(db))
+}
+
+fn candidacy(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<Option<Candidacy>, Fault> {
     let all = candidate_access::candidacies(db, person, person)?;
-    let here = all.iter().find(|one| one.interview == interview);
-    Ok(candidate_profile::cv(db, person)?.filter(|cv| here.is_some_and(|here| here.shares(cv))))
+    Ok(all.into_iter().find(|one| one.interview == interview))
+}
+
+/// Refuses now what the last step would refuse, so that no part of the file is stored in vain.
+async fn check_upload(
+    app: &SharedApp,
+    caller: &Caller,
+    person: PersonId,
+    scopes: Vec<ProfileScope>,
+) -> Result<(), ApiError> {
+    let read = move |db: &Connection| {
+        let mut replaces = false;
+        for scope in scopes {
+            replaces |= candidate_profile::cv_in(db, person, Some(scope))?.is_some();
+        }
+        let is_held = replaces && query::privacy::is_held(db, person)?;
+        Ok((query::schema_version::current(db)?, replaces, is_held))
+    };
+    let (version, replaces, is_held) = app.replica.read(read).await?;
+    if version < RECRUITING {
+        return Err(Refusal::conflict(schema_version::too_low(RECRUITING, version)).into());
+    }
+    // Replacing a CV deletes the old one.
+    if replaces {
+        caller.in_person()?;
+    }
+    if is_held { Err(held("CV", "replaced or deleted").into()) } else { Ok(()) }
 }
 
 async fn store(
     app: &SharedApp,
     write: &WriteRequest<Upload>,
-    person: PersonId,
+    (person, scopes): (PersonId, Vec<ProfileScope>),
     interview: Option<InterviewId>,
 ) -> Result<WriteOutcome, ApiError> {
-    // Check first, because older versions would store the chunks and refuse only the last step.
-    let version = app.replica.read(query::schema_version::current).await?;
-    if version < RECRUITING {
-        return Err(Refusal::conflict(schema_version::too_low(RECRUITING, version)).into());
-    }
     let uploader = write.caller.person()?.id;
     let command = async || {
+        check_upload(app, &write.caller, person, scopes.clone()).await?;
         let (media_type, text) = text_of(&write.body).await?;
         let file = NewFile {
             id: FileId(fresh()),
@@ -173,8 +249,10 @@ async fn store(
             bytes: write.body.bytes.len() as u64,
             sha256: files::sha256(&write.body.bytes),
         };
-        files::send_parts(app, write, uploader, file.id).await?;
-        Ok(ProfileCommand::SetCv { person, file, text, interview }.into())
+        let label = ApplicationCommand::LabelUpload { file: file.id, person };
+        let label = app.has_schema(APPLICATIONS).await?.then(|| label.into());
+        files::send_parts(app, write, (uploader, file.id), label).await?;
+        scoped(app, &scopes, ProfileCommand::SetCv { person, file, text, interview }).await
     };
     write.run(app, command).await
 }

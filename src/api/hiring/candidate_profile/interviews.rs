@@ -39,6 +39,7 @@ pub(super) fn read(
 ) -> Result<Option<InterviewEntry>, Fault> {
     let Some(room) = query::room::load(db, id)? else { return Ok(None) };
     let (standing, kit) = (query::scorecard::standing(db, id)?, kit_of(app, db, &room)?);
+    let viewer = &query::position_access::acting_in(db, id, viewer.clone())?;
     let sheet = CardAccess { room, standing, kit, viewer: viewer.clone() };
     if sheet.may(CardPermission::SeeStates).is_err() {
         return Ok(None);
@@ -52,7 +53,7 @@ pub(super) fn read(
     let names = names(db, raters.iter().copied().chain(decisions.iter().map(|one| one.by)))?;
     let name = |person| names.get(&person).cloned().unwrap_or_default();
     let (title, position) = titles(db, room)?;
-    let event = |at, kind, by| CandidateEvent { at, kind, by, subject: Some(title.clone()) };
+    let event = |at, kind, by| CandidateEvent::new(at, kind, by, Some(title.clone()));
     let mut events: Vec<_> = stages(room).map(|(at, kind)| event(at, kind, None)).collect();
     let mut scorecards = Vec::new();
     for person in raters {

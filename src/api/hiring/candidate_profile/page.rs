@@ -1,37 +1,36 @@
 //! Assembles the candidate page for one viewer, in one read of the state.
 
 use crate::api::interview_context::scorecards::names;
+use crate::domain::application::ProfileScope;
 use crate::domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
 use crate::domain::id::PersonId;
 use crate::domain::person::Person;
-use crate::domain::pipeline::CandidateStatus;
 use crate::domain::time::Time;
 use crate::http::state::App;
 use crate::store::Fault;
 use crate::store::query::candidate_access::{self, Application, Viewer};
-use crate::store::query::{self, Connection, candidate_profile};
+use crate::store::query::{self, Connection, application_history, candidate_profile};
 
-use super::interviews;
 use super::responses::{
     CandidateApplication, CandidateComment, CandidateCv, CandidateEvent, CandidateEventKind,
     CandidateResponse,
 };
+use super::{Visible, interviews};
 
-/// The page; `None` if the caller may see nothing of this person.
+/// The page; `None` if the person has just been erased.
 pub(super) fn read(
     app: &App,
     db: &Connection,
     caller: &Person,
-    id: PersonId,
+    found: &Visible,
 ) -> Result<Option<CandidateResponse>, Fault> {
-    let viewer = Viewer::of(db, caller)?;
-    let Some(access) = candidate_access::of(db, &viewer, id)? else { return Ok(None) };
+    let (id, viewer, access) = (found.person, &found.viewer, &found.access);
     let Some(person) = query::person::by_id(db, id)? else { return Ok(None) };
-    let (mut applications, mut timeline) = (Vec::new(), Vec::new());
+    let (mut applications, mut timeline) = (Vec::new(), history(db, viewer, id)?);
     for one in &access.applications {
-        let Some((application, events)) = application(db, viewer.id, id, one)? else { continue };
-        applications.push(application);
-        timeline.extend(events);
+        applications.extend(application(db, viewer.id, id, one)?);
+        let (kind, subject) = (CandidateEventKind::PositionClosed, Some(one.title.clone()));
+        timeline.extend(one.closed_at.map(|at| CandidateEvent::new(at, kind, None, subject)));
     }
     let (mut shown, mut blind_since) = (Vec::new(), None);
     for candidacy in access.interviews.iter().take(INTERVIEWS_SHOWN_MAX) {
@@ -40,64 +39,82 @@ pub(super) fn read(
         timeline.extend(entry.events);
         blind_since = blind_since.into_iter().chain(entry.blind_since).min();
     }
-    let (mut details, mut visible_comments) = (None, Vec::new());
-    if viewer.manages {
-        details = Some(candidate_profile::details(db, id)?);
-        visible_comments = comments(db, &viewer, id, blind_since)?;
-        timeline.extend(change_events(db, id)?);
+    let (manages, mut visible_comments) = (access.is_managed_by(viewer), Vec::new());
+    if manages {
+        visible_comments = comments(db, viewer, id, blind_since)?;
+        let mut scopes = access.scopes(db, viewer)?;
+        scopes.retain(|scope| !viewer.hides(scope.position()));
+        scopes.push(ProfileScope::General);
+        timeline.extend(change_events(db, id, &scopes)?);
     }
+    let details = |scope| candidate_profile::details_in(db, id, Some(scope));
     // The sort is stable, so events of the same millisecond keep their order.
     timeline.sort_by_key(|event| event.at);
     timeline.reverse();
     Ok(Some(CandidateResponse {
         id,
-        may_correct: candidate_access::may_correct(db, caller, &person)?,
+        may_correct: candidate_access::seems_correctable(db, caller, &person)?,
         display_name: person.display_name,
-        email: viewer.manages.then_some(person.email),
-        details,
-        cv: candidate_access::cv(db, &viewer, &access, id)?.map(|cv| CandidateCv::of(id, cv)),
+        email: manages.then_some(person.email),
+        position_id: found.shown.and_then(ProfileScope::position),
+        details: found.details_scope().map(details).transpose()?,
+        cv: found.cv(db)?.map(|cv| CandidateCv::of(id, cv)),
         more_interviews: access.interviews.len() > INTERVIEWS_SHOWN_MAX,
         applications,
         interviews: shown,
         comments: visible_comments,
-        comments_blind: viewer.manages && blind_since.is_some(),
+        comments_blind: manages && blind_since.is_some(),
         timeline,
     }))
 }
 
-/// An application with its stage, and its events for the timeline.
+/// An application with its stage.
 fn application(
     db: &Connection,
     viewer: PersonId,
     person: PersonId,
     Application { position, title, closed_at, at }: &Application,
-) -> Result<Option<(CandidateApplication, Vec<CandidateEvent>)>, Fault> {
-    let stored = query::position::by_id(db, *position)?;
-    let progress = query::pipeline::application(db, *position, person)?;
-    let Some((stored, progress)) = stored.zip(progress) else { return Ok(None) };
-    let event = |at, kind, by| CandidateEvent { at, kind, by, subject: Some(title.clone()) };
-    let mut events = vec![event(*at, CandidateEventKind::Added, None)];
-    events.extend(closed_at.map(|at| event(at, CandidateEventKind::PositionClosed, None)));
-    if let Some(status) = progress.status_for(viewer) {
-        let kind = match status.status {
-            CandidateStatus::Rejected => CandidateEventKind::Rejected,
-            CandidateStatus::Withdrawn => CandidateEventKind::Withdrawn,
-            CandidateStatus::NoShow => CandidateEventKind::NoShow,
-        };
-        events.push(event(status.at, kind, names(db, status.by)?.into_values().next()));
-    }
-    let application = CandidateApplication {
+) -> Result<Option<CandidateApplication>, Fault> {
+    let rounds = query::position::rounds(db, *position)?;
+    Ok(query::pipeline::application(db, *position, person)?.map(|progress| CandidateApplication {
         position_id: *position,
         title: title.clone(),
         added_at: *at,
         closed_at: *closed_at,
-        stage: progress.placement_for(viewer, &stored.position.rounds).stage,
-    };
-    Ok(Some((application, events)))
+        stage: progress.placement_for(viewer, &rounds).stage,
+    }))
 }
 
-fn change_events(db: &Connection, person: PersonId) -> Result<Vec<CandidateEvent>, Fault> {
-    let changes = candidate_profile::changes(db, person)?;
+/// The history of each present or former application that the viewer manages.
+fn history(
+    db: &Connection,
+    viewer: &Viewer,
+    person: PersonId,
+) -> Result<Vec<CandidateEvent>, Fault> {
+    let mut timeline = Vec::new();
+    for (position, title) in application_history::positions(db, person)? {
+        if !viewer.manages || viewer.hides(Some(position)) {
+            continue;
+        }
+        for event in application_history::events_for(db, (position, person), viewer.id)? {
+            timeline.push(CandidateEvent {
+                at: event.at,
+                kind: event.kind.into(),
+                by: names(db, event.by)?.into_values().next(),
+                subject: Some(title.clone()),
+                reason: Some(event.reason).filter(|reason| !reason.is_empty()),
+            });
+        }
+    }
+    Ok(timeline)
+}
+
+fn change_events(
+    db: &Connection,
+    person: PersonId,
+    scopes: &[ProfileScope],
+) -> Result<Vec<CandidateEvent>, Fault> {
+    let changes = candidate_profile::changes_in(db, person, Some(scopes))?;
     let names = names(db, changes.iter().filter_map(|change| change.by))?;
     let events = changes.into_iter().map(|change| CandidateEvent {
         at: change.at,
@@ -110,6 +127,7 @@ fn change_events(db: &Connection, person: PersonId) -> Result<Vec<CandidateEvent
         },
         by: change.by.and_then(|by| names.get(&by).cloned()),
         subject: None,
+        reason: None,
     });
     Ok(events.collect())
 }
@@ -121,8 +139,7 @@ fn comments(
     person: PersonId,
     blind_since: Option<Time>,
 ) -> Result<Vec<CandidateComment>, Fault> {
-    let mut comments = candidate_profile::comments(db, person)?;
-    comments.retain(|one| !viewer.hides(one.position));
+    let mut comments = viewer.comments(db, person)?;
     comments.retain(|one| one.by == viewer.id || blind_since.is_none_or(|since| one.at < since));
     let names = names(db, comments.iter().map(|one| one.by))?;
     let comments = comments.into_iter().map(|one| CandidateComment {

@@ -5,6 +5,7 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::api::interview_context::scorecards::ScorecardState;
+use crate::domain::application::ApplicationEventKind;
 use crate::domain::candidate_profile::CandidateDetails;
 use crate::domain::id::{InterviewId, PersonId, PositionId};
 use crate::domain::interview::InterviewState;
@@ -22,6 +23,9 @@ pub(crate) struct CandidateResponse {
     pub(super) display_name: String,
     #[schema(required)]
     pub(super) email: Option<Email>,
+    /// The application that `details` and `cv` belong to. Null if they belong to none.
+    #[schema(required)]
+    pub(super) position_id: Option<PositionId>,
     #[schema(required)]
     pub(super) details: Option<CandidateDetails>,
     /// Whether the caller may change the name and email address, with `PATCH /api/v1/people/{id}`.
@@ -39,7 +43,7 @@ pub(crate) struct CandidateResponse {
     pub(super) timeline: Vec<CandidateEvent>,
 }
 
-/// The CV of a candidate's applications. It is never the CV that they saved for practice.
+/// The CV of an application. It is never the CV that they saved for practice.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CandidateCv {
     pub(super) file_name: String,
@@ -148,6 +152,9 @@ pub(crate) struct CandidateEvent {
     /// The title of the position or interview.
     #[schema(required)]
     pub(super) subject: Option<String>,
+    /// The reason that was given for a status.
+    #[schema(required)]
+    pub(super) reason: Option<String>,
 }
 
 /// What happened. Later releases may add kinds.
@@ -170,6 +177,10 @@ pub(crate) enum CandidateEventKind {
     DetailsEdited,
     CvUploaded,
     CvDeleted,
+    Removed,
+    Reinstated,
+    AddedToInterview,
+    RemovedFromInterview,
 }
 
 /// The CVs of an interview's candidates. A candidate gets only their own.
@@ -196,6 +207,32 @@ impl CandidateCv {
             uploaded_at: stored.file.at,
             by_candidate: stored.by == person,
             text: stored.text,
+        }
+    }
+}
+
+impl CandidateEvent {
+    pub(super) fn new(
+        at: Time,
+        kind: CandidateEventKind,
+        by: Option<String>,
+        subject: Option<String>,
+    ) -> CandidateEvent {
+        CandidateEvent { at, kind, by, subject, reason: None }
+    }
+}
+
+impl From<ApplicationEventKind> for CandidateEventKind {
+    fn from(kind: ApplicationEventKind) -> CandidateEventKind {
+        match kind {
+            ApplicationEventKind::Added => Self::Added,
+            ApplicationEventKind::Removed => Self::Removed,
+            ApplicationEventKind::Rejected => Self::Rejected,
+            ApplicationEventKind::Withdrawn => Self::Withdrawn,
+            ApplicationEventKind::NoShow => Self::NoShow,
+            ApplicationEventKind::Reinstated => Self::Reinstated,
+            ApplicationEventKind::AddedToInterview => Self::AddedToInterview,
+            ApplicationEventKind::RemovedFromInterview => Self::RemovedFromInterview,
         }
     }
 }

@@ -8,6 +8,7 @@ use axum::response::{IntoResponse, Response};
 use serde::Deserialize;
 
 use crate::api::interview_context::scorecards::names;
+use crate::domain::application::ProfileScope;
 use crate::domain::interview::{InterviewState, MemberRole};
 use crate::domain::permission::{AccessRequest, CardPermission, may};
 use crate::domain::person::Person;
@@ -107,7 +108,8 @@ fn row(
         None => "",
     };
     let placement = application.placement_for(viewer.id, &position.rounds);
-    let details = query::candidate_profile::details(db, application.person)?;
+    let scope = Some(ProfileScope::Position(position.id));
+    let details = query::candidate_profile::details_in(db, application.person, scope)?;
     let mut cells = vec![
         text(&application.display_name),
         text(&application.email),

@@ -26,6 +26,7 @@ use crate::store::Fault;
 use crate::store::query::position::StoredPosition;
 use crate::store::query::{self, Connection};
 
+use super::access::{self, AccessChange};
 use super::responses::KitUpdate;
 
 /// A position.
@@ -39,10 +40,21 @@ pub(crate) struct PositionBody {
     #[serde(default)]
     #[schema(value_type = Option<Vec<Object>>)]
     rounds: Option<Vec<Round>>,
-    /// Defaults to the caller.
+    /// Defaults to the caller, or to the stored ones while `deciders_only` is set.
     #[serde(default)]
     #[schema(value_type = Option<Vec<String>>)]
     deciders: Option<Vec<PersonId>>,
+    /// Whether only `deciders` can decide on, reject and remove candidates. If omitted, it stays as
+    /// it is, like the next two.
+    #[serde(default)]
+    deciders_only: Option<bool>,
+    /// Whether only the hiring team and admins can see the position and its candidates.
+    #[serde(default)]
+    restricted: Option<bool>,
+    /// The managers on the hiring team. The owner and the caller always are.
+    #[serde(default)]
+    #[schema(value_type = Option<Vec<String>>)]
+    team: Option<Vec<PersonId>>,
     #[serde(default)]
     retention_days: Option<u32>,
     #[serde(default)]
@@ -77,11 +89,16 @@ pub(super) async fn save(
     };
     let mut rounds = body.rounds.clone().unwrap_or_else(|| vec![only_round(kit.as_ref())]);
     rounds.iter_mut().for_each(|round| round.title = without_direction_marks(&round.title));
+    let PositionBody { restricted, deciders_only, .. } = *body;
+    let (team, deciders) = (body.team.clone(), body.deciders.clone());
+    let wanted = AccessChange { restricted, team, deciders, deciders_only };
+    let (deciders, set_access) = wanted.check(app, &write.caller, id, before).await?;
+    access::check_retention(&write.caller, before, body.retention_days)?;
     let position = Position {
         id,
         title: without_direction_marks(&body.title).trim().to_owned(),
         rounds,
-        deciders: body.deciders.clone().unwrap_or_else(|| vec![viewer.id]),
+        deciders,
         retention_days: body.retention_days,
         asks_demographics: body.asks_demographics,
     };
@@ -109,7 +126,7 @@ pub(super) async fn save(
     if !more.is_empty() && level < RECRUITING {
         return Err(Refusal::conflict(too_low(RECRUITING, level)).into());
     }
-    write.staged.after(more);
+    write.staged.after(more.into_iter().chain(set_access));
     Ok(Command::Hire(Box::new(HiringCommand::Keep { position, kit: kit.map(pinned) })))
 }
 

@@ -24,7 +24,14 @@ pub(crate) struct PositionSummary {
     #[schema(required)]
     pub(super) kit: Option<PositionKit>,
     pub(super) rounds: Vec<Round>,
+    /// It has an effect only with `deciders_only`.
     pub(super) deciders: Vec<PersonId>,
+    /// Whether only `deciders` can decide on, reject and remove candidates.
+    pub(super) deciders_only: bool,
+    /// Whether only its hiring team and admins can see it.
+    pub(super) restricted: bool,
+    /// Its hiring team, besides the owner and enforced decision makers.
+    pub(super) team: Vec<PersonId>,
     /// Days after closing until its candidates' data is deleted. Null if the general rule applies.
     #[schema(required)]
     pub(super) retention_days: Option<u32>,
@@ -60,7 +67,9 @@ pub(crate) struct PositionResponse {
     #[serde(flatten)]
     pub(super) summary: PositionSummary,
     pub(super) people: Vec<PositionCandidate>,
-    /// The names of its owner, interviewers and deciders.
+    /// Whether the caller can decide on, reject and remove its candidates.
+    pub(super) may_decide: bool,
+    /// The names of its owner, hiring team, interviewers and deciders.
     pub(super) names: BTreeMap<PersonId, String>,
     pub(super) coverage: Vec<CompetencyRounds>,
     /// Gaps and overlaps in the interview plan.

@@ -7,6 +7,7 @@ use axum::extract::{Path, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::api::interview_context::scorecards::names;
 use crate::api::interviews::room_commands::command;
 use crate::domain::command::{Command, HiringCommand, PipelineCommand};
 use crate::domain::id::{InterviewId, PersonId, PositionId};
@@ -21,6 +22,7 @@ use crate::http::router::reply::Reply;
 use crate::http::state::SharedApp;
 use crate::notify::templates;
 use crate::store::Fault;
+use crate::store::query::application_history::blind_witnesses;
 use crate::store::query::{self, Connection};
 
 use super::pipeline::{PipelineCandidate, candidate};
@@ -45,6 +47,18 @@ pub(crate) struct CandidateStatusBody {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CandidateStatusListResponse {
     items: Vec<PipelineCandidate>,
+    /// Upcoming interviews that are not cancelled yet.
+    waiting: Vec<WaitingCancellation>,
+}
+
+/// An interview of a rejected candidate. Cancelling it now would reveal the rejection to people
+/// who have yet to rate them, so it is cancelled when their scorecards are in.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct WaitingCancellation {
+    person_id: PersonId,
+    interview_id: InterviewId,
+    /// The names of those people.
+    waits_for: Vec<String>,
 }
 
 /// Sets the status, then cancels the candidates' upcoming interviews. Each cancellation is a write
@@ -67,7 +81,8 @@ pub(crate) async fn set(
     let step = PipelineCommand::SetStatus { position: id, people: people.clone(), status, reason };
     let done = write.run(&app, async || Ok(step.into())).await?;
     let of = people.clone();
-    for interview in app.replica.read(move |db| to_cancel(db, id, &of)).await? {
+    let (due, waiting) = app.replica.read(move |db| to_cancel(db, id, viewer, &of)).await?;
+    for interview in due {
         cancel(&app, &write, interview).await?;
     }
     let read = move |db: &Connection| {
@@ -75,23 +90,32 @@ pub(crate) async fn set(
         rows.filter_map(Result::transpose).collect::<Result<Vec<_>, Fault>>()
     };
     let items = app.replica.read(read).await?;
-    Ok(done.reply(Json(CandidateStatusListResponse { items })))
+    Ok(done.reply(Json(CandidateStatusListResponse { items, waiting })))
 }
 
-/// The interviews that the candidates' current statuses cancel.
+/// The interviews that the candidates' current statuses cancel now, and those that have to wait.
 fn to_cancel(
     db: &Connection,
     position: PositionId,
+    viewer: PersonId,
     people: &[PersonId],
-) -> Result<Vec<InterviewId>, Fault> {
-    let mut found = Vec::new();
-    for person in people {
-        let Some(stored) = query::applicant_status::of(db, position, *person)? else { continue };
-        let all = query::position::sittings_of(db, position, *person)?;
-        let cancelled = all.iter().filter(|one| stored.status.cancels(one.state));
-        found.extend(cancelled.map(|one| one.interview));
+) -> Result<(Vec<InterviewId>, Vec<WaitingCancellation>), Fault> {
+    let (mut due, mut waiting) = (Vec::new(), Vec::new());
+    for &person_id in people {
+        let Some(found) = query::pipeline::application(db, position, person_id)? else { continue };
+        let Some(stored) = found.status_for(viewer) else { continue };
+        for one in found.interviews.iter().filter(|one| stored.status.cancels(one.sitting.state)) {
+            let interview_id = one.sitting.interview;
+            let raters = blind_witnesses(db, (position, person_id), interview_id)?;
+            if raters.is_empty() {
+                due.push(interview_id);
+            } else {
+                let waits_for = names(db, raters)?.into_values().collect();
+                waiting.push(WaitingCancellation { person_id, interview_id, waits_for });
+            }
+        }
     }
-    Ok(found)
+    Ok((due, waiting))
 }
 
 /// Cancels an interview as `POST /api/v1/interviews/{id}/cancel` does.

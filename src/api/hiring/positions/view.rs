@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::api::interview_context::scorecards::names;
+use crate::domain::application::PositionAccess;
 use crate::domain::id::{PersonId, PositionId};
 use crate::domain::kit::Kit;
 use crate::domain::position::{Position, Round};
 use crate::store::Fault;
 use crate::store::query::pipeline::ApplicationInterview;
 use crate::store::query::position::StoredPosition;
-use crate::store::query::{self, Connection};
+use crate::store::query::{self, Connection, position_access};
 
 use super::responses::{
     CandidateInterview, CompetencyRounds, KitUpdate, PositionCandidate, PositionKit,
@@ -18,7 +19,12 @@ use super::responses::{
 
 pub(super) fn summary(db: &Connection, stored: &StoredPosition) -> Result<PositionSummary, Fault> {
     let StoredPosition { position, owner, kit, created_at, closed_at, .. } = stored;
+    let PositionAccess { restricted, team, deciders_only } =
+        position_access::settings(db, position.id)?;
     Ok(PositionSummary {
+        restricted,
+        team,
+        deciders_only,
         id: position.id,
         title: position.title.clone(),
         state: if closed_at.is_some() { PositionState::Closed } else { PositionState::Open },
@@ -36,23 +42,30 @@ pub(super) fn summary(db: &Connection, stored: &StoredPosition) -> Result<Positi
     })
 }
 
-/// The whole position. It lists the candidates if `people_for` names their viewer.
+/// The whole position.
 pub(super) fn whole(
     db: &Connection,
     stored: &StoredPosition,
     kit_updates: Vec<KitUpdate>,
-    people_for: Option<PersonId>,
+    viewer: PersonId,
+    with_people: bool,
 ) -> Result<PositionResponse, Fault> {
     let position = &stored.position;
     let named = position.rounds.iter().flat_map(|round| &round.interviewers);
-    let named: BTreeSet<PersonId> =
-        named.chain(&position.deciders).chain([&stored.owner]).copied().collect();
+    let summary = summary(db, stored)?;
+    let named: BTreeSet<PersonId> = named
+        .chain(&position.deciders)
+        .chain(&summary.team)
+        .chain([&stored.owner])
+        .copied()
+        .collect();
     let totals = query::position::total(db, position.id)?;
-    let people = people_for.map(|viewer| people(db, viewer, position.id)).transpose()?;
+    let people = with_people.then(|| people(db, viewer, position.id)).transpose()?;
     let (coverage, warnings) = coverage(stored);
     let round_kits = stored.round_kits.iter().map(|(round, kit)| (round.clone(), reference(kit)));
     Ok(PositionResponse {
-        summary: summary(db, stored)?,
+        summary,
+        may_decide: position_access::may_decide(db, viewer, Some(position.id))?,
         people: people.unwrap_or_default(),
         names: names(db, named)?,
         coverage,

@@ -7,7 +7,9 @@ use rusqlite::{Connection, params};
 use serde_json::Value;
 
 use super::GONE;
+use crate::domain::id::PersonId;
 use crate::store::Fault;
+use crate::store::query::candidate_retention::{STAFF_TEXTS, mentions};
 use crate::store::query::person::LAST_PLACEHOLDER;
 
 /// The JSON fields of scorecards and amendments that hold free text.
@@ -43,6 +45,32 @@ pub(crate) fn keep_records(db: &Connection, person: &str) -> Result<(), Fault> {
     }
     for column in ["reason", "anyway"] {
         rewrite(db, ("decision", column, "by"), &author, |text| Ok(redact(text, identity)))?;
+    }
+    Ok(())
+}
+
+/// Removes a member of staff's name and address from emails to candidates and reasons for statuses.
+pub(super) fn redact_mentions(db: &Connection, person: PersonId) -> Result<(), Fault> {
+    let account = "SELECT email, display_name FROM person WHERE id = ?1";
+    let (email, name): (String, String) =
+        db.query_row(account, [person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    for (table, column) in STAFF_TEXTS {
+        if !super::has(db, table)? {
+            continue;
+        }
+        let rows: Vec<(String, String)> = db
+            .prepare(&format!("SELECT DISTINCT c.person, c.{column} {}", mentions(table, column)))?
+            .query_map([person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?
+            .collect::<Result<_, _>>()?;
+        let update =
+            format!("UPDATE {table} SET {column} = ?3 WHERE person = ?1 AND {column} = ?2");
+        for (candidate, old) in rows {
+            db.prepare_cached(&update)?.execute([
+                &candidate,
+                &old,
+                &redact(&old, [&email, &name]),
+            ])?;
+        }
     }
     Ok(())
 }

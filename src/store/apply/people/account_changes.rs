@@ -97,7 +97,7 @@ pub(in crate::store::apply) fn password_set_by_link(
     Ok(())
 }
 
-/// Invalidates a guest's link to one interview, or to all, and ends their sessions.
+/// Invalidates a guest's link to one interview, or to all, and ends the sessions opened with it.
 pub(in crate::store::apply) fn replace_links(
     db: &Connection,
     id: PersonId,
@@ -111,7 +111,16 @@ pub(in crate::store::apply) fn replace_links(
          ON CONFLICT DO UPDATE SET generation = generation + 1",
     )?
     .execute(params![id.to_string(), only.map(|id| id.to_string())])?;
-    revoke_all(db, id, at)
+    let Some(interview) = only else { return revoke_all(db, id, at) };
+    if !query::position_access::known(db)? {
+        return revoke_all(db, id, at);
+    }
+    db.prepare_cached(
+        "UPDATE session SET revoked_at = ?3
+         WHERE person = ?1 AND coalesce(interview = ?2, 1) AND revoked_at IS NULL",
+    )?
+    .execute(params![id.to_string(), interview.to_string(), at.0])?;
+    Ok(())
 }
 
 pub(in crate::store::apply) fn is_tracked(db: &Connection) -> ApplyResult<bool> {

@@ -32,7 +32,10 @@ pub(crate) fn expire(
     if query::schema_version::current(db)? >= OPERATIONS {
         people.extend(query::position::sittings(db, position)?.into_keys());
     }
-    if people.len() >= limit::TOTAL_OF_MIN {
+    // A position can be due again for those who were removed before it had a history.
+    let has_history = query::position_access::known(db)?;
+    let has_total = has_history && query::position::total(db, position)?.is_some();
+    if people.len() >= limit::TOTAL_OF_MIN && !has_total {
         let mut outcomes: BTreeMap<&str, usize> = BTreeMap::new();
         for (_, outcome) in query::position::outcomes(db, Some(position))? {
             *outcomes.entry(outcome.as_str()).or_default() += 1;
@@ -47,25 +50,66 @@ pub(crate) fn expire(
         .prepare_cached("SELECT interview FROM appointment WHERE position = ?1")?
         .query_map([&key], |row| row.get(0))?
         .collect::<Result<_, _>>()?;
+    if has_history {
+        people.extend(ids(db, "SELECT person FROM application_event WHERE position = ?1", &key)?);
+    }
     for interview in interviews {
+        people.extend(guests_of(db, &interview)?);
         erase::interview_rows(db, &interview, counts)?;
     }
     crate::store::apply::schedule::decision_emails::expire(db, position, counts)?;
     let out = db.prepare_cached("DELETE FROM applicant WHERE position = ?1")?.execute([&key])?;
     *counts.entry("applicant".to_owned()).or_default() += out as u64;
-    erase::position_comments(db, &key, counts)?;
+    erase::profiles::of_position(db, &key, counts)?;
     for person in people {
-        // A guest who existed only for this position is erased entirely.
-        if query::person::only_visited(db, person)? {
-            let own = erase::person(db, person, Some(at))?;
-            // Backups are scrubbed per erased person, so each gets a receipt derived from this one.
-            let id = Uuid::from_u128(receipt.as_u128() ^ person.0.as_u128());
-            privacy::receipt_of(db, at, id, Some(person), own)?;
-        } else if query::candidate_retention::is_unused(db, person)? {
-            erase::candidate_profile(db, person, counts)?;
+        if !erase_if_unused(db, at, receipt, person)?
+            && query::candidate_retention::is_unused(db, person)?
+        {
+            erase::profiles::whole(db, person, counts)?;
         }
     }
     Ok(())
+}
+
+/// Everyone who was ever added to an interview. Older nodes keep their accounts, so there is none
+/// until the schema version has a history.
+pub(super) fn guests_of(db: &Connection, interview: &str) -> ApplyResult<Vec<PersonId>> {
+    if !query::position_access::known(db)? {
+        return Ok(Vec::new());
+    }
+    let added = "SELECT DISTINCT data ->> 'person_id' FROM event
+                 WHERE interview = ?1 AND kind = 'member.added' ORDER BY 1";
+    ids(db, added, interview)
+}
+
+/// Erases a guest who existed only for what retention has just deleted. Returns whether it did.
+pub(super) fn erase_if_unused(
+    db: &Connection,
+    at: Time,
+    receipt: Uuid,
+    person: PersonId,
+) -> ApplyResult<bool> {
+    if !query::person::only_visited(db, person)? {
+        return Ok(false);
+    }
+    if query::position_access::known(db)?
+        && (!query::application_history::positions(db, person)?.is_empty()
+            || query::privacy::is_held(db, person)?
+            || query::legal_hold::blocks_erasure(db, person)?)
+    {
+        return Ok(false);
+    }
+    let own = erase::person(db, person, Some(at))?;
+    // Backups are scrubbed per erased person, so each gets a receipt derived from this one.
+    let id = Uuid::from_u128(receipt.as_u128() ^ person.0.as_u128());
+    privacy::receipt_of(db, at, id, Some(person), own)?;
+    Ok(true)
+}
+
+fn ids(db: &Connection, sql: &str, key: &str) -> ApplyResult<Vec<PersonId>> {
+    let found: Vec<String> =
+        db.prepare_cached(sql)?.query_map([key], |row| row.get(0))?.collect::<Result<_, _>>()?;
+    Ok(found.iter().flat_map(|id| id.parse()).collect())
 }
 
 #[cfg(test)]

@@ -21,6 +21,8 @@ pub(super) fn change(
 ) -> ApplyResult<()> {
     let room = query::room::load(db, interview)?.ok_or_else(|| Refusal::not_found("interview"))?;
     let caller = envelope.by.map(|by| query::person::by_id(db, by)).transpose()?.flatten();
+    let caller =
+        caller.map(|one| query::position_access::acting_in(db, interview, one)).transpose()?;
     let caller = caller.as_ref().map(Actor::from).unwrap_or_default();
     may(caller, AccessRequest::Room(RoomPermission::Arrange, &room))?;
     if room.state.is_over() || room.started_at.is_some() {

@@ -4,7 +4,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom::domain::schema_version::RECRUITING;
 use greenroom::domain::time::Time;
+use greenroom::store::schema::NEWEST;
 use hyper::Method;
 use serde_json::{Value, json};
 
@@ -268,7 +270,9 @@ async fn the_previous_schema_version_keeps_its_rules_and_an_upgrade_sends_nothin
     let upgrade = async |step: &str, body| {
         org.admin.api.post(&format!("/api/v1/admin/upgrade/{step}"), body).await.ok(200);
     };
-    upgrade("undo", json!({"accept_loss": true})).await;
+    for _ in RECRUITING..=NEWEST {
+        upgrade("undo", json!({"accept_loss": true})).await;
+    }
     let (cleo, _) = hiring.schedule("Cleo", TEN).await;
     let path = format!("{}/appointment", cleo.interview);
     chief.api.put(&path, slot(TEN)).await.ok(200);

@@ -1,0 +1,36 @@
+//! Applies a position's access rules to the routes of its interviews.
+
+use crate::domain::person::Role;
+use crate::domain::refusal::Refusal;
+use crate::store::query::{Connection, position_access};
+
+use crate::http::auth::caller::Caller;
+use crate::http::auth::guest_session::interview_segment;
+use crate::http::error::ApiError;
+use crate::http::state::App;
+
+/// Responds 404 for a hidden interview, and makes a manager outside its hiring team an interviewer.
+/// It runs before every route below an interview, so that no handler can forget it.
+pub(crate) async fn check(app: &App, mut caller: Caller, path: &str) -> Result<Caller, ApiError> {
+    let (Caller::Person(person, _), Some(segment)) = (&mut caller, interview_segment(path)) else {
+        return Ok(caller);
+    };
+    let absent = || Refusal::not_found("interview").into();
+    let interview = match segment.parse() {
+        Ok(interview) => interview,
+        // The router would decode it, and the handler would then see an id that was not checked.
+        Err(_) if segment.contains('%') => return Err(absent()),
+        Err(_) => return Ok(caller),
+    };
+    let (id, role) = (person.id, person.role);
+    let read = move |db: &Connection| {
+        let is_hidden = position_access::hides_interview(db, interview, id)?;
+        Ok((is_hidden, position_access::is_demoted(db, interview, (id, role))?))
+    };
+    match app.replica.read(read).await? {
+        (true, _) => return Err(absent()),
+        (false, true) => person.role = Role::Interviewer,
+        (false, false) => {}
+    }
+    Ok(caller)
+}

@@ -1,0 +1,56 @@
+//! Adds and deletes comments on a candidate.
+
+use rusqlite::{Connection, params};
+use uuid::Uuid;
+
+use crate::domain::application::{ProfileScope, held};
+use crate::domain::candidate_profile::COMMENTS_MAX;
+use crate::domain::id::{PersonId, PositionId};
+use crate::domain::refusal::Refusal;
+use crate::domain::time::Time;
+use crate::store::apply::ApplyResult;
+use crate::store::query::{self, candidate_profile::as_json};
+
+/// `others` are further positions that the comment may be about.
+pub(super) fn add(
+    db: &Connection,
+    (by, at): (PersonId, Time),
+    comment: Uuid,
+    (person, position, others): (PersonId, Option<PositionId>, &[ProfileScope]),
+    text: &str,
+) -> ApplyResult<()> {
+    let count = "SELECT count(*) FROM candidate_comment WHERE person = ?1";
+    let stored: u32 = db.query_row(count, [person.to_string()], |row| row.get(0))?;
+    if stored as usize >= COMMENTS_MAX {
+        let detail = format!("a candidate has at most {COMMENTS_MAX} comments; delete one first");
+        return Err(Refusal::conflict(detail).into());
+    }
+    db.prepare_cached(
+        "INSERT INTO candidate_comment (id, person, position, by, at, text)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+    )?
+    .execute(params![
+        comment.to_string(),
+        person.to_string(),
+        position.map(|id| id.to_string()),
+        by.to_string(),
+        at.0,
+        text
+    ])?;
+    if !others.is_empty() {
+        db.prepare_cached("UPDATE candidate_comment SET other_positions = ?2 WHERE id = ?1")?
+            .execute([comment.to_string(), as_json(others)?])?;
+    }
+    Ok(())
+}
+
+pub(super) fn delete(db: &Connection, comment: Uuid, person: PersonId) -> ApplyResult<()> {
+    if query::candidate_retention::is_comment_held(db, comment)? {
+        return Err(held("comment", "replaced or deleted").into());
+    }
+    let sql = "DELETE FROM candidate_comment WHERE id = ?1 AND person = ?2";
+    match db.execute(sql, [comment.to_string(), person.to_string()])? {
+        0 => Err(Refusal::not_found("comment").into()),
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,119 @@
+//! Deletes candidates' profiles: whole, or within one scope.
+
+use rusqlite::{Connection, params};
+
+use super::{delete, has, note};
+use crate::domain::id::PersonId;
+use crate::domain::privacy::DeletionCounts;
+use crate::store::Fault;
+use crate::store::query::candidate_profile::APPLICATION_CV;
+
+/// Tables with the profile of the candidate in their column `person`.
+pub(super) const TABLES: [&str; 4] =
+    ["candidate_change", "candidate_comment", "candidate_cv", "candidate_profile"];
+
+/// Whether details and CVs have scopes. A backup is asked by its tables.
+fn is_scoped(db: &Connection) -> Result<bool, Fault> {
+    has(db, "application_event")
+}
+
+/// Deletes a candidate's details, their CVs for applications and the comments on them.
+pub(in crate::store::apply) fn whole(
+    db: &Connection,
+    person: PersonId,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
+    cv(db, person, None, counts)?;
+    let id = person.to_string();
+    TABLES.into_iter().try_for_each(|table| delete(db, table, "person", &id, counts))
+}
+
+/// Deletes a candidate's CV in one scope, or in all, as text and as a file.
+pub(in crate::store::apply) fn cv(
+    db: &Connection,
+    person: PersonId,
+    scope: Option<&str>,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
+    if !has(db, "candidate_cv")? {
+        return Ok(());
+    }
+    let (in_scope, is_unused) = match is_scoped(db)? {
+        true => (
+            "coalesce(scope = ?2, 1)",
+            "id NOT IN (SELECT file FROM candidate_cv WHERE person = ?1)",
+        ),
+        false => ("?2 IS ?2", "1"),
+    };
+    let id = person.to_string();
+    let rows = format!("DELETE FROM candidate_cv WHERE person = ?1 AND {in_scope}");
+    note(counts, "candidate_cv", db.prepare_cached(&rows)?.execute(params![id, scope])?);
+    let unused = format!("FROM file WHERE owner = ?1 AND purpose = ?2 AND {is_unused}");
+    let parts = format!("DELETE FROM file_part WHERE file IN (SELECT id {unused})");
+    db.prepare_cached(&parts)?.execute([&*id, APPLICATION_CV])?;
+    let files = db.prepare_cached(&format!("DELETE {unused}"))?.execute([&*id, APPLICATION_CV])?;
+    note(counts, "file", files);
+    Ok(())
+}
+
+/// Deletes a candidate's details, CV and changes in one scope.
+pub(in crate::store::apply) fn scope(
+    db: &Connection,
+    person: PersonId,
+    scope: &str,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
+    cv(db, person, Some(scope), counts)?;
+    let key = [&*person.to_string(), scope];
+    let changes = "DELETE FROM candidate_change WHERE person = ?1 AND scopes = json_array(?2)";
+    note(counts, "candidate_change", db.prepare_cached(changes)?.execute(key)?);
+    // Retention finds the remaining comments and changes by a row of the profile.
+    db.prepare_cached(
+        "INSERT OR IGNORE INTO candidate_profile (person, scope, updated_at)
+         SELECT person, '', updated_at FROM candidate_profile WHERE person = ?1 AND scope = ?2
+         AND (EXISTS (SELECT 1 FROM candidate_change WHERE person = ?1)
+              OR EXISTS (SELECT 1 FROM candidate_comment WHERE person = ?1))",
+    )?
+    .execute(key)?;
+    let details = "DELETE FROM candidate_profile WHERE person = ?1 AND scope = ?2";
+    note(counts, "candidate_profile", db.prepare_cached(details)?.execute(key)?);
+    Ok(())
+}
+
+/// Deletes what is stored about a position's candidates, besides their interviews.
+pub(in crate::store::apply) fn of_position(
+    db: &Connection,
+    position: &str,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
+    for table in ["candidate_comment", "application_event", "fairness_cutoff"] {
+        delete(db, table, "position", position, counts)?;
+    }
+    if is_scoped(db)? {
+        let people: Vec<String> = db
+            .prepare_cached("SELECT person FROM candidate_profile WHERE scope = ?1 ORDER BY 1")?
+            .query_map([position], |row| row.get(0))?
+            .collect::<Result<_, _>>()?;
+        for person in people.iter().flat_map(|id| id.parse()) {
+            scope(db, person, position, counts)?;
+        }
+    }
+    Ok(())
+}
+
+/// Deletes the parts of a candidate's CV that a colleague began to upload. An older backup does not
+/// say whose an upload is, and nothing will finish one there, so it loses all.
+pub(super) fn unfinished_uploads(
+    db: &Connection,
+    person: &str,
+    is_backup: bool,
+) -> Result<(), Fault> {
+    let which = match is_scoped(db)? {
+        true => "FROM upload WHERE subject = ?1",
+        false if is_backup && has(db, "candidate_cv")? => "FROM upload WHERE ?1 = ?1",
+        false => return Ok(()),
+    };
+    db.execute(&format!("DELETE FROM file_part WHERE file IN (SELECT file {which})"), [person])?;
+    db.execute(&format!("DELETE {which}"), [person])?;
+    Ok(())
+}

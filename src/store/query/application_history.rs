@@ -1,0 +1,196 @@
+//! Queries for the history of an application, and for what scorecards that are due hide of it.
+
+use rusqlite::{Connection, params};
+
+use super::pipeline::ApplicationInterview;
+use super::{Fault, applicant_status, id, optional_id, position, position_access};
+use super::{room, scorecard, time, word};
+use crate::domain::application::ApplicationEventKind;
+use crate::domain::id::{InterviewId, PersonId, PositionId};
+use crate::domain::interview::InterviewState;
+use crate::domain::pipeline::CandidateStatus;
+use crate::domain::time::Time;
+
+/// An entry in the history of an application.
+#[derive(Clone, Debug)]
+pub(crate) struct ApplicationEvent {
+    pub(crate) kind: ApplicationEventKind,
+    /// May be empty.
+    pub(crate) reason: String,
+    pub(crate) by: Option<PersonId>,
+    pub(crate) at: Time,
+}
+
+/// The history of an application that a member of the hiring team may see, oldest first.
+pub(crate) fn events_for(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<Vec<ApplicationEvent>, Fault> {
+    let mut events = events(db, position, person)?;
+    if raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer) {
+        let mut follows_rejection = false;
+        events.retain(|event| match event.kind {
+            ApplicationEventKind::Rejected => {
+                follows_rejection = event.by != Some(viewer);
+                !follows_rejection
+            }
+            ApplicationEventKind::Reinstated => !std::mem::take(&mut follows_rejection),
+            ApplicationEventKind::Withdrawn | ApplicationEventKind::NoShow => {
+                follows_rejection = false;
+                true
+            }
+            _ => true,
+        });
+    }
+    Ok(events)
+}
+
+/// Older schema versions have only the current application and its status.
+fn events(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Vec<ApplicationEvent>, Fault> {
+    let sql = match position_access::known(db)? {
+        true => {
+            "SELECT * FROM application_event WHERE person = ?1 AND position = ?2 ORDER BY number"
+        }
+        false => {
+            "SELECT 'added' AS kind, '' AS reason, NULL AS by, at FROM applicant
+             WHERE person = ?1 AND position = ?2"
+        }
+    };
+    let mut found: Vec<ApplicationEvent> = db
+        .prepare_cached(sql)?
+        .query_map([person.to_string(), position.to_string()], |row| {
+            let (kind, by) = (word(row, "kind")?, optional_id(row, "by")?);
+            Ok(ApplicationEvent { kind, reason: row.get("reason")?, by, at: time(row, "at")? })
+        })?
+        .collect::<Result<_, _>>()?;
+    if !position_access::known(db)? {
+        found.extend(applicant_status::of(db, position, person)?.map(|stored| {
+            let kind = ApplicationEventKind::of(Some(stored.status));
+            ApplicationEvent { kind, reason: stored.reason, by: stored.by, at: stored.at }
+        }));
+    }
+    Ok(found)
+}
+
+/// The positions that a person has applied for, now or earlier, with their titles.
+pub(crate) fn positions(
+    db: &Connection,
+    person: PersonId,
+) -> Result<Vec<(PositionId, String)>, Fault> {
+    let table = if position_access::known(db)? { "application_event" } else { "applicant" };
+    let sql = format!(
+        "SELECT id, body ->> 'title' AS title FROM position
+         WHERE id IN (SELECT position FROM {table} WHERE person = ?1) ORDER BY id"
+    );
+    let found = db
+        .prepare_cached(&sql)?
+        .query_map([person.to_string()], |row| Ok((id(row, "id")?, row.get("title")?)))?
+        .collect::<Result<_, _>>()?;
+    Ok(found)
+}
+
+/// Those who have met a candidate and have yet to rate them, each with the start of that interview.
+pub(crate) fn raters_due(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Vec<(PersonId, Time)>, Fault> {
+    let mut raters = Vec::new();
+    for one in position::sittings_of(db, position, person)? {
+        let met = matches!(one.state, InterviewState::Live | InterviewState::Finished);
+        if met
+            && one.submitted < one.due
+            && let Some(room) = room::load(db, one.interview)?
+        {
+            let since = room.started_at.unwrap_or(room.plan.created_at);
+            let missing = scorecard::standing(db, one.interview)?.missing(&room);
+            raters.extend(missing.into_iter().map(|rater| (rater, since)));
+        }
+    }
+    Ok(raters)
+}
+
+/// Whether a candidate has a colleague's rejection that this person must not learn of yet.
+pub(crate) fn hides_rejection(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<bool, Fault> {
+    let status = applicant_status::of(db, position, person)?;
+    Ok(status.is_some_and(|one| one.status == CandidateStatus::Rejected && one.by != Some(viewer))
+        && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
+}
+
+/// The time from which what colleagues do about a candidate could reveal a hidden outcome: the
+/// viewer owes a scorecard since then, or may not read a decision of that time.
+pub(crate) fn blind_since(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<Option<Time>, Fault> {
+    let owed = raters_due(db, position, person)?.into_iter().filter(|(rater, _)| *rater == viewer);
+    let mut since = owed.map(|(_, since)| since).min();
+    for sitting in position::sittings_of(db, position, person)? {
+        let hidden = ApplicationInterview::load(db, sitting, false)?.first_hidden_decision(viewer);
+        since = since.into_iter().chain(hidden).min();
+    }
+    Ok(since)
+}
+
+/// The raters who would learn of a rejection if this interview of the candidate were cancelled.
+pub(crate) fn blind_witnesses(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    interview: InterviewId,
+) -> Result<Vec<PersonId>, Fault> {
+    let mut witnesses = Vec::new();
+    for (rater, _) in raters_due(db, position, person)? {
+        let sees = super::person::visit(db, rater, interview)?.is_some()
+            || position_access::manages(db, rater, Some(position))?;
+        let is_active = super::person::by_id(db, rater)?.is_some_and(|one| one.can_interview());
+        if sees && is_active && hides_rejection(db, (position, person), rater)? {
+            witnesses.push(rater);
+        }
+    }
+    Ok(witnesses)
+}
+
+/// An upcoming interview of a rejected candidate.
+pub(crate) struct DueCancellation {
+    pub(crate) interview: InterviewId,
+    /// Who rejected the candidate.
+    pub(crate) by: Option<PersonId>,
+    pub(crate) lead: PersonId,
+}
+
+/// The cancellations that waited for a scorecard and no longer do.
+pub(crate) fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellation>, Fault> {
+    if !super::candidate_profile::known(db)? {
+        return Ok(Vec::new());
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT i.id, i.owner, s.position, s.person, s.by FROM appointment AS a
+         CROSS JOIN interview_candidate AS c CROSS JOIN applicant_status AS s
+         CROSS JOIN interview AS i
+         WHERE a.starts_at > ?1 AND c.interview = a.interview AND s.person = c.person
+         AND s.position = a.position AND s.status = 'rejected'
+         AND i.id = a.interview AND i.state IN ('scheduled', 'lobby')
+         AND EXISTS (SELECT 1 FROM member WHERE interview = i.id AND person = i.owner)
+         AND NOT EXISTS (SELECT 1 FROM interview_candidate
+                         WHERE interview = i.id AND person <> c.person)",
+    )?;
+    let (mut rows, mut due) = (statement.query(params![now.0])?, Vec::new());
+    while let Some(row) = rows.next()? {
+        let (interview, application) = (id(row, "id")?, (id(row, "position")?, id(row, "person")?));
+        if blind_witnesses(db, application, interview)?.is_empty() {
+            let (by, lead) = (optional_id(row, "by")?, id(row, "owner")?);
+            due.push(DueCancellation { interview, by, lead });
+        }
+    }
+    Ok(due)
+}

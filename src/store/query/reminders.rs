@@ -1,0 +1,77 @@
+//! Finds the reminders that are due.
+
+use rusqlite::{Connection, params};
+
+use super::appointment::invitation::Recipient;
+use super::{Fault, hiring_todos, id, person};
+use crate::domain::interview::MemberRole;
+use crate::domain::time::Time;
+
+/// The members to remind of interviews that start within `notice_ms`. One who was invited or
+/// updated within that time needs no reminder.
+pub fn interview_reminders(
+    db: &Connection,
+    now: Time,
+    notice_ms: i64,
+    items_max: usize,
+) -> Result<Vec<Recipient>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT n.interview, n.person FROM invitation AS n CROSS JOIN interview AS i
+         CROSS JOIN person AS p
+         WHERE n.starts_at > ?1 AND n.starts_at <= ?1 + ?2 AND n.changed_at < n.starts_at - ?2
+         AND NOT n.reminded AND n.event <> 'cancelled'
+         AND i.id = n.interview AND i.state IN ('scheduled', 'lobby')
+         AND p.id = n.person AND NOT p.disabled AND p.email NOT LIKE '%.invalid'
+         ORDER BY n.starts_at",
+    )?;
+    let rows = statement.query_map([now.0, notice_ms], recipient)?;
+    first(rows, items_max, |(interview, member)| {
+        // A candidate is never reminded of an interview that is going to be cancelled.
+        let part = person::visit(db, member, interview)?.map(|(part, _)| part);
+        let viewer = (part != Some(MemberRole::Candidate)).then_some(member);
+        Ok(!hiring_todos::is_moot_for(db, interview, viewer)?)
+    })
+}
+
+/// The interviewers to remind of their scorecards for interviews that finished between two times.
+pub fn scorecard_reminders(
+    db: &Connection,
+    (from, to): (Time, Time),
+    items_max: usize,
+) -> Result<Vec<Recipient>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT m.interview, m.person FROM interview AS i CROSS JOIN member AS m
+         CROSS JOIN person AS p
+         WHERE i.finished_at IS NOT NULL AND i.kind = 'live' AND i.finished_at BETWEEN ?1 AND ?2
+         AND i.state = 'finished' AND m.interview = i.id AND m.part = 'interviewer'
+         AND NOT EXISTS (SELECT 1 FROM scorecard_reminder
+                         WHERE interview = i.id AND person = m.person)
+         AND NOT EXISTS (SELECT 1 FROM scorecard
+                         WHERE interview = i.id AND person = m.person AND state <> 'draft')
+         AND p.id = m.person AND NOT p.disabled AND p.email NOT LIKE '%.invalid'
+         AND p.role IN ('interviewer', 'manager', 'admin')
+         ORDER BY i.finished_at",
+    )?;
+    let rows = statement.query_map(params![from.0, to.0], recipient)?;
+    first(rows, items_max, |(interview, person)| hiring_todos::owes_card(db, interview, person))
+}
+
+fn recipient(row: &rusqlite::Row<'_>) -> Result<Recipient, rusqlite::Error> {
+    Ok((id(row, "interview")?, id(row, "person")?))
+}
+
+fn first(
+    rows: impl Iterator<Item = Result<Recipient, rusqlite::Error>>,
+    items_max: usize,
+    is_due: impl Fn(Recipient) -> Result<bool, Fault>,
+) -> Result<Vec<Recipient>, Fault> {
+    let mut due = Vec::new();
+    for row in rows {
+        let recipient = row?;
+        if due.len() == items_max {
+            break;
+        }
+        due.extend(is_due(recipient)?.then_some(recipient));
+    }
+    Ok(due)
+}

@@ -1,0 +1,106 @@
+//! Access to a candidate follows from the position, and their records last.
+
+mod applications;
+mod classification;
+mod non_interference;
+mod observation;
+mod records;
+mod side_channels;
+mod teams;
+mod upgrade;
+
+use serde_json::{Value, json};
+
+use super::candidate_page::{page, put_file};
+use super::{at, card, submit};
+use crate::api::{Api, Reply, text};
+use crate::http::post::office::Office;
+use crate::node::Node;
+use crate::org::{Org, PASSWORD, Person, token_of};
+use crate::scene;
+
+/// An organisation with a mail server and without rate limits.
+async fn with_mail() -> (Org, Office) {
+    let office = Office::open().await;
+    let settings = [
+        "env",
+        "RATE_LIMIT_ENABLED=false",
+        "GREENROOM_MAIL_HOST=127.0.0.1",
+        &format!("GREENROOM_MAIL_PORT={}", office.port),
+        "GREENROOM_MAIL_SECURITY=none",
+        "GREENROOM_MAIL_FROM=rooms@example.org",
+    ];
+    (Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await, office)
+}
+
+/// A signed-in person whose address is their first name at example.org.
+async fn named(org: &Org, name: &str, role: &str) -> Person {
+    let email = format!("{}@example.org", name.split(' ').next().unwrap().to_lowercase());
+    let body = json!({"email": email, "display_name": name, "role": role});
+    let account = org.admin.api.post("/api/v1/people", body).await.ok(201);
+    let body = json!({"token": token_of(&account["invite_url"]), "password": PASSWORD});
+    Person::of(&org.node.api(), org.node.api().post("/api/v1/auth/accept", body).await.ok(200))
+}
+
+/// The interview of an appointment, as the helpers take it.
+fn interview(appointment: &Value) -> Value {
+    json!({"id": appointment["interview_id"]})
+}
+
+/// A live interview outside any position, with this candidate. Returns it and the new member.
+async fn outside(owner: &Person, email: &str) -> (Value, Value) {
+    let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+    let member = json!({"email": email, "part": "candidate"});
+    let member = owner.api.post(&scene::path(&live, "/members"), member).await.ok(201);
+    (live, member)
+}
+
+/// Opens a guest session with a new member's link.
+async fn follow_link(org: &Org, member: &Value) -> Api {
+    let body = json!({"token": token_of(&member["invite_url"])});
+    Person::of(&org.node.api(), org.node.api().post("/api/v1/auth/accept", body).await.ok(200)).api
+}
+
+async fn upload_cv(api: &Api, person: &str, words: &str) -> Reply {
+    put_file(api, &page(person, "/cv"), "cv.txt", words.as_bytes()).await
+}
+
+/// The text of the CV that an interview shows.
+async fn room_cv(api: &Api, live: &Value) -> Value {
+    api.get(&scene::path(live, "/cv")).await.ok(200)["items"][0]["cv"]["text"].take()
+}
+
+async fn set_status(api: &Api, position: &Value, person: &str, status: Option<&str>) -> Reply {
+    let body = json!({"people": [person], "status": status, "reason": "No night shifts"});
+    api.put(&at(position, "/pipeline/status"), body).await
+}
+
+async fn decide(api: &Api, live: &Value, outcome: &str) -> Reply {
+    let body = json!({"outcome": outcome, "reason": "As seen", "anyway": "No time"});
+    api.post(&scene::path(live, "/decision"), body).await
+}
+
+/// Starts and finishes an interview.
+async fn hold_interview(host: &Person, live: &Value) {
+    for step in ["/start", "/finish"] {
+        host.api.post(&scene::path(live, step), json!({})).await.ok(200);
+    }
+}
+
+/// Submits a scorecard for an interview without a kit.
+async fn rate(rater: &Person, live: &Value) {
+    submit(rater, live, card(&[], 3)).await;
+}
+
+/// Places a legal hold on a person, and returns the path that releases it.
+async fn legal_hold(org: &Org, person: &str) -> String {
+    let body = json!({"person_id": person, "reason": "A claim"});
+    let hold = org.admin.api.post("/api/v1/admin/holds", body).await.ok(201);
+    format!("/api/v1/admin/holds/{}", text(&hold["id"]))
+}
+
+/// Runs a query that counts rows in a node's state.
+fn count(node: &Node, sql: &str) -> i64 {
+    let db = rusqlite::Connection::open(node.data_dir().join("state.db")).unwrap();
+    db.query_row(sql, [], |row| row.get(0)).unwrap()
+}

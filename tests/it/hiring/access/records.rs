@@ -1,0 +1,161 @@
+//! Later actions add to an application's history; only erasure and retention delete it.
+
+use serde_json::{Value, json};
+
+use super::{count, hold_interview, interview, legal_hold, named, outside, rate, set_status};
+use super::{upload_cv, with_mail};
+use crate::api::text;
+use crate::deadline::until;
+use crate::hiring::candidate_page::{column, enter, page};
+use crate::hiring::leaks::unpacked;
+use crate::hiring::{appoint, at, position};
+use crate::http::programs::token;
+use crate::org::{Org, fresh_email, shared};
+use crate::privacy::files_with;
+
+#[tokio::test]
+async fn a_hold_keeps_the_application_and_a_removal_keeps_its_history() {
+    let org = Org::found().await;
+    let chief = org.person("manager").await;
+    let opening = position(&chief, None, &[]).await;
+    let id = enter(&chief, &opening, "Held", &fresh_email("held")).await;
+    let salary = json!({"other": [{"label": "Salary", "value": "40k"}]});
+    chief.api.patch(&page(&id, ""), salary).await.ok(200);
+    upload_cv(&chief.api, &id, "First").await.ok(200);
+    set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+
+    let (hold, removal) = (legal_hold(&org, &id).await, at(&opening, &format!("/candidates/{id}")));
+    let refused = [
+        chief.api.delete(&removal).await,
+        chief.api.patch(&page(&id, ""), json!({"other": []})).await,
+        upload_cv(&chief.api, &id, "Refused").await,
+    ];
+    for reply in refused {
+        assert_eq!(reply.refused(409, "conflict.state")["errors"][0]["field"], "legal_hold");
+    }
+    assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 1, "nothing was stored in vain");
+    chief.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
+    set_status(&chief.api, &opening, &id, None).await.ok(200);
+
+    org.admin.api.delete(&hold).await.ok(204);
+    chief.api.delete(&removal).await.ok(204);
+    let timeline = chief.api.get(&page(&id, "")).await.ok(200)["timeline"].take();
+    assert_eq!(column(&timeline, "kind"), "removed reinstated rejected added");
+    assert_eq!(timeline[2]["reason"], "No night shifts");
+}
+
+#[tokio::test]
+async fn a_manager_who_cannot_see_a_rejection_does_not_lift_it() {
+    let org = shared().await;
+    let (chief, rater) = (org.person("manager").await, org.person("manager").await);
+    let opening = position(&chief, None, &[&rater]).await;
+    let id = enter(&chief, &opening, "Next", &fresh_email("next")).await;
+    let first = interview(&appoint(&chief, &opening, &id).await);
+    hold_interview(&rater, &first).await;
+    set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+    appoint(&rater, &opening, &id).await;
+    set_status(&rater.api, &opening, &id, None).await.ok(200);
+    let stage =
+        async || chief.api.get(&page(&id, "")).await.ok(200)["applications"][0]["stage"].take();
+    assert_eq!(stage().await, "rejected");
+
+    rate(&rater, &first).await;
+    appoint(&rater, &opening, &id).await;
+    assert_eq!(stage().await, "awaiting_decision");
+    let timeline = column(&chief.api.get(&page(&id, "")).await.ok(200)["timeline"], "kind");
+    assert!(timeline.contains("reinstated") && timeline.contains("rejected"), "{timeline}");
+}
+
+#[tokio::test]
+async fn an_erased_managers_name_leaves_emails_and_reasons_unless_a_hold_keeps_them() {
+    let (org, _office) = with_mail().await;
+    let chief = named(&org, "Quxolatl Marsh", "manager").await;
+    let (opening, candidate) = (position(&chief, None, &[]).await, org.person("candidate").await);
+    enter(&chief, &opening, "", &candidate.email).await;
+    for (author, reason) in [(&chief, "Met Quxolatl Marsh"), (&org.admin, "Ask Quxolatl Marsh")] {
+        let body = json!({"people": [candidate.id], "status": "rejected", "reason": reason});
+        author.api.put(&at(&opening, "/pipeline/status"), body).await.ok(200);
+    }
+    let letter =
+        json!({"person_id": candidate.id, "subject": "Sorry", "text": "No.\nQuxolatl Marsh"});
+    chief.api.post(&at(&opening, "/decision-emails"), json!({"emails": [letter]})).await.ok(201);
+
+    let (hold, account) =
+        (legal_hold(&org, &candidate.id).await, format!("/api/v1/people/{}", chief.id));
+    org.admin.api.delete(&account).await.refused(409, "conflict.state");
+    org.admin.api.delete(&hold).await.ok(204);
+    org.admin.api.delete(&account).await.ok(204);
+    let own = unpacked(&candidate.api.get("/api/v1/me/export").await);
+    assert!(own["emails.json"].contains("No.\\n[erased]"), "{}", own["emails.json"]);
+    assert!(own["application-history.json"].contains("Met [erased]"));
+    let name = ["Quxolatl".to_owned()];
+    until("no file has the name", async || {
+        files_with(&org.node.data_dir(), &name).is_empty().then_some(())
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn retention_erases_a_removed_guest_and_the_guest_of_an_expired_interview() {
+    let mut org = Org::found().await;
+    let body = json!({"title": "Porter", "retention_days": 10});
+    let closed = org.admin.api.post("/api/v1/positions", body).await.ok(201);
+    let open = position(&org.admin, None, &[]).await;
+    let elsewhere = fresh_email("elsewhere");
+    for (opening, email) in
+        [(&closed, &fresh_email("removed")), (&closed, &elsewhere), (&open, &elsewhere)]
+    {
+        let id = enter(&org.admin, opening, "Guest", email).await;
+        upload_cv(&org.admin.api, &id, "Words").await.ok(200);
+        org.admin.api.delete(&at(opening, &format!("/candidates/{id}"))).await.ok(204);
+    }
+    org.admin.api.post(&at(&closed, "/close"), json!({})).await.ok(200);
+    hold_interview(&org.admin, &outside(&org.admin, &fresh_email("visitor")).await.0).await;
+
+    assert_eq!(org.node.terminate(), 0);
+    let age = "UPDATE position SET closed_at = closed_at - 20 * 86400000;
+               UPDATE interview SET finished_at = finished_at - 20 * 86400000";
+    let state = org.node.data_dir().join("state.db");
+    rusqlite::Connection::open(state).unwrap().execute_batch(age).unwrap();
+    org.node.restart();
+    let admin = org.admin.api.at(org.node.address());
+    let rules = json!({"rules": [{"kind": "live", "days": 10}]});
+    admin.put("/api/v1/admin/retention", rules).await.ok(200);
+    let left = format!("{} {elsewhere}", org.admin.email);
+    until("the guests to be erased", async || {
+        (column(&admin.get("/api/v1/people").await.ok(200)["items"], "email") == left).then_some(())
+    })
+    .await;
+    let rows = ["application_event", "candidate_cv", "file"];
+    assert_eq!(
+        rows.map(|table| count(&org.node, &format!("SELECT count(*) FROM {table}"))),
+        [2, 0, 0]
+    );
+}
+
+#[tokio::test]
+async fn the_personal_export_has_an_application_without_an_interview_or_a_status() {
+    let org = shared().await;
+    let (chief, candidate) = (org.person("manager").await, org.person("candidate").await);
+    enter(&chief, &position(&chief, None, &[]).await, "", &candidate.email).await;
+    let own = unpacked(&candidate.api.get("/api/v1/me/export").await);
+    let applications: Value = serde_json::from_str(&own["applications.json"]).unwrap();
+    assert_eq!(text(&applications[0]["position"]), "Night baker");
+}
+
+#[tokio::test]
+async fn an_api_token_adds_data_and_destroys_none() {
+    let chief = shared().await.person("manager").await;
+    let (program, _) = token(&chief.api, "/api/v1/me/tokens", json!({})).await;
+    let keeps = |days: u32| json!({"title": "Porter", "retention_days": days});
+    let opening = program.post("/api/v1/positions", keeps(90)).await.ok(201);
+    let id = enter(&chief, &opening, "Guest", &fresh_email("guest")).await;
+    upload_cv(&program, &id, "First").await.ok(200);
+    program.put(&at(&opening, ""), keeps(180)).await.ok(200);
+    let refused = [
+        upload_cv(&program, &id, "Second").await,
+        program.delete(&at(&opening, &format!("/candidates/{id}"))).await,
+        program.put(&at(&opening, ""), keeps(1)).await,
+    ];
+    assert_eq!(refused.map(|reply| reply.status), [403; 3]);
+}
