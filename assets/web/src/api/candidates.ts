@@ -17,17 +17,28 @@ function formWith(file: File): FormData {
   return form;
 }
 
+// A candidate, and the application whose details and CV are meant.
+type Shown = Pick<Candidate, 'id' | 'position_id'>;
+
+function ofApplication({ id, position_id }: Shown, rest = ''): string {
+  const query = position_id ? `?position_id=${encodeURIComponent(position_id)}` : '';
+  return `${path(id)}${rest}${query}`;
+}
+
 export const candidates = {
-  show: (id: string): Promise<Candidate> => get(path(id)),
-  update: (id: string, changes: Schemas['CandidateDetailsPatch']): Promise<Candidate> =>
-    patch(path(id), changes),
+  show: (shown: Shown): Promise<Candidate> => get(ofApplication(shown)),
+  update: (shown: Shown, changes: Schemas['CandidateDetailsPatch']): Promise<Candidate> =>
+    patch(ofApplication(shown), changes),
   comment: (id: string, text: string, position: string | null): Promise<Candidate> =>
     post(`${path(id)}/comments`, { text, position_id: position }),
   deleteComment: (id: string, comment: string): Promise<void> =>
     del(`${path(id)}/comments/${encodeURIComponent(comment)}`),
-  cvUrl: (id: string): string => `/api/v1${path(id)}/cv`,
-  uploadCv: (id: string, file: File): Promise<Candidate> => put(`${path(id)}/cv`, formWith(file)),
-  deleteCv: (id: string): Promise<void> => del(`${path(id)}/cv`),
+  cvUrl: (shown: Shown): string => `/api/v1${ofApplication(shown, '/cv')}`,
+  interviewCvUrl: (id: string, interview: string): string =>
+    `/api/v1${path(id)}/cv?interview_id=${encodeURIComponent(interview)}`,
+  uploadCv: (shown: Shown, file: File): Promise<Candidate> =>
+    put(ofApplication(shown, '/cv'), formWith(file)),
+  deleteCv: (shown: Shown): Promise<void> => del(ofApplication(shown, '/cv')),
   interviewCvs: (interview: string): Promise<InterviewCvs> => get(inInterview(interview)),
   uploadOwnCv: (interview: string, file: File): Promise<InterviewCvs> =>
     put(inInterview(interview), formWith(file)),

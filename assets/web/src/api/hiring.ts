@@ -20,7 +20,10 @@ export type KitReading = Schemas['KitPreviewResponse'];
 export type KitFormat = 'toml' | 'yaml' | 'csv';
 
 export type Round = Schemas['Round'];
-export type PositionText = Pick<PositionLine, keyof Schemas['PositionBody'] & keyof PositionLine>;
+export type PositionText = Omit<
+  Pick<PositionLine, keyof Schemas['PositionBody'] & keyof PositionLine>,
+  'restricted' | 'team' | 'deciders_only'
+>;
 export type PositionLine = Schemas['PositionSummary'];
 export type Position = Schemas['PositionResponse'];
 export type Applicant = Schemas['PositionCandidate'];
@@ -72,7 +75,7 @@ export const hiring = {
   positions: (cursor?: string) =>
     get<Page<PositionLine>>(`/positions${cursor ? `?cursor=${enc(cursor)}` : ''}`),
   position: (id: Id) => get<Position>(`/positions/${enc(id)}`),
-  addPosition: (text: PositionText) => post<Position>('/positions', text),
+  addPosition: (text: Schemas['PositionBody']) => post<Position>('/positions', text),
   // Lines of `name,address`, with or without a heading; `wrong` says which were not taken.
   removeCandidate: (id: Id, person: Id) => del(`/positions/${enc(id)}/candidates/${enc(person)}`),
   // Whoever can interview: people with an account and a role that allows it.

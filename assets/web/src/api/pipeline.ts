@@ -8,6 +8,8 @@ export type Stage = Schemas['PipelineStage'];
 export type Status = Schemas['CandidateStatus'];
 export type PipelineRow = Schemas['PipelineCandidate'];
 export type PipelinePage = Schemas['PipelineResponse'];
+type StatusResult = Schemas['CandidateStatusListResponse'];
+export type Waiting = Schemas['WaitingCancellation'];
 export type KitUpdate = Schemas['KitUpdate'];
 export type Sort = 'stage' | 'name' | 'added' | 'interview';
 
@@ -37,7 +39,7 @@ export const pipeline = {
     return (await pipeline.page(id, query)).items;
   },
   setStatus: (id: Id, people: readonly Id[], status: Status | null, reason = '') =>
-    put<object>(at(id, '/pipeline/status'), { people, status, reason }),
+    put<StatusResult>(at(id, '/pipeline/status'), { people, status, reason }),
   exportUrl: (id: Id, query: Query) => `/api/v1${at(id, `/export?${search(query)}`)}`,
 
   inviteInterviewer: (display_name: string, email: string) =>

@@ -19,10 +19,10 @@
   const form = new Form();
 
   let text = $state('');
-  let position = $state<string>();
   let deleting = $state.raw<Candidate['comments'][number] | null>(null);
   let box = $state<HTMLElement>();
   let hasSeveral = $derived(candidate.applications.length > 1);
+  let shown = $derived(candidate.applications.find((one) => one.position_id === candidate.position_id));
 
   function check(): string | undefined {
     if (candidate.comments.length >= COMMENTS_MAX) return s.full;
@@ -30,7 +30,7 @@
   }
 
   async function add(): Promise<void> {
-    candidate = await candidates.comment(candidate.id, text, position ?? null);
+    candidate = await candidates.comment(candidate.id, text, candidate.position_id);
     text = '';
     announce(s.added);
   }
@@ -52,22 +52,11 @@
   <h2 id="comments">{s.title}</h2>
   <form class="stack tight" novalidate onsubmit={(event) => form.submit(event, { text: check() }, add)}>
     <FormTrouble {form} />
-    <Field name="text" label={s.label} about={s.about} error={form.errors['text']}>
+    <Field name="text" label={s.label} about={s.about(hasSeveral ? shown?.title : undefined)} error={form.errors['text']}>
       {#snippet children(wiring)}
         <textarea {...wiring} class="input" rows="2" bind:this={box} bind:value={text}></textarea>
       {/snippet}
     </Field>
-    {#if hasSeveral}
-      <Field name="position_id" label={s.position} error={form.errors['position_id']}>
-        {#snippet children(wiring)}
-          <select {...wiring} class="input" bind:value={position}>
-            {#each candidate.applications as { position_id, title } (position_id)}
-              <option value={position_id}>{title}</option>
-            {/each}
-          </select>
-        {/snippet}
-      </Field>
-    {/if}
     <p>
       <button class="button" type="submit" aria-disabled={form.busy}>
         {form.busy ? s.adding : s.add}

@@ -16,12 +16,12 @@
   let manages = $derived(candidate.details !== null);
 
   async function upload(file: File): Promise<void> {
-    candidate = await candidates.uploadCv(candidate.id, file);
+    candidate = await candidates.uploadCv(candidate, file);
   }
 
   async function remove(): Promise<void> {
-    await candidates.deleteCv(candidate.id);
-    candidate = await candidates.show(candidate.id);
+    await candidates.deleteCv(candidate);
+    candidate = await candidates.show(candidate);
     deleting = false;
     announce(s.removed);
     // The button that opened the dialog is gone.
@@ -33,7 +33,7 @@
 <section class="card stack" aria-labelledby="cv">
   <h2 id="cv" tabindex="-1" bind:this={heading}>{cvText.title}</h2>
   {#if candidate.cv}
-    <CvText person={candidate.id} name={candidate.display_name} cv={candidate.cv}>
+    <CvText url={candidates.cvUrl(candidate)} name={candidate.display_name} cv={candidate.cv}>
       {#if manages}
         <button class="button" type="button" onclick={() => (deleting = true)}>{s.remove}</button>
       {/if}

@@ -1,18 +1,18 @@
 <!-- A CV's text in a frame that scrolls, with a link to the original. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { type CandidateCv, candidates } from '../api/candidates.ts';
+  import type { CandidateCv } from '../api/candidates.ts';
   import { dateTime } from '../formats.ts';
   import { cvText as s } from '../strings/cv.ts';
 
   interface Props {
-    person: string;
+    url: string;
     name: string;
     cv: CandidateCv;
     // More buttons, beside the download.
     children?: Snippet;
   }
-  let { person, name, cv, children }: Props = $props();
+  let { url, name, cv, children }: Props = $props();
 </script>
 
 <div class="row apart">
@@ -21,7 +21,7 @@
     <span class="soft">{s.uploaded(cv.by_candidate, dateTime(cv.uploaded_at))}</span>
   </p>
   <div class="row">
-    <a class="button" href={candidates.cvUrl(person)} download>{s.download}</a>
+    <a class="button" href={url} download>{s.download}</a>
     {@render children?.()}
   </div>
 </div>

@@ -36,7 +36,7 @@
   async function save(): Promise<void> {
     const hasOther = typed.other.some(({ value }, n) => value !== before.other[n]?.value);
     // The details go first, because a new address sends an email.
-    candidate = await candidates.update(candidate.id, {
+    candidate = await candidates.update(candidate, {
       ...changed(['phone', 'location', 'source']),
       ...(typed.links !== before.links && { links: typed.links.split('\n') }),
       ...(hasOther && { other: typed.other }),
@@ -44,7 +44,7 @@
     const correction = changed(['display_name', 'email']);
     if (Object.keys(correction).length > 0) {
       await api.changePerson(candidate.id, correction);
-      candidate = await candidates.show(candidate.id);
+      candidate = await candidates.show(candidate);
     }
     onclose(true);
   }

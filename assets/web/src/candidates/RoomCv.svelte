@@ -28,7 +28,7 @@
     {#each people as { person_id, display_name, cv } (person_id)}
       {#if people.length > 1}<p><strong>{display_name}</strong></p>{/if}
       {#if cv}
-        <CvText person={person_id} name={display_name} {cv} />
+        <CvText url={candidates.interviewCvUrl(person_id, interview)} name={display_name} {cv} />
       {:else}
         <p class="soft">{s.none}</p>
       {/if}

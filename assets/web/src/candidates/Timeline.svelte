@@ -21,9 +21,10 @@
 <section class="card stack" aria-labelledby="timeline">
   <h2 id="timeline">{s.title}</h2>
   <ol class="stack tight small" bind:this={list}>
-    {#each showsAll ? events : events.slice(0, FIRST) as { kind, subject, by, at }, n (n)}
+    {#each showsAll ? events : events.slice(0, FIRST) as { kind, subject, by, at, reason }, n (n)}
       <li tabindex="-1">
         <p>{s.events[kind](subject ?? '', by ?? '')}</p>
+        {#if reason}<p class="written"><q dir="auto">{reason}</q></p>{/if}
         <time class="soft" datetime={at}>{dateTime(at)}</time>
       </li>
     {/each}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { type Candidate, candidates } from '../api/candidates.ts';
   import { ApiError, saying } from '../api/client.ts';
+  import ApplicationPicker from '../candidates/ApplicationPicker.svelte';
   import Comments from '../candidates/Comments.svelte';
   import CvCard from '../candidates/CvCard.svelte';
   import Details from '../candidates/Details.svelte';
@@ -20,20 +21,34 @@
   let problem = $state('');
   let isMissing = $state(false);
   let editing = $state(false);
+  // Only the history is left of them.
+  let isFormer = $derived(candidate?.applications.length === 0 && !candidate.interviews.length);
   let openPosition = $derived(
     candidate?.applications.find((one) => !one.closed_at && one.stage === 'to_schedule'),
   );
+  let position = new URLSearchParams(location.search).get('position');
 
   async function load(): Promise<void> {
+    const position_id = position;
     problem = '';
     try {
-      candidate = await candidates.show(id);
+      const found = await candidates.show({ id, position_id });
+      if (position_id === position) candidate = found;
     } catch (error) {
       isMissing = error instanceof ApiError && error.status === 404;
+      // The link may be to an application that is gone or hidden, while others are not.
+      if (isMissing && position_id) return pick(null);
+      candidate = null;
       problem = isMissing ? s.missing : saying(error);
     }
   }
   void load();
+
+  function pick(wanted: string | null): Promise<void> {
+    position = wanted;
+    history.replaceState(history.state, '', wanted ? `?position=${wanted}` : location.pathname);
+    return load();
+  }
 
   function closeForm(saved: boolean): void {
     editing = false;
@@ -48,6 +63,7 @@
     {/if}
   </PageHead>
   {#if candidate}
+    {#if candidate.applications.length > 1}<ApplicationPicker {candidate} onpick={pick} />{/if}
     <div class="columns">
       {#if candidate.details}<Details {candidate} details={candidate.details} />{/if}
       <div class="stack main">
@@ -61,7 +77,7 @@
             </ul>
             {#if candidate.more_interviews}<p class="soft">{s.interviews.more}</p>{/if}
           {:else}
-            <p class="soft">{s.interviews.none}</p>
+            <p class="soft">{isFormer ? s.former : s.interviews.none}</p>
             {#if openPosition}
               {@const find = encodeURIComponent(candidate.email ?? '')}
               <p>
@@ -72,7 +88,7 @@
             {/if}
           {/if}
         </section>
-        <CvCard bind:candidate />
+        {#if !isFormer}<CvCard bind:candidate />{/if}
         {#if candidate.details}<Comments bind:candidate />{/if}
       </div>
       <Timeline events={candidate.timeline} />

@@ -116,9 +116,7 @@
   let own = $derived(cards?.items.find((card) => card.person_id === session.me?.id));
   // Whoever sees this has a card or will write none, and is not waited for.
   let missing = $derived((cards?.items ?? []).filter((card) => card !== own && isMissing(card)));
-  let leads = $derived(session.me?.role === 'manager' || session.me?.role === 'admin');
-  // With gaps the server says no, unless there is a reason to decide anyway.
-  let may = $derived(behind?.decisions?.may_decide === true || (leads && gaps.length > 0));
+  let may = $derived(behind?.decisions?.is_decider === true);
 
   // Answers by the competency that they tell about; null for those that belong to none.
   let answers = $derived.by(() => {

@@ -3,12 +3,13 @@
   import { onDestroy, tick, untrack } from 'svelte';
   import { ApiError, saying } from '../api/client.ts';
   import { hiring, type Position } from '../api/hiring.ts';
-  import { pipeline, type PipelineRow, type Status } from '../api/pipeline.ts';
+  import { pipeline, type PipelineRow, type Status, type Waiting } from '../api/pipeline.ts';
   import { date } from '../formats.ts';
   import { announce } from '../parts/announce.svelte.ts';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
+  import Access from '../positions/Access.svelte';
   import type { PipelineActions } from '../positions/actions.ts';
   import AddCandidates from '../positions/AddCandidates.svelte';
   import ChangeAppointment from '../positions/ChangeAppointment.svelte';
@@ -27,6 +28,7 @@
   import DecisionEmail from '../schedule/DecisionEmail.svelte';
   import { scheduleText } from '../schedule/strings.ts';
   import { pipelineText as p } from '../strings/pipeline.ts';
+  import { accessText } from '../strings/positionAccess.ts';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
 
@@ -34,6 +36,7 @@
   const SECTIONS = {
     rounds: s.rounds.title,
     description: p.description.title,
+    access: accessText.title,
     settings: s.settings.title,
   };
   const table = new PipelineTable(untrack(() => id));
@@ -58,6 +61,7 @@
   let emailing = $state.raw<string[] | null>(null);
   // The last change of status, which stays on the page.
   let marked = $state.raw<{ rows: readonly PipelineRow[]; status: Status | null } | null>(null);
+  let uncancelled = $state.raw<Waiting[]>([]);
 
   const idsOf = (rows: readonly PipelineRow[]): string[] => rows.map((row) => row.person_id);
   const namesOf = (rows: readonly PipelineRow[]): string[] => rows.map((row) => row.display_name);
@@ -115,7 +119,12 @@
       if (scheduling) scheduling = { ...scheduling, people };
     });
   }
-  async function statusSaved(status: Status | null, rows: readonly PipelineRow[]): Promise<void> {
+  async function statusSaved(
+    status: Status | null,
+    rows: readonly PipelineRow[],
+    waits: Waiting[] = [],
+  ): Promise<void> {
+    uncancelled = waits;
     marking = null;
     table.setSelected(rows, false);
     await table.load();
@@ -181,7 +190,7 @@
     {/if}
     {#if marked}
       {@const names = namesOf(marked.rows)}
-      <div id="marked" tabindex="-1">
+      <div id="marked" class="stack tight" tabindex="-1">
         <Notice
           kind="good"
           text={marked.status ? p.status.done(marked.status, names) : p.status.reinstated(names)}
@@ -192,12 +201,19 @@
             >
           {/if}
         </Notice>
+        {#each uncancelled as { person_id, interview_id, waits_for } (interview_id)}
+          {@const name = marked.rows.find((row) => row.person_id === person_id)?.display_name ?? ''}
+          <Notice kind="warn" text={p.status.notCancelled(name, waits_for)}>
+            <a class="button" href="/rooms/{interview_id}">{p.status.openInterview}</a>
+          </Notice>
+        {/each}
       </div>
     {/if}
     <Pipeline {position} {table} {actions} />
     <Rounds {position} {colleagues} bind:editing={editingRounds} onsaved={saved} />
     <Description {position} onsaved={(now) => (position = now)} />
-    <Settings {position} {colleagues} bind:closing onsaved={saved} />
+    <Access {position} {colleagues} onsaved={(now) => (position = now)} />
+    <Settings {position} bind:closing onsaved={saved} />
   {:else if !trouble}
     <p class="soft" role="status">{t.loading}</p>
   {/if}
@@ -231,6 +247,7 @@
       position={id}
       rows={marking.rows}
       initial={marking.status}
+      mayReject={position?.may_decide ?? false}
       onsaved={statusSaved}
       oncancel={() => (marking = null)}
     />

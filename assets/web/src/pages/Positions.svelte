@@ -8,6 +8,7 @@
   import PageHead from '../parts/PageHead.svelte';
   import CalendarLink from '../positions/CalendarLink.svelte';
   import NewPosition from '../positions/NewPosition.svelte';
+  import { accessText } from '../strings/positionAccess.ts';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
 
@@ -44,6 +45,7 @@
     </div>
     <p class="number">{s.candidates(position.candidates)}</p>
     <p class="state">
+      {#if position.restricted}<span class="badge">{accessText.badge}</span>{/if}
       {#if position.closed_at}
         <span class="badge">{s.closedOn(date(position.closed_at))}</span>
       {:else if position.cards_missing > 0}

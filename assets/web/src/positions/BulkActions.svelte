@@ -45,7 +45,9 @@
   {#if waiting.length > 0}
     {@render button(p.bulk.schedule(waiting.length), () => actions.schedule(waiting))}
   {/if}
-  {@render button(p.bulk.reject, () => actions.setStatus(rows, 'rejected'))}
+  {#if position.may_decide}
+    {@render button(p.bulk.reject, () => actions.setStatus(rows, 'rejected'))}
+  {/if}
   {@render button(p.bulk.status, () => actions.setStatus(rows, 'withdrawn'))}
   {#if decided.length > 0}
     {@render button(p.bulk.email(decided.length), () => actions.email(decided))}

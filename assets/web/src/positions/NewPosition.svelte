@@ -8,6 +8,7 @@
   import Notice from '../parts/Notice.svelte';
   import { go } from '../router.svelte.ts';
   import { session } from '../session.svelte.ts';
+  import { accessText } from '../strings/positionAccess.ts';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
   import { minutesOf, newPosition } from './position.ts';
@@ -18,6 +19,7 @@
   let trouble = $state('');
   let title = $state('');
   let id = $state('');
+  let restricted = $state(false);
   let kit = $derived(kits?.find((one) => one.id === id));
 
   async function read(): Promise<void> {
@@ -38,7 +40,8 @@
 
   async function create(): Promise<void> {
     if (!kit) return;
-    const made = await hiring.addPosition(newPosition(title, kit, s.fresh.round, session.me?.id));
+    const text = newPosition(title, kit, s.fresh.round, session.me?.id);
+    const made = await hiring.addPosition({ ...text, restricted });
     go(`/positions/${made.id}`);
   }
 </script>
@@ -77,6 +80,13 @@
         <p>{s.fresh.result(minutesOf(kit), kit.competencies.length)}</p>
         {#if kit.practice}<p>{s.fresh.practice}</p>{/if}
       {/if}
+    </div>
+    <div>
+      <label class="choice">
+        <input type="checkbox" aria-describedby="new-restrict-about" bind:checked={restricted} />
+        {accessText.restrict}
+      </label>
+      <p class="small soft" id="new-restrict-about">{accessText.restrictAbout}</p>
     </div>
     <div class="row end">
       <button class="button" type="button" onclick={onclose}>{t.cancel}</button>

@@ -40,6 +40,8 @@
   let held = $derived(row.interviews.filter((one) => one.state !== 'cancelled'));
   let contested = $derived(held.reduce((sum, one) => sum + one.contested, 0));
   let waits = $derived(open && needsScheduling(row));
+  // Without the right to decide, a rejection can be neither made nor changed.
+  let isFinal = $derived(!position.may_decide && row.status?.status === 'rejected');
   let round = $derived(row.round === null ? p.beforeInterview : titleOf(row.round));
 
   function titleOf(id: string | null): string {
@@ -60,7 +62,7 @@
     </label>
   </td>
   <th scope="row">
-    <a href="/candidates/{row.person_id}"><bdi>{name}</bdi></a>
+    <a href="/candidates/{row.person_id}?position={position.id}"><bdi>{name}</bdi></a>
     <span class="email">{row.email}</span>
   </th>
   <td class="stage">
@@ -85,7 +87,7 @@
           aria-label={s.people.scheduleNamed(name)}
           onclick={() => actions.schedule([row])}>{s.people.schedule}</button
         >
-      {:else if row.status}
+      {:else if row.status && !isFinal}
         <button
           class="button"
           type="button"
@@ -131,7 +133,7 @@
             {/if}
           {/each}
           {#if isDecided(row)}{@render item(p.email, () => actions.email([row]))}{/if}
-          {#if open && !waits}
+          {#if open && !waits && !isFinal}
             {@render item(s.people.scheduleMore, () => actions.schedule([row]))}
           {/if}
           {#if row.status && waits}
@@ -139,7 +141,8 @@
           {/if}
           {#each ['rejected', 'withdrawn', 'no_show'] as const as status (status)}
             {@const applies = status !== 'no_show' || cancelledBy(status, [row]).length > 0}
-            {#if applies && row.stage !== status}
+            {@const isAllowed = status === 'rejected' ? position.may_decide : !isFinal}
+            {#if applies && isAllowed && row.stage !== status}
               {@render item(p.status.menu[status], () => actions.setStatus([row], status))}
             {/if}
           {/each}
@@ -152,7 +155,9 @@
               onclick={close}>{s.people.record[format]}</a
             >
           {/each}
-          {#if held.length === 0}{@render item(s.people.remove, () => actions.remove(row))}{/if}
+          {#if held.length === 0 && position.may_decide}
+            {@render item(s.people.remove, () => actions.remove(row))}
+          {/if}
         {/snippet}
       </Menu>
     </div>

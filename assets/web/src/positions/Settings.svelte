@@ -1,4 +1,4 @@
-<!-- Who decides, for how long data stay, what candidates are asked; and the end of a position. -->
+<!-- For how long data stay, what candidates are asked; and the end of a position. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { saying } from '../api/client.ts';
@@ -10,23 +10,21 @@
   import Notice from '../parts/Notice.svelte';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
-  import { type Colleague, goesOn } from './position.ts';
+  import { goesOn } from './position.ts';
   import SettingsForm from './SettingsForm.svelte';
 
   interface Props {
     position: Position;
-    colleagues: readonly Colleague[];
     closing: boolean;
     onsaved: (position: Position) => void;
   }
-  let { position, colleagues, closing = $bindable(), onsaved }: Props = $props();
+  let { position, closing = $bindable(), onsaved }: Props = $props();
 
   let editing = $state(false);
   let busy = $state(false);
   let trouble = $state('');
   let heading = $state<HTMLElement>();
 
-  let deciders = $derived(position.deciders.map((id) => position.names[id] ?? id).join(', '));
   let days = $derived(position.retention_days);
   let goes = $derived.by(() => {
     if (days === null) return s.settings.goesByRule;
@@ -81,7 +79,6 @@
   {#if editing}
     <SettingsForm
       {position}
-      {colleagues}
       onsaved={(saved) => {
         onsaved(saved);
         void leave();
@@ -90,7 +87,6 @@
       oncancel={leave}
     />
   {:else}
-    <p><strong>{s.settings.deciders}:</strong> {deciders || s.settings.noDeciders}</p>
     <p>{goes}</p>
     <p>{position.asks_demographics ? s.settings.asked : s.settings.notAsked}</p>
     {#if position.state === 'open'}

@@ -1,4 +1,4 @@
-<!-- Title of a position, who decides, and what happens with the candidates' data. -->
+<!-- Title of a position, and what happens with the candidates' data. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { Position } from '../api/hiring.ts';
@@ -9,20 +9,18 @@
   import FormTrouble from '../parts/FormTrouble.svelte';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
-  import PickPeople from './PickPeople.svelte';
-  import { type Colleague, deciding, isChanged, textOf, wholeNumber } from './position.ts';
+  import { isChanged, textOf, wholeNumber } from './position.ts';
 
   interface Props {
     position: Position;
-    colleagues: readonly Colleague[];
     onsaved: (position: Position) => void;
     // What somebody else has saved meanwhile.
     onmeanwhile: (position: Position) => void;
     oncancel: () => void;
   }
-  let { position, colleagues, onsaved, onmeanwhile, oncancel }: Props = $props();
+  let { position, onsaved, onmeanwhile, oncancel }: Props = $props();
   const form = new Form();
-  const PARTS = ['title', 'deciders', 'asks_demographics', 'retention_days'] as const;
+  const PARTS = ['title', 'asks_demographics', 'retention_days'] as const;
   // As whoever writes has seen it.
   let before = untrack(() => textOf(position));
   let text = $state(untrack(() => textOf(position)));
@@ -41,8 +39,8 @@
       onmeanwhile(now);
       throw new Error(s.meanwhile);
     }
-    const { title, deciders, asks_demographics } = text;
-    const wanted = { title, deciders, asks_demographics, retention_days: wholeNumber(days) };
+    const { title, asks_demographics } = text;
+    const wanted = { title, asks_demographics, retention_days: wholeNumber(days) };
     const saved = await pipeline.save(position.id, textOf({ ...now, ...wanted }));
     announce(s.settings.saved);
     onsaved(saved);
@@ -67,14 +65,6 @@
       />
     {/snippet}
   </Field>
-  <PickPeople
-    name="deciders"
-    legend={s.settings.deciders}
-    people={deciding(colleagues)}
-    bind:chosen={text.deciders}
-    error={form.errors['deciders']}
-    invites={false}
-  />
   <Field
     name="retention_days"
     label={s.settings.retention}

@@ -1,7 +1,7 @@
 <!-- Confirms a status for one or more candidates, and says which interviews it cancels. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { pipeline, type PipelineRow, type Status } from '../api/pipeline.ts';
+  import { pipeline, type PipelineRow, type Status, type Waiting } from '../api/pipeline.ts';
   import Field from '../parts/Field.svelte';
   import { Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
@@ -14,21 +14,25 @@
     position: string;
     rows: readonly PipelineRow[];
     initial: Status;
-    onsaved: (status: Status, rows: readonly PipelineRow[]) => Promise<void>;
+    mayReject: boolean;
+    onsaved: (status: Status, rows: readonly PipelineRow[], waiting: Waiting[]) => Promise<void>;
     oncancel: () => void;
   }
-  let { position, rows, initial, onsaved, oncancel }: Props = $props();
+  let { position, rows, initial, mayReject, onsaved, oncancel }: Props = $props();
   const form = new Form();
   let status = $state(untrack(() => initial));
   let reason = $state('');
 
+  let choices = $derived(
+    Object.entries(p.status.names).filter(([value]) => mayReject || value !== 'rejected'),
+  );
   let names = $derived(rows.map((row) => row.display_name));
   let cancelled = $derived(cancelledBy(status, rows).length);
 
   async function save(): Promise<void> {
     const [chosen, ids] = [rows, rows.map((row) => row.person_id)];
-    await pipeline.setStatus(position, ids, status, reason);
-    await onsaved(status, chosen);
+    const { waiting } = await pipeline.setStatus(position, ids, status, reason);
+    await onsaved(status, chosen, waiting);
   }
 </script>
 
@@ -36,7 +40,7 @@
   <FormTrouble {form} />
   {#if names.length > 1}<p class="small soft">{names.join(', ')}</p>{/if}
   <div class="row" role="radiogroup" aria-label={p.status.legend}>
-    {#each Object.entries(p.status.names) as [value, label] (value)}
+    {#each choices as [value, label] (value)}
       <label class="choice">
         <input type="radio" name="status" {value} bind:group={status} />{label}
       </label>

@@ -87,7 +87,8 @@ export function isChanged(
 
 // Everybody who can be chosen, with those who are chosen and could not be any more.
 export function colleaguesOf(position: Position, interviewers: readonly Colleague[]): Colleague[] {
-  const named = [...position.deciders, ...position.rounds.flatMap((round) => round.interviewers)];
+  const panels = position.rounds.flatMap((round) => round.interviewers);
+  const named = [...position.deciders, ...position.team, ...panels];
   const gone = [...new Set(named)]
     .filter((id) => !interviewers.some((one) => one.id === id))
     .map((id) => ({ id, display_name: position.names[id] ?? id, role: null }));

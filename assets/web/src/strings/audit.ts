@@ -73,6 +73,7 @@ export const audit = {
     'scorecard.open': 'Scorecards viewed early',
     'decision.make': 'Decision made',
     'position.close': 'Position closed',
+    'position.access': 'Position access changed',
     'retention.set': 'Retention rules changed',
     'retention.expire': 'Expired data erased',
     'hold.add': 'Legal hold placed',
@@ -101,6 +102,7 @@ export const audit = {
   } as Record<string, string>,
 
   byThemselves: {
+    withheld: () => 'Hidden from you: you apply for this position, or scorecards are still due.',
     setup: (whom) => `${whom} became the first admin.`,
     'session.open': (whom) => `${whom} signed in.`,
     'session.fail': (whom) => `A sign-in attempt as ${whom} failed.`,
@@ -149,6 +151,7 @@ export const audit = {
     'scorecard.decline': (who) => `${who} declined to rate an interview.`,
     'scorecard.open': (who) => `${who} viewed scorecards before all were submitted.`,
     'decision.make': (who) => `${who} made a decision on a candidate.`,
+    'position.access': (who) => `${who} changed who can see a position or decide in it.`,
     'position.close': (who) => `${who} closed a position.`,
     'retention.set': (who) => `${who} changed the retention rules.`,
     'retention.expire': (who) => `${who} erased data whose retention period had ended.`,

@@ -3,9 +3,12 @@ import type { Schemas } from '../api/schemas.ts';
 
 type Sentence = (subject: string, by: string) => string;
 
+const byWhom = (name: string): string => (name ? ` by ${name}` : '');
+
 export const candidateText = {
   title: 'Candidate',
   missing: 'This candidate does not exist, or you do not have access to them.',
+  former: 'This person is no longer a candidate for any of your positions.',
 
   details: {
     title: 'Details',
@@ -31,6 +34,8 @@ export const candidateText = {
 
   positions: {
     title: 'Positions',
+    shown: 'Application',
+    shownAbout: 'Each has its own details and CV.',
     added: (day: string): string => `Added ${day}`,
     closed: 'Closed',
   },
@@ -69,9 +74,10 @@ export const candidateText = {
   comments: {
     title: 'Comments',
     label: 'Comment',
-    about: 'Visible to managers and admins, but not to interviewers or the candidate.',
+    about: (position?: string): string =>
+      `Visible to the hiring team${position ? ` of ${position}` : ''}, but not to interviewers ` +
+      'or the candidate.',
     blind: 'Comments that others wrote since your interview appear once you submit your scorecard.',
-    position: 'Position',
     add: 'Add comment',
     adding: 'Adding…',
     added: 'Comment added.',
@@ -88,7 +94,12 @@ export const candidateText = {
     title: 'Timeline',
     all: (n: number): string => `Show all ${n} events`,
     events: {
-      added: (position) => `Added to ${position}`,
+      added: (position, by) => `Added to ${position}${byWhom(by)}`,
+      removed: (position, by) => `Removed from ${position}${byWhom(by)}`,
+      reinstated: (position, by) => `Reinstated for ${position}${byWhom(by)}`,
+      added_to_interview: (position, by) => `Added to an interview for ${position}${byWhom(by)}`,
+      removed_from_interview: (position, by) =>
+        `Removed from an interview for ${position}${byWhom(by)}`,
       position_closed: (position) => `${position} was closed`,
       interview_scheduled: (interview) => `${interview} scheduled`,
       interview_started: (interview) => `${interview} started`,
@@ -96,7 +107,7 @@ export const candidateText = {
       interview_cancelled: (interview) => `${interview} cancelled`,
       scorecard_submitted: (interview, by) => `${by} submitted a scorecard for ${interview}`,
       decision_made: (interview, by) => `${by} recorded a decision on ${interview}`,
-      rejected: (position) => `Rejected for ${position}`,
+      rejected: (position, by) => `Rejected for ${position}${byWhom(by)}`,
       withdrawn: (position) => `Withdrew from ${position}`,
       no_show: (position) => `Marked as a no-show for ${position}`,
       name_corrected: (_, by) => `${by} corrected the name`,

@@ -73,10 +73,15 @@ export const pipelineText = {
     } satisfies Record<Status, string>,
     title: (names: readonly string[]): string => `Set status of ${who(names)}`,
     reason: 'Reason',
-    reasonAbout: 'Managers and admins see it. It is also in the candidate’s own data export.',
+    reasonAbout: 'The hiring team sees it. It is also in the candidate’s own data export.',
     cancels: (n: number): string =>
       `${n === 1 ? '1 interview' : `${n} interviews`} will be cancelled. Reinstating a candidate ` +
       'does not restore an interview.',
+    notCancelled: (name: string, raters: readonly string[]): string =>
+      `The next interview with ${name} is not cancelled yet, because that would reveal the ` +
+      `rejection to ${new Intl.ListFormat('en').format(raters)}. It is cancelled as soon as their ` +
+      'scorecard is in, or you can cancel it yourself.',
+    openInterview: 'Open interview',
     reversible: 'You can reinstate a candidate at any time.',
     confirm: (status: Status, names: readonly string[]): string =>
       status === 'rejected'

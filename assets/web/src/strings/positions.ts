@@ -214,8 +214,6 @@ export const positions = {
     title: 'Position settings',
     edit: 'Edit',
     editLabel: 'Edit position settings',
-    deciders: 'Decision makers',
-    noDeciders: 'None assigned yet.',
     retention: 'Days to keep candidate data after closing',
     retentionAbout: 'Leave empty to use the retention rule for live interviews.',
     badDays: 'Enter a whole number of days, or leave this empty.',
