@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use super::analysis::QuestionType;
 use super::content_check::Rubric;
 use super::limit;
-use super::refusal::FieldError;
+use super::refusal::{FIELD_ERRORS_MAX, FieldError};
 use super::text_validation;
 
 /// A competency that a job requires, with five described levels.
@@ -140,9 +140,8 @@ impl Kit {
     pub fn check(&self) -> Result<(), Vec<FieldError>> {
         let mut wrong = Vec::new();
         let mut note = |result: Result<String, FieldError>| {
-            if let Err(error) = result {
-                wrong.push(error);
-            }
+            // One more than a refusal lists, so that it says that there are more.
+            wrong.extend(result.err().filter(|_| wrong.len() <= FIELD_ERRORS_MAX));
         };
         note(warnings::check_id("id", &self.id));
         note(text_validation::name("title", &self.title));

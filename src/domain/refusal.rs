@@ -10,6 +10,10 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+/// The fields that one refusal lists. A body of empty strings has an error every three bytes, and a
+/// list of all would take a hundred times its memory.
+pub(super) const FIELD_ERRORS_MAX: usize = 1_000;
+
 /// The stable codes of refusals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum RefusalCode {
@@ -143,11 +147,13 @@ impl Refusal {
     }
 
     /// Some fields are wrong.
-    pub fn fields(fields: Vec<FieldError>) -> Refusal {
+    pub fn fields(mut fields: Vec<FieldError>) -> Refusal {
+        let more = if fields.len() > FIELD_ERRORS_MAX { ", and more; fix these first" } else { "" };
+        fields.truncate(FIELD_ERRORS_MAX);
         let names: Vec<&str> = fields.iter().map(|f| f.field.as_str()).collect();
         let detail = match fields.as_slice() {
             [one] => format!("{}: {}", one.field, one.detail),
-            _ => format!("these fields are not valid: {}", names.join(", ")),
+            _ => format!("these fields are not valid: {}{more}", names.join(", ")),
         };
         Refusal { code: RefusalCode::InputInvalid, detail, fields }
     }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::form;
 use crate::api::text;
-use crate::org::Org;
+use crate::org::{Org, shared};
 use crate::scene;
 use crate::speech::transcript_import;
 
@@ -32,6 +32,17 @@ async fn deeply_nested_files_are_refused_with_their_cause() {
     let calibration = json!({"version": "deep", "toml": toml});
     let refused = org.admin.api.post("/api/v1/calibrations", calibration).await;
     assert!(refused.refused(400, "input.invalid").to_string().contains("nested"));
+}
+
+#[tokio::test]
+async fn a_body_with_countless_errors_gets_the_first_thousand() {
+    let question = json!({"id": "a", "text": "A", "competency": "a", "probes": vec![""; 300_000]});
+    let kit =
+        json!({"id": "a", "title": "A", "role": "A", "competencies": [], "questions": [question]});
+    let author = shared().await.person("interviewer").await.api;
+    let refusal = author.post("/api/v1/kits", kit).await.refused(400, "input.invalid");
+    assert_eq!(refusal["errors"].as_array().unwrap().len(), 1_000);
+    assert!(text(&refusal["detail"]).ends_with("and more; fix these first"));
 }
 
 #[tokio::test]

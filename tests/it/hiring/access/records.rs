@@ -6,7 +6,7 @@ use super::{count, hold_interview, interview, legal_hold, named, outside, rate, 
 use super::{upload_cv, with_mail};
 use crate::api::text;
 use crate::deadline::until;
-use crate::hiring::candidate_page::{column, enter, page};
+use crate::hiring::candidate_page::{column, enter, page, put_file};
 use crate::hiring::leaks::unpacked;
 use crate::hiring::{appoint, at, position};
 use crate::http::programs::token;
@@ -42,6 +42,23 @@ async fn a_hold_keeps_the_application_and_a_removal_keeps_its_history() {
     let timeline = chief.api.get(&page(&id, "")).await.ok(200)["timeline"].take();
     assert_eq!(column(&timeline, "kind"), "removed reinstated rejected added");
     assert_eq!(timeline[2]["reason"], "No night shifts");
+}
+
+#[tokio::test]
+async fn erasure_deletes_the_parts_of_a_cv_whose_upload_was_interrupted() {
+    let (org, _office) = with_mail().await;
+    let opening = position(&org.admin, None, &[]).await;
+    let id = enter(&org.admin, &opening, "Guest", &fresh_email("guest")).await;
+    let mut large = include_bytes!("../../../documents/one-column.pdf").to_vec();
+    large.resize(5 << 20, b' ');
+    let parts = || count(&org.node, "SELECT count(*) FROM file_part JOIN upload USING (file)");
+    let path = page(&id, "/cv");
+    tokio::select! {
+        _ = put_file(&org.admin.api, &path, "cv.pdf", &large) => {},
+        () = until("the first part", async || (parts() > 0).then_some(())) => {}
+    }
+    org.admin.api.delete(&format!("/api/v1/people/{id}")).await.ok(204);
+    assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 0);
 }
 
 #[tokio::test]
