@@ -66,7 +66,9 @@ step('the demo has a candidate at every stage, and a laptop shows many at once',
   const inView = (all) =>
     all.filter((one) => one.getBoundingClientRect().bottom <= innerHeight).length;
   assert.ok((await rows().evaluateAll(inView)) >= 6);
-  assert.match(await link(page, 'Amélie Roux').getAttribute('href'), /^\/candidates\/[\w-]{36}$/);
+  const opens = new URL(await link(page, 'Amélie Roux').getAttribute('href'), position);
+  assert.match(opens.pathname, /^\/candidates\/[\w-]{36}$/);
+  assert.equal(opens.searchParams.get('position'), position.split('/').at(-1));
   await see(browser, page, 'pipeline', { dark: true });
 });
 

@@ -21,6 +21,7 @@
   let problem = $state('');
   let isMissing = $state(false);
   let editing = $state(false);
+  let shown = $derived(candidate?.position_id);
   // Only the history is left of them.
   let isFormer = $derived(candidate?.applications.length === 0 && !candidate.interviews.length);
   let openPosition = $derived(
@@ -88,7 +89,7 @@
             {/if}
           {/if}
         </section>
-        {#if !isFormer}<CvCard bind:candidate />{/if}
+        {#key shown}{#if !isFormer}<CvCard bind:candidate />{/if}{/key}
         {#if candidate.details}<Comments bind:candidate />{/if}
       </div>
       <Timeline events={candidate.timeline} />

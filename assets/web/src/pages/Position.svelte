@@ -202,10 +202,15 @@
           {/if}
         </Notice>
         {#each uncancelled as { person_id, interview_id, waits_for } (interview_id)}
-          {@const name = marked.rows.find((row) => row.person_id === person_id)?.display_name ?? ''}
-          <Notice kind="warn" text={p.status.notCancelled(name, waits_for)}>
-            <a class="button" href="/rooms/{interview_id}">{p.status.openInterview}</a>
-          </Notice>
+          {@const person = marked.rows.find((row) => row.person_id === person_id)}
+          {@const interview = person?.interviews.find((one) => one.interview_id === interview_id)}
+          {#if person && interview}
+            <Notice kind="warn" text={p.status.notCancelled(person.display_name, waits_for)}>
+              <button class="button" type="button" onclick={() => (changing = { person, interview })}
+                >{p.status.openInterview}</button
+              >
+            </Notice>
+          {/if}
         {/each}
       </div>
     {/if}
@@ -262,7 +267,10 @@
     <ChangeAppointment
       interview={changing.interview.interview_id}
       name={changing.person.display_name}
-      onchanged={read}
+      onchanged={() => {
+        uncancelled = uncancelled.filter((one) => one.person_id !== changing?.person.person_id);
+        return read();
+      }}
       onclose={() => (changing = null)}
     />
   {/if}

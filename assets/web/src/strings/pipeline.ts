@@ -81,7 +81,7 @@ export const pipelineText = {
       `The next interview with ${name} is not cancelled yet, because that would reveal the ` +
       `rejection to ${new Intl.ListFormat('en').format(raters)}. It is cancelled as soon as their ` +
       'scorecard is in, or you can cancel it yourself.',
-    openInterview: 'Open interview',
+    openInterview: 'Open appointment',
     reversible: 'You can reinstate a candidate at any time.',
     confirm: (status: Status, names: readonly string[]): string =>
       status === 'rejected'
