@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::count;
 use crate::api::{Reply, text};
-use crate::deadline::until;
+use crate::deadline::until_idle;
 use crate::hiring::leaks::unpacked;
 use crate::http::post::office::Office;
 use crate::http::routes::{NOWHERE, Route, routes};
@@ -73,12 +73,12 @@ pub(super) async fn observe(
     seen
 }
 
-/// Waits until every email is sent and every report is written.
+/// Waits until every email is sent and every report is written, which has the lowest priority.
 pub(super) async fn settle(org: &Org) {
     let due = "SELECT (SELECT count(*) FROM delivery WHERE again_at IS NOT NULL)
         + (SELECT count(*) FROM interview
            WHERE state = 'finished' AND id NOT IN (SELECT interview FROM report))";
-    until("background work", async || (count(&org.node, due) == 0).then_some(())).await;
+    until_idle("background work", async || (count(&org.node, due) == 0).then_some(())).await;
 }
 
 impl Subjects {
