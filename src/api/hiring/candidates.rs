@@ -1,9 +1,9 @@
 //! Handlers that add candidates to a position by name and email address, and remove them.
 
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use axum::Json;
-use axum::body::Bytes;
 use axum::extract::{Path, State};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -14,15 +14,16 @@ use crate::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandi
 use crate::domain::application::ProfileScope;
 use crate::domain::command::{Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand};
 use crate::domain::id::{PersonId, PositionId};
-use crate::domain::limit;
+use crate::domain::limit::{self, pools};
 use crate::domain::person::{BY_INTERVIEW, Role};
-use crate::domain::refusal::Refusal;
+use crate::domain::refusal::{Refusal, RefusalCode};
 use crate::domain::schema_version::{RECRUITING, too_low};
 use crate::domain::text_validation::{Email, wrong};
 use crate::http::error::ApiError;
 use crate::http::extract::body::{EmptyBody, JsonOrFile, WriteRequest};
 use crate::http::router::reply::{NoContent, Reply};
 use crate::http::state::SharedApp;
+use crate::pool::{Pool, PoolPermit};
 use crate::store::{Fault, query};
 use crate::tables::people::{ColumnField, PeopleList};
 
@@ -36,6 +37,12 @@ const DETAILS_BYTES_PER_ENTRY: usize = 256 << 10;
 
 /// When an import stops storing details, so that it can still say so before the request times out.
 const DETAILS_TIME: Duration = Duration::from_secs(limit::REQUEST_SECONDS - 5);
+
+/// How long an import waits for others. One that starts later might not finish in its request.
+const QUEUE_TIME: Duration = Duration::from_secs(10);
+
+/// Limits the lists that are being parsed or stored.
+static IMPORTS: LazyLock<Pool> = LazyLock::new(|| Pool::new(pools::LIST_IMPORTS));
 
 type ImportRequest = WriteRequest<JsonOrFile<CandidatesBody>>;
 
@@ -94,7 +101,7 @@ pub(crate) async fn add(
 ) -> Result<Reply<AddCandidatesResponse>, ApiError> {
     let (viewer, began) = (write.caller.person()?, Instant::now());
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
-    let (CandidateList { people: rows, skipped, mut warnings }, _counted) =
+    let (CandidateList { people: rows, skipped, mut warnings }, _slot) =
         listed(&write.body).await?;
     let mut people = Vec::with_capacity(rows.len());
     for row in &rows {
@@ -147,19 +154,26 @@ pub(crate) async fn add(
     Ok(done.reply(Json(body)))
 }
 
-/// The rows of a request, and the parser's output, which counts their memory against the caller.
-async fn listed(body: &JsonOrFile<CandidatesBody>) -> Result<(CandidateList, Bytes), ApiError> {
+/// The rows of a request, and the slot that a parsed list holds for as long as it is in memory.
+async fn listed(
+    body: &JsonOrFile<CandidatesBody>,
+) -> Result<(CandidateList, Option<PoolPermit>), ApiError> {
     let CandidatesBody { candidates, csv, columns, header, sheet, encoding } = body.fields.clone();
     let more = candidates.into_iter().map(|one| (one.email, one.name.unwrap_or_default()));
     if csv.is_none() && body.file.is_none() {
-        return Ok((
-            CandidateList::of(PeopleList::default(), more.collect(), "csv")?,
-            Bytes::new(),
-        ));
+        return Ok((CandidateList::of(PeopleList::default(), more.collect(), "csv")?, None));
     }
+    let slot = import_slot(&IMPORTS, QUEUE_TIME).await?;
     let text = PeopleListBody { csv, columns, header, sheet, encoding };
     let json = people_list::parse(text, body.file.as_ref(), Some(more.collect())).await?;
-    Ok((uploads::decode(json.clone()).await?, json))
+    Ok((uploads::decode(json).await?, Some(slot)))
+}
+
+/// Waits for a slot, and refuses the import while that still changes nothing.
+async fn import_slot(imports: &Pool, wait: Duration) -> Result<PoolPermit, ApiError> {
+    let busy = "other lists are being imported, so nobody was added; try again in a minute";
+    let slot = tokio::time::timeout(wait, imports.place()).await;
+    Ok(slot.map_err(|_| Refusal::new(RefusalCode::RateLimited, busy))?.map_err(Fault::busy)?)
 }
 
 /// Splits the rows, from the first to the last with details, into parts for one log entry each.
@@ -265,4 +279,20 @@ pub(crate) async fn remove(
     let out = async || Ok(Command::Hire(Box::new(HiringCommand::Withdraw { position, person })));
     let done = write.run(&app, out).await?;
     Ok(done.no_content())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_third_import_is_refused_until_one_ends() {
+        let imports = Pool::new(pools::LIST_IMPORTS);
+        let (first, _second) = (imports.place().await.unwrap(), imports.place().await.unwrap());
+        let third = import_slot(&imports, Duration::ZERO).await;
+        let Err(ApiError::Refused(refusal)) = third else { panic!("it was not refused") };
+        assert!(refusal.detail.contains("nobody was added"));
+        drop(first);
+        assert!(import_slot(&imports, Duration::ZERO).await.is_ok());
+    }
 }
