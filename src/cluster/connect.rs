@@ -121,18 +121,35 @@ impl Dialer {
 
 /// Translates TLS errors between nodes into messages that an operator can act on.
 pub(super) fn in_words(error: &io::Error) -> String {
-    let text = error.to_string();
-    if text.contains("CertificateUnknown")
-        || text.contains("UnknownCA")
-        || text.contains("UnknownIssuer")
-    {
-        return "its certificate or ours was not issued by this cluster's CA".to_owned();
+    use rustls::AlertDescription::{CertificateUnknown, UnknownCA};
+    use rustls::CertificateError::{NotValidForName, NotValidForNameContext, UnknownIssuer};
+    use rustls::Error::{AlertReceived, InvalidCertificate};
+    match error.get_ref().and_then(|cause| cause.downcast_ref()) {
+        Some(AlertReceived(CertificateUnknown | UnknownCA) | InvalidCertificate(UnknownIssuer)) => {
+            "its certificate or ours was not issued by this cluster's CA".to_owned()
+        }
+        Some(InvalidCertificate(NotValidForName | NotValidForNameContext { .. })) => {
+            "a different node responds at this address".to_owned()
+        }
+        _ => error.to_string(),
     }
-    if text.contains("NotValidForName") {
-        return "a different node responds at this address".to_owned();
-    }
-    text
 }
 
 /// The pause between connection attempts.
 pub(super) const RETRY: Duration = Duration::from_millis(300);
+
+#[cfg(test)]
+mod tests {
+    use rustls::{AlertDescription, CertificateError, Error};
+
+    use super::*;
+
+    #[test]
+    fn certificate_errors_are_explained_and_other_errors_are_kept() {
+        let explained = |error: Error| in_words(&io::Error::new(io::ErrorKind::InvalidData, error));
+        assert!(explained(Error::AlertReceived(AlertDescription::UnknownCA)).contains("CA"));
+        assert!(explained(CertificateError::UnknownIssuer.into()).contains("this cluster's CA"));
+        assert!(explained(CertificateError::NotValidForName.into()).contains("different node"));
+        assert_eq!(in_words(&io::Error::other("UnknownIssuer")), "UnknownIssuer");
+    }
+}

@@ -12,7 +12,7 @@ use futures_util::stream::unfold;
 use http_body_util::StreamBody;
 use hyper::body::Frame;
 use hyper::header::{ACCEPT, CONTENT_LENGTH, CONTENT_TYPE};
-use hyper::{Request, Response, Uri};
+use hyper::{Request, Response, StatusCode, Uri};
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
@@ -170,8 +170,8 @@ impl ProbeTarget {
 }
 
 impl ProbeConnection {
-    /// Opens a WebSocket. The error describes the response received instead.
-    pub(crate) async fn upgrade(self, path: &str) -> Result<(), String> {
+    /// Tries to open a WebSocket, and returns the status of the response.
+    pub(crate) async fn upgrade(self, path: &str) -> Result<StatusCode, String> {
         let request = format!("ws://{}{path}", self.host).into_client_request();
         let mut request = request.map_err(|error| error.to_string())?;
         let protocol = HeaderValue::from_static(SUBPROTOCOL);
@@ -180,11 +180,9 @@ impl ProbeConnection {
             Ok((mut socket, _)) => {
                 // Only the handshake matters.
                 let _ = socket.close(None).await;
-                Ok(())
+                Ok(StatusCode::SWITCHING_PROTOCOLS)
             }
-            Err(SocketError::Http(answer)) => {
-                Err(format!("the response has status {}", answer.status().as_u16()))
-            }
+            Err(SocketError::Http(response)) => Ok(response.status()),
             Err(error) => Err(error.to_string()),
         }
     }

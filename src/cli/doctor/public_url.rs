@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use bytes::Bytes;
-use hyper::Response;
+use hyper::{Response, StatusCode};
 use serde_json::Value;
 use tokio::time::timeout;
 use uuid::Uuid;
@@ -263,10 +263,15 @@ async fn room(way: &ProbeRoute, board: &CheckResults) {
     board.note(
         "507",
         match opened.unwrap_or_else(|_| Err("the request timed out".to_owned())) {
-            Ok(()) => CheckResult::ok("a WebSocket was opened"),
+            Ok(StatusCode::SWITCHING_PROTOCOLS) => CheckResult::ok("a WebSocket was opened"),
             // Sockets are refused before setup.
-            Err(why) if why.ends_with("503") => CheckResult::skipped("the node is not set up yet"),
-            Err(why) => {
+            Ok(StatusCode::SERVICE_UNAVAILABLE) => {
+                CheckResult::skipped("the node is not set up yet")
+            }
+            failed => {
+                let status =
+                    |status: StatusCode| format!("the response has status {}", status.as_u16());
+                let why = failed.map_or_else(|why| why, status);
                 let fix = format!("nginx needs: {UPGRADE_LINES}");
                 CheckResult::fail(format!("cannot open a WebSocket: {why}"), fix)
             }
