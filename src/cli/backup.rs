@@ -6,7 +6,6 @@ use std::io::BufWriter;
 use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
-use uuid::Uuid;
 
 use crate::cluster::reinitialize::{self, RecoverableData};
 use crate::domain::id::PersonId;
@@ -116,9 +115,9 @@ async fn create(
 }
 
 fn verify(file: &Path, json: bool) -> Result<(), CliError> {
-    let work = std::env::temp_dir().join(format!("greenroom-verify-{}", Uuid::now_v7()));
-    let folder = TempDirGuard(work);
-    let verdict = backup::verify(file, &folder.0).map_err(|unfit| refused(file, unfit))?;
+    let next = "set TMPDIR to a writable directory with room for the backup's contents";
+    let folder = super::temp_dir::create(&std::env::temp_dir(), "greenroom-verify", next)?;
+    let verdict = backup::verify(file, folder.path()).map_err(|unfit| refused(file, unfit))?;
     drop(folder);
     tell(file, &verdict, json)?;
     judge(file, &verdict)
@@ -351,14 +350,5 @@ struct PartialFileGuard(PathBuf);
 impl Drop for PartialFileGuard {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
-    }
-}
-
-/// Deletes a directory recursively on drop.
-struct TempDirGuard(PathBuf);
-
-impl Drop for TempDirGuard {
-    fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.0);
     }
 }

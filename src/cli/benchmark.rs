@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use super::GlobalOptions;
 use super::exit::CliError;
 use super::output::{self, note};
-use super::temp_dir::ScratchDir;
+use super::temp_dir;
 use crate::domain::limit;
 use crate::store::data_dir::DataDir;
 use load_generator::{BenchResult, drive, middle};
@@ -220,10 +220,10 @@ fn document(args: &BenchArgs, bytes: usize, lines: &[Measurement]) -> Value {
 }
 
 /// A temporary folder inside the data directory, so that it is on the same disk.
-fn folder(data_dir: &Path) -> Result<ScratchDir, CliError> {
+fn folder(data_dir: &Path) -> Result<tempfile::TempDir, CliError> {
     DataDir::check(data_dir)?;
     // The next step reports any failure.
     let _ = DirBuilder::new().recursive(true).mode(0o700).create(data_dir);
     let next = "choose a directory on the disk to measure with --data-dir";
-    ScratchDir::new(data_dir, "bench", next)
+    temp_dir::create(data_dir, "bench", next)
 }

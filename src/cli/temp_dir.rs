@@ -1,56 +1,37 @@
-//! A temporary directory that is deleted on drop.
+//! Private temporary directories for commands.
 
-use std::fs::DirBuilder;
-use std::os::unix::fs::DirBuilderExt;
-use std::path::{Path, PathBuf};
+use std::fs::Permissions;
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
 
-use uuid::Uuid;
+use tempfile::{Builder, TempDir};
 
 use super::exit::CliError;
-use super::output::note;
 
-pub(super) struct ScratchDir(PathBuf);
-
-impl ScratchDir {
-    /// Creates a private directory. `next` is the advice to show if that fails.
-    pub(super) fn new(parent: &Path, prefix: &str, next: &str) -> Result<ScratchDir, CliError> {
-        let path = parent.join(format!("{prefix}-{}", Uuid::now_v7().simple()));
-        let made = DirBuilder::new().mode(0o700).create(&path);
-        made.map_err(|error| {
-            CliError::refused(format!("cannot create {}", path.display()))
-                .why(error.to_string())
-                .next(next)
-        })?;
-        Ok(ScratchDir(path))
-    }
-
-    pub(super) fn path(&self) -> &Path {
-        &self.0
-    }
-}
-
-impl Drop for ScratchDir {
-    fn drop(&mut self) {
-        if let Err(error) = std::fs::remove_dir_all(&self.0) {
-            note(&format!("{} could not be removed: {error}", self.0.display()));
-        }
-    }
+/// Creates a directory that is deleted on drop. `next` is the advice to show if that fails.
+pub(super) fn create(parent: &Path, prefix: &str, next: &str) -> Result<TempDir, CliError> {
+    let prefix = format!("{prefix}-");
+    let private = Permissions::from_mode(0o700);
+    Builder::new().prefix(&prefix).permissions(private).tempdir_in(parent).map_err(|error| {
+        CliError::refused(format!("cannot create a directory in {}", parent.display()))
+            .why(error.to_string())
+            .next(next)
+    })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::os::unix::fs::PermissionsExt;
 
     #[test]
     fn the_directory_is_private_and_goes_with_its_guard() {
         let parent = tempfile::tempdir().unwrap();
-        let directory = ScratchDir::new(parent.path(), "a", "b").unwrap();
+        let directory = create(parent.path(), "a", "b").unwrap();
         let path = directory.path().to_owned();
         assert_eq!(path.metadata().unwrap().permissions().mode() & 0o777, 0o700);
         std::fs::write(path.join("file"), "x").unwrap();
         drop(directory);
         assert!(!path.exists());
-        assert!(ScratchDir::new(&parent.path().join("missing"), "a", "b").is_err());
+        assert!(create(&parent.path().join("missing"), "a", "b").is_err());
     }
 }

@@ -3,12 +3,11 @@
 use std::fmt;
 use std::net::IpAddr;
 
+use ipnet::IpNet;
+
 /// An IP network: an address and a prefix length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct IpNetwork {
-    first: IpAddr,
-    bits: u8,
-}
+pub struct IpNetwork(IpNet);
 
 impl IpNetwork {
     /// Parses `10.0.0.0/8`, `fd00::/8` or a single address.
@@ -20,56 +19,39 @@ impl IpNetwork {
                  fd00::/8, or a single address"
             )
         };
-        let (address, bits) = match text.split_once('/') {
-            Some((address, bits)) => (address, Some(bits)),
-            None => (text, None),
-        };
+        // `IpNet`'s own parser reads 010.0.0.0 as decimal, where other programs read it as octal.
+        let (address, bits) = text.split_once('/').map_or((text, None), |(a, b)| (a, Some(b)));
         let address: IpAddr = address.parse().map_err(|_| wrong())?;
-        let most = if address.is_ipv4() { 32 } else { 128 };
-        let bits = match bits {
-            Some(bits) if bits.bytes().all(|b| b.is_ascii_digit()) => bits.parse().ok(),
-            Some(_) => None,
-            None => Some(most),
+        let network = match bits {
+            Some(bits) if bits.starts_with('+') => None,
+            Some(bits) => bits.parse().ok().and_then(|bits| IpNet::new(address, bits).ok()),
+            None => Some(address.into()),
         };
-        let bits = bits.filter(|bits| *bits <= most).ok_or_else(wrong)?;
-        let first = masked(address, bits);
+        let network = network.ok_or_else(wrong)?;
+        let (first, bits) = (network.network(), network.prefix_len());
         if first != address {
             // Probably a typo, and this setting decides which proxies are trusted.
             return Err(format!(
                 "`{text}` has bits set beyond its {bits}-bit prefix; write {first}/{bits}"
             ));
         }
-        Ok(IpNetwork { first, bits })
+        Ok(IpNetwork(network))
     }
 
     /// Whether the network contains an address. IPv4-mapped IPv6 addresses count as IPv4.
     pub fn contains(self, address: IpAddr) -> bool {
-        let address = address.to_canonical();
-        address.is_ipv4() == self.first.is_ipv4() && masked(address, self.bits) == self.first
+        self.0.contains(&address.to_canonical())
     }
 
     /// Whether it is a loopback network.
     pub fn is_loopback(self) -> bool {
-        self.first.is_loopback()
-    }
-}
-
-fn masked(address: IpAddr, bits: u8) -> IpAddr {
-    match address {
-        IpAddr::V4(address) => {
-            let mask = u32::MAX.checked_shl(32 - u32::from(bits)).unwrap_or(0);
-            std::net::Ipv4Addr::from_bits(address.to_bits() & mask).into()
-        }
-        IpAddr::V6(address) => {
-            let mask = u128::MAX.checked_shl(128 - u32::from(bits)).unwrap_or(0);
-            std::net::Ipv6Addr::from_bits(address.to_bits() & mask).into()
-        }
+        self.0.addr().is_loopback()
     }
 }
 
 impl fmt::Display for IpNetwork {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.first, self.bits)
+        write!(f, "{}", self.0)
     }
 }
 

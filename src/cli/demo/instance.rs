@@ -9,13 +9,13 @@ use tokio::signal::unix::{Signal, SignalKind, signal};
 use crate::cli::exit::CliError;
 use crate::cli::output::note;
 use crate::cli::serve::{self, RunningNode};
-use crate::cli::temp_dir::ScratchDir;
+use crate::cli::temp_dir;
 use crate::config::settings::{SettingFlags, Settings};
 
 /// The node and its directory.
 pub(super) struct DemoNode {
     running: RunningNode,
-    directory: ScratchDir,
+    directory: tempfile::TempDir,
 }
 
 /// The signals that stop the demo.
@@ -29,7 +29,7 @@ const STOP_SECONDS: u64 = 15;
 impl DemoNode {
     /// Starts a node in an empty directory, ignoring the machine's settings.
     pub(super) async fn start(listen: &str) -> Result<DemoNode, CliError> {
-        let directory = ScratchDir::new(
+        let directory = temp_dir::create(
             &std::env::temp_dir(),
             "greenroom-demo",
             "set TMPDIR to a writable directory",

@@ -10,7 +10,7 @@ use std::os::unix::net;
 use std::sync::Arc;
 use std::time::Duration;
 
-use rustix::time::{ClockId, clock_gettime};
+use sd_notify::NotifyState::{self, Ready, Reloading, Status, Stopping, Watchdog};
 use tokio::net::UnixDatagram;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
@@ -53,7 +53,7 @@ impl ServiceManager {
 
     /// Reports that the node is starting.
     pub(super) async fn starting(&self) {
-        self.tell("STATUS=starting: loading data and connecting to the cluster").await;
+        self.tell(&[Status("starting: loading data and connecting to the cluster")]).await;
     }
 
     /// Reports readiness, then sends status updates and watchdog pings until the result is dropped.
@@ -64,9 +64,9 @@ impl ServiceManager {
         }
         let mut seat = replica.watch_seat();
         let now = *seat.borrow_and_update();
-        self.tell(&format!("READY=1\nSTATUS={}", standing(now, url))).await;
+        self.tell(&[Ready, Status(&standing(now, url))]).await;
         telling.spawn(self.clone().follow(seat, url.to_owned()));
-        if let Some(time) = watchdog() {
+        if let Some(time) = sd_notify::watchdog_enabled().filter(|time| time.as_micros() > 1) {
             telling.spawn(self.clone().show_pulse(replica.clone(), time / 2));
         }
         telling
@@ -74,26 +74,27 @@ impl ServiceManager {
 
     /// Reports that certificates and keys are being reloaded.
     pub(super) async fn reloading(&self) {
-        let now = clock_gettime(ClockId::Monotonic);
-        let micros = Duration::try_from(now).unwrap_or_default().as_micros();
-        self.tell(&format!("RELOADING=1\nMONOTONIC_USEC={micros}")).await;
+        match NotifyState::monotonic_usec_now() {
+            Ok(now) => self.tell(&[Reloading, now]).await,
+            Err(error) => tracing::warn!(%error, "cannot report the reload to the service manager"),
+        }
     }
 
     /// Reports that the reload is complete.
     pub(super) async fn reloaded(&self) {
-        self.tell("READY=1").await;
+        self.tell(&[Ready]).await;
     }
 
     /// Reports that the node is shutting down.
     pub(super) async fn stopping(&self) {
-        self.tell("STOPPING=1\nSTATUS=stopping: closing sockets and finishing requests").await;
+        self.tell(&[Stopping, Status("stopping: closing sockets and finishing requests")]).await;
     }
 
     /// Reports every change of leader.
     async fn follow(self, mut seat: watch::Receiver<LeaderLocation>, url: String) {
         while seat.changed().await.is_ok() {
             let now = *seat.borrow_and_update();
-            self.tell(&format!("STATUS={}", standing(now, &url))).await;
+            self.tell(&[Status(&standing(now, &url))]).await;
         }
     }
 
@@ -107,12 +108,13 @@ impl ServiceManager {
                 tracing::debug!(%error, "stopped pinging the watchdog");
                 return;
             }
-            self.tell("WATCHDOG=1").await;
+            self.tell(&[Watchdog]).await;
         }
     }
 
-    async fn tell(&self, words: &str) {
+    async fn tell(&self, states: &[NotifyState<'_>]) {
         let Some(socket) = &self.socket else { return };
+        let words = states.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n");
         let told = timeout(PATIENCE, socket.send(words.as_bytes())).await;
         if let Err(error) = told.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
             tracing::debug!(%error, words, "cannot notify the service manager");
@@ -130,14 +132,6 @@ fn connect(name: &OsStr) -> io::Result<UnixDatagram> {
     socket.connect_addr(&address)?;
     socket.set_nonblocking(true)?;
     UnixDatagram::from_std(socket)
-}
-
-/// The watchdog timeout, if it is enabled for this process.
-fn watchdog() -> Option<Duration> {
-    let number = |name| std::env::var(name).ok().and_then(|text| text.parse::<u64>().ok());
-    let ours = number("WATCHDOG_PID").is_none_or(|id| id == u64::from(std::process::id()));
-    let time = number("WATCHDOG_USEC").filter(|micros| ours && *micros > 1)?;
-    Some(Duration::from_micros(time))
 }
 
 fn standing(seat: LeaderLocation, url: &str) -> String {
