@@ -5,7 +5,7 @@
 //! and this script never writes a file that it watches. `GREENROOM_UI=skip` embeds a placeholder
 //! page, for work on the server alone.
 //!
-//! It also compresses the scoring weights and passes the commit id to the compiler.
+//! It also passes the commit id to the compiler.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +14,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 fn main() {
-    weights();
     commit();
     let web = PathBuf::from("assets/web");
     let dist = web.join("dist");
@@ -84,23 +83,6 @@ fn git(arguments: &[&str]) -> Option<String> {
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-/// Compresses the learned weights. Uncompressed, each calibration would add 2 MB to the binary.
-fn weights() {
-    for folder in ["assets/reading", "assets/careers"] {
-        println!("cargo::rerun-if-changed={folder}");
-        for entry in fs::read_dir(folder).expect("the weights are here").flatten() {
-            let name = entry.file_name().to_string_lossy().into_owned();
-            let is_weights = ["reading-", "careers-"].iter().any(|kind| name.starts_with(kind));
-            if let Some(name) = name.strip_suffix(".tsv").filter(|_| is_weights) {
-                let text = fs::read(entry.path()).expect("weights can be read");
-                let path = PathBuf::from(variable("OUT_DIR")).join(name);
-                fs::write(path, miniz_oxide::deflate::compress_to_vec_zlib(&text, 9))
-                    .expect("weights can be packed");
-            }
-        }
-    }
-}
-
 /// Every source file of the web app and the handbook, with its content.
 fn sources(folders: &[&Path]) -> BTreeMap<PathBuf, Vec<u8>> {
     let mut found = BTreeMap::new();
@@ -154,8 +136,4 @@ fn write_stub(dist: &Path) {
                 <h1>Built without the web app</h1><p>The API answers under /api/docs.</p></html>";
     fs::create_dir_all(dist).expect("the folder of the web app can be made");
     fs::write(dist.join("index.html"), page).expect("the page can be written");
-}
-
-fn variable(name: &str) -> String {
-    std::env::var(name).unwrap_or_else(|_| panic!("cargo sets {name}"))
 }

@@ -1,55 +1,9 @@
 //! Greenroom: interview rooms with live, explainable intelligence, in one binary.
 //!
-//! The modules in reading order; each imports only from those above it (`tests/architecture.rs`
-//! proves it).
+//! The code is in the workspace's other crates, which are internal; `ARCHITECTURE.md` maps them.
+//! This crate embeds the web app and the commit id, and exports the released paths.
 
-pub mod domain;
+mod compat;
+mod embedded;
 
-pub mod stats;
-
-mod toml_depth;
-
-pub mod insight;
-
-pub mod tables;
-
-pub mod config;
-pub mod telemetry;
-
-pub mod kits;
-
-pub mod pool;
-
-mod child_process;
-
-mod tensor;
-
-pub mod speech;
-
-pub mod entailment;
-
-pub mod store;
-
-pub mod documents;
-
-pub mod cluster;
-
-pub mod auth;
-
-pub mod room;
-
-pub mod media;
-
-pub mod export;
-
-pub mod jobs;
-
-pub mod clients;
-
-pub mod http;
-
-pub mod notify;
-
-pub mod api;
-
-pub mod cli;
+pub use compat::*;

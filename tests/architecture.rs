@@ -1,4 +1,4 @@
-//! Architecture and style rules, checked against the repository.
+//! The architecture and style rules that the compiler does not check.
 //!
 //! Each rule is a function from text to violations. This file runs the rules on the repository.
 //! Each rule's own file runs it on snippets that break it, so that no rule can silently accept
@@ -11,12 +11,8 @@ mod names;
 #[path = "architecture/tree.rs"]
 mod tree;
 
-#[path = "architecture/crates.rs"]
-mod crates;
 #[path = "architecture/cycles.rs"]
 mod cycles;
-#[path = "architecture/imports.rs"]
-mod imports;
 #[path = "architecture/kits.rs"]
 mod kits;
 #[path = "architecture/migrations.rs"]
@@ -46,23 +42,8 @@ fn each(rule: fn(&code::Code) -> Vec<Violation>) {
 }
 
 #[test]
-fn folders_import_only_from_folders_above_them() {
-    each(imports::check);
-}
-
-#[test]
 fn modules_of_a_folder_import_each_other_without_cycles() {
     demand(cycles::check(&sources()));
-}
-
-#[test]
-fn every_foreign_crate_stays_in_its_folders() {
-    each(crates::check);
-}
-
-#[test]
-fn every_dependency_has_a_place() {
-    demand(crates::check_manifest(&tree::read("Cargo.toml")));
 }
 
 #[test]

@@ -7,9 +7,9 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use greenroom::domain::analysis::{Analysis, ScoreStatus};
-use greenroom::domain::fixed_point::Milli;
-use greenroom::insight::{AnswerInput, Engine};
+use greenroom_domain::analysis::{Analysis, ScoreStatus};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::{AnswerInput, Engine};
 use serde_json::Value;
 
 /// An answer, with its question if it has one.

@@ -2,17 +2,23 @@
 //! hashed names are cached indefinitely.
 
 use std::borrow::Cow;
+use std::sync::OnceLock;
 
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
-use rust_embed::{EmbeddedFile, RustEmbed};
+use greenroom_http::error::Problem;
 
-use crate::http::error::Problem;
+/// Returns a file of the built web app by its path.
+pub type WebFiles = fn(&str) -> Option<Cow<'static, [u8]>>;
 
-#[derive(RustEmbed)]
-#[folder = "assets/web/dist"]
-struct WebAssets;
+static FILES: OnceLock<WebFiles> = OnceLock::new();
+
+/// Sets the files to serve. The root crate embeds them, so that a changed page does not rebuild the
+/// handlers.
+pub fn set_files(files: WebFiles) {
+    FILES.get_or_init(|| files);
+}
 
 /// The fallback handler: serves a static file, or `index.html` for the web app's own routes.
 pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
@@ -22,7 +28,7 @@ pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
     }
     let name = file_of(path);
     match pick(&name, &headers) {
-        Some((file, encoding)) => respond(&name, &file, encoding),
+        Some((file, encoding)) => respond(&name, file, encoding),
         // Falling back to `index.html` here would hide a broken build.
         None => not_found("there is no such file"),
     }
@@ -39,7 +45,8 @@ fn file_of(path: &str) -> Cow<'_, str> {
     }
 }
 
-fn pick(name: &str, headers: &HeaderMap) -> Option<(EmbeddedFile, Option<&'static str>)> {
+fn pick(name: &str, headers: &HeaderMap) -> Option<(Cow<'static, [u8]>, Option<&'static str>)> {
+    let file = FILES.get()?;
     let accepted = headers
         .get(header::ACCEPT_ENCODING)
         .and_then(|value| value.to_str().ok())
@@ -49,15 +56,15 @@ fn pick(name: &str, headers: &HeaderMap) -> Option<(EmbeddedFile, Option<&'stati
             let mut part = part.trim().split(';');
             part.next() == Some(token) && part.next().is_none_or(|q| q.trim() != "q=0")
         });
-        if wanted && let Some(file) = WebAssets::get(&format!("{name}{suffix}")) {
+        if wanted && let Some(file) = file(&format!("{name}{suffix}")) {
             return Some((file, Some(token)));
         }
     }
-    WebAssets::get(name).map(|file| (file, None))
+    file(name).map(|file| (file, None))
 }
 
-fn respond(name: &str, file: &EmbeddedFile, encoding: Option<&'static str>) -> Response {
-    let mut response = Response::new(Body::from(file.data.clone().into_owned()));
+fn respond(name: &str, file: Cow<'static, [u8]>, encoding: Option<&'static str>) -> Response {
+    let mut response = Response::new(Body::from(file));
     let headers = response.headers_mut();
     headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(content_type(name)));
     headers.insert(header::VARY, HeaderValue::from_static("Accept-Encoding"));

@@ -4,12 +4,11 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use greenroom_http::router::reply::Reply;
+use greenroom_services::app::SharedApp;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
-
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
 
 /// An OpenAPI 3.1 document.
 #[derive(Serialize, ToSchema)]

@@ -5,23 +5,22 @@ pub(crate) mod practices;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{JobAdId, PersonId};
+use greenroom_domain::job_ad::{AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::StopSignal;
+use greenroom_insight::coach::job_questions::{Sources, choose};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{JobAdId, PersonId};
-use crate::domain::job_ad::{AD_BYTES_MAX, ADS_MAX, JobAd, JobAdCommand};
-use crate::domain::refusal::Refusal;
-use crate::domain::text_validation;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::{Created, NoContent, Reply};
-use crate::http::state::SharedApp;
-use crate::insight::StopSignal;
-use crate::insight::coach::job_questions::{Sources, choose};
-use crate::store::query;
 
 /// A job ad to save.
 #[derive(Deserialize, ToSchema)]

@@ -3,22 +3,20 @@
 //! **Invariant:** a request names only the kind of model. The URL and the checksums are pinned in
 //! `config::models`, and the hub is contacted only after such a request.
 
-mod download;
 pub(crate) mod status;
 
 use axum::Json;
 use axum::extract::{Path, State};
-
-use crate::cluster::Progress;
-use crate::config::models::ModelKind;
-use crate::domain::command::AuditedAction;
-use crate::domain::refusal::Refusal;
-use crate::http::audit::witness;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-
+use greenroom_cluster::Progress;
+use greenroom_config::models::ModelKind;
+use greenroom_domain::command::AuditedAction;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::audit::witness;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_services::models::download;
 use status::{ModelList, ModelStatus};
 
 /// The recommended models, and what each node has.

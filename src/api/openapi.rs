@@ -5,14 +5,12 @@ mod operation_details;
 use std::collections::BTreeMap;
 
 use axum::http::StatusCode;
+use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::permission::Permission;
+use greenroom_http::router::Route;
+use greenroom_http::router::reply::{AddSchema, Schemas, add_schema};
+use greenroom_services::app::idempotency::IdempotencyMode;
 use serde_json::{Value, json};
-
-use crate::domain::analysis::QuestionType;
-use crate::domain::permission::Permission;
-
-use crate::http::router::Route;
-use crate::http::router::reply::{AddSchema, Schemas, add_schema};
-use crate::http::state::idempotency::IdempotencyMode;
 
 use super::admin::{
     calibrations, cluster, legacy_import, rate_limits, retention, signing_keys, upgrade,
@@ -61,7 +59,7 @@ const REQUEST_BODIES: &[AddSchema] = &[
     add_schema::<consent::ConsentBody>,
     add_schema::<retention::RetentionBody>,
     add_schema::<retention::HoldBody>,
-    add_schema::<crate::api::kits::import::KitFileBody>,
+    add_schema::<crate::kits::import::KitFileBody>,
     add_schema::<drafts::DraftBody>,
     add_schema::<scorecards::ReasonBody>,
     add_schema::<scorecards::AmendmentBody>,

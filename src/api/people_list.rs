@@ -3,15 +3,15 @@
 use axum::body::Bytes;
 use axum::http::header;
 use axum::response::IntoResponse;
+use greenroom_domain::refusal::Refusal;
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::list::ListFile;
+use greenroom_formats::tables::people::{ColumnField, ListOptions, PeopleList};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
 use serde::Deserialize;
 use utoipa::ToSchema;
-
-use crate::documents::uploads::{self, list::ListFile};
-use crate::domain::refusal::Refusal;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{JsonOrFile, Upload, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::tables::people::{ColumnField, ListOptions, PeopleList};
 
 /// A list of people, and corrections to how it is read. Whatever is omitted is detected.
 #[derive(Clone, Deserialize, ToSchema)]

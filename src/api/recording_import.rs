@@ -3,29 +3,29 @@
 //!
 //! **Invariant:** the audio is only in a file without a name, which is closed after transcription.
 
-mod task;
 mod upload;
 
 use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::NoContent;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::recording_imports::{ImportKey, ImportPhase, RecordingImport};
+use greenroom_services::transcription::recording_import;
 use serde::{Deserialize, Serialize};
+pub(crate) use upload::{StartRecordingBody, add_part, start};
 use utoipa::ToSchema;
 
-use crate::api::interview_context::{interview_id, room_for};
-use crate::domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::NoContent;
-use crate::http::state::SharedApp;
-use crate::http::state::recording_imports::{ImportKey, ImportPhase, RecordingImport};
-pub(crate) use upload::{StartRecordingBody, add_part, start};
+use crate::interview_context::{interview_id, room_for};
 
 /// The progress of a recording's import.
 #[derive(Default, Serialize, ToSchema)]
@@ -91,7 +91,7 @@ pub(crate) async fn show(
         return Err(Refusal::field("speakers", format!("must be from 1 to {most}")).into());
     }
     if let Some(import) = app.recording_imports.get(key) {
-        if task::check(&app, key, &import.speakers).await?.is_ok() {
+        if recording_import::check(&app, key, &import.speakers).await?.is_ok() {
             return Ok(Json(response(&import, query.speakers)));
         }
         app.recording_imports.remove(key, &import);

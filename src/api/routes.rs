@@ -13,10 +13,9 @@ mod schedule;
 mod services;
 mod transcripts;
 
-use crate::domain::limit;
-use crate::domain::permission::Permission::{Person, Public, Visit};
-
-use crate::http::router::{Route, delete, get, patch, post, put};
+use greenroom_domain::limit;
+use greenroom_domain::permission::Permission::{Person, Public, Visit};
+use greenroom_http::router::{Route, delete, get, patch, post, put};
 
 use super::admin::{doctor, health};
 use super::auth::{account_security, invite, oidc, setup, sign_in};
@@ -58,7 +57,7 @@ pub(crate) fn table() -> Vec<Route> {
 }
 
 /// The request bodies that the route modules declare.
-pub(super) const BODIES: &[&[crate::http::router::reply::AddSchema]] = &[
+pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     candidates::BODIES,
     pipeline::BODIES,
     schedule::BODIES,
@@ -360,9 +359,9 @@ fn speech_routes() -> Vec<Route> {
 #[cfg(test)]
 mod tests {
     use axum::http::Method;
+    use greenroom_domain::rate_policy::RateClass;
 
     use super::*;
-    use crate::domain::rate_policy::RateClass;
 
     #[test]
     fn every_route_of_the_api_is_counted_and_nothing_else_is() {

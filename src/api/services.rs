@@ -6,15 +6,15 @@ pub(crate) mod self_test;
 use axum::Json;
 use axum::extract::State;
 use axum::http::Uri;
+use greenroom_clients::diagnosis::{self, SIGN_ON_ADVICE, TRANSCRIPTION_ADVICE};
+use greenroom_clients::notifications::{mail_advice, webhook_advice};
+use greenroom_http::error::ApiError;
+use greenroom_services::app::config_warnings::ProxyNotice;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
+use greenroom_store::query::outbox::StalledTarget;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::clients::diagnosis::{self, SIGN_ON_ADVICE, TRANSCRIPTION_ADVICE};
-use crate::clients::notifications::{mail_advice, webhook_advice};
-use crate::http::error::ApiError;
-use crate::http::state::config_warnings::ProxyNotice;
-use crate::http::state::{App, SharedApp};
-use crate::store::query::{self, outbox::StalledTarget};
 
 /// A kind of external service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

@@ -1,30 +1,28 @@
 //! Speech-to-text handlers: the status, and transcription of a whole recording. In a room, audio
 //! goes over the socket.
 
-use std::sync::atomic::Ordering;
 use std::time::Instant;
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_cluster::Unavailable;
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_formats::documents::uploads::{self, wav};
+use greenroom_http::error::ApiError;
+use greenroom_http::write::{Upload, WriteRequest};
+use greenroom_inference::scheduler::{TranscriberState as Reader, TranscriptionError};
+use greenroom_inference::speech::audio;
+use greenroom_inference::speech::decoder_process::{DecoderError, DecoderProcess};
+use greenroom_inference::speech::{Passage, RATE, Transcription, TranscriptionOptions};
+use greenroom_runtime::pool::Requester;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_services::transcription::{broken, check_available, refusal};
+use greenroom_store::Fault;
 use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
-
-use crate::cluster::Unavailable;
-use crate::documents::uploads::{self, wav};
-use crate::domain::analysis::TimedWord;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{Upload, WriteRequest};
-use crate::http::state::{App, SharedApp};
-use crate::pool::Requester;
-use crate::speech::audio;
-use crate::speech::decoder_process::{DecoderError, DecoderProcess};
-use crate::speech::scheduler::{TranscriberState as Reader, TranscriptionError};
-use crate::speech::{Passage, RATE, Transcription, TranscriptionOptions};
-use crate::store::Fault;
-use crate::telemetry::metrics::SpeechTotals;
 
 /// Whether speech-to-text is available.
 #[derive(Serialize, ToSchema)]
@@ -111,15 +109,6 @@ pub(crate) async fn read(
     Ok(Json(transcription(&parts, audio_s, began.elapsed().as_secs_f64())))
 }
 
-/// Refuses unless a model or a remote server can transcribe.
-pub(super) fn check_available(app: &App) -> Result<(), Refusal> {
-    match app.speech.state() {
-        Reader::Ready { .. } => Ok(()),
-        Reader::Missing => Err(refusal(TranscriptionError::Missing)),
-        Reader::Broken(why) => Err(refusal(TranscriptionError::Broken(why))),
-    }
-}
-
 /// Transcribes a recording while it is decoded. Returns its passages and its length.
 async fn read_compressed(
     app: &App,
@@ -141,22 +130,8 @@ async fn read_compressed(
     Ok((parts, decoder.seconds()))
 }
 
-/// Copies the transcription totals into the metrics.
-pub(crate) fn count(app: &App) {
-    let figures = app.speech.figures();
-    let counted = [&figures.passages, &figures.refused, &figures.sound_ms, &figures.processor_us];
-    let [passages, refused, sound_ms, processor_us] = counted.map(|n| n.load(Ordering::Relaxed));
-    app.metrics.seen.speech_waiting.set(app.speech.waiting().1.ceil() as i64);
-    app.metrics.speech(SpeechTotals {
-        passages,
-        refused,
-        sound_seconds: sound_ms as f64 / 1_000.0,
-        processor_seconds: processor_us as f64 / 1_000_000.0,
-    });
-}
-
 /// The transcriber's status as JSON.
-pub(crate) fn about(state: &Reader) -> Value {
+pub fn about(state: &Reader) -> Value {
     json!(status(state))
 }
 
@@ -175,7 +150,7 @@ fn status(state: &Reader) -> SpeechStatusResponse {
 }
 
 /// A recording's transcript as JSON, shared by the API and the CLI.
-pub(crate) fn transcript(parts: &[(Passage, Transcription)], audio_s: f64, took_s: f64) -> Value {
+pub fn transcript(parts: &[(Passage, Transcription)], audio_s: f64, took_s: f64) -> Value {
     json!(transcription(parts, audio_s, took_s))
 }
 
@@ -219,26 +194,6 @@ fn rounded(seconds: f64) -> f64 {
     (seconds * 1_000.0).round() / 1_000.0
 }
 
-/// Converts a transcription error into a refusal that is safe to show to the caller.
-pub(crate) fn refusal(unread: TranscriptionError) -> Refusal {
-    match unread {
-        TranscriptionError::Missing => {
-            Refusal::new(RefusalCode::SpeechUnavailable, unread.to_string())
-        }
-        TranscriptionError::Busy => Refusal::new(RefusalCode::RateLimited, unread.to_string()),
-        TranscriptionError::Broken(why) => {
-            tracing::warn!(why, "a recording was not transcribed");
-            broken()
-        }
-    }
-}
-
-fn broken() -> Refusal {
-    let detail = "transcription is unavailable at the moment; an admin can find the reason with \
-         `greenroom speech status` and in the log";
-    Refusal::new(RefusalCode::SpeechUnavailable, detail)
-}
-
 fn too_many() -> Refusal {
     let detail = "too many long recordings are being transcribed; try again when one has finished";
     Refusal::new(RefusalCode::RateLimited, detail)
@@ -246,8 +201,9 @@ fn too_many() -> Refusal {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_inference::speech::TranscribedWord;
+
     use super::*;
-    use crate::speech::TranscribedWord;
 
     fn part(from_s: f64, text: &str, language: &str) -> (Passage, Transcription) {
         let word = TranscribedWord {

@@ -4,23 +4,24 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::transcript::{EXPORT_AGAIN, TranscriptFile};
+use greenroom_formats::transcript_file::{TranscriptLine, one_line};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::{TranscriptForm, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_services::transcription::import_source;
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
-use crate::api::interview_context::{interview_id, room_for};
-use crate::documents::uploads;
-use crate::documents::uploads::transcript::{EXPORT_AGAIN, TranscriptFile};
-use crate::domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{TranscriptForm, WriteRequest};
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
-use crate::speech::transcript_file::{TranscriptLine, one_line};
+use crate::interview_context::{interview_id, room_for};
 
 /// The most speaker labels of a file. More mean that it is not the transcript of an interview.
 const SPEAKERS_MAX: usize = 100;
@@ -75,17 +76,11 @@ pub(crate) async fn import(
     let lines = lines_of(&write.body.file, people.keys().cloned().collect()).await?;
     let lines = attributed(&lines, &people)?;
     let response = TranscriptImportResponse { lines: lines.len() };
-    let source = source(&Sha256::digest(&write.body.file));
+    let source = import_source(&Sha256::digest(&write.body.file));
     let import = TranscriptImport { interview, source, lines };
     let command = Command::Recruit(Box::new(RecruitingCommand::Transcript(import)));
     let done = write.run(&app, async move || Ok(command)).await?;
     Ok(done.reply(Json(response)))
-}
-
-/// The name under which the lines of a file with this SHA-256 are stored.
-pub(super) fn source(digest: &[u8]) -> String {
-    let digest: String = digest.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
-    format!("import-{digest}")
 }
 
 fn speaker_map(json: &[u8]) -> Result<SpeakerMap, Refusal> {

@@ -3,7 +3,6 @@
 
 mod close_reason;
 mod origin_check;
-pub(crate) mod transcription;
 mod upgrade_error;
 mod writer;
 
@@ -15,40 +14,39 @@ use axum::extract::{Path, State};
 use axum::http::{Extensions, HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
+use close_reason::{note_refusal, reason, turn_away};
 use futures_util::StreamExt;
 use futures_util::stream::SplitStream;
-
-use crate::auth::socket_ticket::TicketHolder;
-use crate::domain::id::InterviewId;
-use crate::domain::limit;
-use crate::domain::person::Session;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::pool::{PoolPermit, Requester, RequesterId};
-use crate::room::disconnect::{closing, come_back_ms};
-use crate::room::frame_rate_limit::FrameDecision;
-use crate::room::hub::{Disconnect, RoomConnection};
-use crate::room::protocol::tunnel_frames::{self, RehelloFrame, SeatedFrame, TunnelOpening};
-use crate::room::protocol::{self, CloseReason, SUBPROTOCOL, close};
-use crate::room::send_queue::{SendQueueReader, outbox};
-use crate::telemetry::metrics::{Closed, FrameDirection, GaugeGuard};
-
-use crate::api::interview_context::interview_id;
-use crate::api::ws::transcription::SocketSpeech;
-use crate::http::auth::caller::login;
-use crate::http::auth::session_expiry::login_ends;
-use crate::http::connection::info::ConnectionInfo;
-use crate::http::connection::request_info::{RequestId, ThroughPeer};
-use crate::http::error::{ApiError, Problem};
-use crate::http::proxy::forward::{introduce, up_to_date};
-use crate::http::proxy::websocket_tunnel::{self, TunnelRequest};
-use crate::http::server::connection_limit::SharedPermit;
-use crate::http::state::SharedApp;
-use crate::http::websocket::{SocketSink, close_code, end, is_gone, send};
-use close_reason::{note_refusal, reason, turn_away};
+use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::limit;
+use greenroom_domain::person::Session;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::login;
+use greenroom_http::auth::session_expiry::login_ends;
+use greenroom_http::connection::info::ConnectionInfo;
+use greenroom_http::connection::request_info::{RequestId, ThroughPeer};
+use greenroom_http::error::{ApiError, Problem};
+use greenroom_http::proxy::forward::{introduce, up_to_date};
+use greenroom_http::proxy::websocket_tunnel::{self, TunnelRequest};
+use greenroom_http::server::connection_limit::SharedPermit;
+use greenroom_http::websocket::{SocketSink, close_code, end, is_gone, send};
+use greenroom_room::disconnect::{closing, come_back_ms};
+use greenroom_room::frame_rate_limit::FrameDecision;
+use greenroom_room::hub::{Disconnect, RoomConnection};
+use greenroom_room::protocol::tunnel_frames::{self, RehelloFrame, SeatedFrame, TunnelOpening};
+use greenroom_room::protocol::{self, CloseReason, SUBPROTOCOL, close};
+use greenroom_room::send_queue::{SendQueueReader, outbox};
+use greenroom_runtime::pool::{PoolPermit, Requester, RequesterId};
+use greenroom_runtime::telemetry::metrics::{Closed, FrameDirection, GaugeGuard};
+use greenroom_services::app::SharedApp;
+use greenroom_services::transcription::live::SocketSpeech;
 use origin_check::check_origin;
 pub(crate) use origin_check::path;
 use upgrade_error::no_upgrade;
+
+use crate::interview_context::interview_id;
 
 /// The read limit. It is above the frame limit, so that a slightly oversized frame gets a close
 /// reason instead of a reset.
@@ -311,8 +309,9 @@ async fn greet(
 /// Whether the interview has been hidden from a ticket's holder since the ticket was issued.
 pub(crate) async fn is_barred(app: &SharedApp, holder: &TicketHolder) -> bool {
     let TicketHolder { interview, person, .. } = *holder;
-    let read =
-        move |db: &_| crate::store::query::position_access::hides_interview(db, interview, person);
+    let read = move |db: &_| {
+        greenroom_store::query::position_access::hides_interview(db, interview, person)
+    };
     app.replica.read(read).await.unwrap_or_else(|fault| {
         tracing::error!(%fault, "cannot check the access to a room");
         true

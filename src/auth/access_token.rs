@@ -5,17 +5,17 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::limit;
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
 use jsonwebtoken::{Algorithm, Header, Validation};
 
 pub use super::claims::Claims;
 use super::cluster_secrets::{Secrets, hash_token};
 use super::key_ring::KeyIds;
 use super::token_cache::Verified;
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::limit;
-use crate::domain::person::Role;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
 
 /// The audience of our access tokens.
 pub const AUDIENCE: &str = "greenroom";
@@ -153,12 +153,13 @@ fn expired() -> Refusal {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use base64::Engine;
     use base64::engine::general_purpose::URL_SAFE_NO_PAD;
     use jsonwebtoken::EncodingKey;
     use serde_json::{Value, json};
     use uuid::Uuid;
+
+    use super::*;
 
     const NOW: Time = Time(1_795_000_000_120);
     const ISSUER: &str = "https://greenroom.example.org";

@@ -1,16 +1,15 @@
 //! The claims of an access token.
 
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::person::Role;
 use serde::{Deserialize, Serialize};
-
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::person::Role;
 
 /// The claims of an access token.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claims {
     /// The cluster that signed it.
     pub iss: String,
-    /// [`AUDIENCE`](super::token::AUDIENCE), unless it is a visit to one interview.
+    /// [`AUDIENCE`](crate::access_token::AUDIENCE), unless it is a visit to one interview.
     pub aud: String,
     /// The person.
     pub sub: PersonId,

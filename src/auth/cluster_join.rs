@@ -52,14 +52,10 @@ fn message(side: JoinSide, said: &[&str]) -> Vec<u8> {
     message
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::JoinSide as Side;
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::auth::cluster_secrets::{Secrets, TokenPurpose};
+    use crate::cluster_secrets::{Secrets, TokenPurpose};
 
     #[test]
     fn a_proof_fits_its_token_side_and_words_only() {

@@ -15,6 +15,9 @@ use aws_lc_rs::hmac;
 use aws_lc_rs::rand;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use greenroom_domain::id::{InterviewId, SessionId};
+use greenroom_domain::time::Time;
+use greenroom_store::query::cluster::ClusterIdentity;
 use jsonwebtoken::crypto::aws_lc;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -23,9 +26,6 @@ use super::error::LINK_KEY_BYTES;
 pub use super::error::SecretsError;
 use super::key_ring::{KeyRing, hex, new_signing_key};
 use super::token_cache::TokenCache;
-use crate::domain::id::{InterviewId, SessionId};
-use crate::domain::time::Time;
-use crate::store::query::cluster::ClusterIdentity;
 
 /// The cluster's loaded secrets: the keys that sign access tokens, and the key that derives links.
 pub struct Secrets {
@@ -276,10 +276,6 @@ const fn chars(claim_bytes: usize) -> usize {
 fn signed(purpose: TokenPurpose, claim: &[u8]) -> Vec<u8> {
     [purpose.as_str().as_bytes(), &[0], claim].concat()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{LinkClaims as Named, SecretsError as Fault, TokenPurpose as Purpose};
 
 #[cfg(test)]
 mod tests {

@@ -19,7 +19,3 @@ pub enum SecretsError {
 
 /// The output size of SHA-256, which the HMAC uses.
 pub(super) const LINK_KEY_BYTES: usize = 32;
-
-// Released paths.
-#[doc(hidden)]
-pub use self::SecretsError as Fault;

@@ -3,22 +3,21 @@
 //! **Invariant:** the key and the settings restrict the algorithms, and a token can only choose
 //! among those. A public key is never used as an HMAC secret, and `none` is never accepted.
 
-pub(crate) mod claim_rules;
+pub mod claim_rules;
 
 use std::collections::BTreeMap;
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_domain::limit::{self, http as limit_http};
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_domain::time::Time;
 use jsonwebtoken::crypto::aws_lc;
 use jsonwebtoken::{Algorithm, DecodingKey, Validation};
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
-
-use crate::domain::limit::{self, http as limit_http};
-use crate::domain::person::Role;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation::{self, Email};
-use crate::domain::time::Time;
 
 /// A token's claims.
 pub type ExternalClaims = Map<String, Value>;
@@ -228,7 +227,7 @@ pub(crate) fn is_email_verified(claims: &ExternalClaims) -> bool {
 }
 
 /// Whether an address is the fallback of an account without a usable one.
-pub(crate) fn is_placeholder(email: &Email) -> bool {
+pub fn is_placeholder(email: &Email) -> bool {
     email.as_str().ends_with(PLACEHOLDER_DOMAIN)
 }
 
@@ -343,13 +342,6 @@ impl From<VerifyError> for Refusal {
         }
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ExpectedClaims as Expected, ExternalClaims as Claims, ExternalUser as Stranger,
-    IssuerKeys as Keys, VerifyError as Failure,
-};
 
 #[cfg(test)]
 mod tests;

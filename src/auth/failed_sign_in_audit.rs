@@ -7,9 +7,9 @@ use std::collections::HashMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::domain::id::PersonId;
-use crate::domain::limit::http as limit;
-use crate::pool::ClientNetwork;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit::http as limit;
+use greenroom_runtime::pool::ClientNetwork;
 
 const HOUR: Duration = Duration::from_secs(60 * 60);
 
@@ -42,10 +42,6 @@ impl FailedSignIns {
         written
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::FailedSignIns as Failures;
 
 #[cfg(test)]
 mod tests {

@@ -8,11 +8,11 @@ use aws_lc_rs::rand::SystemRandom;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use greenroom_domain::time::Time;
 use jsonwebtoken::{DecodingKey, EncodingKey};
 use sha2::{Digest, Sha256};
 
 use super::error::SecretsError;
-use crate::domain::time::Time;
 
 /// The current, previous and next keys.
 pub(super) struct KeyRing {
@@ -131,10 +131,6 @@ pub(super) fn hex(bytes: &[u8]) -> String {
     let digit = |nibble: u8| char::from(DIGITS[usize::from(nibble)]);
     bytes.iter().flat_map(|byte| [digit(byte >> 4), digit(byte & 15)]).collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::KeyIds as KeyNames;
 
 #[cfg(test)]
 mod tests {

@@ -5,12 +5,11 @@ mod memory;
 
 use argon2::password_hash::{self, phc::PasswordHash};
 use argon2::{Algorithm, Argon2, Params, Version};
+use greenroom_domain::limit::{self, pools};
+use greenroom_domain::refusal::FieldError;
+use greenroom_domain::text_validation::wrong;
+use greenroom_runtime::pool::{Pool, PoolFull};
 use tokio::task;
-
-use crate::domain::limit::{self, pools};
-use crate::domain::refusal::FieldError;
-use crate::domain::text_validation::wrong;
-use crate::pool::{Pool, PoolFull};
 
 /// Why a password could not be hashed or compared.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -259,12 +258,13 @@ fn stem(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use argon2::password_hash::PasswordHasher;
-
-    use super::*;
-    use crate::pool::{ClientNetwork, Requester, RequesterId};
     use std::pin::pin;
     use std::task::{Context, Poll, Waker};
+
+    use argon2::password_hash::PasswordHasher;
+    use greenroom_runtime::pool::{ClientNetwork, Requester, RequesterId};
+
+    use super::*;
 
     #[tokio::test]
     async fn a_password_fits_its_own_hash() {

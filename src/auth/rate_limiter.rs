@@ -17,14 +17,12 @@ use governor::middleware::StateInformationMiddleware;
 use governor::nanos::Nanos;
 use governor::state::StateStore;
 use governor::{Quota, RateLimiter};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::rate_policy::{RateClass, RatePolicy, RateRule, RateTier, by_default};
+use greenroom_domain::text_validation::Email;
+pub use greenroom_runtime::pool::{ClientNetwork, RequesterId};
 use sha2::{Digest, Sha256};
-
-use crate::domain::id::PersonId;
-use crate::domain::limit::http as limit;
-use crate::domain::rate_policy::{RateClass, RatePolicy, RateRule, RateTier, by_default};
-use crate::domain::text_validation::Email;
-
-pub use crate::pool::{ClientNetwork, RequesterId};
 
 /// An attempt to guess a secret, as a rate limit key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -292,17 +290,11 @@ impl<K: Copy + Eq + Hash> BucketStore<K> {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    AuthAttempt as Attempt, ClientNetwork as Network, PolicyOrigin as Origin,
-    RateStatus as Standing, RequesterId as Who,
-};
-
 #[cfg(test)]
 mod tests {
-    use super::*;
     use uuid::Uuid;
+
+    use super::*;
 
     fn limiter(requests: u32) -> Limiter {
         Limiter::new(true, Some(RatePolicy { requests, window_seconds: 60 }))

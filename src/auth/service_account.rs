@@ -11,11 +11,11 @@ use serde_json::json;
 const ASSERTION_SECONDS: u64 = 600;
 
 /// A service account with its private key.
-pub(crate) struct ServiceAccount {
+pub struct ServiceAccount {
     email: String,
     key: RsaKeyPair,
     /// The token endpoint that the key file names.
-    pub(crate) token_url: String,
+    pub token_url: String,
 }
 
 /// The fields that are read from a JSON key file.
@@ -28,7 +28,7 @@ struct KeyFile {
 
 impl ServiceAccount {
     /// Parses a JSON key file. The error repeats nothing from it.
-    pub(crate) fn parse(text: &str) -> Result<ServiceAccount, &'static str> {
+    pub fn parse(text: &str) -> Result<ServiceAccount, &'static str> {
         let file: KeyFile = serde_json::from_str(text)
             .map_err(|_| "expected a JSON key with client_email, private_key and token_uri")?;
         let lines = file.private_key.lines().filter(|line| !line.starts_with("-----"));
@@ -39,7 +39,7 @@ impl ServiceAccount {
     }
 
     /// The assertion for acting as `user`, issued at this Unix time.
-    pub(crate) fn assertion(&self, user: &str, scope: &str, now: u64) -> Result<String, String> {
+    pub fn assertion(&self, user: &str, scope: &str, now: u64) -> Result<String, String> {
         let header = json!({"alg": "RS256", "typ": "JWT"});
         let claims = json!({
             "iss": self.email, "sub": user, "scope": scope, "aud": self.token_url,

@@ -10,13 +10,13 @@ use std::collections::{BTreeSet, HashMap};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::limit::{self, pools};
+use greenroom_domain::time::Time;
+use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
 use sha2::{Digest, Sha256};
 
 use super::cluster_secrets::random_token;
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::limit::{self, pools};
-use crate::domain::time::Time;
-use crate::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
 
 /// The person and room that a ticket is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,14 +120,11 @@ fn key(token: &str) -> TicketHash {
     Sha256::digest(token.as_bytes()).into()
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{TicketHolder as Holder, TicketStore as TicketBook};
-
 #[cfg(test)]
 mod tests {
-    use super::*;
     use uuid::Uuid;
+
+    use super::*;
 
     const ROOM: InterviewId = InterviewId(Uuid::from_u128(3));
     const HOLDER: TicketHolder = TicketHolder {

@@ -2,8 +2,7 @@
 
 use aws_lc_rs::hmac;
 use aws_lc_rs::rand::{SecureRandom, SystemRandom};
-
-use crate::domain::time::Time;
+use greenroom_domain::time::Time;
 
 /// Seconds of one step.
 const STEP_SECONDS: i64 = 30;
@@ -114,10 +113,6 @@ fn escaped(text: &str) -> String {
         })
         .collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::NoRandomness as NoChance;
 
 #[cfg(test)]
 mod tests {

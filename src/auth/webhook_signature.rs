@@ -4,8 +4,7 @@
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD, STANDARD_NO_PAD};
-
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 /// Signs for one webhook.
 pub struct WebhookSigner(hmac::Key);
@@ -36,10 +35,6 @@ impl WebhookSigner {
         format!("v1,{}", STANDARD.encode(proof))
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::WebhookSigner as Signer;
 
 #[cfg(test)]
 mod tests {

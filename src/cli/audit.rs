@@ -4,11 +4,10 @@ use std::fs::File;
 use std::io::{BufRead, BufReader, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
+use greenroom_domain::limit;
+use greenroom_store::query::audit::{AuditChain, AuditEntry, WITHHELD};
 use serde::Deserialize;
 use serde_json::{Value, json};
-
-use crate::domain::limit;
-use crate::store::query::audit::{AuditChain, AuditEntry, WITHHELD};
 
 use super::GlobalOptions;
 use super::client::NodeClient;
@@ -74,7 +73,7 @@ async fn export(context: &GlobalOptions, file: Option<&Path>) -> Result<(), CliE
 /// An error while processing one row.
 enum AuditRowError {
     Write(std::io::Error),
-    Fault(crate::store::Fault),
+    Fault(greenroom_store::Fault),
 }
 
 impl From<std::io::Error> for AuditRowError {
@@ -83,8 +82,8 @@ impl From<std::io::Error> for AuditRowError {
     }
 }
 
-impl From<crate::store::Fault> for AuditRowError {
-    fn from(fault: crate::store::Fault) -> AuditRowError {
+impl From<greenroom_store::Fault> for AuditRowError {
+    fn from(fault: greenroom_store::Fault) -> AuditRowError {
         AuditRowError::Fault(fault)
     }
 }

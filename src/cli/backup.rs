@@ -5,15 +5,14 @@ use std::fs::File;
 use std::io::BufWriter;
 use std::path::{Path, PathBuf};
 
+use greenroom_cluster::reinitialize::{self, RecoverableData};
+use greenroom_domain::id::PersonId;
+use greenroom_inference::models::content;
+use greenroom_inference::models::speech as speech_install;
+use greenroom_store::Fault;
+use greenroom_store::backup::{self, BackupError, BackupManifest, Verification};
+use greenroom_store::data_dir::DataDir;
 use serde_json::{Value, json};
-
-use crate::cluster::reinitialize::{self, RecoverableData};
-use crate::domain::id::PersonId;
-use crate::entailment::install;
-use crate::speech::install as speech_install;
-use crate::store::Fault;
-use crate::store::backup::{self, BackupError, BackupManifest, Verification};
-use crate::store::data_dir::DataDir;
 
 use super::GlobalOptions;
 use super::cluster::recover::new_keys;
@@ -305,7 +304,7 @@ fn check_empty(data_dir: &Path) -> Result<bool, CliError> {
     for entry in entries {
         let name = entry.map_err(unreadable)?.file_name();
         // A restore does not touch models that were installed beforehand.
-        if name != LOST_AND_FOUND && name != speech_install::FOLDER && name != install::FOLDER {
+        if name != LOST_AND_FOUND && name != speech_install::FOLDER && name != content::FOLDER {
             let what =
                 format!("{} is not empty: it contains {}", data_dir.display(), name.display());
             return Err(CliError::refused(what)

@@ -14,16 +14,16 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
 use std::time::Duration;
 
+use greenroom_domain::limit;
+use greenroom_store::data_dir::DataDir;
+use load_generator::{BenchResult, drive, middle};
+use node::BenchCluster;
 use serde_json::{Value, json};
 
 use super::GlobalOptions;
 use super::exit::CliError;
 use super::output::{self, note};
 use super::temp_dir;
-use crate::domain::limit;
-use crate::store::data_dir::DataDir;
-use load_generator::{BenchResult, drive, middle};
-use node::BenchCluster;
 
 /// Options of `greenroom bench`.
 #[derive(clap::Args)]

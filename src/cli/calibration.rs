@@ -5,11 +5,11 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use greenroom_insight::cv::parser::model_training as career_training;
+use greenroom_insight::golden_set;
+use greenroom_insight::scoring::model::training as model_training;
+use greenroom_insight::{Calibration as Weights, Engine, FILE_BYTES_MAX};
 use serde_json::{Value, json};
-
-use crate::insight::golden_set;
-use crate::insight::{Calibration as Weights, Engine, FILE_BYTES_MAX};
-use crate::insight::{careers as career_training, lab as model_training};
 
 use super::GlobalOptions;
 use super::client::{NodeClient, query_value};
@@ -376,7 +376,7 @@ fn word(value: &Value) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::exit::ExitKind;
+    use crate::exit::ExitKind;
 
     #[test]
     fn the_way_back_is_the_version_before() {
@@ -395,7 +395,7 @@ mod tests {
     fn a_file_is_checked_without_a_node() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("own.toml");
-        let core = crate::insight::calibration::built_in::NEWEST;
+        let core = greenroom_insight::calibration::built_in::NEWEST;
         std::fs::write(&path, core.replace("\"core-11\"", "\"own-1\"")).unwrap();
         check(&path, false).unwrap();
         std::fs::write(&path, core.replacen("weight = 100", "weight = 900", 1)).unwrap();

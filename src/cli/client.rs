@@ -18,19 +18,19 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use endpoint::place;
+use greenroom_clients::http::{Body, HttpClient, HttpError, HttpResponse, TrustRoots};
+use greenroom_domain::limit;
+use greenroom_store::data_dir::keeper;
 use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use hyper::{Method, Request};
+use response::read;
 use serde_json::Value;
 use tokio::time::timeout;
 use uuid::Uuid;
 
 use super::exit::CliError;
 use super::sudo_hint::as_user;
-use crate::clients::http::{Body, HttpClient, HttpError, HttpResponse, TrustRoots};
-use crate::domain::limit;
-use crate::store::data_dir::keeper;
-use endpoint::place;
-use response::read;
 
 /// A node's address and the credentials for it.
 #[derive(Clone)]
@@ -82,7 +82,7 @@ impl NodeClient {
 
     /// A client for the Unix socket in a data directory.
     pub(super) fn to_data_dir(data_dir: &Path) -> NodeClient {
-        let target = NodeEndpoint::Socket(crate::store::data_dir::socket_path(data_dir));
+        let target = NodeEndpoint::Socket(greenroom_store::data_dir::socket_path(data_dir));
         NodeClient { target, token: None }
     }
 

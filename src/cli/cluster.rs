@@ -2,15 +2,14 @@
 
 use std::net::SocketAddr;
 
+use greenroom_auth::cluster_join::{JoinSide, is_proven, prove, token_id};
+use greenroom_cluster::certificate_authority;
+use greenroom_cluster::identity::{NodeCredentials, NodeIdentity, SeedPeer};
+use greenroom_config::settings::Settings;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_domain::id::ClusterId;
+use greenroom_store::data_dir::DataDir;
 use serde_json::{Value, json};
-
-use crate::auth::cluster_join::{JoinSide, is_proven, prove, token_id};
-use crate::cluster::certificate_authority;
-use crate::cluster::identity::{NodeCredentials, NodeIdentity, SeedPeer};
-use crate::config::settings::Settings;
-use crate::config::tls::ListenSchemes;
-use crate::domain::id::ClusterId;
-use crate::store::data_dir::DataDir;
 
 use super::GlobalOptions;
 use super::client::NodeClient;
@@ -302,7 +301,7 @@ fn kept_key(directory: &DataDir) -> Result<JoinKeyPair, CliError> {
     }
     let made = certificate_authority::machine_key()?;
     let key = JoinKeyPair { private: made.private, public: made.public };
-    let text = serde_json::to_string(&key).map_err(crate::store::Fault::from)?;
+    let text = serde_json::to_string(&key).map_err(greenroom_store::Fault::from)?;
     directory.write_secret(&path, &text)?;
     Ok(key)
 }

@@ -4,9 +4,9 @@ use std::fs::OpenOptions;
 use std::io::{self, Write};
 use std::path::Path;
 
-use crate::config::install_defaults::{self, PublicSite};
-use crate::config::settings::Settings;
-use crate::config::{help_and_template, load};
+use greenroom_config::install_defaults::{self, PublicSite};
+use greenroom_config::settings::Settings;
+use greenroom_config::{help_and_template, load};
 
 use super::GlobalOptions;
 use super::exit::CliError;
@@ -100,7 +100,7 @@ fn write(path: &Path, text: &str, force: bool) -> Result<(), CliError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::exit::ExitKind;
+    use crate::exit::ExitKind;
 
     #[test]
     fn a_settings_file_is_replaced_only_by_force() {

@@ -13,19 +13,18 @@ mod users;
 
 use std::time::Duration;
 
-use serde_json::{Value, json};
-
-use crate::insight::reports::report::Report;
-
-use super::client::NodeClient;
-use super::exit::CliError;
-use super::output::{self, note};
+use greenroom_insight::reports::report::Report;
 use hiring::HiringTeam;
 use instance::{DemoNode, StopSignals};
 use replay::{ReplayProgress, ReplayStats};
 use script::DemoScript;
+use serde_json::{Value, json};
 use summary::SummaryContext;
 use users::{DemoAccount, DemoAccounts};
+
+use super::client::NodeClient;
+use super::exit::CliError;
+use super::output::{self, note};
 
 /// Options of `greenroom demo`.
 #[derive(clap::Args)]

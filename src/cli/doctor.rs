@@ -30,6 +30,10 @@ use std::path::PathBuf;
 use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
+use checks::{DoctorCheck, GROUPS, ROWS};
+use finding::{CheckResult, CheckResults, CheckStatus};
+use greenroom_store::data_dir::{DataDir, DirectoryError};
+use installation::{Installation, NodeDiagnostics, failed};
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -37,11 +41,6 @@ use tokio::time::timeout;
 use super::GlobalOptions;
 use super::exit::CliError;
 use super::output;
-use crate::store::data_dir::{DataDir, DirectoryError};
-
-use checks::{DoctorCheck, GROUPS, ROWS};
-use finding::{CheckResult, CheckResults, CheckStatus};
-use installation::{Installation, NodeDiagnostics, failed};
 
 /// Options of `greenroom doctor`.
 #[derive(clap::Args)]

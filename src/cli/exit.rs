@@ -6,9 +6,9 @@ use std::fmt;
 use std::io::{self, IsTerminal, Write};
 use std::process::ExitCode;
 
-use crate::config::settings::ConfigError;
-use crate::store::Fault;
-use crate::store::data_dir::{DirectoryError, keeper};
+use greenroom_config::settings::ConfigError;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::{DirectoryError, keeper};
 
 use super::package_detection;
 use super::sudo_hint::as_user;
@@ -198,10 +198,6 @@ impl From<Fault> for CliError {
         CliError::fault(fault.to_string())
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{CliError as Error, ExitKind as Exit};
 
 #[cfg(test)]
 mod tests {

@@ -17,16 +17,16 @@ mod summary;
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
+use identities::OwnerSurvey;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
+use json_stream::{ScannedEntry, StoreScanner};
+use send::{ImportRecord, ImportSender};
 use serde_json::Value;
+use summary::ImportTally;
 
 use super::GlobalOptions;
 use super::exit::CliError;
 use super::output;
-use identities::OwnerSurvey;
-use json_stream::{ScannedEntry, StoreScanner};
-use send::{ImportRecord, ImportSender};
-use summary::ImportTally;
 
 /// Options of `greenroom import`.
 #[derive(clap::Args)]

@@ -2,17 +2,17 @@
 
 use std::path::{Path, PathBuf};
 
+use greenroom_config::models::{self as recommended, RecommendedModel};
+use greenroom_config::settings::Settings;
+use greenroom_inference::models::content::{self, InstallError};
+use greenroom_inference::models::speech as speech_model;
+use greenroom_store::data_dir::DataDir;
 use serde::Serialize;
 use serde_json::json;
 
 use super::exit::CliError;
 use super::model_source::{ModelSource, refusal};
 use super::{GlobalOptions, output, speech};
-use crate::config::models::{self as recommended, RecommendedModel};
-use crate::config::settings::Settings;
-use crate::entailment::install::{self as content, InstallError};
-use crate::speech::install;
-use crate::store::data_dir::DataDir;
 
 /// Subcommands of `greenroom model`.
 #[derive(clap::Subcommand)]
@@ -127,12 +127,13 @@ fn list(data_dir: &Path, json: bool) -> Result<(), CliError> {
             .why(why)
             .next(format!("greenroom model install {kind}"))
     };
-    let (content_folder, speech_folder) = (content::folder(data_dir), install::folder(data_dir));
+    let (content_folder, speech_folder) =
+        (content::folder(data_dir), speech_model::folder(data_dir));
     let found = [
         content::current(&content_folder)
             .map(|found| found.map(|model| ListedModel::content(model, &content_folder)))
             .map_err(|why| unusable("content", why.to_string())),
-        install::current(&speech_folder)
+        speech_model::current(&speech_folder)
             .map(|found| found.map(|model| ListedModel::speech(model, &speech_folder)))
             .map_err(|why| unusable("speech", why.to_string())),
     ];
@@ -159,9 +160,9 @@ impl ListedModel {
         ListedModel { kind: "content", name, sha256, path, bytes, from }
     }
 
-    fn speech(model: install::InstalledSpeechModel, folder: &Path) -> ListedModel {
+    fn speech(model: speech_model::InstalledSpeechModel, folder: &Path) -> ListedModel {
         let path = absolute(model.path(folder));
-        let install::InstalledSpeechModel { name, sha256, bytes, from, .. } = model;
+        let speech_model::InstalledSpeechModel { name, sha256, bytes, from, .. } = model;
         ListedModel { kind: "speech", name, sha256, path, bytes, from }
     }
 }

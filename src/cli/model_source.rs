@@ -6,13 +6,13 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use greenroom_config::models::{HUB, ModelOrigin, RecommendedModel, WEIGHTS, hub};
+use greenroom_inference::models::speech::{self, ChunkReader, ModelInstallError};
 use tokio::runtime::Handle;
 
-use crate::cli::client::fetch;
-use crate::cli::exit::CliError;
-use crate::cli::output;
-use crate::config::models::{HUB, ModelOrigin, RecommendedModel, WEIGHTS, hub};
-use crate::speech::install::{self, ChunkReader, ModelInstallError};
+use crate::client::fetch;
+use crate::exit::CliError;
+use crate::output;
 
 /// A parsed SOURCE argument.
 #[derive(Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl ModelSource {
         let Some(mut source) = ModelSource::locate(text, recommended, &hub()) else {
             return Ok(None);
         };
-        let expected = sha256.map(install::sum).transpose().map_err(refusal)?;
+        let expected = sha256.map(speech::sum).transpose().map_err(refusal)?;
         source.origin.checksums.extend(expected.map(|sum| (WEIGHTS, sum)));
         Ok(Some(source))
     }
@@ -197,8 +197,9 @@ fn is_hub_name(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_config::models::SPEECH;
+
     use super::*;
-    use crate::config::models::SPEECH;
 
     #[test]
     fn a_tenth_has_one_line() {

@@ -4,5 +4,5 @@ use super::exit::CliError;
 use super::output;
 
 pub(super) fn run() -> Result<(), CliError> {
-    output::json(&crate::api::openapi::document())
+    output::json(&greenroom_api::openapi::document())
 }

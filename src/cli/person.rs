@@ -1,10 +1,9 @@
 //! `greenroom person`: manages accounts on a running node.
 
 use clap::ArgGroup;
+use greenroom_domain::limit;
 use serde_json::{Value, json};
 use uuid::Uuid;
-
-use crate::domain::limit;
 
 use super::GlobalOptions;
 use super::client::{NodeClient, query_value};

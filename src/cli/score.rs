@@ -10,18 +10,17 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{iter, thread};
 
+use greenroom_api::practice::llm_review;
+use greenroom_clients::llm::{LlmClient, LlmEndpoint};
+use greenroom_domain::analysis::Analysis;
+use greenroom_domain::kit::Kit;
+use greenroom_formats::kits;
+use greenroom_inference::entailment::EntailmentModel;
+use greenroom_insight::{AnswerInput, Engine, LINE_BYTES_MAX, StopSignal, score_line_with};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 use tokio::runtime::Runtime;
-
-use crate::api::practice::llm_review;
-use crate::clients::llm::{LlmClient, LlmEndpoint};
-use crate::domain::analysis::Analysis;
-use crate::domain::kit::Kit;
-use crate::entailment::EntailmentModel;
-use crate::insight::{AnswerInput, Engine, LINE_BYTES_MAX, StopSignal, score_line_with};
-use crate::kits;
 
 use super::calibration;
 use super::exit::CliError;
@@ -303,9 +302,10 @@ fn next_line<R: Read, W: Write>(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use std::cell::RefCell;
     use std::rc::Rc;
+
+    use super::*;
 
     const GOOD: &str = r#"{"id":"ID","answer":"I measured it and then I chose the index."}"#;
 
@@ -425,10 +425,10 @@ mod tests {
 
     #[test]
     fn a_calibration_that_is_none_is_refused_with_its_name() {
-        let here = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
+        let here = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
         for path in [here.join("Cargo.toml"), here.join("missing.toml"), here.clone()] {
             let error = calibration::read(&path).expect_err("not a calibration");
-            assert_eq!(error.exit(), crate::cli::exit::ExitKind::Refused);
+            assert_eq!(error.exit(), crate::exit::ExitKind::Refused);
             assert!(error.to_string().contains(&path.display().to_string()), "{error}");
         }
     }

@@ -7,35 +7,36 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use greenroom_auth::cluster_secrets::{Secrets, TokenPurpose};
+use greenroom_auth::rate_limiter::Limiter;
+use greenroom_cluster::{Replica, ReplicaOptions, StopReason, Unavailable};
+use greenroom_config::settings::Settings;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::limit;
+use greenroom_domain::rate_policy::RatePolicy;
+use greenroom_formats::kits;
+use greenroom_formats::kits::question_bank;
+use greenroom_http::connection::local_addresses::{reached, reaching};
+use greenroom_http::server;
+use greenroom_http::tls::{LocalCaInputs, NodeAddresses};
+use greenroom_insight::Engine;
+use greenroom_room::hub::RoomSettings;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_services::app::{App, AppParts, SharedApp};
+use greenroom_services::content;
+use greenroom_services::jobs::abandoned_interviews::{self, AbandonTimeouts};
+use greenroom_services::jobs::backup::{self, Backups};
+use greenroom_services::jobs::{
+    erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage,
+};
+use greenroom_services::notify::outbox;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::{DataDir, DirectoryError};
+use greenroom_store::query;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
-
-use crate::api;
-use crate::auth::cluster_secrets::{Secrets, TokenPurpose};
-use crate::auth::rate_limiter::Limiter;
-use crate::cluster::{Replica, ReplicaOptions, StopReason, Unavailable};
-use crate::config::settings::Settings;
-use crate::config::tls::ListenSchemes;
-use crate::domain::id::InterviewId;
-use crate::domain::limit;
-use crate::domain::rate_policy::RatePolicy;
-use crate::http::connection::local_addresses::{reached, reaching};
-use crate::http::server;
-use crate::http::state::{App, AppParts, SharedApp};
-use crate::http::tls::{LocalCaInputs, NodeAddresses};
-use crate::insight::Engine;
-use crate::jobs::abandoned_interviews::{self, AbandonTimeouts};
-use crate::jobs::backup::{self, Backups};
-use crate::jobs::{erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage};
-use crate::kits;
-use crate::kits::question_bank;
-use crate::notify::outbox;
-use crate::room::hub::RoomSettings;
-use crate::store::Fault;
-use crate::store::data_dir::{DataDir, DirectoryError};
-use crate::store::query;
-use crate::telemetry::metrics::Metrics;
 
 use super::exit::CliError;
 
@@ -74,9 +75,13 @@ pub struct RunningNode {
 
 /// Runs a node until a signal or fault stops it, using any sockets passed by systemd.
 pub async fn run(mut settings: Settings, passed: ActivatedSockets) -> Result<(), CliError> {
-    crate::telemetry::init(settings.log_format, &settings.log_filter, io::stderr().is_terminal())
-        .map_err(|error| CliError::usage("cannot initialise logging").why(error.to_string()))?;
-    crate::telemetry::keep_crashes_in(&settings.data_dir);
+    greenroom_runtime::telemetry::init(
+        settings.log_format,
+        &settings.log_filter,
+        io::stderr().is_terminal(),
+    )
+    .map_err(|error| CliError::usage("cannot initialise logging").why(error.to_string()))?;
+    greenroom_runtime::telemetry::keep_crashes_in(&settings.data_dir);
     let mut terminated = on_signal(SignalKind::terminate())?;
     let mut interrupted = on_signal(SignalKind::interrupt())?;
     let data_dir = settings.data_dir.clone();
@@ -148,7 +153,7 @@ pub async fn check(settings: &Settings) -> Result<(), CliError> {
 
 /// Starts a node and returns once it accepts requests.
 pub async fn start(settings: Settings) -> Result<RunningNode, CliError> {
-    crate::clients::http::configure_proxy(&settings.outbound);
+    greenroom_clients::http::configure_proxy(&settings.outbound);
     start_on(settings, ActivatedSockets::default()).await
 }
 
@@ -187,7 +192,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
         public_url: settings.public_url.clone(),
         own_url: format!("{}://{}", first_scheme(&settings), reached(address)),
         names: settings.tls.names.clone(),
-        document: api::openapi::document(),
+        document: greenroom_api::openapi::document(),
         hsts_seconds: (settings.schemes() == ListenSchemes::Secure)
             .then_some(settings.tls.hsts_seconds),
         login_seconds: settings.login_seconds as i64,
@@ -207,7 +212,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     .await?;
     media::start(&app, &settings);
     let to_report = queue_reports(&app);
-    let router = api::router(&app);
+    let router = greenroom_api::router(&app);
     let of_guests = router.clone();
     replica.on_guest(Box::new(move |guest, node| {
         Box::pin(server::peer(guest, of_guests.clone(), node))
@@ -218,15 +223,17 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     servers.push(tokio::spawn(server::unix(operator, router, stopping)));
     tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(outbox::run(app.clone()));
-    tokio::spawn(crate::notify::reminders::run(app.clone(), settings.reminders));
+    tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
     work_alone(&app, to_report, patience, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
 }
 
 /// Starts the content worker. Returns the queue of interviews that need a report.
-fn queue_reports(app: &SharedApp) -> tokio::sync::mpsc::Receiver<crate::domain::id::InterviewId> {
+fn queue_reports(
+    app: &SharedApp,
+) -> tokio::sync::mpsc::Receiver<greenroom_domain::id::InterviewId> {
     let (finished, to_report) = report::channel();
-    tokio::spawn(api::content::worker::run(app.clone(), finished.clone()));
+    tokio::spawn(content::worker::run(app.clone(), finished.clone()));
     app.hub.on_finished(Box::new(move |interview| {
         // If the queue is full, the next sweep finds the interview.
         let _ = finished.try_send(interview);
@@ -394,7 +401,3 @@ fn announce(running: &RunningNode, data_dir: &Path) -> Result<(), CliError> {
 fn on_signal(kind: SignalKind) -> Result<tokio::signal::unix::Signal, CliError> {
     signal(kind).map_err(|e| CliError::fault("cannot install signal handlers").why(e.to_string()))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{ActivatedSockets as Passed, RunningNode as Running};

@@ -7,23 +7,22 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
+use greenroom_api::speech::{about, transcript};
+use greenroom_clients::transcription;
+use greenroom_config::models::SPEECH;
+use greenroom_config::settings::Settings;
+use greenroom_formats::tables::encoding;
+use greenroom_inference::models::speech::{self, InstalledSpeechModel};
+use greenroom_inference::scheduler::TranscriptionScheduler;
+use greenroom_inference::speech::audio::AudioError;
+use greenroom_inference::speech::recording::Recording;
+use greenroom_inference::speech::whisper::{ModelFileError, WhisperModel};
+use greenroom_inference::speech::{TranscriptionOptions, decoder_process, terms};
+use greenroom_insight::StopSignal;
+use greenroom_runtime::pool::Requester;
+use greenroom_store::data_dir::DataDir;
 use indicatif::{ProgressBar, ProgressFinish};
 use serde_json::json;
-
-use crate::api::speech::{about, transcript};
-use crate::clients::transcription;
-use crate::config::models::SPEECH;
-use crate::config::settings::Settings;
-use crate::insight::StopSignal;
-use crate::pool::Requester;
-use crate::speech::audio::AudioError;
-use crate::speech::install::{self, InstalledSpeechModel};
-use crate::speech::recording::Recording;
-use crate::speech::scheduler::TranscriptionScheduler;
-use crate::speech::whisper::{ModelFileError, WhisperModel};
-use crate::speech::{TranscriptionOptions, decoder_process, terms};
-use crate::store::data_dir::DataDir;
-use crate::tables::encoding;
 
 use super::exit::CliError;
 use super::model_source::{ModelSource, refusal};
@@ -102,10 +101,10 @@ pub(super) async fn install(
     sha256: Option<&str>,
 ) -> Result<(), CliError> {
     DataDir::check(&settings.data_dir)?;
-    let folder = install::folder(&settings.data_dir);
+    let folder = speech::folder(&settings.data_dir);
     let installed = if let Some(source) = ModelSource::parse(source, &SPEECH, sha256)? {
         let install = source.install(context.ca.clone(), move |origin, open| {
-            install::install_published(&folder, origin, open).map_err(refusal)
+            speech::install_published(&folder, origin, open).map_err(refusal)
         });
         install.await?
     } else if source.contains("://") {
@@ -114,7 +113,7 @@ pub(super) async fn install(
         let file = File::open(source).map_err(|error| {
             CliError::refused(format!("cannot read {source}")).why(error.to_string())
         })?;
-        install::install(&folder, file, sha256, source).map_err(refusal)?
+        speech::install(&folder, file, sha256, source).map_err(refusal)?
     };
     let data_dir = settings.data_dir.display();
     output::note(&match DataDir::is_in_use(&settings.data_dir) {
@@ -131,8 +130,8 @@ pub(super) async fn install(
 }
 
 fn status(settings: &Settings, json: bool) -> Result<(), CliError> {
-    let folder = install::folder(&settings.data_dir);
-    let current = install::current(&folder);
+    let folder = speech::folder(&settings.data_dir);
+    let current = speech::current(&folder);
     if json {
         let desk = TranscriptionScheduler::new(&folder, &settings.speech)
             .with_way_out(transcription::way_out());
@@ -204,7 +203,7 @@ async fn read(
         Some(model) => Transcriber::Local(Box::new(model)),
         None => {
             let speech = serve::speech::from(settings)?;
-            let folder = install::folder(&settings.data_dir);
+            let folder = speech::folder(&settings.data_dir);
             let scheduler = TranscriptionScheduler::new(&folder, &speech);
             Transcriber::Remote(Box::new(scheduler.with_way_out(transcription::way_out())))
         }
@@ -240,8 +239,8 @@ async fn read(
 
 /// The path of the installed model.
 fn installed(settings: &Settings) -> Result<PathBuf, CliError> {
-    let folder = install::folder(&settings.data_dir);
-    match install::current(&folder) {
+    let folder = speech::folder(&settings.data_dir);
+    match speech::current(&folder) {
         Ok(Some(installed)) => Ok(installed.path(&folder)),
         Ok(None) => {
             let what = format!("no speech model is installed in {}", folder.display());
@@ -283,10 +282,11 @@ fn remarks(settings: &Settings, installed: &InstalledSpeechModel) -> Vec<&'stati
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::time::Time;
+    use greenroom_inference::models::speech::ModelInstallError;
+
     use super::*;
-    use crate::cli::exit::ExitKind;
-    use crate::domain::time::Time;
-    use crate::speech::install::ModelInstallError;
+    use crate::exit::ExitKind;
 
     #[test]
     fn settings_that_do_not_fit_the_model_are_named() {

@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use crate::store::data_dir::keeper;
+use greenroom_store::data_dir::keeper;
 
 /// The current command line, run as another user.
 pub(super) fn as_user(user: &str) -> String {

@@ -164,7 +164,7 @@ fn word(value: &Value) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::exit::ExitKind;
+    use crate::exit::ExitKind;
 
     fn status() -> Value {
         json!({

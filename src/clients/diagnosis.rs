@@ -4,25 +4,25 @@
 
 use std::time::Duration;
 
+use greenroom_config::identity_providers::OidcSettings;
+use greenroom_inference::speech::remote::RemoteTranscriber;
 use tokio::time::timeout;
 
 use super::http::{OutboundRequest, RequestLimits, TrustRoots, exchange};
 use super::llm::{LlmClient, LlmError};
 use super::notifications::{Notifier, OutgoingEmail, WebhookPayload, mail_advice, webhook_advice};
 use super::oidc;
-use crate::config::identity_providers::OidcSettings;
-use crate::speech::remote::RemoteTranscriber;
 
 /// What a passed test showed, or why it failed.
-pub(crate) type TestResult = Result<String, TestFailure>;
+pub type TestResult = Result<String, TestFailure>;
 
 /// A failed test.
 #[derive(Clone, Debug)]
-pub(crate) struct TestFailure {
+pub struct TestFailure {
     /// The cause, with the service's own text.
-    pub(crate) what: String,
+    pub what: String,
     /// The next step.
-    pub(crate) fix: &'static str,
+    pub fix: &'static str,
     /// Whether a model may only need more time to load.
     pub(crate) is_loading: bool,
 }
@@ -31,14 +31,15 @@ const LOADING: &str = "The model may still be loading. A test on the Integration
     finish; repeat it in a few minutes. If it stays slow, choose a smaller model.";
 
 /// The next step after a failed sign-in or test of a provider.
-pub(crate) const SIGN_ON_ADVICE: &str = "Compare [[auth.oidc]] with the handbook's example.";
+pub const SIGN_ON_ADVICE: &str = "Compare [[auth.oidc]] with the handbook's example.";
 
 /// The next step after a failure of the transcription server.
-pub(crate) const TRANSCRIPTION_ADVICE: &str =
+pub const TRANSCRIPTION_ADVICE: &str =
     "Check speech.url, speech.outside_model, speech.key_file and the server's log.";
 
 impl TestFailure {
-    pub(crate) fn new(what: impl Into<String>, fix: &'static str) -> TestFailure {
+    /// A failure with its fix.
+    pub fn new(what: impl Into<String>, fix: &'static str) -> TestFailure {
         TestFailure { what: what.into(), fix, is_loading: false }
     }
 
@@ -48,22 +49,18 @@ impl TestFailure {
 }
 
 /// Fetches a provider's discovery document and keys.
-pub(crate) async fn sign_on(provider: &OidcSettings, limit: Duration) -> TestResult {
+pub async fn sign_on(provider: &OidcSettings, limit: Duration) -> TestResult {
     within(limit, oidc::check(provider)).await.map_err(|why| TestFailure::new(why, SIGN_ON_ADVICE))
 }
 
 /// Signs in to the mail server and names the sender, without sending an email.
-pub(crate) async fn mail(notifier: &Notifier, limit: Duration) -> TestResult {
+pub async fn mail(notifier: &Notifier, limit: Duration) -> TestResult {
     within(limit, notifier.greet()).await.map_err(mail_failure)?;
     Ok("the mail server accepts this client and the sender address".to_owned())
 }
 
 /// Sends an email. Some servers refuse a sender only after the body.
-pub(crate) async fn email(
-    notifier: &Notifier,
-    email: &OutgoingEmail<'_>,
-    limit: Duration,
-) -> TestResult {
+pub async fn email(notifier: &Notifier, email: &OutgoingEmail<'_>, limit: Duration) -> TestResult {
     let sent = async { notifier.send(email).await.map_err(|error| error.why) };
     within(limit, sent).await.map_err(mail_failure)?;
     Ok("the mail server accepted a test email to you; check that it arrives".to_owned())
@@ -75,7 +72,7 @@ fn mail_failure(why: String) -> TestFailure {
 }
 
 /// Requests one short completion.
-pub(crate) async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
+pub async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
     match client.test(limit).await {
         Ok(()) => Ok(format!("{} wrote a reply", client.model)),
         Err(error) => Err(llm_failure(&error)),
@@ -83,7 +80,7 @@ pub(crate) async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
 }
 
 /// An LLM error as admins see it.
-pub(crate) fn llm_failure(error: &LlmError) -> TestFailure {
+pub fn llm_failure(error: &LlmError) -> TestFailure {
     match error.is_loading() {
         true => TestFailure::loading(error.detail()),
         false => TestFailure::new(error.detail(), error.advice()),
@@ -91,7 +88,7 @@ pub(crate) fn llm_failure(error: &LlmError) -> TestFailure {
 }
 
 /// Has a second of silence transcribed.
-pub(crate) async fn transcription(remote: &RemoteTranscriber, limit: Duration) -> TestResult {
+pub async fn transcription(remote: &RemoteTranscriber, limit: Duration) -> TestResult {
     match timeout(limit, remote.test()).await {
         Ok(Ok(())) => Ok(format!("{} accepted a short recording", remote.model())),
         Ok(Err(why)) => Err(TestFailure::new(why, TRANSCRIPTION_ADVICE)),
@@ -100,7 +97,7 @@ pub(crate) async fn transcription(remote: &RemoteTranscriber, limit: Duration) -
 }
 
 /// Sends a signed event to a webhook.
-pub(crate) async fn webhook(
+pub async fn webhook(
     notifier: &Notifier,
     name: &str,
     event: &WebhookPayload<'_>,
@@ -114,7 +111,7 @@ pub(crate) async fn webhook(
 }
 
 /// Exports an empty batch of spans.
-pub(crate) async fn traces(collector: &str, limit: Duration) -> TestResult {
+pub async fn traces(collector: &str, limit: Duration) -> TestResult {
     let url = format!("{collector}/v1/traces");
     let request = OutboundRequest::message(&url, r#"{"resourceSpans":[]}"#.to_owned(), Vec::new());
     let limits = RequestLimits { patience: limit, bytes_max: 0 };

@@ -11,16 +11,21 @@ mod root_certificates;
 
 use std::time::Duration;
 
-use axum::body::Bytes;
-use axum::http::{HeaderValue, Method, Request, StatusCode, header};
-
-use crate::config::identity_providers::is_safe_url;
-use crate::domain::limit::http as limit;
-pub(crate) use client::{Body, HttpClient, HttpError, HttpResponse};
-pub(crate) use download::{Download, DownloadError};
+use bytes::Bytes;
+pub use client::Body;
+pub use client::HttpClient;
+pub use client::HttpError;
+pub use client::HttpResponse;
+pub use download::Download;
+pub use download::DownloadError;
 pub(crate) use failure::OutboundFailure;
-pub(crate) use proxy::{configure_proxy, may_use_proxy, send};
-pub(crate) use root_certificates::TrustRoots;
+use greenroom_config::identity_providers::is_safe_url;
+use greenroom_domain::limit::http as limit;
+use http::{HeaderValue, Method, Request, StatusCode, header};
+pub use proxy::configure_proxy;
+pub use proxy::may_use_proxy;
+pub use proxy::send;
+pub use root_certificates::TrustRoots;
 
 /// An outbound request.
 pub(crate) struct OutboundRequest<'a> {
@@ -78,7 +83,7 @@ pub(crate) struct RequestLimits {
 
 /// Why an outbound request failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum OutboundError {
+pub enum OutboundError {
     /// The connection failed or broke, or the certificate was not valid.
     #[error("it could not be reached: {0}")]
     Unreachable(String),
@@ -150,7 +155,7 @@ fn broke(error: impl std::fmt::Display) -> OutboundError {
     OutboundError::Unreachable(error.to_string())
 }
 
-fn request(question: OutboundRequest<'_>) -> Result<Request<Bytes>, axum::http::Error> {
+fn request(question: OutboundRequest<'_>) -> Result<Request<Bytes>, http::Error> {
     let method = if question.body.is_some() { Method::POST } else { Method::GET };
     let mut request = Request::builder()
         .method(method)

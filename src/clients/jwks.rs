@@ -4,24 +4,24 @@ use std::path::PathBuf;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
+use greenroom_auth::external_token::{ExpectedClaims, ExternalClaims, IssuerKeys, VerifyError};
+use greenroom_config::identity_providers::IssuerSettings;
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::time::Time;
 use tokio::sync::Mutex;
-
-use crate::auth::external_token::{ExpectedClaims, ExternalClaims, IssuerKeys, VerifyError};
-use crate::config::identity_providers::IssuerSettings;
-use crate::domain::limit::http as limit;
-use crate::domain::time::Time;
 
 use super::http::{self as clients_http, OutboundRequest};
 
 /// The trusted external issuers.
 pub struct ExternalIssuers {
-    pub(crate) issuers: Vec<(IssuerSettings, JwksCache)>,
+    /// Each issuer with its cached keys.
+    pub issuers: Vec<(IssuerSettings, JwksCache)>,
     /// Whether unsigned tokens are accepted. The settings allow this only in development.
-    pub(crate) unverified: bool,
+    pub unverified: bool,
 }
 
 /// One issuer's cached key set and its source.
-pub(crate) struct JwksCache {
+pub struct JwksCache {
     source: JwksSource,
     algorithms: Vec<String>,
     keys: RwLock<Option<CachedJwks>>,
@@ -93,7 +93,7 @@ impl JwksCache {
     }
 
     /// Verifies a token, reloading the key set once if the token names an unknown key.
-    pub(crate) async fn verify(
+    pub async fn verify(
         &self,
         token: &str,
         expected: &ExpectedClaims<'_>,
@@ -189,7 +189,3 @@ fn read_file(path: &std::path::Path) -> Result<String, String> {
     file.take(most + 1).read_to_string(&mut text).map_err(|e| e.to_string())?;
     if text.len() as u64 > most { Err(format!("larger than {most} bytes")) } else { Ok(text) }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ExternalIssuers as Outside;

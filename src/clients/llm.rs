@@ -13,21 +13,19 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use axum::http::HeaderValue;
+use circuit_breaker::CircuitBreaker;
+use dialect::Dialect;
+pub use error::LlmError;
+use greenroom_domain::error_excerpt;
+use greenroom_domain::limit::pools;
+use greenroom_runtime::pool::{Pool, Requester};
+use greenroom_runtime::telemetry::metrics::{Metrics, ModelResult};
+use http::HeaderValue;
+use reply::LlmReply;
 use serde_json::Value;
-
-use crate::domain::error_excerpt;
-use crate::domain::limit::pools;
-use crate::pool::{Pool, Requester};
-use crate::telemetry::metrics::{Metrics, ModelResult};
 
 use super::http::{OutboundError, OutboundFailure, TrustRoots};
 use super::model_server::{Deadline, ModelRequest, ModelServer, is_temporary};
-
-use circuit_breaker::CircuitBreaker;
-use dialect::Dialect;
-pub(crate) use error::LlmError;
-use reply::LlmReply;
 
 /// Requests for one prompt: enough for a refusal of every optional parameter, and a longer reply.
 const REQUESTS_MAX: usize = 12;
@@ -57,40 +55,48 @@ pub struct LlmEndpoint {
 
 /// The LLM client.
 pub struct LlmClient {
-    pub(crate) url: String,
-    pub(crate) model: String,
+    /// The endpoint.
+    pub url: String,
+    /// The model's name.
+    pub model: String,
     key: String,
     authorization: Option<HeaderValue>,
     server: ModelServer,
     dialect: Mutex<Dialect>,
     last_error: Mutex<Option<LlmError>>,
-    pub(crate) patience: Duration,
+    /// The timeout of a request.
+    pub patience: Duration,
     bytes_max: usize,
-    pub(crate) rephrases: bool,
-    pub(crate) reads: bool,
+    /// Whether it may reword hints and questions.
+    pub rephrases: bool,
+    /// Whether it may read answers.
+    pub reads: bool,
     /// Records request outcomes and latency.
     metrics: Option<Arc<Metrics>>,
     /// Limits concurrent requests.
     places: Pool,
     /// One breaker per use: a model too slow for rephrasing may be fast enough for examples.
-    pub(crate) examples: CircuitBreaker,
-    pub(crate) rephrasings: CircuitBreaker,
-    pub(crate) readings: CircuitBreaker,
-    pub(crate) rubrics: CircuitBreaker,
+    pub examples: CircuitBreaker,
+    /// Pauses rewording after failures.
+    pub rephrasings: CircuitBreaker,
+    /// Pauses reviews after failures.
+    pub readings: CircuitBreaker,
+    /// Pauses rubric checks after failures.
+    pub rubrics: CircuitBreaker,
 }
 
 /// One prompt for the model.
-pub(crate) struct LlmPrompt {
+pub struct LlmPrompt {
     /// The system prompt.
-    pub(crate) text: &'static str,
+    pub text: &'static str,
     /// The user's content, never treated as an instruction.
-    pub(crate) material: String,
+    pub material: String,
     /// The output limit in tokens.
-    pub(crate) tokens_max: u32,
+    pub tokens_max: u32,
     /// The timeout.
-    pub(crate) patience: Duration,
+    pub patience: Duration,
     /// The JSON Schema for structured output; `None` for prose.
-    pub(crate) schema: Option<Value>,
+    pub schema: Option<Value>,
 }
 
 impl LlmClient {
@@ -126,12 +132,12 @@ impl LlmClient {
     }
 
     /// Records requests in these metrics.
-    pub(crate) fn counted_in(self, metrics: Arc<Metrics>) -> LlmClient {
+    pub fn counted_in(self, metrics: Arc<Metrics>) -> LlmClient {
         LlmClient { metrics: Some(metrics), ..self }
     }
 
     /// Sends a prompt and returns the model's complete, non-empty answer without its reasoning.
-    pub(crate) async fn complete(
+    pub async fn complete(
         &self,
         task: LlmPrompt,
         breaker: &CircuitBreaker,
@@ -197,7 +203,7 @@ impl LlmClient {
     }
 
     /// Why the latest request failed, if it did.
-    pub(crate) fn last_error(&self) -> Option<LlmError> {
+    pub fn last_error(&self) -> Option<LlmError> {
         lock(&self.last_error).clone()
     }
 
@@ -284,13 +290,9 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 /// Extracts the JSON object from model output, which often has prose or a code fence around it.
-pub(crate) fn object_in(content: &str) -> &str {
+pub fn object_in(content: &str) -> &str {
     match (content.find('{'), content.rfind('}')) {
         (Some(from), Some(to)) if from < to => &content[from..=to],
         _ => content,
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{LlmClient as Chat, LlmEndpoint as Endpoint};

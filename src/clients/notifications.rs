@@ -10,15 +10,14 @@ mod webhook;
 
 use std::time::Duration;
 
-use crate::config::mail::MailServer;
-use crate::config::webhook::Webhook;
-
+pub use email::OutgoingEmail;
+use greenroom_config::mail::MailServer;
+use greenroom_config::webhook::Webhook;
 use smtp::SmtpClient;
+pub use smtp::advice as mail_advice;
+pub use webhook::WebhookPayload;
 use webhook::WebhookSender;
-
-pub(crate) use email::OutgoingEmail;
-pub(crate) use smtp::advice as mail_advice;
-pub(crate) use webhook::{WebhookPayload, advice as webhook_advice};
+pub use webhook::advice as webhook_advice;
 
 /// The configured webhooks and mail server.
 #[derive(Default)]
@@ -29,20 +28,20 @@ pub struct Notifier {
 
 /// Why a delivery failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct DeliveryError {
+pub struct DeliveryError {
     /// A readable reason. It never contains a secret or the recipient's address.
-    pub(crate) why: String,
+    pub why: String,
     /// Whether trying again may help.
-    pub(crate) passes: bool,
+    pub passes: bool,
     /// Whether every other delivery to this target would fail in the same way.
-    pub(crate) is_outage: bool,
+    pub is_outage: bool,
     /// The pause that the receiver asked for.
-    pub(crate) retry_after: Option<Duration>,
+    pub retry_after: Option<Duration>,
 }
 
 impl DeliveryError {
     /// A permanent failure.
-    pub(crate) fn lasting(why: impl Into<String>) -> DeliveryError {
+    pub fn lasting(why: impl Into<String>) -> DeliveryError {
         DeliveryError { why: why.into(), passes: false, is_outage: false, retry_after: None }
     }
 
@@ -65,47 +64,43 @@ impl Notifier {
     }
 
     /// The names of the webhooks subscribed to an event.
-    pub(crate) fn hooks(&self, event: &str) -> Vec<&str> {
+    pub fn hooks(&self, event: &str) -> Vec<&str> {
         let listening = self.hooks.iter().filter(|hook| hook.hears(event));
         listening.map(|hook| hook.name.as_str()).collect()
     }
 
     /// The names of all webhooks.
-    pub(crate) fn named(&self) -> Vec<&str> {
+    pub fn named(&self) -> Vec<&str> {
         self.hooks.iter().map(|hook| hook.name.as_str()).collect()
     }
 
     /// The name and URL of each webhook.
-    pub(crate) fn webhook_urls(&self) -> impl Iterator<Item = (&str, &str)> {
+    pub fn webhook_urls(&self) -> impl Iterator<Item = (&str, &str)> {
         self.hooks.iter().map(|hook| (hook.name.as_str(), hook.url.as_str()))
     }
 
     /// The host and port of the mail server.
-    pub(crate) fn mail_server(&self) -> Option<String> {
+    pub fn mail_server(&self) -> Option<String> {
         self.server.as_ref().map(SmtpClient::address)
     }
 
     /// The address that emails come from, if a mail server is configured.
-    pub(crate) fn sender(&self) -> Option<&str> {
+    pub fn sender(&self) -> Option<&str> {
         self.server.as_ref().map(|server| server.from.as_ref())
     }
 
     /// Whether a mail server is configured.
-    pub(crate) fn sends_mail(&self) -> bool {
+    pub fn sends_mail(&self) -> bool {
         self.server.is_some()
     }
 
     /// Whether neither email nor webhooks are configured.
-    pub(crate) fn is_silent(&self) -> bool {
+    pub fn is_silent(&self) -> bool {
         self.hooks.is_empty() && self.server.is_none()
     }
 
     /// Sends an event to a webhook.
-    pub(crate) async fn tell(
-        &self,
-        hook: &str,
-        news: &WebhookPayload<'_>,
-    ) -> Result<(), DeliveryError> {
+    pub async fn tell(&self, hook: &str, news: &WebhookPayload<'_>) -> Result<(), DeliveryError> {
         match self.hooks.iter().find(|known| known.name == hook) {
             Some(hook) => hook.tell(news).await,
             None => Err(DeliveryError::lasting("this webhook is no longer configured")),
@@ -122,7 +117,7 @@ impl Notifier {
     }
 
     /// Sends an email.
-    pub(crate) async fn send(&self, mail: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
+    pub async fn send(&self, mail: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
         match &self.server {
             Some(server) => server.send(mail).await,
             None => Err(DeliveryError::lasting("the mail server is no longer configured")),
@@ -140,16 +135,13 @@ fn secret(path: &std::path::Path) -> Result<String, String> {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::Notifier as Post;
-
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::domain::id::InterviewId;
-    use crate::domain::time::Time;
+    use greenroom_domain::id::InterviewId;
+    use greenroom_domain::time::Time;
     use uuid::Uuid;
+
+    use super::*;
 
     #[tokio::test]
     async fn whoever_the_settings_no_longer_name_hears_nothing_for_good() {

@@ -1,33 +1,37 @@
 //! OIDC provider configuration, discovery and the self-test.
 
-pub(crate) mod back_channel;
+pub mod back_channel;
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use greenroom_config::identity_providers::{GOOGLE, OidcSettings, is_safe_url};
+use greenroom_domain::error_excerpt;
+use greenroom_domain::limit::http as limit;
 use serde_json::Value;
 use tokio::sync::Mutex;
-
-use crate::config::identity_providers::{GOOGLE, OidcSettings, is_safe_url};
-use crate::domain::error_excerpt;
-use crate::domain::limit::http as limit;
 
 use super::http::{self as clients_http, OutboundRequest};
 use super::jwks::{JwksCache, JwksSource};
 
 /// An OIDC provider with its client secret and cached metadata.
 pub struct OidcClient {
-    pub(crate) provider: OidcSettings,
-    pub(crate) secret: Option<String>,
+    /// The provider's settings.
+    pub provider: OidcSettings,
+    /// The client secret.
+    pub secret: Option<String>,
     described: Mutex<Option<(Instant, Arc<OidcMetadata>)>>,
 }
 
 /// The endpoints and keys from a provider's discovery document.
-pub(crate) struct OidcMetadata {
-    pub(crate) authorization: String,
+pub struct OidcMetadata {
+    /// The authorization endpoint.
+    pub authorization: String,
     pub(crate) token: String,
-    pub(crate) userinfo: Option<String>,
-    pub(crate) ring: JwksCache,
+    /// The UserInfo endpoint.
+    pub userinfo: Option<String>,
+    /// The provider's signing keys.
+    pub ring: JwksCache,
     /// The scopes that it lists, if any.
     scopes: Vec<String>,
     /// The ways in which it lets a client authenticate, if it lists any.
@@ -49,7 +53,7 @@ impl OidcClient {
     }
 
     /// Returns the provider's metadata, fetching it again when the cache expires.
-    pub(crate) async fn describe(&self) -> Result<Arc<OidcMetadata>, String> {
+    pub async fn describe(&self) -> Result<Arc<OidcMetadata>, String> {
         let mut described = self.described.lock().await;
         let long = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);
         if let Some((at, known)) = described.as_ref()
@@ -129,10 +133,6 @@ async fn discover(provider: &OidcSettings) -> Result<OidcMetadata, String> {
         auth_methods: list("token_endpoint_auth_methods_supported"),
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::OidcClient as SignIn;
 
 #[cfg(test)]
 mod tests {

@@ -3,21 +3,20 @@
 //! **Invariant:** no request waits for the collector. Spans that it does not accept in time are
 //! dropped and counted.
 
-pub(crate) mod trace_context;
+pub mod trace_context;
 
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use greenroom_domain::limit::admin::{SPANS_IN_ONE_MAX, SPANS_SECONDS, SPANS_WAITING_MAX};
+use greenroom_domain::limit::http::{OUTSIDE_ANSWER_BYTES_MAX, OUTSIDE_ANSWER_SECONDS};
+use greenroom_runtime::telemetry::metrics::{Metrics, SpanResult};
 use serde_json::{Value, json};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, timeout_at};
-
-use crate::domain::limit::admin::{SPANS_IN_ONE_MAX, SPANS_SECONDS, SPANS_WAITING_MAX};
-use crate::domain::limit::http::{OUTSIDE_ANSWER_BYTES_MAX, OUTSIDE_ANSWER_SECONDS};
-use crate::telemetry::metrics::{Metrics, SpanResult};
+use trace_context::TraceContext;
 
 use super::http::{OutboundError, OutboundRequest, RequestLimits, TrustRoots, exchange};
-use trace_context::TraceContext;
 
 /// Retries of one batch. Newer spans wait in the queue meanwhile.
 const RETRIES_MAX: u32 = 3;
@@ -26,26 +25,33 @@ const RETRIES_MAX: u32 = 3;
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(300);
 
 /// The queue of spans for the collector.
-pub(crate) struct SpanExporter {
+pub struct SpanExporter {
     way: mpsc::Sender<RequestSpan>,
     metrics: Arc<Metrics>,
 }
 
 /// A completed request.
 #[derive(Clone, Debug)]
-pub(crate) struct RequestSpan {
-    pub(crate) trace: TraceContext,
-    pub(crate) request_id: String,
-    pub(crate) method: &'static str,
-    pub(crate) route: Option<String>,
-    pub(crate) status: u16,
-    pub(crate) ended: SystemTime,
-    pub(crate) took: Duration,
+pub struct RequestSpan {
+    /// Its trace and parent.
+    pub trace: TraceContext,
+    /// The id in the log.
+    pub request_id: String,
+    /// The HTTP method.
+    pub method: &'static str,
+    /// The route pattern, if one matched.
+    pub route: Option<String>,
+    /// The status code.
+    pub status: u16,
+    /// When the response was sent.
+    pub ended: SystemTime,
+    /// How long it took.
+    pub took: Duration,
 }
 
 impl SpanExporter {
     /// Starts the export task.
-    pub(crate) fn to(collector: &str, node: u64, metrics: Arc<Metrics>) -> SpanExporter {
+    pub fn to(collector: &str, node: u64, metrics: Arc<Metrics>) -> SpanExporter {
         let (way, spans) = mpsc::channel(SPANS_WAITING_MAX);
         let url = format!("{collector}/v1/traces");
         tokio::spawn(send(url, node, spans, metrics.clone()));
@@ -53,13 +59,13 @@ impl SpanExporter {
     }
 
     /// Maps unknown methods to `_OTHER`, because clients can send arbitrary ones.
-    pub(crate) fn named(method: &str) -> &'static str {
+    pub fn named(method: &str) -> &'static str {
         const METHODS: [&str; 7] = ["GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS"];
         METHODS.into_iter().find(|known| *known == method).unwrap_or("_OTHER")
     }
 
     /// Queues a span if its trace is sampled.
-    pub(crate) fn tell(&self, span: RequestSpan) {
+    pub fn tell(&self, span: RequestSpan) {
         if span.trace.is_sampled() && self.way.try_send(span).is_err() {
             self.metrics.spans(SpanResult::Dropped, 1);
         }

@@ -2,9 +2,10 @@
 
 use std::sync::Arc;
 
-use axum::http::HeaderValue;
-
-use crate::speech::remote::{SendTranscription, TranscriptionRequest, TranscriptionResponse};
+use greenroom_inference::speech::remote::{
+    SendTranscription, TranscriptionRequest, TranscriptionResponse,
+};
+use http::HeaderValue;
 
 use super::http::{OutboundError, TrustRoots};
 use super::model_server::{Deadline, ModelRequest, ModelServer};

@@ -5,14 +5,13 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_domain::id::ClusterId;
+use greenroom_store::Fault;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa,
     Issuer, KeyPair, KeyUsagePurpose, PKCS_ED25519, PublicKeyData, SignatureAlgorithm,
 };
 use sha2::{Digest, Sha256};
-
-use crate::domain::id::ClusterId;
-use crate::store::Fault;
 
 /// A node's key pair. The private key never leaves its data directory.
 pub struct NodeKeyPair {
@@ -111,7 +110,3 @@ fn read_public(public: &str) -> Option<PublicKey> {
 fn cannot_sign(error: rcgen::Error) -> Fault {
     Fault::new("a certificate could not be signed", error)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::NodeKeyPair as MachineKey;

@@ -9,10 +9,10 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
-use crate::domain::limit::{
+use greenroom_domain::limit::{
     CLOCK_DOUBT_MS, CLOCK_EARLIEST_MS, CLOCK_LEAP_MS, CLOCK_REST_MS, CLOCK_STEP_MS,
 };
-use crate::domain::time::Time;
+use greenroom_domain::time::Time;
 
 /// A node's clock.
 pub(super) struct ClusterClock {

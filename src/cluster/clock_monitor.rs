@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use crate::domain::command::{ClockRewind, Command, CommandOutcome, Envelope};
-use crate::domain::limit::CLOCK_LOOK_MS;
-use crate::domain::schema_version::LOCKS;
-use crate::domain::time::Time;
-use crate::store::{Fault, query};
+use greenroom_domain::command::{ClockRewind, Command, CommandOutcome, Envelope};
+use greenroom_domain::limit::CLOCK_LOOK_MS;
+use greenroom_domain::schema_version::LOCKS;
+use greenroom_domain::time::Time;
+use greenroom_store::{Fault, query};
 
 use super::clock::{ClockAnomaly, ClusterClock};
 use super::error::Unavailable;

@@ -4,11 +4,10 @@ use std::io;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use greenroom_domain::id::ClusterId;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
-
-use crate::domain::id::ClusterId;
 
 use super::peer_addresses::PeerAddresses;
 use super::tls::ClusterTls;

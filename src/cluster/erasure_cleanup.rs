@@ -10,10 +10,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use greenroom_domain::limit;
+use greenroom_store::{Fault, crash_recovery, disk_space, query, schema, snapshot};
 use tokio::sync::oneshot;
-
-use crate::domain::limit;
-use crate::store::{Fault, crash_recovery, disk_space, query, schema, snapshot};
 
 use super::replica::Replica;
 

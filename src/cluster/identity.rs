@@ -5,11 +5,10 @@
 
 use std::path::Path;
 
+use greenroom_domain::id::ClusterId;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::DataDir;
 use serde::{Deserialize, Serialize};
-
-use crate::domain::id::ClusterId;
-use crate::store::Fault;
-use crate::store::data_dir::DataDir;
 
 /// The file format that this build writes.
 const FORMAT: u8 = 1;
@@ -110,10 +109,3 @@ fn parse(path: &Path, text: &str) -> Result<NodeIdentity, Fault> {
     }
     Ok(identity)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    NodeCredentials as Papers, NodeIdentity as Identity, PendingRecovery as Anew,
-    SeedPeer as Neighbour,
-};

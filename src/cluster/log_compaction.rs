@@ -4,14 +4,13 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
+use greenroom_domain::command::Envelope;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_store::disk_space::FreeSpace;
+use greenroom_store::{Fault, disk_space};
 use openraft::Raft;
-
-use crate::domain::command::Envelope;
-use crate::domain::id::PersonId;
-use crate::domain::person::Role;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::store::disk_space::FreeSpace;
-use crate::store::{Fault, disk_space};
 
 use super::error::Unavailable;
 use super::log_growth::LogGrowth;

@@ -2,9 +2,8 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use greenroom_domain::limit;
 use tokio::sync::Notify;
-
-use crate::domain::limit;
 
 /// The bytes appended since the last compaction.
 pub(super) struct LogGrowth {

@@ -7,14 +7,13 @@ use std::marker::PhantomData;
 use std::ops::RangeBounds;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use greenroom_domain::id::PersonId;
+use greenroom_store::Fault;
+use greenroom_store::journal::{Journal, PURGED, WriteCallback};
 use openraft::entry::RaftEntry;
 use openraft::storage::{IOFlushed, RaftLogStorage};
 use openraft::{EntryPayload, LogState, OptionalSend, RaftLogReader};
 use tokio::sync::oneshot;
-
-use crate::domain::id::PersonId;
-use crate::store::Fault;
-use crate::store::journal::{Journal, PURGED, WriteCallback};
 
 use super::async_runtime::{RaftRuntime, ThreadedRuntime};
 use super::log_growth::LogGrowth;

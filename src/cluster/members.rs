@@ -3,13 +3,12 @@
 use std::sync::PoisonError;
 use std::time::Duration;
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::id::ClusterId;
+use greenroom_store::Fault;
+use greenroom_store::query;
 use openraft::Instant as _;
 use openraft::async_runtime::watch::WatchReceiver;
-
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::id::ClusterId;
-use crate::store::Fault;
-use crate::store::query;
 
 use super::certificate_authority;
 use super::connect::Dialer;

@@ -8,12 +8,11 @@ use std::collections::BTreeSet;
 use std::sync::PoisonError;
 use std::time::Duration;
 
+use greenroom_domain::command::{Command, Envelope};
+use greenroom_domain::limit;
+use greenroom_store::query;
 use openraft::ChangeMembers;
 use openraft::async_runtime::watch::WatchReceiver;
-
-use crate::domain::command::{Command, Envelope};
-use crate::domain::limit;
-use crate::store::query;
 
 use super::connect::RETRY;
 use super::leader_location::LeaderLocation;
@@ -217,11 +216,11 @@ fn done<T, E: std::fmt::Display>(
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::CommandOutcome;
     use openraft::{EntryPayload, Membership};
 
     use super::super::schema_version::tests::open;
     use super::*;
-    use crate::domain::command::CommandOutcome;
 
     #[tokio::test]
     async fn a_change_that_was_left_half_way_is_finished() {

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::domain::limit;
-use crate::store::{Fault, query};
+use greenroom_domain::limit;
+use greenroom_store::{Fault, query};
 
 use super::error::StopReason;
 use super::identity::NodeIdentity;

@@ -9,16 +9,15 @@ use std::io::{self, Read};
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use greenroom_config::models::{ModelKind, ModelOrigin, WEIGHTS};
+use greenroom_inference::models::content::{self, InstallError};
+use greenroom_inference::models::speech::{self, ModelInstallError, Stamp};
+use greenroom_store::data_dir::DataDir;
 use serde::{Deserialize, Serialize};
-
-use crate::config::models::{ModelKind, ModelOrigin, WEIGHTS};
-use crate::entailment::install::{self as content, InstallError};
-use crate::speech::install::{self as speech, ModelInstallError, Stamp};
-use crate::store::data_dir::DataDir;
 
 /// The models in this node's data directory; clones share everything.
 #[derive(Clone)]
-pub(crate) struct ModelStore {
+pub struct ModelStore {
     directory: Arc<DataDir>,
     activity: Arc<Mutex<BTreeMap<ModelKind, Activity>>>,
     /// The contents of [`HISTORY`].
@@ -27,41 +26,43 @@ pub(crate) struct ModelStore {
 
 /// The state of one kind of model on one node, as nodes report it to each other.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct ModelReport {
-    pub(crate) installed: Option<Installation>,
+pub struct ModelReport {
+    pub installed: Option<Installation>,
     /// Why the installed model cannot be used.
-    pub(crate) damage: Option<String>,
+    pub damage: Option<String>,
     /// The newest installation that the node has or had.
-    pub(crate) newest: Option<Stamp>,
-    pub(crate) transfer: Option<Progress>,
+    pub newest: Option<Stamp>,
+    pub transfer: Option<Progress>,
     /// Why the last transfer failed.
-    pub(crate) failure: Option<String>,
+    pub failure: Option<String>,
 }
 
 /// An installed model, with all that another node needs to copy it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Installation {
-    pub(crate) name: String,
-    pub(crate) stamp: Stamp,
+pub struct Installation {
+    pub name: String,
+    pub stamp: Stamp,
     /// The size of its weights.
-    pub(crate) bytes: u64,
+    pub bytes: u64,
     /// The folder or URL that an operator installed it from.
-    pub(crate) from: String,
+    pub from: String,
     /// The SHA-256 of each file, by name.
     checksums: BTreeMap<String, String>,
 }
 
 /// How far a transfer is.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct Progress {
+pub struct Progress {
     /// The node that the model comes from; `None` for a download from the hub.
-    pub(crate) from_node: Option<u64>,
-    pub(crate) done_bytes: u64,
-    pub(crate) total_bytes: u64,
+    pub from_node: Option<u64>,
+    /// Received so far.
+    pub done_bytes: u64,
+    /// The size of the weights.
+    pub total_bytes: u64,
 }
 
 /// A running download or copy. A node has at most one for each kind of model.
-pub(crate) struct Transfer {
+pub struct Transfer {
     store: ModelStore,
     kind: ModelKind,
 }
@@ -98,7 +99,7 @@ impl ModelStore {
     }
 
     /// Starts a transfer, or returns the one that is running.
-    pub(crate) fn begin(&self, kind: ModelKind, progress: Progress) -> Result<Transfer, Progress> {
+    pub fn begin(&self, kind: ModelKind, progress: Progress) -> Result<Transfer, Progress> {
         let mut all = lock(&self.activity);
         let activity = all.entry(kind).or_default();
         if let Some(running) = activity.transfer {
@@ -195,7 +196,7 @@ impl ModelStore {
 
 impl Transfer {
     /// Counts bytes that have arrived.
-    pub(crate) fn advance(&self, bytes: u64) {
+    pub fn advance(&self, bytes: u64) {
         if let Some(progress) =
             &mut lock(&self.store.activity).entry(self.kind).or_default().transfer
         {
@@ -204,17 +205,13 @@ impl Transfer {
     }
 
     /// Ends the transfer with an error that the admin's page shows. Blocks.
-    pub(crate) fn fail(self, why: String) {
+    pub fn fail(self, why: String) {
         let stamp = Stamp::read(&self.store.folder(self.kind));
         lock(&self.store.activity).entry(self.kind).or_default().failure = Some((stamp, why));
     }
 
     /// Installs a model from its publisher's files. Blocks.
-    pub(crate) fn install(
-        &self,
-        origin: &ModelOrigin,
-        open: OpenFile<'_>,
-    ) -> Result<(), InstallError> {
+    pub fn install(&self, origin: &ModelOrigin, open: OpenFile<'_>) -> Result<(), InstallError> {
         let folder = self.store.folder(self.kind);
         match self.kind {
             ModelKind::Content => drop(content::install(&folder, origin, open)?),

@@ -7,13 +7,12 @@ use std::io::{self, Read};
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
+use greenroom_config::models::{ModelKind, WEIGHTS};
+use greenroom_inference::models::content::InstallError;
+use greenroom_inference::models::speech::{ModelInstallError, Stamp};
 use tokio::io::{AsyncReadExt, Take};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
-
-use crate::config::models::{ModelKind, WEIGHTS};
-use crate::entailment::install::InstallError;
-use crate::speech::install::{ModelInstallError, Stamp};
 
 use super::connect::{Dialer, PeerStream};
 use super::model_store::{Installation, ModelReport, ModelStore, Progress, Transfer};
@@ -23,8 +22,9 @@ use super::peer_connection::in_time;
 use super::replica::Replica;
 
 /// What one member reports about its models.
-pub(crate) struct NodeModels {
-    pub(crate) node: u64,
+pub struct NodeModels {
+    /// The member's id.
+    pub node: u64,
     reports: Result<Vec<ModelReport>, NoReport>,
 }
 
@@ -65,12 +65,12 @@ const COPY_TIMEOUT: Duration = Duration::from_secs(60 * 60);
 
 impl Replica {
     /// This node's models.
-    pub(crate) fn models(&self) -> &ModelStore {
+    pub fn models(&self) -> &ModelStore {
         &self.inner.models
     }
 
     /// Asks every member for the state of its models.
-    pub(crate) async fn model_reports(&self) -> Vec<NodeModels> {
+    pub async fn model_reports(&self) -> Vec<NodeModels> {
         let ask = async |node| {
             let reports = tokio::time::timeout(REPORT_TIMEOUT, self.models_of(node)).await;
             NodeModels { node, reports: reports.unwrap_or(Err(NoReport::Unreachable)) }
@@ -91,13 +91,13 @@ impl Replica {
 
 impl NodeModels {
     /// The node's report for one kind of model.
-    pub(crate) fn of(&self, kind: ModelKind) -> Result<&ModelReport, NoReport> {
+    pub fn of(&self, kind: ModelKind) -> Result<&ModelReport, NoReport> {
         let reports = self.reports.as_ref().map_err(|why| *why)?;
         reports.get(kind as usize).ok_or(NoReport::Unsupported)
     }
 
     /// The nodes that have the installation that this one should copy, if there is one.
-    pub(crate) fn sources<'a>(
+    pub fn sources<'a>(
         &self,
         kind: ModelKind,
         all: &'a [NodeModels],

@@ -5,11 +5,10 @@
 
 use std::io;
 
+use greenroom_config::models::ModelKind;
+use greenroom_inference::models::speech::Stamp;
 use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
-
-use crate::config::models::ModelKind;
-use crate::speech::install::Stamp;
 
 use super::connect::{Dialer, PeerStream};
 use super::model_store::{ModelReport, ModelStore};
@@ -27,7 +26,8 @@ pub(super) struct FileRequest {
 
 /// Why a node did not report its models.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NoReport {
+pub enum NoReport {
+    /// It does not respond.
     Unreachable,
     /// It runs a release that does not know the call.
     Unsupported,

@@ -4,11 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use greenroom_store::query;
+use greenroom_store::state::StateDb;
 use tokio::sync::Notify;
 use tokio::sync::futures::Notified;
-
-use crate::store::query;
-use crate::store::state::StateDb;
 
 use super::identity::SeedPeer;
 use super::raft_types::{RaftTypes, decode};

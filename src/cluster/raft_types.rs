@@ -7,6 +7,7 @@ use std::fmt;
 use std::io;
 use std::sync::Arc;
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
 use openraft::impls::leader_id_adv::LeaderId;
 use openraft::impls::{BoxedErrorSource, InlineBatch, ProgressResponder};
 use openraft::vote::RaftLeaderId;
@@ -14,8 +15,6 @@ use openraft::{EntryPayload, OptionalSend, RaftTypeConfig};
 use serde::de::{DeserializeOwned, Error};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::value::RawValue;
-
-use crate::domain::command::{CommandOutcome, Envelope};
 
 use super::async_runtime::{RaftRuntime, ThreadedRuntime};
 

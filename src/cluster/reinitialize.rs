@@ -10,22 +10,21 @@ use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
+use greenroom_domain::time::Time;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::journal::{Journal, PURGED};
+use greenroom_store::query::cluster::CredentialCounts;
+use greenroom_store::state::StateDb;
+use greenroom_store::state::open_or_recover;
+use greenroom_store::{Fault, query, snapshot};
 use openraft::entry::RaftEntry;
-
-use crate::domain::time::Time;
-use crate::store::data_dir::DataDir;
-use crate::store::journal::{Journal, PURGED};
-use crate::store::query::cluster::CredentialCounts;
-use crate::store::state::StateDb;
-use crate::store::{Fault, query, snapshot};
-use crate::telemetry::metrics::Metrics;
 
 use super::async_runtime::ThreadedRuntime;
 use super::identity::{NodeIdentity, PendingRecovery};
 use super::log_storage::VOTE;
 use super::raft_types::{Entry, LogId, RaftPeer, RaftTypes, decode, encode};
 use super::state_machine::MachineAdapter;
-use crate::store::state::open_or_recover;
 
 type Vote = openraft::alias::VoteOf<RaftTypes>;
 type Membership = openraft::Membership<u64, RaftPeer>;
@@ -236,7 +235,3 @@ fn read_dir(path: &Path) -> Result<Vec<std::path::PathBuf>, Fault> {
 fn cannot_write(error: io::Error) -> Fault {
     Fault::new("cannot write the new cluster's initial log position", error)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::RecoverableData as Remains;

@@ -5,23 +5,22 @@ use std::sync::atomic::AtomicI64;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::limit::{self, pools};
+use greenroom_domain::refusal::Refusal;
+use greenroom_runtime::pool::{Pool, Requester};
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::disk_space::DiskMonitor;
+use greenroom_store::journal::Journal;
+use greenroom_store::state::StateDb;
+use greenroom_store::{Fault, crash_recovery as store_recovery};
 use openraft::errors::{ClientWriteError, RaftError};
 use openraft::{Raft, ReadPolicy};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use uuid::Uuid;
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::limit::{self, pools};
-use crate::domain::refusal::Refusal;
-use crate::pool::{Pool, Requester};
-use crate::store::data_dir::DataDir;
-use crate::store::disk_space::DiskMonitor;
-use crate::store::journal::Journal;
-use crate::store::state::StateDb;
-use crate::store::{Fault, crash_recovery as store_recovery};
-use crate::telemetry::metrics::Metrics;
 
 use super::async_runtime::ThreadedRuntime;
 use super::clock::ClusterClock;
@@ -127,7 +126,7 @@ impl Replica {
         let identity = loaded.unwrap_or_else(|| NodeIdentity::new(FIRST_NODE));
         let node = identity.node;
         let on_applied = Arc::new(OnceLock::new());
-        let clock = state.read(crate::store::query::cluster::newest_time)?.0;
+        let clock = state.read(greenroom_store::query::cluster::newest_time)?.0;
         let clock = Arc::new(AtomicI64::new(clock));
         let mut machine = MachineAdapter {
             runtime: ThreadedRuntime,
@@ -150,7 +149,7 @@ impl Replica {
         let raft = Raft::new(node, config, peers, log, machine)
             .await
             .map_err(|e| Fault::new("cannot start Raft", e))?;
-        let level = crate::store::schema::NEWEST;
+        let level = greenroom_store::schema::NEWEST;
         let version = env!("CARGO_PKG_VERSION").to_owned();
         let about = NodeInfo { address, http, version, level };
         let heard = LeaderContact::new();

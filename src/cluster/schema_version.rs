@@ -10,20 +10,19 @@ use std::fs::File;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::limit;
+use greenroom_store::journal;
+use greenroom_store::query;
+use greenroom_store::schema::{self, DowngradeLoss, NEWEST, UpgradeStep};
+use greenroom_store::{Fault, snapshot};
 use openraft::async_runtime::watch::WatchReceiver;
-
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::limit;
-use crate::store::query;
-use crate::store::schema::{self, DowngradeLoss, NEWEST, UpgradeStep};
-use crate::store::{Fault, snapshot};
 
 use super::error::Unavailable;
 use super::identity::NodeIdentity;
 use super::raft_types::LogId;
 use super::replica::Replica;
 use super::version_negotiation::MemberBuild;
-use crate::store::journal;
 
 /// The cluster's upgrade status.
 #[derive(Clone, Debug)]
@@ -242,13 +241,13 @@ impl Replica {
         &self,
         command: &Command,
     ) -> Result<Option<String>, Unavailable> {
-        let needed = crate::domain::schema_version::needed_by(command);
+        let needed = greenroom_domain::schema_version::needed_by(command);
         if needed <= schema::FIRST {
             return Ok(None);
         }
         let level = self.read(query::schema_version::current).await;
         let level = level.map_err(|fault| Unavailable::Stopped(fault.to_string()))?;
-        Ok((level < needed).then(|| crate::domain::schema_version::too_low(needed, level)))
+        Ok((level < needed).then(|| greenroom_domain::schema_version::too_low(needed, level)))
     }
 
     /// Before a pinned node stops, also removes the entries written since the undo from the log.
@@ -334,11 +333,12 @@ async fn blocking<T: Send + 'static>(
 pub(super) mod tests {
     use std::sync::Arc;
 
+    use greenroom_domain::time::Time;
+    use greenroom_runtime::telemetry::metrics::Metrics;
+    use greenroom_store::data_dir::DataDir;
+
     use super::*;
-    use crate::cluster::ReplicaOptions;
-    use crate::domain::time::Time;
-    use crate::store::data_dir::DataDir;
-    use crate::telemetry::metrics::Metrics;
+    use crate::ReplicaOptions;
 
     pub(crate) async fn open(dir: &Path) -> Replica {
         let directory = Arc::new(DataDir::open(dir).unwrap());

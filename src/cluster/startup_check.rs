@@ -10,22 +10,21 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::journal::{CommitTiming, Journal, OnWritten, PURGED};
+use greenroom_store::state::StateDb;
+use greenroom_store::state::open_or_recover;
+use greenroom_store::{Fault, snapshot};
 use openraft::entry::RaftEntry;
 use openraft::metrics::WaitError;
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{Raft, RaftSnapshotBuilder};
 
-use crate::store::data_dir::DataDir;
-use crate::store::journal::{CommitTiming, Journal, OnWritten, PURGED};
-use crate::store::state::StateDb;
-use crate::store::{Fault, snapshot};
-use crate::telemetry::metrics::Metrics;
-
 use super::async_runtime::RaftRuntime;
 use super::log_storage::LogAdapter;
 use super::raft_types::{Entry, LogId, RaftTypes, decode};
 use super::state_machine::MachineAdapter;
-use crate::store::state::open_or_recover;
 
 type StoredMembership = openraft::alias::StoredMembershipOf<RaftTypes>;
 

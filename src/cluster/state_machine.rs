@@ -7,19 +7,18 @@ use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 use futures_util::{Stream, StreamExt};
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::Fault;
+use greenroom_store::disk_space;
+use greenroom_store::query;
+use greenroom_store::snapshot::{self, Snapshot as File};
+use greenroom_store::state::{self, Applied, StateDb, StateEntry as StoreEntry, StatePayload};
 use openraft::entry::RaftEntry;
 use openraft::storage::{EntryResponder, RaftStateMachine};
 use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::limit;
-use crate::domain::time::Time;
-use crate::store::Fault;
-use crate::store::disk_space;
-use crate::store::query;
-use crate::store::snapshot::{self, Snapshot as File};
-use crate::store::state::{self, Applied, StateDb, StateEntry as StoreEntry, StatePayload};
-use crate::telemetry::metrics::Metrics;
 
 use super::async_runtime::{RaftRuntime, ThreadedRuntime};
 use super::raft_types::{Entry, LogId, RaftResponse, RaftTypes, RaftTypesOn, decode, encode};
@@ -113,7 +112,7 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
         // Pin the file, because it may be sent some time after it was described.
         let pinned = move || {
             let found = machine.current_snapshot()?;
-            found.map(|found| crate::store::pin(&found, &machine.snapshots)).transpose()
+            found.map(|found| greenroom_store::pin(&found, &machine.snapshots)).transpose()
         };
         match blocking(self.runtime, pinned).await? {
             Some(file) => described(file).map(Some),

@@ -3,13 +3,12 @@
 use std::any::Any;
 
 use futures_util::future::BoxFuture;
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::person::{Person, Session};
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection};
 use openraft::ServerState;
 use openraft::async_runtime::watch::WatchReceiver;
-
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::person::{Person, Session};
-use crate::store::Fault;
-use crate::store::query::{self, Connection};
 
 use super::replica::Replica;
 
@@ -20,7 +19,7 @@ type Rows = Box<dyn Any + Send>;
 
 impl Replica {
     /// A number that grows whenever this node's state may have got other signing keys.
-    pub(crate) fn key_changes(&self) -> u64 {
+    pub fn key_changes(&self) -> u64 {
         self.inner.state.key_changes.load(std::sync::atomic::Ordering::SeqCst)
     }
 
@@ -48,7 +47,7 @@ impl Replica {
     }
 
     /// A session and its account as stored, from the cache if possible.
-    pub(crate) async fn session(&self, id: SessionId) -> Result<Option<(Person, Session)>, Fault> {
+    pub async fn session(&self, id: SessionId) -> Result<Option<(Person, Session)>, Fault> {
         let cache = &self.inner.state.accounts;
         if let Some(found) = cache.session(id) {
             return Ok(Some(found));
@@ -76,7 +75,7 @@ impl Replica {
     /// Whether a read needs no [`Replica::linearize`]. A leader that is the only member cannot be
     /// replaced. Once it has applied an entry of its own term, its state holds every acknowledged
     /// write, because a write is acknowledged only after it was applied.
-    pub(crate) fn is_alone_and_current(&self) -> bool {
+    pub fn is_alone_and_current(&self) -> bool {
         let metrics = self.inner.raft.metrics();
         let now = metrics.borrow_watched();
         now.running_state.is_ok()

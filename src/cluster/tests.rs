@@ -2,6 +2,9 @@
 
 use std::sync::Arc;
 
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::journal::Journal;
+use greenroom_store::state::StateDb;
 use openraft::StorageError;
 use openraft::entry::RaftEntry;
 use openraft::storage::{IOFlushed, RaftLogStorage, RaftStateMachine};
@@ -15,9 +18,6 @@ use super::log_storage::LogAdapter;
 use super::raft_types::{Entry, LogId, RaftTypes, decode, encode};
 use super::startup_check;
 use super::state_machine::MachineAdapter;
-use crate::store::journal::Journal;
-use crate::store::state::StateDb;
-use crate::telemetry::metrics::Metrics;
 
 struct Builder;
 

@@ -2,10 +2,9 @@
 
 use std::time::Duration;
 
+use greenroom_domain::limit;
+use greenroom_store::Fault;
 use openraft::{Config, SnapshotPolicy};
-
-use crate::domain::limit;
-use crate::store::Fault;
 
 /// The openraft configuration.
 pub(super) fn config(election: Duration) -> Result<Config, Fault> {

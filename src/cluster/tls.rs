@@ -3,15 +3,14 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::id::ClusterId;
+use greenroom_store::Fault;
 use rustls::client::{WebPkiServerVerifier, verify_server_name};
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::server::{ParsedCertificate, WebPkiClientVerifier};
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
-
-use crate::domain::id::ClusterId;
-use crate::store::Fault;
 
 use super::certificate_authority;
 use super::identity::NodeCredentials;
@@ -83,8 +82,9 @@ impl ClusterTls {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use uuid::Uuid;
+
+    use super::*;
 
     fn papers(cluster: u128, node: u64, authority: &(String, String)) -> NodeCredentials {
         let cluster = ClusterId(Uuid::from_u128(cluster));

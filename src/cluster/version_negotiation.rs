@@ -1,9 +1,8 @@
 //! Queries each member's release and highest supported schema version.
 
 use futures_util::future::join_all;
+use greenroom_store::schema::NEWEST;
 use openraft::async_runtime::watch::WatchReceiver;
-
-use crate::store::schema::NEWEST;
 
 use super::replica::Replica;
 use super::wire_protocol::PeerService;

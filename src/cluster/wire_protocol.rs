@@ -6,12 +6,11 @@
 use std::io;
 use std::time::Duration;
 
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::limit;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
-
-use crate::domain::id::ClusterId;
-use crate::domain::limit;
 
 /// The protocol version after the handshake. A node refuses any other.
 pub(super) const WIRE_VERSION: u16 = 1;
@@ -229,8 +228,9 @@ pub(super) fn split(mut joined: &[u8]) -> io::Result<Vec<&[u8]>> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use uuid::Uuid;
+
+    use super::*;
 
     #[test]
     fn pieces_come_apart_as_they_were_joined() {

@@ -55,10 +55,6 @@ impl fmt::Display for IpNetwork {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::IpNetwork as Network;
-
 #[cfg(test)]
 mod tests {
     use super::*;

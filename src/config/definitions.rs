@@ -321,10 +321,6 @@ fn name_of<T: Copy + PartialEq>(names: &[(&str, T)], value: T) -> Option<Setting
     found.map(|(name, _)| SettingValue::Text((*name).to_owned()))
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::SettingType as Takes;
-
 #[cfg(test)]
 mod tests {
     use super::*;

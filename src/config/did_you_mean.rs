@@ -6,7 +6,7 @@ use strsim::osa_distance;
 const NAME_CHARS_MAX: usize = 64;
 
 /// The closest known name, if it is close enough.
-pub(crate) fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+pub fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let name = name.to_lowercase();
     let length = name.chars().count();
     if length > NAME_CHARS_MAX {

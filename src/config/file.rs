@@ -33,7 +33,7 @@ pub(super) fn read(named: Option<PathBuf>) -> Result<Option<(String, String)>, C
 /// Parses a file's text into its entries and all its problems.
 pub(super) fn parse(place: &str, text: &str) -> (FileEntries, Vec<ConfigProblem>) {
     let mut reading = SettingsParser { place, text, entries: Vec::new(), problems: Vec::new() };
-    if let Some(line) = crate::toml_depth::too_deep(text) {
+    if let Some(line) = greenroom_domain::toml_depth::too_deep(text) {
         let start = text.split_inclusive('\n').take(line - 1).map(str::len).sum();
         reading.problem(start, "nested too deeply for a setting".to_owned());
         return (reading.entries, reading.problems);

@@ -3,11 +3,10 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
+use greenroom_domain::person::Role;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-
-use crate::domain::person::Role;
 
 /// An external issuer whose bearer tokens are accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -87,18 +86,25 @@ pub struct OidcSettings {
 
 /// How the claims of an issuer or provider become an account.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ClaimRules<'a> {
-    pub(crate) issuer: &'a str,
-    pub(crate) role_claim: Option<&'a str>,
-    pub(crate) roles: &'a BTreeMap<String, Role>,
-    pub(crate) demote_without_claim: bool,
-    pub(crate) trust_email: bool,
-    pub(crate) allowed_domains: &'a [String],
-    pub(crate) domain_claim: Option<&'a str>,
+pub struct ClaimRules<'a> {
+    /// The `iss` claim.
+    pub issuer: &'a str,
+    /// The claim that holds groups or roles.
+    pub role_claim: Option<&'a str>,
+    /// The role for each value of that claim.
+    pub roles: &'a BTreeMap<String, Role>,
+    /// Whether a token without that claim lowers the role.
+    pub demote_without_claim: bool,
+    /// Whether email addresses count as verified.
+    pub trust_email: bool,
+    /// The domains that may sign in; empty for all.
+    pub allowed_domains: &'a [String],
+    /// The claim that names the domain.
+    pub domain_claim: Option<&'a str>,
 }
 
 /// Google's issuer, which vouches for every Google account and not for one organisation's.
-pub(crate) const GOOGLE: &str = "https://accounts.google.com";
+pub const GOOGLE: &str = "https://accounts.google.com";
 
 /// The limit on issuers or providers. An organisation typically has one or two.
 const LIST_MAX: usize = 16;
@@ -132,7 +138,8 @@ fn are_usual_scopes(scopes: &[String]) -> bool {
 }
 
 impl IssuerSettings {
-    pub(crate) fn rules(&self) -> ClaimRules<'_> {
+    /// How its claims are read.
+    pub fn rules(&self) -> ClaimRules<'_> {
         ClaimRules {
             issuer: &self.issuer,
             role_claim: self.role_claim.as_deref(),
@@ -146,7 +153,8 @@ impl IssuerSettings {
 }
 
 impl OidcSettings {
-    pub(crate) fn rules(&self) -> ClaimRules<'_> {
+    /// How its claims are read.
+    pub fn rules(&self) -> ClaimRules<'_> {
         ClaimRules {
             issuer: &self.issuer,
             role_claim: self.role_claim.as_deref(),
@@ -327,14 +335,11 @@ fn domains(claim: Option<&str>, domains: &[String]) -> Result<(), String> {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{IssuerSettings as Issuer, OidcSettings as Provider};
-
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     fn changed(base: &Value, name: &str, value: Value) -> Value {
         let mut row = base.clone();

@@ -136,10 +136,6 @@ pub fn file(site: Option<&PublicSite>, data_dir: Option<&str>) -> String {
     template_with(&chosen)
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::PublicSite as Site;
-
 #[cfg(test)]
 mod tests {
     use super::super::settings::Settings;

@@ -182,9 +182,10 @@ fn unknown(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use proptest::prelude::*;
+
     use super::super::definitions::SettingType;
     use super::*;
-    use proptest::prelude::*;
 
     fn load(env: &[(&str, &str)], file: &str) -> Result<Settings, Vec<String>> {
         let env = env.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));

@@ -49,7 +49,7 @@ impl MailOAuth {
 
 /// An address with its domain in ASCII (IDNA), which every mail server accepts. `None` if it has
 /// no valid domain.
-pub(crate) fn with_ascii_domain(address: &str) -> Option<String> {
+pub fn with_ascii_domain(address: &str) -> Option<String> {
     let (local, domain) = address.rsplit_once('@')?;
     match domain.is_ascii() {
         true => Some(address.to_owned()),
@@ -79,7 +79,3 @@ impl MailSecurity {
         }
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::MailSecurity as Security;

@@ -2,9 +2,8 @@
 
 use std::io::Read;
 
+use greenroom_domain::limit;
 use serde::{Deserialize, Serialize};
-
-use crate::domain::limit;
 
 /// What a model is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -122,7 +121,7 @@ impl ModelOrigin {
 }
 
 /// Reads a model's `config.json` or `tokenizer.json`, up to the size limit.
-pub(crate) fn read_json(source: impl Read) -> std::io::Result<Vec<u8>> {
+pub fn read_json(source: impl Read) -> std::io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(limit::MODEL_JSON_BYTES_MAX + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > limit::MODEL_JSON_BYTES_MAX {

@@ -30,9 +30,9 @@ pub enum ProxyChoice {
 #[derive(Clone, PartialEq, Eq)]
 pub struct ProxyUrl {
     /// Scheme, host and port.
-    pub(crate) origin: String,
+    pub origin: String,
     /// The user name and password, percent-encoded as they were written.
-    pub(crate) credentials: Option<(String, String)>,
+    pub credentials: Option<(String, String)>,
 }
 
 /// One entry of `outbound.no_proxy` or `NO_PROXY`.

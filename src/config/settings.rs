@@ -5,6 +5,8 @@ use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 
+use greenroom_runtime::telemetry::LogFormat;
+
 use super::cidr::IpNetwork;
 use super::identity_providers::{IssuerSettings, OidcSettings};
 use super::mail::MailServer;
@@ -12,7 +14,6 @@ use super::media::MediaSettings;
 use super::outbound_proxy::OutboundSettings;
 use super::tls::{ListenSchemes, TlsSettings};
 use super::webhook::Webhook;
-use crate::telemetry::LogFormat;
 
 /// The effective settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -299,10 +300,3 @@ impl fmt::Display for ConfigError {
 }
 
 impl std::error::Error for ConfigError {}
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ConfigProblem as Problem, SettingFlags as Flags, SettingSource as Origin,
-    SpeechSettings as Speech,
-};

@@ -39,7 +39,3 @@ impl TlsSettings {
         self.certificate_file.is_some() || self.local_authority == Some(true)
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{ListenSchemes as Schemes, TlsSettings as Tls};

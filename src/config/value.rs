@@ -127,7 +127,7 @@ pub(super) fn choice<T: Copy>(value: &SettingValue, choices: &[(&str, T)]) -> Re
 }
 
 /// A host name or IP address, in lower case and without a port.
-pub(crate) fn host(text: &str) -> Result<String, String> {
+pub fn host(text: &str) -> Result<String, String> {
     let lower = text.trim().to_ascii_lowercase();
     let bare = lower.trim_start_matches('[').trim_end_matches(']');
     let is_label = |label: &str| {
@@ -148,7 +148,7 @@ pub(crate) fn host(text: &str) -> Result<String, String> {
 }
 
 /// Normalises an origin as browsers do in `Origin`: lower case, without the default port.
-pub(crate) fn origin(text: &str) -> Result<String, String> {
+pub fn origin(text: &str) -> Result<String, String> {
     let wrong = |why: &str| {
         Err(format!(
             "`{text}` {why}: expected scheme, host and port, such as https://rooms.example.org"

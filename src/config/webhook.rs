@@ -63,8 +63,9 @@ fn check(one: &Webhook) -> Result<(), String> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use serde_json::json;
+
+    use super::*;
 
     #[test]
     fn a_webhook_hears_everything_unless_it_is_told_what() {

@@ -373,9 +373,3 @@ impl PartialSchema for TimedWord {
             .into()
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    QuestionType as Asks, Responsiveness as Answered, ScoreStatus as Status, StarPart as Star,
-};

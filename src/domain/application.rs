@@ -27,7 +27,7 @@ pub struct PositionAccess {
 
 /// A person's relation to a position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum PositionRole {
+pub enum PositionRole {
     /// They apply for it, and see only their own interviews, whatever their account's role.
     Applicant,
     /// They see only the interviews that they are a member of, and never as a manager.
@@ -51,16 +51,22 @@ pub enum ProfileScope {
 /// An entry in the history of an application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum ApplicationEventKind {
+pub enum ApplicationEventKind {
+    /// They were added to the position.
     Added,
+    /// They were removed from it.
     Removed,
+    /// The hiring team rejected them.
     Rejected,
+    /// They withdrew.
     Withdrawn,
+    /// They missed an interview.
     NoShow,
     /// Their status was cleared.
     Reinstated,
     /// They were added to an interview that was scheduled for someone else.
     AddedToInterview,
+    /// They were removed from one interview.
     RemovedFromInterview,
 }
 
@@ -87,7 +93,7 @@ impl fmt::Display for ProfileScope {
 
 impl ApplicationEventKind {
     /// The event of setting or clearing a status.
-    pub(crate) const fn of(status: Option<CandidateStatus>) -> ApplicationEventKind {
+    pub const fn of(status: Option<CandidateStatus>) -> ApplicationEventKind {
         match status {
             Some(CandidateStatus::Rejected) => Self::Rejected,
             Some(CandidateStatus::Withdrawn) => Self::Withdrawn,
@@ -97,7 +103,7 @@ impl ApplicationEventKind {
     }
 
     /// The value stored in the database.
-    pub(crate) const fn as_str(self) -> &'static str {
+    pub const fn as_str(self) -> &'static str {
         match self {
             Self::Added => "added",
             Self::Removed => "removed",
@@ -112,12 +118,12 @@ impl ApplicationEventKind {
 }
 
 /// The refusal for a manager who is not one of a position's enforced decision makers.
-pub(crate) fn not_a_decider() -> Refusal {
+pub fn not_a_decider() -> Refusal {
     Refusal::denied("only this position's decision makers can do this; ask one of them")
 }
 
 /// The refusal for a change that would lose something which a legal hold covers.
-pub(crate) fn held(what: &str, change: &str) -> Refusal {
+pub fn held(what: &str, change: &str) -> Refusal {
     let detail = format!(
         "a legal hold covers this {what}, so it cannot be {change} until an admin releases the hold"
     );

@@ -153,7 +153,7 @@ impl CandidateDetails {
     }
 
     /// Whether these details still have every value of the earlier ones.
-    pub(crate) fn keeps(&self, earlier: &CandidateDetails) -> bool {
+    pub fn keeps(&self, earlier: &CandidateDetails) -> bool {
         let kept =
             |now: &Option<String>, before: &Option<String>| before.is_none() || now == before;
         kept(&self.phone, &earlier.phone)
@@ -188,12 +188,12 @@ impl CandidateDetails {
 }
 
 /// Whether an imported column with this heading fills in the location.
-pub(crate) fn is_location(label: &str) -> bool {
+pub fn is_location(label: &str) -> bool {
     LOCATION_LABELS.iter().any(|known| known.eq_ignore_ascii_case(label))
 }
 
 /// Refuses an import that gives a candidate too many fields.
-pub(crate) fn check_field_count(fields: usize) -> Result<(), Refusal> {
+pub fn check_field_count(fields: usize) -> Result<(), Refusal> {
     if fields > FIELDS_MAX {
         let detail = format!("a candidate has at most {FIELDS_MAX} fields; remove some columns");
         return Err(Refusal::field("file", detail));

@@ -126,7 +126,3 @@ impl Career {
         if wrong.is_empty() { Ok(career) } else { Err(Refusal::fields(wrong)) }
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{CareerStage as Stage, CareerStageKind as Kind};

@@ -22,7 +22,7 @@ const MESSAGE_FIELDS: [&str; 6] =
     ["/error/message", "/error_description", "/error", "/message", "/detail", "/title"];
 
 /// The excerpt of a response body, which may be JSON, HTML or plain text.
-pub(crate) fn of_body(body: &[u8], private: &[&str]) -> String {
+pub fn of_body(body: &[u8], private: &[&str]) -> String {
     let text = String::from_utf8_lossy(body);
     let json: Value = serde_json::from_str(&text).unwrap_or_default();
     let message = MESSAGE_FIELDS.iter().find_map(|field| json.pointer(field)?.as_str());
@@ -36,7 +36,7 @@ pub(crate) fn of_body(body: &[u8], private: &[&str]) -> String {
 }
 
 /// The excerpt of a message.
-pub(crate) fn of_text(text: &str, private: &[&str]) -> String {
+pub fn of_text(text: &str, private: &[&str]) -> String {
     let chars: Vec<char> = text.trim().chars().take(SEARCHED_CHARS_MAX).collect();
     let mut is_hidden = vec![false; chars.len()];
     for secret in private {

@@ -153,7 +153,3 @@ pub struct Event {
     #[serde(flatten)]
     pub what: EventKind,
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{AudioSpan as Spoken, EventKind as Happening};

@@ -88,10 +88,6 @@ ids! {
     ClusterId;
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::ParseIdError as NotAnId;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -200,10 +200,3 @@ pub struct InterviewPlan {
     /// The scheduled time.
     pub scheduled_at: Option<Time>,
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    InterviewKind as Kind, InterviewPlan as Plan, InterviewState as State, MemberRole as Part,
-    QuestionReason as Because, QuestionState as Turn,
-};

@@ -223,7 +223,3 @@ impl Kit {
         self.questions.iter().any(|one| one.asks.is_some())
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::diff as changes;

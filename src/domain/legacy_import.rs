@@ -130,10 +130,3 @@ impl NewPerson {
         !self.email.as_str().ends_with(NO_ADDRESS)
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ImportItem as Item, ImportedFeedback as Judgement, ImportedPerson as Newcomer,
-    ImportedPractice as PastPractice,
-};

@@ -389,9 +389,3 @@ pub const HOLD_REASON_BYTES_MAX: usize = 1_000;
 
 /// Audit log entries per page: exporting a million takes a thousand requests.
 pub const AUDIT_PAGE_ITEMS_MAX: usize = 1_000;
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{PoolLimits as Terms, admin as operation, http as door};
-#[doc(hidden)]
-pub const BACKUPS_LISTED_MAX: usize = 1_000;

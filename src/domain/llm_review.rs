@@ -54,7 +54,3 @@ impl LlmReview {
         analysis.answered.label = self.answered.or(analysis.answered.label);
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{LlmReview as Reading, ReviewedAnswer as ReadAnswer, StrongPassage as Strong};

@@ -47,10 +47,6 @@ pub const fn beginning(at: Time) -> Time {
     Time(at.0 - at.0.rem_euclid(MINUTE_MS))
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::MinuteMetrics as Minute;
-
 #[cfg(test)]
 mod tests {
     use super::*;

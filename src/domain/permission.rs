@@ -9,13 +9,13 @@
 
 mod scorecards;
 
+pub use scorecards::{CardPermission, CardProgress};
+
 use super::id::PersonId;
 use super::interview::{InterviewKind, MemberRole};
 use super::person::{Person, Role};
 use super::refusal::Refusal;
 use super::room::Room;
-
-pub use scorecards::{CardPermission, CardProgress};
 
 /// A permission in the organisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -253,17 +253,10 @@ fn in_room(who: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusa
     Err(Refusal::denied(detail))
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    AccessRequest as Action, Actor as Who, CardPermission as OnCards, CardProgress as Standing,
-    RoomPermission as InRoom,
-};
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::person::Role::{Admin, Candidate, Interviewer, Manager, Observer, Service};
+    use crate::person::Role::{Admin, Candidate, Interviewer, Manager, Observer, Service};
 
     /// The columns of the table below, starting with the anonymous caller.
     const EVERYBODY: [Option<Role>; 7] = [

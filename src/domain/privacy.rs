@@ -106,13 +106,6 @@ pub fn under_hold() -> Refusal {
     .about("legal_hold")
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    DeletionCounts as Counts, ExpiredData as Expired, HoldSubject as Subject,
-    RetentionKind as Kept, RetentionRule as Rule,
-};
-
 #[cfg(test)]
 mod tests {
     use super::*;

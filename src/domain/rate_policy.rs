@@ -160,10 +160,6 @@ pub fn check(rules: &[RateRule]) -> Result<(), Refusal> {
     if wrong.is_empty() { Ok(()) } else { Err(Refusal::fields(wrong)) }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{RateClass as Class, RatePolicy as Policy, RateRule as Rule, RateTier as Tier};
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -198,10 +198,6 @@ impl fmt::Display for Refusal {
 
 impl std::error::Error for Refusal {}
 
-// Released paths.
-#[doc(hidden)]
-pub use self::RefusalCode as Code;
-
 #[cfg(test)]
 mod tests {
     use super::*;

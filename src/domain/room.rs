@@ -255,11 +255,3 @@ pub fn fold(room: &mut Room, event: &Event) {
         EventKind::ReportReady {} => room.report_ready = true,
     }
 }
-
-// Released path.
-#[doc(hidden)]
-pub use super::room_rules::{decide, declined};
-
-// Released paths.
-#[doc(hidden)]
-pub use self::RoomCommand as Act;

@@ -1,15 +1,15 @@
 //! Validates a room command and returns its events. Permissions are checked first, then state.
 
 use super::room::{Room, RoomCommand};
-use crate::domain::analysis::Analysis;
-use crate::domain::event::EventKind;
-use crate::domain::id::{AnswerId, PersonId, QuestionId};
-use crate::domain::interview::{
+use crate::analysis::Analysis;
+use crate::event::EventKind;
+use crate::id::{AnswerId, PersonId, QuestionId};
+use crate::interview::{
     InterviewKind, InterviewState, MemberRole, Question, QuestionReason, QuestionState,
 };
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
+use crate::limit;
+use crate::permission::{AccessRequest, RoomPermission, may};
+use crate::refusal::{Refusal, RefusalCode};
 
 /// The refusal for a person who declined consent and tries to add to the transcript.
 pub fn declined() -> Refusal {

@@ -328,10 +328,6 @@ impl Card {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{CardState as State, HiringDecision as Outcome};
-
 #[cfg(test)]
 mod tests {
     use super::*;

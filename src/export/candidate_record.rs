@@ -1,12 +1,12 @@
 //! Exports a candidate's scorecards, decisions, notes and transcripts as CSV rows or a printable
 //! page. Both are built from the API's JSON, so that all three agree.
 
+use greenroom_store::query::conversation::Conversation;
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::conversation::{COLUMNS, as_html, with_columns};
 use super::escape::html as safe;
-use crate::store::query::conversation::Conversation;
 
 /// The same stylesheet as for reports.
 const STYLE: &str = include_str!("html/page.css");

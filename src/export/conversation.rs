@@ -1,16 +1,16 @@
 //! Adds a live interview's notes and transcript to CSV, Markdown and HTML exports.
 
+use greenroom_domain::time::Time;
+use greenroom_insight::reports::report::Report;
+use greenroom_store::Fault;
+use greenroom_store::query::conversation::{
+    Conversation, ConversationLine, ConversationLineKind, ConversationNote,
+};
 use serde::Serialize;
 
 use super::csv::{cells as answer_cells, head as report_head};
 use super::escape::{html as safe, markdown, markdown_lines};
 use super::{ReportFormat, render, table};
-use crate::domain::time::Time;
-use crate::insight::reports::report::Report;
-use crate::store::Fault;
-use crate::store::query::conversation::{
-    Conversation, ConversationLine, ConversationLineKind, ConversationNote,
-};
 
 /// The CSV columns, which follow the existing ones so that rows keep their meaning.
 pub(super) const COLUMNS: [&str; 2] = ["notes", "transcript"];

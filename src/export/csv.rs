@@ -1,10 +1,11 @@
 //! A report as CSV (RFC 4180), one row per answer, for spreadsheets and statistics.
 
+use greenroom_domain::analysis::{Analysis, Driver, SIGNAL_NAMES};
+use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::reports::report::{Report, ReportAnswer};
+
 use super::labels;
-use crate::domain::analysis::{Analysis, Driver, SIGNAL_NAMES};
-use crate::domain::csv::CsvWriter;
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::report::{Report, ReportAnswer};
 
 /// The columns before the signals.
 const BEFORE: [&str; 15] = [

@@ -5,11 +5,12 @@
 
 mod answer;
 
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::reports::report::{Finding, Report};
+
 use super::escape::html as safe;
 use super::labels::{self, figure, figure_or, signal_title, signed, unit};
 use super::waterfall::{self, WaterfallStep, steps};
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::report::{Finding, Report};
 
 /// The stylesheet, for screen and print.
 const STYLE: &str = include_str!("html/page.css");

@@ -12,10 +12,9 @@ use calcard::icalendar::{
     ICalendarParticipationRole as Role, ICalendarParticipationStatus as Answer,
     ICalendarStatus as Status, ICalendarUserTypes as Attending, ICalendarValueType as Value,
 };
-
-use crate::domain::id::InterviewId;
-use crate::domain::time::Time;
 use file::{CalendarFile, Kind, Part, Property, mailto, name, text};
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::time::Time;
 use time_zone::CalendarZone;
 
 const MINUTE_MS: i64 = 60 * 1_000;
@@ -199,10 +198,6 @@ fn attendee((person, mail): &(String, String), organises: bool, cancelled: bool)
 fn end(starts: Time, minutes: u32) -> Time {
     starts.plus_ms(i64::from(minutes) * MINUTE_MS)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::CalendarInvite as Invite;
 
 #[cfg(test)]
 mod tests;

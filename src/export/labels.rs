@@ -1,14 +1,15 @@
 //! Labels and number formats for exported reports.
 
-use super::highlights::CodePointIndex;
-use crate::domain::analysis::{
+use greenroom_domain::analysis::{
     Analysis, AnsweredLabel, Quote, SIGNAL_NAMES, ScoreStatus, Severity, Signal, StarPart,
 };
-use crate::domain::fixed_point::Milli;
-use crate::domain::text_validation::in_one_line;
-use crate::domain::time::Time;
-use crate::insight::reports::readiness::legacy;
-use crate::insight::reports::report::{Finding, Report, ReportAnswer, ReportConflict};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::text_validation::in_one_line;
+use greenroom_domain::time::Time;
+use greenroom_insight::reports::readiness::legacy;
+use greenroom_insight::reports::report::{Finding, Report, ReportAnswer, ReportConflict};
+
+use super::highlights::CodePointIndex;
 
 /// Formats a number without trailing zeros: `62.5`.
 pub(super) fn figure(number: Milli) -> String {

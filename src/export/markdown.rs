@@ -1,12 +1,13 @@
 //! A report as Markdown: headings, tables and quotes that also read well as plain text.
 
+use greenroom_domain::analysis::{Analysis, StarPart};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::reports::report::{Finding, Report, ReportAnswer};
+
 use super::escape::{markdown as safe, markdown_lines};
 use super::highlights::{CodePointIndex, cut};
 use super::labels::{self, amount, figure, figure_or, plain, signal_title, signed, unit};
 use super::waterfall::{WaterfallStep, steps};
-use crate::domain::analysis::{Analysis, StarPart};
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::report::{Finding, Report, ReportAnswer};
 
 /// Quotes of one signal in a table; the JSON export has all of them.
 const QUOTES_MAX: usize = 6;

@@ -4,18 +4,18 @@ use std::fs::File;
 use std::io::{Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit::{self, pools};
+use greenroom_insight::StopSignal;
+use greenroom_insight::reports::report::Report;
+use greenroom_room::analysis_pool::AnalysisPool;
+use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
+use greenroom_store::query::candidate_profile::APPLICATION_CV;
+use greenroom_store::query::{self, Connection};
+use greenroom_store::{Fault, backup};
 use serde_json::Value;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit::{self, pools};
-use crate::insight::StopSignal;
-use crate::insight::reports::report::Report;
-use crate::pool::{Pool, PoolFull, PoolPermit, Requester, RequesterId};
-use crate::room::analysis_pool::AnalysisPool;
-use crate::store::query::{self, Connection, candidate_profile::APPLICATION_CV};
-use crate::store::{Fault, backup};
 
 use super::{self as export, ReportFormat};
 
@@ -246,7 +246,3 @@ impl ExportZip {
 fn plain(c: char) -> char {
     if c.is_control() || matches!(c, '/' | '\\' | ':') { '_' } else { c }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{DataExportError as NotMade, DataExporter as Takeout, ExportArchive as Archive};

@@ -6,11 +6,10 @@
 
 use std::io::{self, Cursor, Write};
 
+use greenroom_domain::csv::CsvWriter;
+use greenroom_domain::time::Time;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-
-use crate::domain::csv::CsvWriter;
-use crate::domain::time::Time;
 
 /// The media type of an XLSX file.
 pub const XLSX_MEDIA_TYPE: &str =

@@ -5,13 +5,13 @@
 
 use std::path::PathBuf;
 
+use greenroom_domain::analysis::{SIGNAL_NAMES, TimedWord};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::reports::report::{AnsweredItem, QuestionText, ReportInput, build};
+use greenroom_insight::{AnswerInput, Engine};
 use proptest::prelude::*;
 
 use super::*;
-use crate::domain::analysis::{SIGNAL_NAMES, TimedWord};
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::report::{AnsweredItem, QuestionText, ReportInput, build};
-use crate::insight::{AnswerInput, Engine};
 
 const STRONG: &str = "Last spring our returns desk at the Leeds depot was overloaded and 20 \
     percent of parcels went missing. I led a team of five people. I mapped every step because \
@@ -71,7 +71,7 @@ fn made() -> Report {
 }
 
 fn golden(format: ReportFormat) -> PathBuf {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/export");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/export");
     PathBuf::from(folder).join(format!("report.{}", format.extension()))
 }
 
@@ -380,7 +380,7 @@ proptest! {
         prop_assert_eq!(rows.len(), 1 + report.answers.len());
         prop_assert!(rows.iter().all(|row| row.len() == rows[0].len()));
         for cell in [rows[1].last().unwrap(), &rows[1][2]] {
-            prop_assert_eq!(&crate::domain::csv::unescape(cell), &text);
+            prop_assert_eq!(&greenroom_domain::csv::unescape(cell), &text);
             let number = cell.parse::<f64>().is_ok();
             prop_assert!(number || !cell.starts_with(FORMULA), "{cell:?} could be a formula");
         }

@@ -2,10 +2,11 @@
 //!
 //! Integers only, so that a report gives the same drawing on every machine.
 
+use greenroom_domain::analysis::Driver;
+use greenroom_domain::fixed_point::Milli;
+
 use super::escape;
 use super::labels;
-use crate::domain::analysis::Driver;
-use crate::domain::fixed_point::Milli;
 
 /// One signal's step.
 #[derive(Debug, PartialEq, Eq)]

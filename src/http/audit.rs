@@ -3,20 +3,21 @@
 use std::time::Instant;
 
 use axum::http::Extensions;
-
-use crate::auth::rate_limiter::ClientNetwork;
-use crate::domain::command::{AuditedAction, Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
-use crate::store::query;
+use greenroom_auth::rate_limiter::ClientNetwork;
+use greenroom_domain::command::{
+    AuditedAction, Command, CommandOutcome, ENVELOPE_VERSION, Envelope,
+};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 
 use super::auth::caller::Caller;
 use super::connection::client_ip;
 use super::connection::request_info::RequestId;
 use super::error::ApiError;
-use super::state::SharedApp;
 
 /// Where a request came from, as the audit log records it.
 #[derive(Clone)]
-pub(crate) struct AuditOrigin {
+pub struct AuditOrigin {
     pub(super) request_id: Option<String>,
     pub(super) from: Option<String>,
 }
@@ -29,7 +30,7 @@ impl From<&Extensions> for AuditOrigin {
 }
 
 /// Records an action, such as a download, in the audit log.
-pub(crate) async fn witness(
+pub async fn witness(
     app: &SharedApp,
     caller: &Caller,
     origin: impl Into<AuditOrigin>,
@@ -58,7 +59,7 @@ pub(crate) async fn witness(
 
 /// Records a failed sign-in, up to a limit. It runs in the background, so that the response time
 /// does not reveal whether the account exists.
-pub(crate) fn failed(app: &SharedApp, extensions: &Extensions, from: ClientNetwork, email: String) {
+pub fn failed(app: &SharedApp, extensions: &Extensions, from: ClientNetwork, email: String) {
     let (app, extensions) = (app.clone(), extensions.clone());
     tokio::spawn(async move {
         let found = app.replica.read(move |db| query::person::by_email(db, &email)).await;

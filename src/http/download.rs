@@ -5,9 +5,8 @@ use std::time::Duration;
 
 use axum::body::{Body, Bytes};
 use futures_util::stream;
+use greenroom_domain::limit;
 use tokio::sync::mpsc;
-
-use crate::domain::limit;
 
 /// The chunk size, and the number of chunks buffered for the client.
 const PIECE: usize = 256 << 10;
@@ -15,7 +14,7 @@ const PIECES_WAITING_MAX: usize = 4;
 
 /// Streams a file in chunks. A client that stalls is disconnected, and can detect the truncation
 /// from `Content-Length`.
-pub(crate) fn stream_of(mut reader: impl Read + Send + 'static) -> Body {
+pub fn stream_of(mut reader: impl Read + Send + 'static) -> Body {
     let (sender, receiver) = mpsc::channel::<std::io::Result<Bytes>>(PIECES_WAITING_MAX);
     let handle = tokio::runtime::Handle::current();
     tokio::task::spawn_blocking(move || {

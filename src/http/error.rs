@@ -8,24 +8,29 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use greenroom_auth::password::PasswordError;
+use greenroom_clients::llm::LlmError;
+use greenroom_cluster::Unavailable;
+use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
+use greenroom_room::build_command::PrepareError;
+use greenroom_services::jobs::backup::MakeBackupError;
+use greenroom_store::Fault;
 use serde_json::json;
-
-use crate::auth::password::PasswordError;
-use crate::clients::llm::LlmError;
-use crate::cluster::Unavailable;
-use crate::domain::refusal::{FieldError, Refusal, RefusalCode};
-use crate::room::build_command::PrepareError;
-use crate::store::Fault;
 
 /// Why a request failed.
 #[derive(Debug)]
-pub(crate) enum ApiError {
+pub enum ApiError {
+    /// The caller must change the request.
     Refused(Refusal),
+    /// The caller should retry.
     Unavailable(Unavailable),
+    /// An internal error.
     Fault(Fault),
     /// A rate limit was exceeded.
     Limited {
+        /// Which limit.
         detail: String,
+        /// When a retry can succeed.
         retry_after: Duration,
     },
     /// An optional external service is unavailable.
@@ -36,7 +41,7 @@ pub(crate) enum ApiError {
 
 /// Problem details, which `layers` turns into the response body.
 #[derive(Clone, Debug)]
-pub(crate) struct Problem {
+pub struct Problem {
     pub(crate) status: StatusCode,
     code: &'static str,
     refused: Option<RefusalCode>,
@@ -75,7 +80,7 @@ impl Problem {
     }
 
     /// A problem that is not based on a refusal, such as axum's own error statuses.
-    pub(crate) fn bare(status: StatusCode, code: &'static str, detail: &str) -> Problem {
+    pub fn bare(status: StatusCode, code: &'static str, detail: &str) -> Problem {
         Problem {
             status,
             code,
@@ -213,6 +218,18 @@ impl From<PrepareError> for ApiError {
         match unfit {
             PrepareError::Refused(refusal) => ApiError::Refused(refusal),
             PrepareError::Fault(fault) => ApiError::Fault(fault),
+        }
+    }
+}
+
+impl From<MakeBackupError> for ApiError {
+    fn from(why: MakeBackupError) -> ApiError {
+        match why {
+            MakeBackupError::Busy | MakeBackupError::Scrubbing | MakeBackupError::NoRoom { .. } => {
+                Refusal::conflict(why.to_string()).into()
+            }
+            MakeBackupError::Unverified { .. } => ApiError::Fault(Fault::plain(why.to_string())),
+            MakeBackupError::Fault(fault) => ApiError::Fault(fault),
         }
     }
 }

@@ -1,7 +1,9 @@
 //! Route definitions (permission, rate limit class, forwarding) and the router built from them. The
 //! route table is in `api::routes`.
 
-pub(crate) mod reply;
+pub mod reply;
+
+use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::DefaultBodyLimit;
@@ -9,24 +11,27 @@ use axum::handler::Handler;
 use axum::http::Method;
 use axum::middleware::from_fn_with_state;
 use axum::routing::{MethodFilter, MethodRouter, on};
-
-use crate::domain::limit;
-use crate::domain::permission::Permission;
-use crate::domain::rate_policy::RateClass;
+use greenroom_domain::limit;
+use greenroom_domain::permission::Permission;
+use greenroom_domain::rate_policy::RateClass;
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::idempotency::IdempotencyMode;
+use reply::{Documented, DocumentedHandler, Success};
 
 use super::auth::caller::GuardConfig;
 use super::middleware::authorize::guard;
 use super::proxy::forward::ForwardConfig;
-use super::state::SharedApp;
-use super::state::idempotency::IdempotencyMode;
 use super::{middleware::request_context, proxy::forward};
-use reply::{Documented, DocumentedHandler, Success};
+use crate::proxy::peer_connections::PeerPool;
 
 /// One route.
-pub(crate) struct Route {
-    pub(crate) method: Method,
-    pub(crate) path: &'static str,
-    pub(crate) permission: Permission,
+pub struct Route {
+    /// The HTTP method.
+    pub method: Method,
+    /// The path pattern.
+    pub path: &'static str,
+    /// What a caller needs.
+    pub permission: Permission,
     pub(crate) before_setup: bool,
     /// Whether API tokens are refused.
     pub(crate) in_person: bool,
@@ -36,15 +41,16 @@ pub(crate) struct Route {
     pub(crate) class: Option<RateClass>,
     /// Whether each node handles it locally instead of forwarding it to the leader.
     pub(crate) here: bool,
-    pub(crate) summary: &'static str,
+    /// One line for the OpenAPI document.
+    pub summary: &'static str,
     /// The name of the body's schema in the OpenAPI document.
-    pub(crate) body: Option<&'static str>,
+    pub body: Option<&'static str>,
     /// The success responses that the handler's return type declares.
-    pub(crate) successes: fn() -> Vec<Success>,
+    pub successes: fn() -> Vec<Success>,
     /// Whether the body is a form with a file.
-    pub(crate) form: bool,
+    pub form: bool,
     /// How a POST handles idempotency keys.
-    pub(crate) keyed: IdempotencyMode,
+    pub keyed: IdempotencyMode,
     /// Whether the route may use the pools' reserved capacity.
     vital: bool,
     /// The body size limit.
@@ -56,12 +62,13 @@ pub(crate) struct Route {
 pub type Routes = Router;
 
 /// Builds the router from a route table, with `otherwise` as the fallback.
-pub(crate) fn router<H, T>(app: &SharedApp, table: Vec<Route>, otherwise: H) -> Routes
+pub fn router<H, T>(app: &SharedApp, table: Vec<Route>, otherwise: H) -> Routes
 where
     H: Handler<T, SharedApp>,
     T: 'static,
 {
     let mut router = Router::new();
+    let peers = Arc::new(PeerPool::new());
     for route in table {
         // Public routes accept only small bodies.
         let body_bytes_max = match route.permission {
@@ -83,8 +90,13 @@ where
         let mut handler = route.handler.route_layer(guard);
         if !route.here {
             let keyed = !matches!(route.keyed, IdempotencyMode::Never(_));
-            let door =
-                ForwardConfig { app: app.clone(), body_bytes_max, keyed, vital: route.vital };
+            let door = ForwardConfig {
+                app: app.clone(),
+                peers: peers.clone(),
+                body_bytes_max,
+                keyed,
+                vital: route.vital,
+            };
             handler = handler.route_layer(from_fn_with_state(door, forward::door));
         }
         router = router.route(route.path, handler);
@@ -99,43 +111,43 @@ where
 
 impl Route {
     /// Makes the route available before setup.
-    pub(crate) fn early(mut self) -> Route {
+    pub fn early(mut self) -> Route {
         self.before_setup = true;
         self
     }
 
     /// Refuses API tokens, so that a stolen token cannot take over the account.
-    pub(crate) fn in_person(mut self) -> Route {
+    pub fn in_person(mut self) -> Route {
         self.in_person = true;
         self
     }
 
     /// Authenticates by a password or token in the body, ignoring the session cookie.
-    pub(crate) fn proves_itself(mut self) -> Route {
+    pub fn proves_itself(mut self) -> Route {
         self.proves_itself = true;
         self
     }
 
     /// Handles the route on the receiving node instead of the leader.
-    pub(crate) fn here(mut self) -> Route {
+    pub fn here(mut self) -> Route {
         self.here = true;
         self
     }
 
     /// Ignores idempotency keys, for the given reason.
-    pub(crate) fn unkeyed(mut self, why: &'static str) -> Route {
+    pub fn unkeyed(mut self, why: &'static str) -> Route {
         self.keyed = IdempotencyMode::Never(why);
         self
     }
 
     /// Keeps idempotent results in the node's memory, as `how` describes.
-    pub(crate) fn kept_here(mut self, how: &'static str) -> Route {
+    pub fn kept_here(mut self, how: &'static str) -> Route {
         self.keyed = IdempotencyMode::Passing(how);
         self
     }
 
     /// Accepts a multipart form with a file of at most `bytes_max` bytes.
-    pub(crate) fn takes_file(mut self, bytes_max: usize) -> Route {
+    pub fn takes_file(mut self, bytes_max: usize) -> Route {
         self.form = true;
         self.class = Some(RateClass::Upload);
         self.body_bytes_max = bytes_max + limit::FORM_BYTES_MAX;
@@ -143,12 +155,12 @@ impl Route {
     }
 
     /// Also accepts a multipart form with a file, in the same rate limit class.
-    pub(crate) fn or_file(self, bytes_max: usize) -> Route {
+    pub fn or_file(self, bytes_max: usize) -> Route {
         Route { class: self.class, ..self.takes_file(bytes_max) }
     }
 
     /// Names the schema of the body.
-    pub(crate) fn takes(mut self, schema: &'static str) -> Route {
+    pub fn takes(mut self, schema: &'static str) -> Route {
         self.body = Some(schema);
         self
     }
@@ -180,7 +192,7 @@ fn is_vital(method: &Method, path: &str) -> bool {
 macro_rules! methods {
     ($($name:ident $method:ident;)*) => {$(
         /// Defines a route for this method.
-        pub(crate) fn $name<H, T>(
+        pub fn $name<H, T>(
             path: &'static str,
             permission: Permission,
             handler: H,

@@ -10,6 +10,12 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{ConnectInfo, Request};
+use connection_limit::{ConnectionLimiter, SharedPermit};
+use greenroom_config::settings::Settings;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_domain::limit;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::restrict;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
@@ -18,18 +24,11 @@ use tokio::net::{TcpListener, TcpStream, UnixListener};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 use tower::ServiceExt;
 
-use crate::config::settings::Settings;
-use crate::config::tls::ListenSchemes;
-use crate::domain::limit;
-use crate::store::Fault;
-use crate::store::data_dir::restrict;
-
 use super::connection::forwarding_headers;
 use super::connection::request_info::{LocalEndpoint, RemoteAddr, ThroughOperatorSocket};
 use super::middleware::https_redirect::{self, HttpsGuide};
 use super::middleware::timeout::{TimeoutBody, WriteTimeout};
 use super::tls::ServerTls;
-use connection_limit::{ConnectionLimiter, SharedPermit};
 
 /// The connection limit per listener: all WebSockets plus as many other connections.
 const CONNECTIONS_MAX: usize = 2 * limit::SOCKETS_MAX;
@@ -284,7 +283,3 @@ async fn finish(places: &Semaphore, all: usize) {
         tracing::warn!("dropping requests that did not finish in time");
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ListenerConfig as Door;

@@ -9,6 +9,16 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
+use greenroom_auth::cluster_secrets::Secrets;
+use greenroom_config::settings::Settings;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::limit::http as limit;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::data_dir::DataDir;
+use local_ca::LocalCa;
+pub use local_ca::NodeAddresses;
+pub(crate) use local_ca::{CaCertificate, PRIVATE_NAMES};
 use rustls::ServerConfig;
 use rustls::crypto::CryptoProvider;
 use rustls::pki_types::pem::PemObject;
@@ -17,18 +27,6 @@ use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use tokio_rustls::TlsAcceptor;
 use x509_parser::prelude::{FromDer, X509Certificate};
-
-use crate::auth::cluster_secrets::Secrets;
-use crate::config::settings::Settings;
-use crate::config::tls::ListenSchemes;
-use crate::domain::id::ClusterId;
-use crate::domain::limit::http as limit;
-use crate::store::data_dir::DataDir;
-use crate::telemetry::metrics::Metrics;
-
-use local_ca::LocalCa;
-pub use local_ca::NodeAddresses;
-pub(crate) use local_ca::{CaCertificate, PRIVATE_NAMES};
 
 /// How many days before a certificate expires the warning is logged.
 const COMPLAINT_DAYS: i64 = 14;
@@ -299,7 +297,7 @@ fn private_key(pem: &[u8]) -> Result<PrivateKeyDer<'static>, String> {
 }
 
 /// A certificate's expiry in Unix seconds.
-pub(crate) fn not_after(certificate: &CertificateDer<'_>) -> Result<i64, String> {
+pub fn not_after(certificate: &CertificateDer<'_>) -> Result<i64, String> {
     let parsed = X509Certificate::from_der(certificate);
     let (_, parsed) = parsed.map_err(|error| format!("the certificate cannot be read: {error}"))?;
     Ok(parsed.validity().not_after.timestamp())
@@ -317,7 +315,3 @@ fn complain(papers: &LoadedCert) {
         tracing::warn!(days, "the TLS certificate expires soon");
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{LocalCaInputs as Site, NodeAddresses as Place, ServerTls as Tls};

@@ -7,16 +7,16 @@ use std::time::Duration;
 use axum::extract::ws::{CloseFrame, Message, WebSocket};
 use futures_util::SinkExt;
 use futures_util::stream::SplitSink;
+use greenroom_domain::limit;
+use greenroom_room::protocol::close;
+use greenroom_room::send_queue::OutgoingFrame;
 use tokio_tungstenite::tungstenite::error::{Error, ProtocolError};
 
-use crate::domain::limit;
-use crate::room::protocol::close;
-use crate::room::send_queue::OutgoingFrame;
-
 /// The sending half of a client's WebSocket.
-pub(crate) type SocketSink = SplitSink<WebSocket, Message>;
+pub type SocketSink = SplitSink<WebSocket, Message>;
 
-pub(crate) async fn send(sink: &mut SocketSink, outgoing: OutgoingFrame) {
+/// Sends one frame.
+pub async fn send(sink: &mut SocketSink, outgoing: OutgoingFrame) {
     match outgoing {
         OutgoingFrame::Frame(text) => {
             in_time(sink.send(Message::Text((&*text).into()))).await;
@@ -28,7 +28,7 @@ pub(crate) async fn send(sink: &mut SocketSink, outgoing: OutgoingFrame) {
 }
 
 /// Sends an optional last frame, then the close frame.
-pub(crate) async fn end(sink: &mut SocketSink, last: Option<String>, code: u16) {
+pub async fn end(sink: &mut SocketSink, last: Option<String>, code: u16) {
     if let Some(text) = last
         && !in_time(sink.send(Message::Text(text.into()))).await
     {
@@ -39,7 +39,7 @@ pub(crate) async fn end(sink: &mut SocketSink, last: Option<String>, code: u16) 
 }
 
 /// Returns false if the write fails or stalls past the timeout.
-pub(crate) async fn in_time<E>(sending: impl Future<Output = Result<(), E>>) -> bool {
+pub async fn in_time<E>(sending: impl Future<Output = Result<(), E>>) -> bool {
     let mut sending = pin!(sending);
     // Most writes complete at once, and a timer per frame would cost more than the write.
     if let Poll::Ready(sent) = futures_util::poll!(sending.as_mut()) {
@@ -50,7 +50,7 @@ pub(crate) async fn in_time<E>(sending: impl Future<Output = Result<(), E>>) -> 
 }
 
 /// Whether the client disconnected without a close frame, as when its network drops.
-pub(crate) fn is_gone(error: &axum::Error) -> bool {
+pub fn is_gone(error: &axum::Error) -> bool {
     matches!(
         cause(error),
         Some(Error::Io(_) | Error::Protocol(ProtocolError::ResetWithoutClosingHandshake))
@@ -58,7 +58,7 @@ pub(crate) fn is_gone(error: &axum::Error) -> bool {
 }
 
 /// The close code for a read error.
-pub(crate) fn close_code(error: &axum::Error) -> u16 {
+pub fn close_code(error: &axum::Error) -> u16 {
     match cause(error) {
         Some(Error::Utf8(_)) => close::NOT_UTF8,
         Some(Error::Capacity(_)) => close::TOO_BIG,

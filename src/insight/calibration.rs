@@ -16,15 +16,14 @@ mod validate;
 use std::collections::BTreeMap;
 use std::fmt;
 
+use greenroom_domain::analysis::{CalibrationId, Driver};
+use greenroom_domain::fixed_point::Milli;
+pub use modes::Mode;
+use modes::ModeOverlay;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
 use super::scoring::model::{PredictedGrade, TOLD_BY};
-use crate::domain::analysis::{CalibrationId, Driver};
-use crate::domain::fixed_point::Milli;
-
-pub use modes::Mode;
-use modes::ModeOverlay;
 
 /// A validated calibration with its version and hash.
 #[derive(Clone, Debug)]
@@ -111,7 +110,7 @@ impl Calibration {
                 "the file is larger than {FILE_BYTES_MAX} bytes"
             )));
         }
-        if let Some(line) = crate::toml_depth::too_deep(text) {
+        if let Some(line) = greenroom_domain::toml_depth::too_deep(text) {
             let why = format!("not a calibration file: line {line} is nested too deeply");
             return Err(CalibrationError(why));
         }
@@ -240,12 +239,6 @@ fn draw_in(drivers: &mut [Driver], sum: i64, room: i64) {
 fn hex(bytes: impl AsRef<[u8]>) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ScoreBreakdown as Weighed;
-#[doc(hidden)]
-pub use crate::insight::{calibration_drift as drift, golden_set as golden};
 
 #[cfg(test)]
 mod tests;

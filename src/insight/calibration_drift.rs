@@ -8,13 +8,13 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::{Analysis, CalibrationId, ScoreStatus};
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::golden_set::{self, GoldenDifference};
-use crate::domain::analysis::{Analysis, CalibrationId, ScoreStatus};
-use crate::domain::fixed_point::Milli;
-use crate::insight::engine::{AnswerInput, Engine};
+use crate::engine::{AnswerInput, Engine};
 
 /// A stored answer with its original analysis.
 #[derive(Clone, Debug)]
@@ -275,15 +275,11 @@ fn doubled_ranks(values: Vec<Milli>) -> Vec<i128> {
     ranks
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{DriftComparison as Comparison, DriftSample as Stored, ShiftStats as Shift};
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::Calibration;
-    use crate::insight::calibration::built_in;
+    use crate::Calibration;
+    use crate::calibration::built_in;
 
     fn pairs(pairs: &[(i64, i64)]) -> Vec<(Milli, Milli)> {
         pairs.iter().map(|(a, b)| (Milli::whole(*a), Milli::whole(*b))).collect()

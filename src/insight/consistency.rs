@@ -28,25 +28,25 @@ mod workplace_counts;
 
 use std::sync::Arc;
 
-use super::cv::parser;
-use super::scoring::signals::AnswerDocument;
-use super::text::lexicon::Lexicon;
-use super::text::{Document, cut};
-use super::{AnswerInput, Calibration};
-use crate::domain::analysis::{Conflict, ConflictState, Quote, Severity};
-use crate::domain::limit;
-
 pub(super) use cache::StatementCache;
 use changed_figures::MetricChanges;
 use degrees::Degrees;
 use denials::Denials;
 use employer_index::CvEmployers;
 use employment_dates::EmploymentDates;
+use greenroom_domain::analysis::{Conflict, ConflictState, Quote, Severity};
+use greenroom_domain::limit;
 use negated_sentences::SentencePolarity;
 pub(super) use resolution::ConflictResolver;
 use team_size::NumberClaims;
 use titles::JobTitles;
 use workplace_counts::WorkplaceCounts;
+
+use super::cv::parser;
+use super::scoring::signals::AnswerDocument;
+use super::text::lexicon::Lexicon;
+use super::text::{Document, cut};
+use super::{AnswerInput, Calibration};
 
 /// An older text that the answer is compared with.
 struct SourceText<'a> {

@@ -14,14 +14,14 @@ mod tests;
 
 use std::ops::Range;
 
+use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, Rubric, RubricPoint};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
+pub use verdicts::{ContentTask, EntailmentVerdict};
+
 use super::text::lexicon::{Lexicon, WordClass};
 use super::text::{Document, cut};
-use crate::domain::analysis::QuestionType;
-use crate::domain::content_check::{CheckMethod, Content, PointStatus, Rubric, RubricPoint};
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
-
-pub use verdicts::{ContentTask, EntailmentVerdict};
 
 /// An answer with its question and rubric.
 #[derive(Clone, Copy)]

@@ -5,6 +5,14 @@ mod profile;
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, OnceLock};
 
+use greenroom_domain::analysis::{
+    Analysis, AnsweredLabel, Conflict, QuestionType, Responsiveness, SIGNAL_NAMES, ScoreStatus,
+    TimedWord, UNMETERED_SIGNAL_NAMES,
+};
+use greenroom_domain::career::Career;
+use greenroom_domain::content_check::Rubric;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
 use serde::Deserialize;
 
 use super::calibration::{Calibration, ScoreBreakdown, built_in};
@@ -21,14 +29,6 @@ use super::{
     scoring::{hints, signal_descriptions},
     text::language_detection,
 };
-use crate::domain::analysis::{
-    Analysis, AnsweredLabel, Conflict, QuestionType, Responsiveness, SIGNAL_NAMES, ScoreStatus,
-    TimedWord, UNMETERED_SIGNAL_NAMES,
-};
-use crate::domain::career::Career;
-use crate::domain::content_check::Rubric;
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
 
 /// An answer with its context.
 #[derive(Clone, Debug, Default, Deserialize)]

@@ -5,13 +5,13 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::Analysis;
+use greenroom_domain::fixed_point::Milli;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::analysis::Analysis;
-use crate::domain::fixed_point::Milli;
-use crate::insight::engine::Engine;
-use crate::insight::score_command_io::read;
+use crate::engine::Engine;
+use crate::score_command_io::read;
 
 /// The answers, one line of the scoring protocol each.
 const ANSWERS: &str = include_str!("../../assets/calibration/golden.ndjson");
@@ -93,10 +93,6 @@ fn numbers(golden: Option<GoldenResult>) -> BTreeMap<String, Option<Milli>> {
     numbers.extend(points.map(|(name, points)| (format!("points.{name}"), Some(points))));
     numbers
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{GoldenDifference as Difference, GoldenResult as Golden};
 
 #[cfg(test)]
 mod tests;

@@ -4,15 +4,15 @@
 
 use std::fmt;
 
+use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
+use greenroom_domain::content_check::Rubric;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::kit::{Kit, KitQuestion};
 use serde::de::{DeserializeOwned, Deserializer as _, IgnoredAny, MapAccess, Visitor};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 
 use super::engine::{AnswerInput, Engine};
-use crate::domain::analysis::{Analysis, QuestionType, TimedWord};
-use crate::domain::content_check::Rubric;
-use crate::domain::fixed_point::Milli;
-use crate::domain::kit::{Kit, KitQuestion};
 
 /// Maximum bytes per line. An hour of speech with word times takes half of this.
 pub const LINE_BYTES_MAX: usize = 1 << 20;

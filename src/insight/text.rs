@@ -17,7 +17,7 @@ mod unpunctuated_speech;
 use std::collections::HashSet;
 use std::ops::Range;
 
-use crate::domain::analysis::TimedWord;
+use greenroom_domain::analysis::TimedWord;
 use lexicon::{Lexicon, PhraseList, WordClass, stem_hash};
 use metered_tokens::MeteredTokens;
 
@@ -94,7 +94,7 @@ pub(crate) struct Document {
 }
 
 /// The substring for a range of code points.
-pub(in crate::insight) fn cut(text: &str, (from, to): (u32, u32)) -> String {
+pub(crate) fn cut(text: &str, (from, to): (u32, u32)) -> String {
     text.chars().skip(from as usize).take(to.saturating_sub(from) as usize).collect()
 }
 

@@ -9,7 +9,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 /// The caller's handle for cancelling work and reading how many steps it took.
 #[derive(Clone, Debug, Default)]

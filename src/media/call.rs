@@ -5,6 +5,7 @@
 
 use std::time::Instant;
 
+use greenroom_domain::interview::MemberRole;
 use str0m::rtp::RtpPacket;
 
 use super::active_speaker::ActiveSpeaker;
@@ -15,7 +16,6 @@ use super::messages::{Identity, JoinError, Roster, RosterEntry};
 use super::negotiation::{Track, slot_of, track_in};
 use super::peer::{Peer, PeerEvent};
 use super::transport::Transport;
-use crate::domain::interview::MemberRole;
 
 /// The participants of one interview's call.
 #[derive(Default)]

@@ -10,6 +10,7 @@ use std::sync::mpsc as std_mpsc;
 use std::thread;
 use std::time::Duration;
 
+use greenroom_runtime::child_process;
 use tokio::sync::mpsc;
 
 use super::control::{self, Instruction, JoinRequest, PeerId, Report};
@@ -18,16 +19,15 @@ use super::limits::PROCESS_MEMORY_BYTES;
 use super::messages::JoinError;
 use super::negotiation;
 use super::peer::Peer;
-use crate::child_process;
 
 /// The hidden subcommand that runs it.
-pub(crate) const COMMAND: &str = "forward-calls";
+pub const COMMAND: &str = "forward-calls";
 
 /// The time for the last goodbyes after the node has gone.
 const GOODBYE_TIME: Duration = Duration::from_secs(1);
 
 /// The process's entry point. Its standard input is the connection to the node.
-pub(crate) fn run() -> io::Result<()> {
+pub fn run() -> io::Result<()> {
     // The node logs this message.
     std::panic::set_hook(Box::new(|panic| {
         eprintln!("{panic}");

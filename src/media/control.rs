@@ -7,6 +7,7 @@ use std::net::{SocketAddr, TcpListener};
 use std::os::fd::AsFd;
 use std::os::unix::net::UnixStream;
 
+use greenroom_domain::id::InterviewId;
 use rustix::net::{
     RecvAncillaryBuffer, RecvAncillaryMessage, RecvFlags, SendAncillaryBuffer,
     SendAncillaryMessage, SendFlags, recvmsg, sendmsg,
@@ -15,7 +16,6 @@ use serde::{Deserialize, Serialize};
 
 use super::messages::{Identity, JoinError, LeaveReason, Sending};
 use super::ports::MediaPorts;
-use crate::domain::id::InterviewId;
 
 /// Identifies a participant's connection within a node.
 pub(super) type PeerId = u64;

@@ -8,6 +8,7 @@ use std::pin::pin;
 use std::sync::mpsc::Sender;
 use std::time::Instant;
 
+use greenroom_domain::id::InterviewId;
 use tokio::net::{TcpListener, TcpStream, UdpSocket};
 use tokio::sync::mpsc;
 use tokio::time::sleep_until;
@@ -20,7 +21,6 @@ use super::messages::LeaveReason;
 use super::peer::Peer;
 use super::ports::MediaPorts;
 use super::transport::{Remote, Transport, canonical};
-use crate::domain::id::InterviewId;
 
 /// A request to the media thread.
 pub(super) enum Request {

@@ -7,6 +7,7 @@ use std::collections::HashMap;
 use std::sync::mpsc::Sender;
 use std::time::Instant;
 
+use greenroom_domain::id::InterviewId;
 use str0m::ice::StunMessage;
 
 use super::call::Call;
@@ -15,7 +16,6 @@ use super::limits::PARTICIPANTS_MAX;
 use super::messages::{JoinError, LeaveReason};
 use super::peer::Peer;
 use super::transport::{Remote, Transport};
-use crate::domain::id::InterviewId;
 
 /// A call and a seat in it.
 type Place = (InterviewId, usize);

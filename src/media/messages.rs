@@ -1,9 +1,8 @@
 //! The JSON messages on a participant's data channel, and the reasons for refusing a join.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::MemberRole;
 use serde::{Deserialize, Serialize};
-
-use crate::domain::id::PersonId;
-use crate::domain::interview::MemberRole;
 
 /// Who a participant is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

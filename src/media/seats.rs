@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use greenroom_domain::id::{InterviewId, PersonId};
 use tokio::sync::oneshot;
 
 use super::control::{JoinRequest, PeerId, Report};
 use super::limits::{PARTICIPANTS_MAX, SEATS};
 use super::messages::{Identity, JoinError};
-use crate::domain::id::{InterviewId, PersonId};
 
 /// The participants of all calls, including those who wait for their answer.
 #[derive(Default)]

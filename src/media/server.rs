@@ -4,6 +4,7 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
+use greenroom_domain::id::{InterviewId, PersonId};
 use tokio::sync::{mpsc, oneshot};
 
 use super::control::{Instruction, JoinRequest, PeerId};
@@ -11,7 +12,6 @@ use super::messages::{Identity, JoinError, LeaveReason};
 use super::ports;
 use super::seats::{Reservation, Seats};
 use super::supervisor::Supervisor;
-use crate::domain::id::{InterviewId, PersonId};
 
 /// Where calls are served.
 #[derive(Clone, Copy, Debug)]
@@ -51,10 +51,7 @@ impl MediaServer {
     }
 
     /// Like [`MediaServer::start`], and calls `on_restart` whenever the process is replaced.
-    pub(crate) fn start_observed(
-        options: MediaOptions,
-        on_restart: Box<dyn Fn() + Send>,
-    ) -> MediaServer {
+    pub fn start_observed(options: MediaOptions, on_restart: Box<dyn Fn() + Send>) -> MediaServer {
         let (instructions, received) = mpsc::unbounded_channel();
         let (seats, mut problem) = (Arc::<Seats>::default(), None);
         let mut note = |error: &io::Error| {
@@ -94,7 +91,7 @@ impl MediaServer {
     }
 
     /// Like [`MediaServer::join`], with the seat counted against the share of `sponsor`.
-    pub(crate) async fn join_sponsored(
+    pub async fn join_sponsored(
         &self,
         request: JoinRequest,
         sponsor: PersonId,

@@ -10,6 +10,7 @@ use std::os::unix::net::UnixStream as StdUnixStream;
 use std::process::Stdio;
 use std::sync::Arc;
 
+use greenroom_runtime::child_process;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::UnixStream;
 use tokio::net::unix::{ReadHalf, WriteHalf};
@@ -24,7 +25,6 @@ use super::limits::{
 };
 use super::ports::MediaPorts;
 use super::seats::Seats;
-use crate::child_process;
 
 /// The longest report, which is an SDP answer.
 const REPORT_BYTES_MAX: u64 = 8 * OFFER_BYTES_MAX as u64;

@@ -8,12 +8,12 @@
 use std::num::NonZero;
 use std::thread::available_parallelism;
 
-use crate::cluster::Replica;
-use crate::domain::id::PersonId;
-use crate::domain::limit::{self, PoolLimits, pools};
-use crate::insight::StopSignal;
-use crate::pool::{Pool, PoolPermit, Requester, RequesterId};
-use crate::store::{Fault, query};
+use greenroom_cluster::Replica;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit::{self, PoolLimits, pools};
+use greenroom_insight::StopSignal;
+use greenroom_runtime::pool::{Pool, PoolPermit, Requester, RequesterId};
+use greenroom_store::{Fault, query};
 
 /// A handle to the pool.
 #[derive(Clone)]
@@ -83,7 +83,3 @@ async fn run<T: Send + 'static>(
     let done = tokio::task::spawn_blocking(work).await;
     done.map_err(|e| Fault::new("text analysis was aborted", e))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::AnalysisPool as Desk;

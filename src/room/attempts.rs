@@ -6,11 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::domain::id::{InterviewId, QuestionId};
-use crate::domain::interview::QuestionReason;
-use crate::insight::Calibration;
-use crate::store::Fault;
-use crate::store::query::{self, interview::StoredAnswer};
+use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interview::QuestionReason;
+use greenroom_insight::Calibration;
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::interview::StoredAnswer;
 
 /// The rule of a question that is asked again to replace its answer.
 pub const RETRY: &str = "retry";

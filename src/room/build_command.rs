@@ -4,20 +4,20 @@
 use std::sync::Arc;
 use std::time::Instant;
 
-use crate::cluster::{Replica, fresh};
-use crate::domain::analysis::{Analysis, QuestionType, TimedWord};
-use crate::domain::content_check::Rubric;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, NoteId, PersonId, QuestionId};
-use crate::domain::interview::InterviewKind;
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::{Room, RoomCommand};
-use crate::domain::room_rules::decide;
-use crate::domain::schema_version::RUBRICS;
-use crate::insight::{AnswerInput, Engine, StopSignal};
-use crate::store::{Fault, query};
-use crate::telemetry::metrics::Metrics;
+use greenroom_cluster::{Replica, fresh};
+use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
+use greenroom_domain::content_check::Rubric;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{AnswerId, NoteId, PersonId, QuestionId};
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::{Room, RoomCommand};
+use greenroom_domain::room_rules::decide;
+use greenroom_domain::schema_version::RUBRICS;
+use greenroom_insight::{AnswerInput, Engine, StopSignal};
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::{Fault, query};
 
 use super::analysis_pool::AnalysisPool;
 use super::calibrations::{Calibrations, effective_mode};
@@ -195,7 +195,7 @@ fn input(
 
 /// What the analysis needs to know of the room.
 struct QuestionContext {
-    interview: crate::domain::id::InterviewId,
+    interview: greenroom_domain::id::InterviewId,
     kind: InterviewKind,
     by: PersonId,
     role: Option<String>,
@@ -245,11 +245,8 @@ fn filled(text: String) -> Option<String> {
     (!text.trim().is_empty()).then_some(text)
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{AnswerAnalyser as Analyst, PrepareError as Unfit};
-
-#[doc(hidden)]
+/// An answer before its analysis. It is here for [`AnswerAnalyser::answer`].
+#[allow(missing_docs, reason = "the fields of `ClientRequest::Answer`")]
 #[derive(Debug)]
 pub struct Draft {
     pub question_id: QuestionId,
@@ -258,7 +255,7 @@ pub struct Draft {
     pub duration_s: Option<Milli>,
 }
 
-#[doc(hidden)]
+/// The command for a request, unless that is an answer. Only released programs call it.
 pub fn simple(request: ClientRequest) -> Result<RoomCommand, Draft> {
     match request {
         ClientRequest::Answer { question_id, text, words, duration_s } => {
@@ -268,8 +265,8 @@ pub fn simple(request: ClientRequest) -> Result<RoomCommand, Draft> {
     }
 }
 
-#[doc(hidden)]
 impl AnswerAnalyser {
+    /// Analyses an answer. Only released programs call it.
     pub async fn answer(
         &self,
         room: &Room,

@@ -2,10 +2,10 @@
 
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::domain::interview::InterviewKind;
-use crate::insight::calibration::built_in;
-use crate::insight::{Calibration, Engine};
-use crate::store::{Fault, query};
+use greenroom_domain::interview::InterviewKind;
+use greenroom_insight::calibration::built_in;
+use greenroom_insight::{Calibration, Engine};
+use greenroom_store::{Fault, query};
 
 /// Provides the engine with the active calibration.
 #[derive(Clone)]

@@ -7,11 +7,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use greenroom_domain::id::{ConnectionId, PersonId, SessionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::refusal::Refusal;
 use tokio::sync::oneshot;
-
-use crate::domain::id::{ConnectionId, PersonId, SessionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::refusal::Refusal;
 
 use super::disconnect::closing;
 use super::frame_rate_limit::PersonFrameRate;

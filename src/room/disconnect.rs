@@ -1,6 +1,6 @@
 //! Closing a connection: the `bye` frame and the reconnect delay.
 
-use crate::cluster::fresh;
+use greenroom_cluster::fresh;
 
 use super::protocol::{self, CloseReason};
 use super::send_queue::OutgoingFrame;

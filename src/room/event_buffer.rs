@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 /// The newest events as frames.
 #[derive(Default)]

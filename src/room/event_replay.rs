@@ -1,11 +1,10 @@
 //! Replays events from the store, for a resume beyond the ring buffer or a reader that fell behind.
 
+use greenroom_cluster::Replica;
+use greenroom_domain::id::{ConnectionId, InterviewId};
+use greenroom_domain::limit;
+use greenroom_store::query;
 use tokio::sync::mpsc;
-
-use crate::cluster::Replica;
-use crate::domain::id::{ConnectionId, InterviewId};
-use crate::domain::limit;
-use crate::store::query;
 
 use super::disconnect::closing;
 use super::protocol::CloseReason;

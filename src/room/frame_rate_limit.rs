@@ -4,8 +4,8 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
 
 use super::protocol::{self, BadFrame, ClientFrame, close};
 
@@ -172,10 +172,6 @@ impl TokenBucket {
         BucketResult::Pass
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{FrameDecision as Received, FrameLimiter as Gate, PersonFrameRate as SharedRate};
 
 #[cfg(test)]
 mod tests {

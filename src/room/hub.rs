@@ -9,27 +9,25 @@ use std::collections::HashMap;
 use std::sync::{Arc, MutexGuard, OnceLock};
 use std::time::Instant;
 
+use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_cluster::Replica;
+use greenroom_domain::id::{ConnectionId, InterviewId};
+use greenroom_domain::limit;
+use greenroom_runtime::pool::{Requester, RequesterId};
+use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::sync::{mpsc, oneshot};
-
-use crate::auth::socket_ticket::TicketHolder;
-use crate::cluster::{self, Replica};
-use crate::domain::id::{ConnectionId, InterviewId};
-use crate::domain::limit;
-use crate::pool::{Requester, RequesterId};
-use crate::telemetry::metrics::Metrics;
 
 use super::build_command::AnswerAnalyser;
 use super::disconnect::{closing, come_back_ms};
 use super::frame_rate_limit::{FrameLimiter, PersonFrameRate};
 use super::protocol::{ClientFrame, CloseReason};
+pub use super::registry::RoomSettings;
 use super::registry::{Registry, RoomHandle};
 use super::send_queue::{OutgoingFrame, SendQueue};
 use super::speech_channel::SpeechHandle;
 use super::task::RoomLoop;
-use super::task_messages::{JoinRoom, RoomInput};
-
-pub use super::registry::RoomSettings;
 pub use super::task_messages::Disconnect;
+use super::task_messages::{JoinRoom, RoomInput};
 
 /// The rooms of this node.
 #[derive(Clone)]
@@ -88,7 +86,7 @@ impl Hub {
     ) -> Option<RoomConnection> {
         for _ in 0..JOIN_TRIES {
             // Only the leader hosts rooms; otherwise a room would be split across two nodes.
-            if self.replica().seat() != cluster::LeaderLocation::Here {
+            if self.replica().seat() != greenroom_cluster::LeaderLocation::Here {
                 outbox.close(closing(CloseReason::LeaderChanged, Some(come_back_ms())));
                 return None;
             }
@@ -232,7 +230,3 @@ impl RoomConnection {
         self.connection
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{Disconnect as Parting, RoomConnection as Seat, RoomSettings as Rules};

@@ -6,16 +6,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
+use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::limit;
+use greenroom_domain::person::CandidateContext;
+use greenroom_domain::room::Room;
+use greenroom_insight::coach::{LiveHint, PartialAnswer, ShownHint, next_hint};
+use greenroom_insight::{AnswerInput, Engine};
+use greenroom_store::{Fault, query};
 use serde_json::json;
-
-use crate::domain::id::{PersonId, QuestionId};
-use crate::domain::interview::InterviewKind;
-use crate::domain::limit;
-use crate::domain::person::CandidateContext;
-use crate::domain::room::Room;
-use crate::insight::coach::{LiveHint, PartialAnswer, ShownHint, next_hint};
-use crate::insight::{AnswerInput, Engine};
-use crate::store::{Fault, query};
 
 use super::protocol;
 

@@ -10,18 +10,16 @@ mod word_timestamps;
 
 pub mod tunnel_frames;
 
-use serde_json::value::RawValue;
-
-use crate::domain::analysis::TimedWord;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{PersonId, QuestionId};
-use crate::domain::refusal::Refusal;
-
 pub use decode::{hello, read};
 pub use encode::{
     HeardFrame, WelcomeFrame, ack, bye, heard, hearing, hint, hushed, partial, pong, refused,
     signal, welcome,
 };
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::refusal::Refusal;
+use serde_json::value::RawValue;
 pub use word_timestamps::{check_duration, check_words};
 
 /// The subprotocol's name.
@@ -233,14 +231,3 @@ pub mod close {
     /// Over the frame limit.
     pub const TOO_BIG: u16 = 1009;
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ClientRequest as Wish, CloseReason as Bye, HeardFrame as Heard, HelloFrame as Hello,
-    ListenRequest as Listen, WelcomeFrame as Welcome,
-};
-
-// Released paths.
-#[doc(hidden)]
-pub use self::tunnel_frames as peer;

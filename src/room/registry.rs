@@ -3,12 +3,11 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use greenroom_cluster::Replica;
+use greenroom_domain::event::Event;
+use greenroom_domain::id::InterviewId;
+use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::sync::mpsc;
-
-use crate::cluster::Replica;
-use crate::domain::event::Event;
-use crate::domain::id::InterviewId;
-use crate::telemetry::metrics::Metrics;
 
 use super::build_command::AnswerAnalyser;
 use super::task_messages::RoomInput;

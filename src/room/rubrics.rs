@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::id::QuestionId;
+use greenroom_domain::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::room::Room;
+use greenroom_insight::coach::BankQuestion;
+use greenroom_store::{Fault, query};
+
 use super::attempts::QuestionAttempts;
-use crate::domain::id::QuestionId;
-use crate::domain::interview::{InterviewKind, InterviewPlan};
-use crate::domain::kit::{Kit, KitQuestion};
-use crate::domain::room::Room;
-use crate::insight::coach::BankQuestion;
-use crate::store::{Fault, query};
 
 /// The rubrics that are built into the binary.
 #[derive(Clone, Default)]

@@ -10,10 +10,9 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::limit;
 use tokio::sync::Notify;
-
-use crate::domain::id::{PersonId, QuestionId};
-use crate::domain::limit;
 
 /// An item to send on a connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -304,13 +303,6 @@ impl OutgoingFrame {
         }
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    EnqueueError as NotTaken, FrameTopic as Subject, OutgoingFrame as Outgoing,
-    SendQueue as Outbox, SendQueueReader as WayOut,
-};
 
 #[cfg(test)]
 mod tests;

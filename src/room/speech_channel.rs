@@ -3,17 +3,15 @@
 //! Final transcripts reach the room through the log, like any other command. This link covers what
 //! only the room knows: who may speak, when they must stop, and who sees interim text.
 
+use greenroom_domain::id::{ConnectionId, QuestionId};
+use greenroom_domain::refusal::Refusal;
 use tokio::sync::{mpsc, oneshot};
-
-use crate::domain::id::{ConnectionId, QuestionId};
-use crate::domain::refusal::Refusal;
 
 use super::disconnect::{closing, come_back_ms};
 use super::protocol::{ClientFrame, CloseReason};
 use super::send_queue::{FrameTopic, SendQueue};
-use super::task_messages::{RoomInput, SpeechInput};
-
 pub use super::task_messages::{InterimText, SpeakingPermit};
+use super::task_messages::{RoomInput, SpeechInput};
 
 /// A transcription task's handle to its room.
 #[derive(Clone)]
@@ -73,7 +71,3 @@ impl SpeechHandle {
         let _ = self.room.send(RoomInput::Speech(self.connection, speech)).await;
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{InterimText as Murmur, SpeakingPermit as Floor, SpeechHandle as Voice};

@@ -19,22 +19,24 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
+use greenroom_cluster::{LeaderLocation, Unavailable, fresh};
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::event::Event;
+use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::Room;
+use greenroom_domain::room_rules::declined;
+use greenroom_runtime::pool::Requester;
+use greenroom_runtime::telemetry::metrics::ResumeSource;
+use greenroom_store::{Fault, query};
+use presence::Presence;
+use propose::{PendingProposal, PreparedRequest, QueuedRequest};
 use serde_json::json;
+use timers::{deposed, prepared, sleep_until};
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
-
-use crate::cluster::{LeaderLocation, Unavailable, fresh};
-use crate::domain::command::CommandOutcome;
-use crate::domain::event::Event;
-use crate::domain::id::{ConnectionId, InterviewId, PersonId, QuestionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::Room;
-use crate::domain::room_rules::declined;
-use crate::pool::Requester;
-use crate::store::{Fault, query};
-use crate::telemetry::metrics::ResumeSource;
 
 use super::connections::{Roster, RosterEntry};
 use super::disconnect::{closing, come_back_ms, jitter_ms};
@@ -45,10 +47,6 @@ use super::protocol::{self, ClientFrame, CloseReason, WelcomeFrame};
 use super::registry::Registry;
 use super::task_messages::{JoinRoom, RoomInput};
 use super::view;
-use timers::{deposed, prepared, sleep_until};
-
-use presence::Presence;
-use propose::{PendingProposal, PreparedRequest, QueuedRequest};
 
 /// The channel on which a room receives its committed events.
 pub(super) type CommitReceiver = mpsc::Receiver<Arc<Vec<Event>>>;

@@ -1,14 +1,14 @@
 //! The inputs of a room's loop.
 
+use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId, SessionId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::Room;
 use tokio::sync::oneshot;
 
-use crate::auth::socket_ticket::TicketHolder;
-use crate::domain::id::{ConnectionId, InterviewId, PersonId, QuestionId, SessionId};
-use crate::domain::refusal::Refusal;
-use crate::domain::room::Room;
-use crate::room::frame_rate_limit::PersonFrameRate;
-use crate::room::protocol::ClientFrame;
-use crate::room::send_queue::SendQueue;
+use crate::frame_rate_limit::PersonFrameRate;
+use crate::protocol::ClientFrame;
+use crate::send_queue::SendQueue;
 
 /// An input to a room's loop.
 pub(super) enum RoomInput {

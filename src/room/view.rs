@@ -2,16 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole, QuestionState};
+use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
+use greenroom_domain::room::Room;
+use greenroom_domain::time::Time;
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::id::{AnswerId, InterviewId, PersonId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewState, MemberRole, QuestionState};
-use crate::domain::permission::{AccessRequest, Actor, RoomPermission, may};
-use crate::domain::room::Room;
-use crate::domain::time::Time;
-use crate::store::Fault;
-use crate::store::query::{self, Connection};
 
 /// An interview.
 #[derive(Clone, Debug, Serialize, ToSchema)]
@@ -180,7 +179,3 @@ pub fn interview(
             .collect(),
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::MemberNames as Names;

@@ -1,11 +1,10 @@
 //! The audit log: who did what, as a hash chain that reveals any changed or deleted entry.
 
+use greenroom_domain::command::Envelope;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
-
-use crate::domain::command::Envelope;
-use crate::domain::time::Time;
 
 use super::Fault;
 use super::schema::hexadecimal;
@@ -28,7 +27,7 @@ pub struct AuditChain {
 }
 
 /// The action of an entry whose content is hidden from the admin who asks.
-pub(crate) const WITHHELD: &str = "withheld";
+pub const WITHHELD: &str = "withheld";
 
 /// One audit entry, as shown and exported.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -171,7 +170,3 @@ fn link(before: &str, row: HashedFields<'_>) -> Result<String, Fault> {
     hash.update(serde_json::to_vec(&row)?);
     Ok(hexadecimal(&hash.finalize()))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{AuditChain as Chain, AuditEntry as Entry};

@@ -35,10 +35,6 @@ impl SqliteBaseline {
     }
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::SqliteBaseline as PlainRows;
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -191,14 +191,11 @@ pub(super) fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     PathBuf::from(name)
 }
 
-// Released path.
-#[doc(hidden)]
-pub use super::state::open_or_recover as open;
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::state::StateDb;
+    use crate::state::StateDb;
+    use crate::state::open_or_recover;
 
     #[test]
     fn what_is_no_sound_database_is_set_aside() {
@@ -213,15 +210,15 @@ mod tests {
         let garbage = b"no database at all".repeat(1_000);
         for damaged in [&garbled[..], &garbage, &whole[..5_000], &whole[..whole.len() - 4_096]] {
             fs::write(&path, damaged).unwrap();
-            let (state, aside) = open(&path).unwrap();
+            let (state, aside) = open_or_recover(&path).unwrap();
             assert_eq!(fs::read(aside.unwrap()).unwrap(), damaged);
             assert_eq!(state.applied().unwrap(), (None, None));
             drop(state);
-            assert!(open(&path).unwrap().1.is_none(), "the new one is sound");
+            assert!(open_or_recover(&path).unwrap().1.is_none(), "the new one is sound");
         }
         // An empty file is an empty database.
         fs::write(&path, b"").unwrap();
-        let (state, aside) = open(&path).unwrap();
+        let (state, aside) = open_or_recover(&path).unwrap();
         assert!(aside.is_none());
         assert_eq!(state.applied().unwrap(), (None, None));
     }
@@ -232,11 +229,11 @@ mod tests {
         let path = dir.path().join("state.db");
         drop(StateDb::open(&path).unwrap());
         note_rest(&path).unwrap();
-        assert!(open(&path).unwrap().1.is_none());
+        assert!(open_or_recover(&path).unwrap().1.is_none());
         assert!(!beside(&path, "rested").exists());
         note_rest(&path).unwrap();
         note_suspicion(&path);
-        assert!(open(&path).unwrap().1.is_some());
-        assert!(open(&path).unwrap().1.is_none());
+        assert!(open_or_recover(&path).unwrap().1.is_some());
+        assert!(open_or_recover(&path).unwrap().1.is_none());
     }
 }

@@ -273,10 +273,6 @@ pub fn restrict(path: &Path, mode: u32) -> std::io::Result<()> {
     std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode))
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::DataDir as Directory;
-
 #[cfg(test)]
 mod tests {
     use super::*;

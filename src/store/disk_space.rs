@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 use super::Fault;
 
@@ -118,10 +118,6 @@ pub fn read_from_disk(file: &File) {
     // Advisory only: if the file system ignores it, reads come from the cache.
     let _ = rustix::fs::fadvise(file, 0, None, rustix::fs::Advice::DontNeed);
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{DiskMonitor as Room, FreeSpace as Space};
 
 #[cfg(test)]
 mod tests {

@@ -12,7 +12,6 @@ mod checkpointer;
 mod commit_counter;
 mod database;
 mod rows;
-#[cfg(test)]
 mod test_driver;
 mod wal_check;
 mod writer;
@@ -30,7 +29,7 @@ use rusqlite::Connection;
 use self::checkpointer::Checkpointer;
 use self::database::prepare_lowering;
 use self::database::{IndexRange, JournalDb};
-pub(crate) use self::writer::Committer;
+pub use self::writer::Committer;
 use super::Fault;
 
 /// Called when a write is durable or has failed.
@@ -324,10 +323,6 @@ fn guard<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 pub fn lower(path: &Path, level: u32) -> Result<(), Fault> {
     super::schema::lower_journal_file(path, level, prepare_lowering)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{CommitTiming as Written, WriteCallback as Done};
 
 #[cfg(test)]
 mod tests;

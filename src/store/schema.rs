@@ -10,11 +10,11 @@
 #[cfg(test)]
 mod tests;
 
+use greenroom_domain::schema_version::RUBRICS;
 use rusqlite::{Connection, TransactionBehavior, params};
 use sha2::{Digest, Sha256};
 
 use super::Fault;
-use crate::domain::schema_version::RUBRICS;
 
 /// One schema migration.
 #[derive(Debug)]
@@ -369,11 +369,3 @@ fn checksum(text: &str) -> String {
 pub(super) fn hexadecimal(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }
-
-// Released path.
-#[doc(hidden)]
-pub use super::journal::lower as lower_journal;
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{DowngradeLoss as Loss, UpgradeStep as Step};

@@ -14,12 +14,11 @@ use std::sync::PoisonError;
 
 use sha2::{Digest, Sha256};
 
+pub use super::chunked_write::remove;
 use super::data_dir::restrict;
 use super::schema::hexadecimal;
 use super::state::{StateDb, markers, open_reader};
 use super::{Fault, chunked_write};
-
-pub use super::chunked_write::remove;
 
 /// A snapshot on disk.
 #[derive(Clone, Debug)]
@@ -176,10 +175,12 @@ fn checksum(path: &Path) -> Result<String, Fault> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::store::state::{StateEntry, StatePayload};
     use std::fs;
+
     use tempfile::TempDir;
+
+    use super::*;
+    use crate::state::{StateEntry, StatePayload};
 
     /// A state at this log position.
     fn at(place: u8) -> (TempDir, StateDb) {
@@ -273,9 +274,6 @@ mod tests {
         let state = StateDb::open(&path).unwrap();
         assert!(build(&state, dir.path()).unwrap_err().is_damage());
         assert_eq!(place(dir.path()), Some(vec![1]));
-        assert!(
-            crate::store::crash_recovery::open(&path).unwrap().1.is_some(),
-            "the next start knows"
-        );
+        assert!(crate::state::open_or_recover(&path).unwrap().1.is_some(), "the next start knows");
     }
 }

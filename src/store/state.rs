@@ -14,18 +14,16 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
+pub(crate) use account_cache::AccountCache;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::limit::pools;
+use greenroom_domain::time::Time;
+pub use install::open_or_recover;
 use rusqlite::{Connection, OpenFlags, OptionalExtension, params};
 
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::limit::pools;
-use crate::domain::time::Time;
-
+pub use super::apply::Applied;
 use super::apply::{RollbackMode, RoomCache};
 use super::{Fault, apply, crash_recovery, query, schema};
-pub(crate) use account_cache::AccountCache;
-
-pub use super::apply::Applied;
-pub use install::open_or_recover;
 
 /// A log entry, as the state sees it.
 pub struct StateEntry<'a> {
@@ -65,9 +63,9 @@ pub struct StateDb {
     readers: Mutex<Vec<Connection>>,
     returned: Condvar,
     /// Accounts and sessions that requests have read.
-    pub(crate) accounts: AccountCache,
+    pub accounts: AccountCache,
     /// Counts the times that the signing keys may have changed.
-    pub(crate) key_changes: AtomicU64,
+    pub key_changes: AtomicU64,
     /// Held while a snapshot is built, because all builds use the same temporary file.
     pub(super) building: Mutex<()>,
 }
@@ -383,19 +381,14 @@ fn guard<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    RaftMarkers as Markers, StateDb as State, StateEntry as Entry, StatePayload as Payload,
-};
-
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::{Command, NewPerson};
+    use greenroom_domain::id::PersonId;
+    use greenroom_domain::person::Role;
+    use greenroom_domain::text_validation::Email;
+
     use super::*;
-    use crate::domain::command::{Command, NewPerson};
-    use crate::domain::id::PersonId;
-    use crate::domain::person::Role;
-    use crate::domain::text_validation::Email;
 
     #[test]
     fn time_does_not_go_back_when_a_clock_does() {

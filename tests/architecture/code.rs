@@ -48,13 +48,6 @@ impl Code {
         self.test.get(self.line(at) - 1).copied().unwrap_or(false)
     }
 
-    /// Whether a character is in a hidden re-export, which keeps a released path and is no import.
-    pub(crate) fn is_released_path(&self, at: usize) -> bool {
-        let start = self.blanked[..at].iter().rposition(|letter| *letter == ';');
-        let statement: String = self.blanked[start.map_or(0, |end| end + 1)..at].iter().collect();
-        statement.contains("#[doc(hidden)]\npub use ")
-    }
-
     /// The offsets of this text in the code. Whitespace must match exactly.
     pub(crate) fn find(&self, text: &str) -> Vec<usize> {
         let wanted: Vec<char> = text.chars().collect();
@@ -63,7 +56,7 @@ impl Code {
         hits.map(|(at, _)| at).collect()
     }
 
-    /// The file's module path without the crate: `src/a/b.rs` is `a`, `b`.
+    /// The file's crate and module path: `src/a/b.rs` is `a`, `b`.
     pub(crate) fn module(&self) -> Vec<String> {
         let inside = self.path.strip_prefix("src/").unwrap_or("");
         let names = inside.strip_suffix(".rs").unwrap_or(inside).split('/');

@@ -26,10 +26,7 @@ pub(crate) fn check(all: &[Code]) -> Vec<Violation> {
         if from.is_empty() {
             continue;
         }
-        for name in names(code)
-            .iter()
-            .filter(|name| !code.is_test(name.at) && !code.is_released_path(name.at))
-        {
+        for name in names(code).iter().filter(|name| !code.is_test(name.at)) {
             let Some(to) = target(name) else { continue };
             // Find the deepest common folder, and the two sibling modules in it.
             let shared = from.iter().zip(&to).take_while(|(a, b)| a == b).count();
@@ -46,12 +43,12 @@ pub(crate) fn check(all: &[Code]) -> Vec<Violation> {
     folders.iter().flat_map(|(folder, graph)| cycles(folder, graph)).collect()
 }
 
-/// Resolves a path from the crate root, if it points into this crate.
+/// Resolves a path to its crate and modules, if it points into the same crate.
 fn target(name: &Name) -> Option<Vec<String>> {
     let mut at = name.module.clone();
     let mut parts = name.parts.iter().map(String::as_str).peekable();
     match parts.next()? {
-        "crate" => at.clear(),
+        "crate" => at.truncate(1),
         "super" => drop(at.pop()),
         "self" => {}
         _ => return None,
@@ -117,8 +114,8 @@ mod tests {
     #[test]
     fn a_cycle_is_seen_however_it_is_written_and_told_once() {
         for files in [
-            [("src/http/a.rs", "use super::b::X;"), ("src/http/b.rs", "use crate::http::a;")],
-            [("src/http/a/x.rs", "use crate::http::b;"), ("src/http/b.rs", "use super::a::X;")],
+            [("src/http/a.rs", "use super::b::X;"), ("src/http/b.rs", "use crate::a;")],
+            [("src/http/a/x.rs", "use crate::b;"), ("src/http/b.rs", "use super::a::X;")],
             [("src/api/q/a.rs", "use super::b;"), ("src/api/q/b.rs", "fn f() { super::a::g() }")],
         ] {
             let found = found(&files);

@@ -2,7 +2,6 @@
 //! first two also use only integer arithmetic.
 
 use super::code::Code;
-use super::crates::lies_in;
 use super::names::{Name, names};
 use super::tree::Violation;
 
@@ -22,8 +21,7 @@ const MAKERS: [&str; 7] = [
 ];
 
 /// Folders that contain only pure functions.
-const PURE: [&str; 5] =
-    ["src/domain", "src/stats", "src/store/audit", "src/insight", "src/store/apply"];
+const PURE: [&str; 4] = ["src/domain", "src/store/audit", "src/insight", "src/store/apply"];
 
 /// Folders without floating point. The exceptions are the JSON number serialiser and weight
 /// training, whose results are rounded and stored, so scoring never uses floats.
@@ -32,12 +30,13 @@ const DECIMALS: [&str; 2] =
     ["src/domain/fixed_point.rs", "src/insight/scoring/model/training/ridge_regression.rs"];
 
 /// Also exempt: statistics across interviews, which are computed on request and never stored.
-const SHOWN: &str = "src/stats";
+const SHOWN: &str = "src/insight/stats";
 
 /// Finds impure calls and floats in the restricted folders.
 pub(crate) fn check(code: &Code) -> Vec<Violation> {
     let mut found = Vec::new();
-    if PURE.iter().any(|folder| lies_in(&code.path, folder)) {
+    let is_build_script = code.path.ends_with("/build.rs");
+    if !is_build_script && PURE.iter().any(|folder| is_under(&code.path, folder)) {
         for name in names(code) {
             // Tests may read golden files and measure time.
             if let Some(what) = outside(&name).filter(|_| !code.is_test(name.at)) {
@@ -49,11 +48,17 @@ pub(crate) fn check(code: &Code) -> Vec<Violation> {
             }
         }
     }
-    let whole = WHOLE.iter().any(|folder| lies_in(&code.path, folder));
-    if whole && !lies_in(&code.path, SHOWN) && !DECIMALS.contains(&code.path.as_str()) {
+    let whole = WHOLE.iter().any(|folder| is_under(&code.path, folder));
+    if whole && !is_under(&code.path, SHOWN) && !DECIMALS.contains(&code.path.as_str()) {
         found.extend(floats(code));
     }
     found
+}
+
+/// Whether `path` is `home` itself, `home.rs`, or inside the folder `home`.
+fn is_under(path: &str, home: &str) -> bool {
+    let rest = path.strip_prefix(home);
+    rest.is_some_and(|rest| rest.is_empty() || rest == ".rs" || rest.starts_with('/'))
 }
 
 fn outside(name: &Name) -> Option<&'static str> {

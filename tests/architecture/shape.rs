@@ -117,7 +117,7 @@ pub(crate) fn check_leftovers(code: &Code) -> Vec<Violation> {
             let before = at.checked_sub(1).map_or(' ', |before| code.blanked[before]);
             // These files use `#[path]` to include their modules or to share test code.
             let shares = [
-                "src/speech/install/tests.rs",
+                "src/inference/models/speech/tests.rs",
                 "tests/architecture.rs",
                 "tests/bench/calls.rs",
                 "tests/bench/failover.rs",

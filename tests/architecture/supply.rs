@@ -55,6 +55,8 @@ struct Licences {
 struct Bans {
     multiple_versions: String,
     wildcards: String,
+    #[serde(rename = "allow-wildcard-paths")]
+    _allow_wildcard_paths: bool,
     deny: Vec<Ban>,
 }
 
@@ -159,7 +161,10 @@ pub(crate) fn check_lock(rules: &Rules, lock: &str) -> Vec<Violation> {
     let text = |package: &toml::Value, key: &str| {
         package.get(key).and_then(toml::Value::as_str).unwrap_or_default().to_owned()
     };
-    let strange = packages.iter().filter(|package| text(package, "name") != "greenroom");
+    let is_member = |package: &toml::Value| {
+        text(package, "name").starts_with("greenroom") && package.get("source").is_none()
+    };
+    let strange = packages.iter().filter(|package| !is_member(package));
     let strange = strange.filter(|package| {
         let source = text(package, "source");
         let index = source.strip_prefix("registry+").unwrap_or_default();
@@ -178,16 +183,16 @@ pub(crate) fn check_lock(rules: &Rules, lock: &str) -> Vec<Violation> {
 /// Finds dependencies with a wildcard version or none.
 pub(crate) fn check_wildcards(manifest: &str) -> Vec<Violation> {
     let table: toml::Table = manifest.parse().expect("Cargo.toml is TOML");
-    let kinds = ["dependencies", "dev-dependencies", "build-dependencies"];
-    let all = kinds.iter().filter_map(|kind| table.get(*kind)?.as_table()).flatten();
-    all.filter(|(_, wanted)| {
-        let version = wanted.get("version").unwrap_or(wanted);
-        version.as_str().is_none_or(|version| version.contains('*'))
-    })
-    .map(|(name, _)| {
-        Violation::new("Cargo.toml", 0, format!("`{name}` has no version requirement"))
-    })
-    .collect()
+    let all = table["workspace"]["dependencies"].as_table().into_iter().flatten();
+    all.filter(|(_, wanted)| wanted.get("path").is_none())
+        .filter(|(_, wanted)| {
+            let version = wanted.get("version").unwrap_or(wanted);
+            version.as_str().is_none_or(|version| version.contains('*'))
+        })
+        .map(|(name, _)| {
+            Violation::new("Cargo.toml", 0, format!("`{name}` has no version requirement"))
+        })
+        .collect()
 }
 
 /// The licences in an expression.
@@ -314,8 +319,8 @@ mod tests {
             assert_eq!(check_lock(&rules, &lock(source, sum)).len(), 1, "{source}");
         }
         for (manifest, wanted) in [
-            ("[dependencies]\na = \"1\"\nb = { version = \"2\" }", 0),
-            ("[dependencies]\na = \"*\"", 1),
+            ("[workspace.dependencies]\na = \"1\"\nb = { version = \"2\" }", 0),
+            ("[workspace.dependencies]\na = \"*\"", 1),
             ("[build-dependencies]\na = { path = \"../a\" }", 1),
         ] {
             assert_eq!(check_wildcards(manifest).len(), wanted, "{manifest}");

@@ -26,15 +26,14 @@ mod socket;
 use std::fs;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
-use str0m::net::Protocol;
-use tokio::runtime::Handle;
-
 use client::{CAMERAS, Client, Offer, State};
 use interview::{Interview, address};
 use node::Node;
 use org::Org;
+use serde_json::json;
 use socket::Socket;
+use str0m::net::Protocol;
+use tokio::runtime::Handle;
 
 /// 500 kbit/s in packets of 1,000 bytes.
 const VIDEO_PACKETS_PER_SECOND: usize = 63;

@@ -24,13 +24,12 @@ mod org;
 
 use std::time::{Duration, Instant};
 
-use axum::http::Method;
-use serde_json::json;
-
 use api::Api;
+use axum::http::Method;
 use deadline::until;
 use node::{Node, run};
 use org::Org;
+use serde_json::json;
 
 /// How often the leader is killed.
 const KILLS: usize = 20;

@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 use std::hint::black_box;
 use std::time::Instant;
 
-use greenroom::insight::{AnswerInput, Engine};
+use greenroom_insight::{AnswerInput, Engine};
 
 /// Sentences that differ in their figures, so that none is a repetition.
 fn text(words: usize, seed: usize) -> String {

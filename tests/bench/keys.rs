@@ -27,11 +27,10 @@ use http_body_util::{BodyExt, Full};
 use hyper::Request;
 use hyper::client::conn::http1::{SendRequest, handshake};
 use hyper_util::rt::TokioIo;
-use serde_json::json;
-use tokio::net::TcpStream;
-
 use node::Node;
 use org::Org;
+use serde_json::json;
+use tokio::net::TcpStream;
 
 /// Rounds in which everything is measured once; the median of the ratios is printed.
 const ROUNDS: usize = 9;

@@ -33,11 +33,10 @@ mod seed;
 
 use std::time::{Duration, Instant};
 
-use hyper::Method;
-use serde_json::json;
-
 use api::{Api, items, text};
+use hyper::Method;
 use org::Org;
+use serde_json::json;
 
 /// Interviews of the small and the large organisation.
 const SIZES: [usize; 2] = [600, 4_200];

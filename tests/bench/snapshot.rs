@@ -13,14 +13,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::channel;
 use std::time::{Duration, Instant};
 
-use greenroom::domain::command::{Command, Envelope, NewPerson};
-use greenroom::domain::id::PersonId;
-use greenroom::domain::person::{CandidateContext, Role};
-use greenroom::domain::text_validation::Email;
-use greenroom::domain::time::Time;
-use greenroom::store::journal::Journal;
-use greenroom::store::state::{StateDb, StateEntry, StatePayload};
-use greenroom::store::{crash_recovery, snapshot};
+use greenroom_domain::command::{Command, Envelope, NewPerson};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::{CandidateContext, Role};
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_store::journal::Journal;
+use greenroom_store::snapshot;
+use greenroom_store::state::{StateDb, StateEntry, StatePayload};
 use uuid::Uuid;
 
 /// Runs of each figure; the median is printed.
@@ -79,7 +79,7 @@ fn main() {
     println!("installing it takes         {:.1} s", installed.as_secs_f64());
     println!("longest read meanwhile      {:.1} ms", ms(longest));
     drop(state);
-    let opened = timed(|| drop(crash_recovery::open(&path).unwrap()));
+    let opened = timed(|| drop(greenroom_store::state::open_or_recover(&path).unwrap()));
     println!("opening with quick_check    {:.2} s", opened.as_secs_f64());
     let opened = timed(|| drop(StateDb::open(&path).unwrap()));
     println!("opening without             {:.2} s", opened.as_secs_f64());
@@ -173,7 +173,7 @@ fn longest_read(state: &StateDb, goes_on: &AtomicBool) -> Duration {
     let mut longest = Duration::ZERO;
     while goes_on.load(Ordering::Relaxed) {
         let read = timed(|| {
-            state.read(greenroom::store::query::cluster::newest_time).unwrap();
+            state.read(greenroom_store::query::cluster::newest_time).unwrap();
         });
         longest = longest.max(read);
     }

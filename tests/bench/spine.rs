@@ -30,10 +30,9 @@ use std::fs::File;
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-use serde_json::json;
-
 use node::Node;
 use org::Org;
+use serde_json::json;
 use socket::Socket;
 
 /// Runs of each figure; the median is printed.

@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::process::{Command, Output};
 
-use greenroom::insight::{Engine, score_line};
+use greenroom_insight::{Engine, score_line};
 use serde_json::{Value, json};
 
 use crate::api::{items, text};

@@ -5,15 +5,15 @@ use std::path::Path;
 
 use bytes::Bytes;
 use futures_util::FutureExt;
-use greenroom::api::practice::cv;
-use greenroom::auth::external_token::{ExpectedClaims, IssuerKeys, peek};
-use greenroom::config::settings::Settings;
-use greenroom::documents::{self, DocumentKind};
-use greenroom::domain::time::Time;
-use greenroom::insight::calibration::Calibration;
-use greenroom::kits::file::{self, KitFormat};
-use greenroom::media::answer_for_fuzzing;
-use greenroom::speech::audio;
+use greenroom_api::practice::cv;
+use greenroom_auth::external_token::{ExpectedClaims, IssuerKeys, peek};
+use greenroom_config::settings::Settings;
+use greenroom_domain::time::Time;
+use greenroom_formats::documents::{self, DocumentKind};
+use greenroom_formats::kits::file::{self, KitFormat};
+use greenroom_inference::speech::audio;
+use greenroom_insight::calibration::Calibration;
+use greenroom_media::negotiation::answer_for_fuzzing;
 use serde_json::Value;
 
 use crate::durability::Chance;

@@ -6,9 +6,9 @@ use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use greenroom::store::journal::{Journal, PURGED};
-use greenroom::store::snapshot;
-use greenroom::store::state::StateDb;
+use greenroom_store::journal::{Journal, PURGED};
+use greenroom_store::snapshot;
+use greenroom_store::state::StateDb;
 use serde_json::{Value, json};
 
 use crate::api::{Api, Reply};

@@ -32,7 +32,7 @@ fn state(node: &Node) -> rusqlite::Connection {
 }
 
 fn ms(time: &Value) -> i64 {
-    greenroom::domain::time::Time::parse(&text(time)).unwrap().0
+    greenroom_domain::time::Time::parse(&text(time)).unwrap().0
 }
 
 #[tokio::test]

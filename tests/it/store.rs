@@ -5,15 +5,14 @@ mod draws;
 
 use std::path::Path;
 
-use greenroom::domain::command::{CommandOutcome, Envelope};
-use greenroom::store::journal::{Journal, WriteCallback};
-use greenroom::store::state::{StateDb, StateEntry, StatePayload};
-use greenroom::store::{snapshot, state_checksum};
+use draws::{Draw, journal};
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_store::journal::{Journal, WriteCallback};
+use greenroom_store::state::{StateDb, StateEntry, StatePayload};
+use greenroom_store::{snapshot, state_checksum};
 use proptest::prelude::*;
 use rusqlite::Connection;
 use tempfile::TempDir;
-
-use draws::{Draw, journal};
 
 /// Applies a journal in batches of the given sizes.
 fn apply(

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Instant;
 
-use greenroom::domain::schema_version::RUBRICS;
-use greenroom::store::schema::NEWEST;
+use greenroom_domain::schema_version::RUBRICS;
+use greenroom_store::schema::NEWEST;
 use rusqlite::Connection;
 use serde_json::{Value, json};
 

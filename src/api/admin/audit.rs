@@ -2,17 +2,16 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Page;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::{self, audit};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::Page;
-use crate::http::state::SharedApp;
-use crate::store::query::{self, audit};
 
 /// Pagination and filter of the audit log.
 #[derive(Debug, Default, Deserialize)]

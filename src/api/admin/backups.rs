@@ -7,26 +7,22 @@ use axum::Json;
 use axum::extract::{Query, State};
 use axum::http::{Extensions, header};
 use axum::response::{IntoResponse, Response};
+use greenroom_cluster::LeaderLocation;
+use greenroom_domain::command::AuditedAction;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use greenroom_http::audit::witness;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::stream_of;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::backup::directory::BackupFile;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::cluster::LeaderLocation;
-use crate::domain::command::AuditedAction;
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::jobs::backup::MakeBackupError;
-use crate::store::Fault;
-use crate::store::backup::directory::BackupFile;
-
-use crate::http::audit::witness;
-use crate::http::auth::caller::Caller;
-use crate::http::download::stream_of;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
 
 /// A page of the backups that this node keeps.
 #[derive(Serialize, ToSchema)]
@@ -122,17 +118,5 @@ fn view(kept: &BackupFile) -> BackupResponse {
         created_at: kept.created_at,
         bytes: kept.bytes,
         verified: kept.verified,
-    }
-}
-
-impl From<MakeBackupError> for ApiError {
-    fn from(why: MakeBackupError) -> ApiError {
-        match why {
-            MakeBackupError::Busy | MakeBackupError::Scrubbing | MakeBackupError::NoRoom { .. } => {
-                Refusal::conflict(why.to_string()).into()
-            }
-            MakeBackupError::Unverified { .. } => ApiError::Fault(Fault::plain(why.to_string())),
-            MakeBackupError::Fault(fault) => ApiError::Fault(fault),
-        }
     }
 }

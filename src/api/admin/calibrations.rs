@@ -1,35 +1,34 @@
 //! Handlers that upload, list, activate and compare calibrations. A calibration is immutable.
 
-use axum::Json;
-use axum::extract::{Path, Query, State};
 use std::collections::BTreeMap;
 
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use greenroom_domain::command::Command;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::calibration::CalibrationFile;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::calibration::{Mode, UNWEIGHTED, built_in, weights_as_written};
+use greenroom_insight::calibration_drift::{Drift, DriftComparison, DriftSample};
+use greenroom_insight::golden_set;
+use greenroom_insight::golden_set::GoldenResult;
+use greenroom_insight::{AnswerInput, Calibration, Engine, StopSignal};
+use greenroom_room::calibrations::{CalibrationChange, effective_mode};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::interview::ScoredAnswer;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
-
-use crate::documents::uploads::{self, calibration::CalibrationFile};
-use crate::domain::command::Command;
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::insight::calibration::{Mode, UNWEIGHTED, built_in, weights_as_written};
-use crate::insight::calibration_drift::{Drift, DriftComparison, DriftSample};
-use crate::insight::golden_set;
-use crate::insight::golden_set::GoldenResult;
-use crate::insight::{AnswerInput, Calibration, Engine, StopSignal};
-use crate::room::calibrations::{CalibrationChange, effective_mode};
-use crate::store::query::interview::ScoredAnswer;
-use crate::store::{Fault, query};
-
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
 
 /// A new calibration.
 #[derive(Deserialize, ToSchema)]

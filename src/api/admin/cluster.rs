@@ -1,29 +1,28 @@
 //! Cluster administration handlers: status, join tokens, joining, leadership transfer and removal.
 
+use std::time::Duration;
+
 use axum::Json;
 use axum::extract::{Path, State};
-use serde::{Deserialize, Serialize};
-use serde_json::{Value, json};
-use std::time::Duration;
-use utoipa::ToSchema;
-
-use crate::auth::cluster_join::{JoinSide, is_proven, prove};
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::cluster::{
+use greenroom_auth::cluster_join::{JoinSide, is_proven, prove};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_cluster::{
     ClusterOverview, NodeRole as Role, NodeView, Unavailable, certificate_authority, fresh,
 };
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
-
-use crate::http::auth::caller::setup_needed;
-use crate::http::connection::info::{host_of, is_loopback};
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::{Created, NoContent};
-use crate::http::state::SharedApp;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::setup_needed;
+use greenroom_http::connection::info::{host_of, is_loopback};
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::router::reply::{Created, NoContent};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use utoipa::ToSchema;
 
 /// A new node's request to join the cluster.
 #[derive(Deserialize, ToSchema)]
@@ -303,5 +302,5 @@ fn is_voter(node: &NodeView) -> bool {
 }
 
 fn unexpected(outcome: &CommandOutcome) -> ApiError {
-    crate::store::Fault::plain(format!("an unexpected outcome: {outcome:?}")).into()
+    greenroom_store::Fault::plain(format!("an unexpected outcome: {outcome:?}")).into()
 }

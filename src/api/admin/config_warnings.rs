@@ -2,13 +2,12 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::config_warnings::ProxyNotice;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::state::SharedApp;
-use crate::http::state::config_warnings::ProxyNotice;
 
 use super::calibrations;
 
@@ -28,7 +27,7 @@ pub(crate) async fn show(
 ) -> Result<Json<Page<NoticeResponse>>, ApiError> {
     let mut notices = app.notices.all(app.public_url.as_deref());
     notices.extend(super::sign_in_notices::all(&app).await?);
-    notices.extend(crate::api::services::notices(&app).await?);
+    notices.extend(crate::services::notices(&app).await?);
     if calibrations::replaced(&app).await?.is_some() {
         notices.push(ProxyNotice {
             code: "calibration.replaced",

@@ -1,21 +1,20 @@
 //! Endpoints for `greenroom doctor`: the node's status, and how a request reached it.
 
+use std::net::IpAddr;
+
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::Extensions;
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_cluster::{LeaderLocation, fresh};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::connection::client_ip;
+use greenroom_http::connection::info::ConnectionInfo;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
 use serde::Serialize;
-use std::net::IpAddr;
 use utoipa::ToSchema;
-
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::cluster::{LeaderLocation, fresh};
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-
-use crate::http::connection::client_ip;
-use crate::http::connection::info::ConnectionInfo;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
 
 /// This node's health, for `greenroom doctor`.
 #[derive(Serialize, ToSchema)]

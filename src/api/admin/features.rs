@@ -2,12 +2,11 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_inference::scheduler::TranscriberState;
+use greenroom_services::app::SharedApp;
+use greenroom_services::content::local_model;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::api::content::local_model;
-use crate::http::state::SharedApp;
-use crate::speech::scheduler::TranscriberState;
 
 /// Which optional features are on.
 #[derive(Serialize, ToSchema)]

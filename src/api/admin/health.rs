@@ -1,25 +1,24 @@
 //! Endpoints for machines: liveness, readiness, metrics and the JWKS.
 
+use std::collections::BTreeMap;
+
 use axum::Json;
 use axum::extract::{ConnectInfo, Request, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use greenroom_cluster::LeaderLocation;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::auth::credentials::bearer;
+use greenroom_http::connection::info::ConnectionInfo;
+use greenroom_http::connection::request_info::{RemoteAddr, ThroughOperatorSocket};
+use greenroom_http::error::ApiError;
+use greenroom_runtime::telemetry::metrics::MEDIA_TYPE;
+use greenroom_services::app::SharedApp;
+use greenroom_services::transcription;
+use greenroom_store::{Fault, disk_space};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use utoipa::ToSchema;
-
-use crate::cluster::LeaderLocation;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::store::{Fault, disk_space};
-use crate::telemetry::metrics::MEDIA_TYPE;
-
-use crate::api::speech;
-use crate::http::auth::caller::Caller;
-use crate::http::auth::credentials::bearer;
-use crate::http::connection::info::ConnectionInfo;
-use crate::http::connection::request_info::{RemoteAddr, ThroughOperatorSocket};
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
 
 /// The public keys that verify access tokens (RFC 7517).
 #[derive(Deserialize, Serialize, ToSchema)]
@@ -69,7 +68,7 @@ pub(crate) async fn metrics(
     let local = straight && peer.is_some_and(|ConnectInfo(peer)| peer.is_loopback())
         || request.extensions().get::<ThroughOperatorSocket>().is_some();
     let admin = matches!(&caller, Caller::Person(person, _)
-        if person.role == crate::domain::person::Role::Admin);
+        if person.role == greenroom_domain::person::Role::Admin);
     if !local && !admin && !has_token(&app, &request) {
         let detail = "metrics need a direct request from this machine (not through a proxy), an \
              admin, or the token in metrics.token_file";
@@ -93,7 +92,7 @@ fn look(app: &SharedApp) {
         seen.disk_free.set(free as i64);
         seen.disk_size.set(size as i64);
     }
-    speech::count(app);
+    transcription::update_metrics(app);
 }
 
 pub(crate) async fn jwks(State(app): State<SharedApp>) -> Result<Json<JwksResponse>, ApiError> {
@@ -106,7 +105,7 @@ fn has_token(app: &SharedApp, request: &Request) -> bool {
     let Some(expected) = &app.metrics_token else { return false };
     // Compare hashes, so that timing reveals nothing about the token.
     bearer(request.headers()).is_some_and(|sent| {
-        crate::auth::cluster_secrets::hash_token(sent)
-            == crate::auth::cluster_secrets::hash_token(expected)
+        greenroom_auth::cluster_secrets::hash_token(sent)
+            == greenroom_auth::cluster_secrets::hash_token(expected)
     })
 }

@@ -10,33 +10,30 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use serde::Deserialize;
-use serde_json::Value;
-use utoipa::ToSchema;
-use uuid::Uuid;
-
-use crate::domain::command::Command;
-use crate::domain::id::PersonId;
-use crate::domain::legacy_import::{Import, ImportItem, ImportedPerson, NO_ADDRESS};
-use crate::domain::limit::import as limit;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::{self, OPERATIONS};
-use crate::domain::time::Time;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging, page};
-use crate::http::router::reply::{NoContent, Reply};
-use crate::http::state::{App, SharedApp};
-use crate::insight::StopSignal;
-use crate::store::query::legacy_import::{LegacyMatch, UnownedRecord as UnownedRow};
-use crate::store::{Fault, query};
-
+use greenroom_domain::command::Command;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::legacy_import::{Import, ImportItem, ImportedPerson, NO_ADDRESS};
+use greenroom_domain::limit::import as limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::{self, OPERATIONS};
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::StopSignal;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query::legacy_import::{LegacyMatch, UnownedRecord as UnownedRow};
+use greenroom_store::{Fault, query};
+use records::{ImportBatch, LegacyIssuer, LegacyParser};
 use responses::{
     AssignOwnerResponse, IgnoredEmail, ImportOutcome, ImportResponse, ImportRowResult,
     UnownedRecord, UnownedRecordListResponse,
 };
-
-use records::{ImportBatch, LegacyIssuer, LegacyParser};
+use serde::Deserialize;
+use serde_json::Value;
+use utoipa::ToSchema;
+use uuid::Uuid;
 
 /// Records exported from the previous system.
 #[derive(Default, Deserialize, ToSchema)]

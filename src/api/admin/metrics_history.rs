@@ -2,16 +2,14 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::limit::admin::MINUTE_MS;
+use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::limit::admin::MINUTE_MS;
-use crate::domain::metrics_sample::MinuteMetrics;
-use crate::domain::time::Time;
-use crate::store::query;
-
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
 
 /// The leader's metrics over the last 24 hours.
 #[derive(Serialize, ToSchema)]

@@ -3,25 +3,24 @@
 
 mod warnings;
 
+use std::path::PathBuf;
+
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::limit::admin as limit;
+use greenroom_domain::time::Time;
+use greenroom_http::connection::info::{host_of, is_loopback};
+use greenroom_http::error::ApiError;
+use greenroom_runtime::telemetry::metrics::{Metrics, RouteStats};
+use greenroom_runtime::telemetry::process;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, disk_space, query};
 use serde::Serialize;
-use std::path::PathBuf;
 use utoipa::ToSchema;
-
-use crate::domain::limit::admin as limit;
-use crate::domain::time::Time;
-use crate::store::{Fault, disk_space, query};
-use crate::telemetry::metrics::{Metrics, RouteStats};
-use crate::telemetry::process;
-
-use crate::http::connection::info::{host_of, is_loopback};
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
+use warnings::{AdminWarning, DiskFacts, OverviewFacts, warnings};
 
 use super::cluster::ClusterStatus;
 use super::{calibrations, cluster};
-use warnings::{AdminWarning, DiskFacts, OverviewFacts, warnings};
 
 /// The system status. Everything except `cluster` describes the node that responds.
 #[derive(Serialize, ToSchema)]
@@ -156,7 +155,7 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         notices: [
             proxy_notices,
             super::sign_in_notices::all(app).await?,
-            crate::api::services::notices(app).await?,
+            crate::services::notices(app).await?,
         ]
         .concat(),
     })

@@ -2,19 +2,17 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_auth::rate_limiter::PolicyOrigin;
+use greenroom_domain::command::Command;
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::rate_policy::{self, RateClass, RateRule, RateTier};
+use greenroom_http::error::ApiError;
+use greenroom_http::middleware::rate_limit::refresh;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::{App, SharedApp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::auth::rate_limiter::PolicyOrigin;
-use crate::domain::command::Command;
-use crate::domain::limit::http as limit;
-use crate::domain::rate_policy::{self, RateClass, RateRule, RateTier};
-
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::middleware::rate_limit::refresh;
-use crate::http::router::reply::Reply;
-use crate::http::state::{App, SharedApp};
 
 /// All rate limit policies that override the defaults and the settings.
 #[derive(Deserialize, ToSchema)]

@@ -1,28 +1,28 @@
 //! Handlers for retention rules, legal holds and erasure receipts.
 
-use axum::Json;
-use axum::extract::{Path, Query, State};
 use std::collections::BTreeMap;
 
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::privacy::{HoldSubject, RetentionRule};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::api::interview_context::interview_id;
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::privacy::{HoldSubject, RetentionRule};
-use crate::domain::refusal::Refusal;
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging, page};
-use crate::http::router::reply::{Created, NoContent, Reply};
-use crate::http::state::SharedApp;
-use crate::store::query;
+use crate::interview_context::interview_id;
 
 /// The retention rules. Data of a kind without a rule is kept indefinitely.
 #[derive(Deserialize, ToSchema)]
@@ -116,7 +116,7 @@ pub(crate) async fn replace(
 ) -> Result<Reply<RetentionResponse>, ApiError> {
     let rules = write.body.rules.clone();
     let done = write.run(&app, async || Ok(Command::SetRetention { rules })).await?;
-    crate::jobs::retention::expire(&app.replica).await?;
+    greenroom_services::jobs::retention::expire(&app.replica).await?;
     Ok(done.reply(show(State(app.clone())).await?))
 }
 

@@ -1,13 +1,13 @@
 //! Turns the single sign-on problems that this node has seen into notices for admins.
 
-use crate::auth::external_token::is_placeholder;
-use crate::config::identity_providers::GOOGLE;
-use crate::domain::person::{Person, Role};
-use crate::http::error::ApiError;
-use crate::http::state::App;
-use crate::http::state::config_warnings::ProxyNotice;
-use crate::http::state::sign_in_problems::AccountProblem;
-use crate::store::query;
+use greenroom_auth::external_token::is_placeholder;
+use greenroom_config::identity_providers::GOOGLE;
+use greenroom_domain::person::{Person, Role};
+use greenroom_http::error::ApiError;
+use greenroom_services::app::App;
+use greenroom_services::app::config_warnings::ProxyNotice;
+use greenroom_services::app::sign_in_problems::AccountProblem;
+use greenroom_store::query;
 
 /// The accounts that a notice names. It counts the rest.
 const NAMES_MAX: usize = 10;

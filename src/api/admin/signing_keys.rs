@@ -2,17 +2,15 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::jobs::key_rotation;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::time::Time;
-use crate::jobs::key_rotation;
-use crate::store::{Fault, query};
-
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
 
 /// Options for rotating the signing key.
 #[derive(Deserialize, ToSchema)]

@@ -2,14 +2,12 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::stats::UsageStats;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::store::query;
-use crate::store::query::stats::UsageStats;
-
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
 
 /// Usage counts and the server's version.
 #[derive(Serialize, ToSchema)]

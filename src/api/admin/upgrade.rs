@@ -3,18 +3,16 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_cluster::{UndoPreview, UpgradeStatus};
+use greenroom_domain::command::Command;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::cluster::{UndoPreview, UpgradeStatus};
-use crate::domain::command::Command;
-use crate::domain::refusal::Refusal;
-use crate::store::Fault;
-
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteOutcome, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
 
 /// Options for rolling back a schema upgrade.
 #[derive(Deserialize, ToSchema)]
@@ -258,11 +256,11 @@ fn view(standing: &UpgradeStatus) -> UpgradeStatusResponse {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_cluster::{MemberBuild, NodeBuild};
+    use greenroom_store::schema::DowngradeLoss;
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::{MemberBuild, NodeBuild};
-    use crate::store::schema::DowngradeLoss;
 
     fn standing(builds: &[Option<u32>]) -> UpgradeStatus {
         let build = |level| NodeBuild { version: "1.2.3".to_owned(), level };

@@ -3,29 +3,27 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Extensions;
+use greenroom_auth::cluster_secrets::hash_token;
+use greenroom_auth::password::check_strength;
+use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
+use greenroom_auth::totp;
+use greenroom_domain::command::{Command, SecondFactor};
+use greenroom_domain::id::SessionId;
+use greenroom_domain::limit;
+use greenroom_domain::person::{Person, Session};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::connection::client_ip;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::middleware::rate_limit;
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::auth::cluster_secrets::hash_token;
-use crate::auth::password::check_strength;
-use crate::auth::rate_limiter::{AuthAttempt, ClientNetwork};
-use crate::auth::totp;
-use crate::domain::command::{Command, SecondFactor};
-use crate::domain::id::SessionId;
-use crate::domain::limit;
-use crate::domain::person::{Person, Session};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
-use crate::store::{Fault, query};
-
-use crate::http::auth::caller::Caller;
-use crate::http::connection::client_ip;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::middleware::rate_limit;
-use crate::http::router::reply::{Created, NoContent, Reply};
-use crate::http::state::SharedApp;
 
 /// A new password.
 #[derive(Deserialize, ToSchema)]

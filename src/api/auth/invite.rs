@@ -5,27 +5,27 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_auth::cluster_secrets::{LinkClaims, TokenPurpose};
+use greenroom_auth::password::check_strength;
+use greenroom_domain::command::{ApplicationCommand, Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::person::{BY_INTERVIEW, Person};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::APPLICATIONS;
+use greenroom_domain::text_validation;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::guest_session;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_services::guest_links::LinkAudience;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::{LinkClaims, TokenPurpose};
-use crate::auth::password::check_strength;
-use crate::domain::command::{ApplicationCommand, Command, CommandOutcome};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::person::{BY_INTERVIEW, Person};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::schema_version::APPLICATIONS;
-use crate::domain::text_validation;
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::store::query;
-
-use crate::api::auth::sign_in::{SignInResponse, new_session, put_login_cookies, tokens};
-use crate::http::auth::guest_session::{self, LinkAudience};
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::{App, SharedApp};
+use crate::auth::sign_in::{SignInResponse, new_session, put_login_cookies, tokens};
 
 /// The token of a link.
 #[derive(Deserialize, ToSchema)]

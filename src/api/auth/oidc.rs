@@ -13,35 +13,34 @@ use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_auth::external_token::claim_rules::{
+    GroupsGap, check_domain, claimed_role, trusted_email,
+};
+use greenroom_auth::external_token::{ExpectedClaims, ExternalClaims, VerifyError};
+use greenroom_clients::oidc::back_channel::{CodeGrant, Tokens, form, user_info};
+use greenroom_clients::oidc::{OidcClient, OidcMetadata};
+use greenroom_cluster::fresh;
+use greenroom_config::identity_providers::{ClaimRules, OidcSettings};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, IdempotencyKey};
+use greenroom_domain::error_excerpt;
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::person::Session;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::auth::credentials::cookie;
+use greenroom_http::auth::external_identity::{ClaimedIdentity, identified};
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::auth::external_token::claim_rules::{
-    GroupsGap, check_domain, claimed_role, trusted_email,
-};
-use crate::auth::external_token::{ExpectedClaims, ExternalClaims, VerifyError};
-use crate::cluster::fresh;
-use crate::config::identity_providers::{ClaimRules, OidcSettings};
-use crate::domain::command::{Command, CommandOutcome, Envelope, IdempotencyKey};
-use crate::domain::error_excerpt;
-use crate::domain::limit::http as limit;
-use crate::domain::person::Session;
-use crate::domain::refusal::Refusal;
-use crate::store::query;
-
-use crate::api::auth::sign_in::{add_cookie_with, new_session, put_login_cookies};
-use crate::clients::oidc::back_channel::{CodeGrant, Tokens, form, user_info};
-use crate::clients::oidc::{OidcClient, OidcMetadata};
-use crate::http::auth::credentials::cookie;
-use crate::http::auth::external_identity::{ClaimedIdentity, identified};
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::state::{App, SharedApp};
+use crate::auth::sign_in::{add_cookie_with, new_session, put_login_cookies};
 
 /// The query parameters of the provider's redirect.
 #[derive(Deserialize)]

@@ -1,26 +1,26 @@
 //! First-run setup: creates the organisation and its first admin.
 
+use std::sync::PoisonError;
+
 use axum::Json;
 use axum::extract::State;
+use greenroom_auth::password::check_strength;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::Engine;
+use greenroom_services::app::SharedApp;
 use serde::{Deserialize, Serialize};
-use std::sync::PoisonError;
 use utoipa::ToSchema;
 
-use crate::auth::password::check_strength;
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome, Envelope, NewPerson};
-use crate::domain::id::PersonId;
-use crate::domain::person::Role;
-use crate::domain::refusal::{FieldError, Refusal, RefusalCode};
-use crate::domain::text_validation::{self, Email};
-use crate::insight::Engine;
-
-use crate::api::auth::sign_in;
-use crate::api::auth::sign_in::SignInResponse;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
+use crate::auth::sign_in;
+use crate::auth::sign_in::SignInResponse;
 
 /// The organisation and its first admin.
 #[derive(Deserialize, ToSchema)]

@@ -3,31 +3,30 @@
 use axum::Json;
 use axum::extract::State;
 use axum::http::{Extensions, HeaderMap, HeaderValue, header};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::limit;
+use greenroom_domain::person::{Person, Role, Session};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation::Email;
+use greenroom_http::audit;
+use greenroom_http::auth::caller::{self, CSRF_COOKIE, SESSION_COOKIE};
+use greenroom_http::connection::client_ip;
+use greenroom_http::connection::info;
+use greenroom_http::error::ApiError;
+use greenroom_http::middleware::rate_limit;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{WriteOutcome, WriteRequest};
+use greenroom_runtime::telemetry::metrics::LoginResult;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::auth::rate_limiter::{AuthAttempt, ClientNetwork};
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::limit;
-use crate::domain::person::{Person, Role, Session};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation::Email;
-use crate::store::query;
-use crate::telemetry::metrics::LoginResult;
-
-use crate::api::auth::account_security;
-use crate::http::audit;
-use crate::http::auth::caller::{self, CSRF_COOKIE, SESSION_COOKIE};
-use crate::http::connection::client_ip;
-use crate::http::connection::info;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{WriteOutcome, WriteRequest};
-use crate::http::middleware::rate_limit;
-use crate::http::router::reply::Reply;
-use crate::http::state::{App, SharedApp};
+use crate::auth::account_security;
 
 /// Sign-in credentials.
 #[derive(Deserialize, ToSchema)]

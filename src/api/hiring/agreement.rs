@@ -8,25 +8,24 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_insight::StopSignal;
+use greenroom_insight::stats::{Agreement, Estimate, RaterSeverity, RatingRow, RatingTable};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::Fault;
+use greenroom_store::query::scorecard::{StoredCard, TimeRange};
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, CardPermission, may};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::{App, SharedApp};
-use crate::insight::StopSignal;
-use crate::stats::{Agreement, Estimate, RaterSeverity, RatingRow, RatingTable};
-use crate::store::Fault;
-use crate::store::query::scorecard::{StoredCard, TimeRange};
-use crate::store::query::{self, Connection};
-
-use crate::api::interview_context::scorecards::{kit_of, names};
+use crate::interview_context::scorecards::{kit_of, names};
 
 /// Filters interviews by kit and date.
 #[derive(Deserialize)]
@@ -188,7 +187,7 @@ fn rows(
 }
 
 fn ratings(card: &StoredCard) -> RatingRows {
-    let of = |counted: &crate::domain::scorecard::Card| -> RatingRows {
+    let of = |counted: &greenroom_domain::scorecard::Card| -> RatingRows {
         let rated = counted.ratings.iter().filter_map(|one| {
             let (interview, rater) = (card.interview, card.person);
             Some(RatingRow {

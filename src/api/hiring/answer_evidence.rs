@@ -5,24 +5,24 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::analysis::{Analysis, Conflict, Evidence, Sentence, Signal, StarPart};
+use greenroom_domain::content_check::PointStatus;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{AnswerId, PersonId, QuestionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::permission::{CardPermission, RoomPermission};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_insight::reports::report::OF_DELIVERY;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::domain::analysis::{Analysis, Conflict, Evidence, Sentence, Signal, StarPart};
-use crate::domain::content_check::PointStatus;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, PersonId, QuestionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::permission::{CardPermission, RoomPermission};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::insight::reports::report::OF_DELIVERY;
-use crate::store::query::{self, interview::StoredAnswer};
-
-use crate::api::interview_context::scorecards::{kit_of, sheet};
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::kits::catalog::{KitDefinition, whole};
+use crate::interview_context::scorecards::{kit_of, sheet};
+use crate::interview_context::{interview_id, room_for};
+use crate::kits::catalog::{KitDefinition, whole};
 
 const ABOUT: &str = "Greenroom highlights these passages to help you find them again. It does not \
      rate the candidate: use your scorecards for that.";

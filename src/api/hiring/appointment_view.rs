@@ -1,24 +1,24 @@
 //! An appointment as the API returns it, with the emails that staff can copy.
 
+use greenroom_domain::command::AuditedAction;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_http::audit::{AuditOrigin, witness};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::write::{WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_services::guest_links::LinkAudience;
+use greenroom_services::notify::templates::{InvitationData, occasion};
+use greenroom_store::query::appointment::StoredDelivery;
+use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::command::AuditedAction;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::http::audit::{AuditOrigin, witness};
-use crate::http::auth::caller::Caller;
-use crate::http::auth::guest_session::LinkAudience;
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{WriteOutcome, WriteRequest};
-use crate::http::state::SharedApp;
-use crate::notify::templates::{InvitationData, occasion};
-use crate::store::query::{self, Connection, appointment::StoredDelivery};
 
 use super::double_booking::{self, DoubleBooking, Slot};
 
@@ -261,10 +261,10 @@ pub(super) fn status_of(
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::time::Time;
     use uuid::Uuid;
 
     use super::*;
-    use crate::domain::time::Time;
 
     #[test]
     fn only_a_letter_that_there_is_waits() {

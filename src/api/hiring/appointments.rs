@@ -6,33 +6,32 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::{Extensions, header};
 use axum::response::{IntoResponse, Response};
+use greenroom_cluster::fresh;
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::wrong;
+use greenroom_http::audit::AuditOrigin;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Deserialize;
 use utoipa::ToSchema;
-
-use crate::cluster::fresh;
-use crate::domain::appointment::Appointment;
-use crate::domain::command::{Command, CommandOutcome, HiringCommand};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::permission::RoomPermission;
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::text_validation::wrong;
-use crate::http::audit::AuditOrigin;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
-use crate::store::query;
 
 use super::appointment_view::{AppointmentResponse, EmailDisplay, of, view};
 use super::panel;
 use super::positions::{existing, position_id};
 use super::scheduling::{Invitations, completion, new_interview, resume};
-use crate::api::interview_context::appointment::{AppointmentInput, checked};
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::interviews::room_commands::unexpected_outcome;
+use crate::interview_context::appointment::{AppointmentInput, checked};
+use crate::interview_context::{interview_id, room_for};
+use crate::interviews::room_commands::unexpected_outcome;
 
 /// The time, place and panel of an interview.
 #[derive(Deserialize, ToSchema)]

@@ -8,26 +8,24 @@ mod responses;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use serde::Deserialize;
-
-use crate::domain::application::ProfileScope;
-use crate::domain::candidate_profile::CandidateDetailsPatch;
-use crate::domain::command::{ApplicationCommand, Command, ProfileCommand};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::APPLICATIONS;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::Connection;
-use crate::store::query::candidate_access::{self, CandidateAccess, Viewer};
-use crate::store::query::candidate_profile::StoredCv;
-
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::CandidateDetailsPatch;
+use greenroom_domain::command::{ApplicationCommand, Command, ProfileCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::APPLICATIONS;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::Connection;
+use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
+use greenroom_store::query::candidate_profile::StoredCv;
 use responses::CandidateResponse;
+use serde::Deserialize;
 
 /// Selects one of a candidate's applications.
 #[derive(Clone, Copy, Default, Deserialize)]

@@ -3,34 +3,33 @@
 use axum::extract::{Path, Query, State};
 use axum::http::header;
 use axum::response::IntoResponse;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::kit::Competency;
+use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::scorecard::{Card, CardState, HiringDecision};
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_export::candidate_record;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::Fault;
+use greenroom_store::query::conversation::{ConversationLine, ConversationNote};
+use greenroom_store::query::guest_request::StoredContest;
+use greenroom_store::query::interview::StoredAnswer;
+use greenroom_store::query::position::RoundInterview;
+use greenroom_store::query::scorecard::{StoredCard, StoredDecision};
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::InterviewState;
-use crate::domain::kit::Competency;
-use crate::domain::permission::{AccessRequest, CardPermission, may};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::scorecard::{Card, CardState, HiringDecision};
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::export::{self, candidate_record};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::router::reply::Reply;
-use crate::http::state::{App, SharedApp};
-use crate::store::Fault;
-use crate::store::query::conversation::{ConversationLine, ConversationNote};
-use crate::store::query::guest_request::StoredContest;
-use crate::store::query::interview::StoredAnswer;
-use crate::store::query::position::RoundInterview;
-use crate::store::query::scorecard::{StoredCard, StoredDecision};
-use crate::store::query::{self, Connection};
-
 use super::appointment_view::PositionReference;
 use super::positions::{existing, position_id};
-use crate::api::interview_context::scorecards::{self, ScorecardResponse, kit_of, names};
+use crate::interview_context::scorecards::{self, ScorecardResponse, kit_of, names};
 
 /// The output format.
 #[derive(Deserialize)]
@@ -182,9 +181,11 @@ pub(crate) async fn show(
     let value = || serde_json::to_value(&whole).map_err(Fault::from);
     let (kind, ending, body) = match wanted.format.as_deref().unwrap_or("json") {
         "json" => return Ok(Reply::new(whole)),
-        "csv" => {
-            ("text/csv; charset=utf-8", "csv", export::table(&candidate_record::rows(&value()?)))
-        }
+        "csv" => (
+            "text/csv; charset=utf-8",
+            "csv",
+            greenroom_export::table(&candidate_record::rows(&value()?)),
+        ),
         "html" => ("text/html; charset=utf-8", "html", candidate_record::page(&value()?)),
         _ => return Err(Refusal::field("format", "must be json, csv or html").into()),
     };

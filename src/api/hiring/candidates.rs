@@ -5,32 +5,33 @@ use std::time::{Duration, Instant};
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::command::{
+    Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand,
+};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::limit::{self, pools};
+use greenroom_domain::person::{BY_INTERVIEW, Role};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::{RECRUITING, too_low};
+use greenroom_domain::text_validation::{Email, wrong};
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
+use greenroom_formats::tables::people::{ColumnField, PeopleList};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, JsonOrFile, WriteRequest};
+use greenroom_runtime::pool::{Pool, PoolPermit};
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::fresh;
-use crate::documents::uploads;
-use crate::documents::uploads::list::{CandidateList, EncodedDetails, ListedCandidate};
-use crate::domain::application::ProfileScope;
-use crate::domain::command::{Command, CommandOutcome, HiringCommand, NewPerson, ProfileCommand};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::limit::{self, pools};
-use crate::domain::person::{BY_INTERVIEW, Role};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::schema_version::{RECRUITING, too_low};
-use crate::domain::text_validation::{Email, wrong};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, JsonOrFile, WriteRequest};
-use crate::http::router::reply::{NoContent, Reply};
-use crate::http::state::SharedApp;
-use crate::pool::{Pool, PoolPermit};
-use crate::store::{Fault, query};
-use crate::tables::people::{ColumnField, PeopleList};
-
 use super::candidate_profile::scoped;
 use super::positions::{existing, position_id};
-use crate::api::interviews::room_commands::unexpected_outcome;
-use crate::api::people_list::{self, PeopleListBody};
+use crate::interviews::room_commands::unexpected_outcome;
+use crate::people_list::{self, PeopleListBody};
 
 /// The imported details in one log entry. A larger one would delay all other writes.
 const DETAILS_BYTES_PER_ENTRY: usize = 256 << 10;

@@ -2,33 +2,30 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::application::not_a_decider;
+use greenroom_domain::command::ScorecardCommand;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::room::Room;
+use greenroom_domain::scorecard::{Card, HiringDecision};
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::scorecard::{StoredCard, StoredDecision};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::application::not_a_decider;
-use crate::domain::command::ScorecardCommand;
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use crate::domain::person::Person;
-use crate::domain::room::Room;
-use crate::domain::scorecard::{Card, HiringDecision};
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::{
-    self,
-    scorecard::{StoredCard, StoredDecision},
-};
-
 use super::scorecards::{rate, reason};
-use crate::api::interview_context::interview_id;
-use crate::api::interview_context::scorecards::{CardAccess, names, sheet};
+use crate::interview_context::interview_id;
+use crate::interview_context::scorecards::{CardAccess, names, sheet};
 
 /// A decision.
 #[derive(Deserialize, ToSchema)]

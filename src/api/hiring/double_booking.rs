@@ -4,23 +4,23 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::appointment::is_link;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::position;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::wrong;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::appointment::double_booking::{self, Booking};
+use greenroom_store::query::{self, Connection, position_access};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::interview_context::moment;
-use crate::domain::appointment::is_link;
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::position;
-use crate::domain::refusal::Refusal;
-use crate::domain::text_validation::wrong;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::appointment::double_booking::{self, Booking};
-use crate::store::query::{self, Connection, position_access};
+use crate::interview_context::moment;
 
 /// A time that is being considered for an interview.
 #[derive(Deserialize)]

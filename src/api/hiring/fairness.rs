@@ -10,17 +10,15 @@ use std::collections::BTreeMap;
 use axum::extract::{Query, State};
 use axum::http::header;
 use axum::response::IntoResponse;
+use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::limit;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_insight::stats::{Estimate, SelectionCount};
+use greenroom_services::app::SharedApp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::candidate_requests::Demographics;
-use crate::domain::limit;
-use crate::export;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::stats::{Estimate, SelectionCount};
 
 use super::agreement::rounded;
 use super::positions::{existing, position_id};
@@ -251,7 +249,7 @@ fn table(divisions: &[ImpactTable]) -> String {
             ]);
         }
     }
-    export::table(&rows)
+    greenroom_export::table(&rows)
 }
 
 #[cfg(test)]

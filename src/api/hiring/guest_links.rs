@@ -2,23 +2,22 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::{AccessCommand, Command};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::domain::command::{AccessCommand, Command};
-use crate::domain::id::PersonId;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
-use crate::store::query;
-
 use super::notification_log;
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::interviews::members::link;
+use crate::interview_context::{interview_id, room_for};
+use crate::interviews::members::link;
 
 /// A guest's new link. The previous one no longer works.
 #[derive(Serialize, ToSchema)]

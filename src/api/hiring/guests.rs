@@ -7,36 +7,36 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use serde::Deserialize;
-use serde_json::{Value, json};
-use utoipa::ToSchema;
-
-use crate::cluster::fresh;
-use crate::domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
-use crate::domain::command::{AccessCommand, CandidateCommand, Command, HiringCommand};
-use crate::domain::id::{ContestId, InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::permission::{CardPermission, RoomPermission};
-use crate::domain::privacy::RetentionKind;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::text_validation;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{WriteOutcome, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
-use crate::store::query::{self, Connection, guest_request::StoredContest};
-
-use crate::api::interview_context::scorecards::{names, sheet};
-use crate::api::interview_context::{interview_id, room_for};
+use greenroom_cluster::fresh;
+use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
+use greenroom_domain::command::{AccessCommand, CandidateCommand, Command, HiringCommand};
+use greenroom_domain::id::{ContestId, InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{CardPermission, RoomPermission};
+use greenroom_domain::privacy::RetentionKind;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::text_validation;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::guest_request::StoredContest;
+use greenroom_store::query::{self, Connection};
 use responses::{
     CandidateGuideResponse, ContestResponse, DemographicsField, DemographicsFormResponse,
     DemographicsOption, DemographicsQuestion, GuideParticipant, OwnTranscriptResponse,
     TranscriptEntry,
 };
+use serde::Deserialize;
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+
+use crate::interview_context::scorecards::{names, sheet};
+use crate::interview_context::{interview_id, room_for};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 

@@ -2,22 +2,22 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_clients::notifications::{mail_advice, webhook_advice};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::Delivery;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::appointment::StoredDelivery;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
-
-use crate::clients::notifications::{mail_advice, webhook_advice};
-use crate::cluster::fresh;
-use crate::domain::command::Delivery;
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::Paging;
-use crate::http::state::{App, SharedApp};
-use crate::store::Fault;
-use crate::store::query::{self, appointment::StoredDelivery};
 
 /// Pagination and filter of the delivery log.
 #[derive(Deserialize)]

@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::domain::application::PositionRole;
-use crate::domain::command::ScheduleCommand;
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::person::Person;
-use crate::domain::refusal::FieldError;
-use crate::domain::room::Room;
-use crate::domain::text_validation::wrong;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::query::{self, Connection};
+use greenroom_domain::application::PositionRole;
+use greenroom_domain::command::ScheduleCommand;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::FieldError;
+use greenroom_domain::room::Room;
+use greenroom_domain::text_validation::wrong;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::{self, Connection};
 
 /// The command that turns a room's panel into the requested one. What is not given stays. If the
 /// lead leaves and no other is named, the first interviewer listed leads.

@@ -10,25 +10,23 @@ mod view;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use serde::Deserialize;
-
-use crate::auth::cluster_secrets::hash_token;
-use crate::cluster::fresh;
-use crate::domain::command::{Command, HiringCommand};
-use crate::domain::id::PositionId;
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
-use crate::store::query::position::StoredPosition;
-use crate::store::query::{self, Connection};
-
+use greenroom_auth::cluster_secrets::hash_token;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::id::PositionId;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::{self, Connection};
 pub(crate) use plan::PositionBody;
 use responses::{InterviewerResponse, PositionResponse, PositionSummary};
+use serde::Deserialize;
 
 /// Selects the parts of a position to return.
 #[derive(Deserialize)]

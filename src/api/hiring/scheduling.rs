@@ -3,24 +3,24 @@
 
 use std::collections::BTreeSet;
 
-use crate::cluster::fresh;
-use crate::domain::appointment::Appointment;
-use crate::domain::command::{Command, Delivery, HiringCommand};
-use crate::domain::id::{InterviewId, PersonId, PositionId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use crate::domain::kit::Kit;
-use crate::domain::position::Round;
-use crate::domain::refusal::RefusalCode;
-use crate::domain::room::RoomCommand;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::state::SharedApp;
-use crate::notify::{reminders, templates};
-use crate::store::query;
+use greenroom_cluster::fresh;
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::command::{Command, Delivery, HiringCommand};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::position::Round;
+use greenroom_domain::refusal::RefusalCode;
+use greenroom_domain::room::RoomCommand;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::notify::{reminders, templates};
+use greenroom_store::query;
 
 use super::notification_log;
-use crate::api::interview_context::appointment::pinned;
-use crate::api::interviews::room_commands::command;
+use crate::interview_context::appointment::pinned;
+use crate::interviews::room_commands::command;
 
 /// Builds the emails that a command has to carry at schema versions whose state machine does not
 /// queue invitations itself.

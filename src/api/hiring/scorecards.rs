@@ -5,30 +5,30 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::{Command, HiringCommand, ScorecardCommand};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::permission::CardPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::scorecard::{
+    Amendment, Card, CardPatch, CardState, Rating, RatingPatch, Recommendation,
+};
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::scorecard::StoredCard;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::command::{Command, HiringCommand, ScorecardCommand};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::permission::CardPermission;
-use crate::domain::refusal::Refusal;
-use crate::domain::scorecard::{
-    Amendment, Card, CardPatch, CardState, Rating, RatingPatch, Recommendation,
-};
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteOutcome, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::query::{self, scorecard::StoredCard};
-
 use super::notification_log;
-use crate::api::interview_context::interview_id;
-use crate::api::interview_context::scorecards::{
+use crate::interview_context::interview_id;
+use crate::interview_context::scorecards::{
     self, CardAccess, OwnScorecardResponse, ScorecardState, names, sheet,
 };
 

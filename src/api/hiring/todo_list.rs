@@ -5,25 +5,24 @@ use std::str::FromStr;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::hiring_todos::PendingInterview;
+use greenroom_store::query::{self, Connection, position_access};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, CardPermission, may};
-use crate::domain::person::Person;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::hiring_todos::PendingInterview;
-use crate::store::query::{self, Connection, position_access};
-
 use super::decisions::decided;
-use crate::api::interview_context::scorecards::names;
+use crate::interview_context::scorecards::names;
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 

@@ -1,17 +1,17 @@
 //! Validates a requested appointment and pins a kit.
 
+use greenroom_auth::cluster_secrets::hash_token;
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::id::{InterviewId, PositionId};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::position::PinnedKit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::{without_direction_marks, wrong};
+use greenroom_domain::time::Time;
+use greenroom_export::icalendar::is_zone;
 use serde_json::json;
 
 use super::moment;
-use crate::auth::cluster_secrets::hash_token;
-use crate::domain::appointment::Appointment;
-use crate::domain::id::{InterviewId, PositionId};
-use crate::domain::kit::Kit;
-use crate::domain::position::PinnedKit;
-use crate::domain::refusal::Refusal;
-use crate::domain::text_validation::{without_direction_marks, wrong};
-use crate::domain::time::Time;
-use crate::export::icalendar::is_zone;
 
 /// An appointment as requested, before validation.
 #[derive(Clone)]

@@ -3,15 +3,15 @@
 pub(crate) mod appointment;
 pub(crate) mod scorecards;
 
-use crate::domain::id::InterviewId;
-use crate::domain::permission::{AccessRequest, Actor, RoomPermission, may};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::room::Room;
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::query;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::room::Room;
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 
 /// Loads the room of an interview that this person may see.
 pub(crate) async fn room_of(

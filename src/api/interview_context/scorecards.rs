@@ -2,21 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::kit::{Competency, Kit};
+use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::Room;
+use greenroom_domain::scorecard::{Amendment, CardState, Rating, Recommendation};
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::Connection;
+use greenroom_store::query::scorecard::StoredCard;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::kit::{Competency, Kit};
-use crate::domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::Room;
-use crate::domain::scorecard::{Amendment, CardState, Rating, Recommendation};
-use crate::domain::time::Time;
-use crate::http::error::ApiError;
-use crate::http::state::{App, SharedApp};
-use crate::store::query::{self, scorecard::StoredCard};
-use crate::store::{Fault, query::Connection};
 
 /// What is needed to authorise and validate a scorecard request.
 pub(crate) struct CardAccess {

@@ -4,24 +4,23 @@ use std::collections::BTreeMap;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_auth::cluster_secrets::hash_token;
+use greenroom_domain::command::{AccessCommand, Command};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::hash_token;
-use crate::domain::command::{AccessCommand, Command};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::query;
-
-use crate::api::interview_context::{interview_id, room_for, room_of};
+use crate::interview_context::{interview_id, room_for, room_of};
 
 /// A candidate's response to the consent statement.
 #[derive(Deserialize, ToSchema)]

@@ -4,39 +4,39 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interview::{
+    InterviewKind, InterviewPlan, InterviewState, Member, MemberRole, Question,
+};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, Actor, Permission, RoomPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::room::Room;
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::WriteRequest;
+use greenroom_room::view;
+use greenroom_room::view::InterviewView;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::interview::InterviewSummary as InterviewRow;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome, HiringCommand};
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{InterviewId, QuestionId};
-use crate::domain::interview::{
-    InterviewKind, InterviewPlan, InterviewState, Member, MemberRole, Question,
-};
-use crate::domain::kit::Kit;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, Actor, Permission, RoomPermission, may};
-use crate::domain::person::Person;
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::room::Room;
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::room::view;
-use crate::room::view::InterviewView;
-use crate::store::Fault;
-use crate::store::query::{self, interview::InterviewSummary as InterviewRow};
-
-use crate::api::interview_context::appointment::{AppointmentInput, checked, pinned};
-use crate::api::interview_context::{interview_id, moment};
-use crate::api::kits::catalog;
-use crate::api::me::account;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::extract::pagination::{Page, Paging, page};
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
+use crate::interview_context::appointment::{AppointmentInput, checked, pinned};
+use crate::interview_context::{interview_id, moment};
+use crate::kits::catalog;
+use crate::me::account;
 
 /// A new interview.
 #[derive(Deserialize, ToSchema)]

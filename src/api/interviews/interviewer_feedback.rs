@@ -5,30 +5,31 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::analysis::Evidence;
+use greenroom_domain::event::EventKind;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::room::Room;
+use greenroom_domain::text_validation;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::interviewer::{
+    AskedQuestion, InterviewTurn, QuestionForm, UnlawfulQuestion,
+};
+use greenroom_insight::{Engine, StopSignal};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::event::StoredEvent;
+use greenroom_store::{Fault, query};
 use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use crate::domain::analysis::Evidence;
-use crate::domain::event::EventKind;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::room::Room;
-use crate::domain::text_validation;
-use crate::insight::interviewer::{AskedQuestion, InterviewTurn, QuestionForm, UnlawfulQuestion};
-use crate::insight::{Engine, StopSignal};
-use crate::store::query::event::StoredEvent;
-use crate::store::{Fault, query};
-
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::interviews::room_commands::QuestionBody;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for};
+use crate::interviews::room_commands::QuestionBody;
 
 const ABOUT: &str = "These figures and quotes come from this interview's transcript and do not \
      judge anyone. A flagged question may have a good reason, such as offering an adjustment or \

@@ -5,34 +5,33 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_cluster::fresh;
+use greenroom_domain::application::PositionRole;
+use greenroom_domain::command::{AuditedAction, Command, CommandOutcome, NewPerson};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, Permission, RoomPermission, may};
+use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_domain::time::Time;
+use greenroom_http::audit::witness;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::router::reply::{Created, NoContent};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_services::guest_links::{self, LinkAudience};
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::cluster::fresh;
-use crate::domain::application::PositionRole;
-use crate::domain::command::{AuditedAction, Command, CommandOutcome, NewPerson};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::{InterviewKind, MemberRole};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, Permission, RoomPermission, may};
-use crate::domain::person::{BY_INTERVIEW, Person, Role};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::RoomCommand;
-use crate::domain::text_validation::{self, Email};
-use crate::domain::time::Time;
-use crate::store::{Fault, query};
-
-use crate::api::interview_context::{interview_id, room_for, room_of};
-use crate::api::interviews::room_commands::{command, unexpected_outcome};
-use crate::http::audit::witness;
-use crate::http::auth::caller::Caller;
-use crate::http::auth::guest_session::{self, LinkAudience};
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::{Created, NoContent};
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::room_commands::{command, unexpected_outcome};
 
 /// A participant to add, by account id or email address.
 #[derive(Deserialize, ToSchema)]
@@ -199,7 +198,7 @@ pub(crate) async fn link<T>(
         let read =
             move |db: &query::Connection| query::guest_session::link_generation(db, interview, id);
         let current = (interview, app.replica.read(read).await?);
-        guest_session::link(app, current, (member, part), LinkAudience::of(caller.person()?))
+        guest_links::link(app, current, (member, part), LinkAudience::of(caller.person()?))
     };
     // The first request under the same idempotency key was audited.
     if link.is_some() && !is_replay {

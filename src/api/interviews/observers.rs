@@ -5,19 +5,19 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::RoomCommand;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_room::view::InterviewView;
+use greenroom_services::app::SharedApp;
 
 use super::crud::seen_after;
 use super::room_commands::{command, unexpected_outcome};
-use crate::api::interview_context::{interview_id, room_of};
-use crate::domain::command::CommandOutcome;
-use crate::domain::interview::MemberRole;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::RoomCommand;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::room::view::InterviewView;
+use crate::interview_context::{interview_id, room_of};
 
 pub(crate) async fn join(
     State(app): State<SharedApp>,

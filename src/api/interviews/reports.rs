@@ -4,31 +4,30 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::{HeaderValue, header};
 use axum::response::IntoResponse;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{FeedbackId, InterviewId};
+use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{CardPermission, RoomPermission};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::Room;
+use greenroom_domain::text_validation;
+use greenroom_export::ReportFormat;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::StopSignal;
+use greenroom_insight::reports::report::Report;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{FeedbackId, InterviewId};
-use crate::domain::interview::{InterviewKind, InterviewState};
-use crate::domain::limit;
-use crate::domain::permission::{CardPermission, RoomPermission};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::Room;
-use crate::domain::text_validation;
-use crate::export::{self, ReportFormat};
-use crate::insight::StopSignal;
-use crate::insight::reports::report::Report;
-use crate::store::{Fault, query};
-
-use crate::api::interview_context::scorecards::sheet;
-use crate::api::interview_context::{interview_id, room_for, room_of};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
+use crate::interview_context::scorecards::sheet;
+use crate::interview_context::{interview_id, room_for, room_of};
 
 /// The export format.
 #[derive(Deserialize)]
@@ -118,8 +117,10 @@ pub(crate) async fn download(
     let render = move |_: &StopSignal| {
         let report: Report = serde_json::from_str(&body)?;
         match &conversation {
-            Some(conversation) => export::conversation::report(&report, conversation, format),
-            None => Ok(export::render(&report, format)),
+            Some(conversation) => {
+                greenroom_export::conversation::report(&report, conversation, format)
+            }
+            None => Ok(greenroom_export::render(&report, format)),
         }
     };
     let file: Result<String, Fault> = app.analyst.desk.compute(Some(person), render).await?;

@@ -1,42 +1,42 @@
 //! HTTP handlers for room commands. They propose the same commands as the room's WebSocket.
 
+use std::time::{Duration, Instant};
+
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use axum::response::IntoResponse;
+use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_cluster::fresh;
+use greenroom_domain::analysis::{Analysis, TimedWord};
+use greenroom_domain::command::{Command, CommandOutcome, HiringCommand};
+use greenroom_domain::event::Event;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_room::protocol;
+use greenroom_room::view::InterviewView;
+use greenroom_services::app::SharedApp;
+use greenroom_services::notify::templates;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
-use std::time::{Duration, Instant};
 use utoipa::ToSchema;
 
-use crate::auth::socket_ticket::TicketHolder;
-use crate::cluster::fresh;
-use crate::domain::analysis::{Analysis, TimedWord};
-use crate::domain::command::{Command, CommandOutcome, HiringCommand};
-use crate::domain::event::Event;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::RoomCommand;
-use crate::domain::text_validation;
-use crate::domain::time::Time;
-use crate::room::protocol;
-use crate::room::view::InterviewView;
-use crate::store::{Fault, query};
-
-use crate::api::interview_context::scorecards::sheet;
-use crate::api::interview_context::{interview_id, room_for, room_of};
-use crate::api::interviews::crud::seen_after;
-use crate::api::ws;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteOutcome, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::SharedApp;
-use crate::notify::templates;
+use crate::interview_context::scorecards::sheet;
+use crate::interview_context::{interview_id, room_for, room_of};
+use crate::interviews::crud::seen_after;
+use crate::ws;
 
 /// A question.
 #[derive(Deserialize, ToSchema)]

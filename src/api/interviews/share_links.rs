@@ -3,36 +3,36 @@
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::Extensions;
+use greenroom_auth::cluster_secrets::{TokenPurpose, hash_token};
+use greenroom_auth::rate_limiter::{AuthAttempt, ClientNetwork};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{AccessCommand, Command, CommandOutcome};
+use greenroom_domain::id::ShareId;
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::connection::client_ip;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::middleware::rate_limit;
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::StopSignal;
+use greenroom_insight::reports::report::Report;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::share::StoredShare;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::{TokenPurpose, hash_token};
-use crate::auth::rate_limiter::{AuthAttempt, ClientNetwork};
-use crate::cluster::fresh;
-use crate::domain::command::{AccessCommand, Command, CommandOutcome};
-use crate::domain::id::ShareId;
-use crate::domain::interview::InterviewKind;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
-use crate::insight::StopSignal;
-use crate::insight::reports::report::Report;
-use crate::store::Fault;
-use crate::store::query::{self, share::StoredShare};
-
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::interviews::reports;
-use crate::http::auth::caller::Caller;
-use crate::http::connection::client_ip;
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::middleware::rate_limit;
-use crate::http::router::reply::{Created, NoContent, Reply};
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for};
+use crate::interviews::reports;
 
 /// A new share link.
 #[derive(Deserialize, ToSchema)]
@@ -141,7 +141,7 @@ pub(crate) async fn shared(
     rate_limit::attempt(&app, attempt)?;
     let gone = || {
         Refusal::new(
-            crate::domain::refusal::RefusalCode::NotFound,
+            greenroom_domain::refusal::RefusalCode::NotFound,
             "this link has expired, was revoked or does not exist",
         )
     };

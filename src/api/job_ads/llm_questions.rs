@@ -7,14 +7,13 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_domain::job_ad::{JobQuestion, Origin};
+use greenroom_domain::kit::KitQuestion;
+use greenroom_insight::Engine;
+use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};
 use serde::Deserialize;
 use serde_json::{Value, json};
-
-use crate::clients::llm::{LlmClient, LlmPrompt, object_in};
-use crate::domain::job_ad::{JobQuestion, Origin};
-use crate::domain::kit::KitQuestion;
-use crate::insight::Engine;
-use crate::insight::coach::rephrasing_check::{is_plain, place_of};
 
 const PROMPT: &str = "You write one job interview question for a person who is practising. The \
     user message is a JSON object with a \"job_title\" and one \"line\" from the \"source\", a job \

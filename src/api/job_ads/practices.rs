@@ -2,27 +2,27 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::career::Career;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::job_ad::{JobAd, JobAdCommand, JobPractice, JobQuestion, Origin, Reason};
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::StopSignal;
+use greenroom_insight::coach::job_questions::{Sources, choose};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{find, job_ad_id, llm_questions, nothing_to_ask};
-use crate::api::interview_context::{interview_id, room_of};
-use crate::api::me::account::check_mode;
-use crate::cluster::fresh;
-use crate::domain::career::Career;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use crate::domain::job_ad::{JobAd, JobAdCommand, JobPractice, JobQuestion, Origin, Reason};
-use crate::domain::refusal::Refusal;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
-use crate::insight::StopSignal;
-use crate::insight::coach::job_questions::{Sources, choose};
-use crate::store::query;
+use crate::interview_context::{interview_id, room_of};
+use crate::me::account::check_mode;
 
 /// Options of a practice for a job ad.
 #[derive(Deserialize, ToSchema)]

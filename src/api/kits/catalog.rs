@@ -5,30 +5,30 @@ mod responses;
 use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
-use serde::Deserialize;
-use serde_json::{Value, json};
-
-use super::preconditions::{Target, require, tagged};
-use crate::cluster::fresh;
-use crate::domain::command::{AccessCommand, Command, CommandOutcome};
-use crate::domain::id::PersonId;
-use crate::domain::kit::{Competency, Kit, KitQuestion};
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::Role;
-use crate::domain::refusal::Refusal;
-use crate::domain::{limit, schema_version};
-use crate::store::query::{self, kit::StoredDraft};
-
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, NoContent, Reply};
-use crate::http::state::SharedApp;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{AccessCommand, Command, CommandOutcome};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::{limit, schema_version};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::kit::StoredDraft;
 pub(crate) use responses::KitDefinition;
 use responses::{
     KitDraftSummary, KitListResponse, KitQuestionDefinition, KitResponse, ModeListResponse, ModeMix,
 };
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::preconditions::{Target, require, tagged};
 
 /// Pagination, and an optional mode or mix of modes to describe.
 #[derive(Deserialize)]

@@ -4,27 +4,27 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
+use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::kit::diff::{KitChange, changes};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::{slug, wrong};
+use greenroom_domain::time::Time;
+use greenroom_formats::kits::file::{self, KitFormat};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Page;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::kit::StoredDraft;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::domain::command::{Command, HiringCommand};
-use crate::domain::kit::diff::{KitChange, changes};
-use crate::domain::limit;
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::text_validation::{slug, wrong};
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::Page;
-use crate::http::router::reply::{NoContent, Reply};
-use crate::http::state::SharedApp;
-use crate::kits::file::{self, KitFormat};
-use crate::store::query::{self, Connection, kit::StoredDraft};
-
 use super::preconditions::{Target, require, tagged};
-use crate::api::kits::catalog::{KitBody, find, version};
+use crate::kits::catalog::{KitBody, find, version};
 
 /// A kit draft. Any field may be missing.
 #[derive(Deserialize, ToSchema)]

@@ -2,18 +2,18 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::kit::diff::{KitChange, changes};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_formats::documents::uploads;
+use greenroom_formats::documents::uploads::kit::{KitFile, ParsedKit};
+use greenroom_formats::kits::file::KitFormat;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::{JsonOrFile, WriteRequest};
+use greenroom_services::app::SharedApp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::catalog::{KitDefinition, find, whole};
-use crate::documents::uploads;
-use crate::documents::uploads::kit::{KitFile, ParsedKit};
-use crate::domain::kit::diff::{KitChange, changes};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{JsonOrFile, WriteRequest};
-use crate::http::state::SharedApp;
-use crate::kits::file::KitFormat;
 
 /// A kit as text, or the options for the file of a form.
 #[derive(Deserialize, ToSchema)]

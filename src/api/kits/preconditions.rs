@@ -1,15 +1,14 @@
 //! Conditional requests on kits and drafts (RFC 9110): `ETag`, `If-Match` and `If-None-Match`.
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use greenroom_domain::command::{Command, KitPrecondition, RecruitingCommand};
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Serialize;
-
-use crate::domain::command::{Command, KitPrecondition, RecruitingCommand};
-use crate::domain::schema_version::RECRUITING;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::query;
 
 /// What a request changes.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,25 +2,24 @@
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::person::CandidateContext;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::{Calibration, Engine};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::person::CandidateContext;
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::text_validation;
-use crate::insight::{Calibration, Engine};
-use crate::store::query;
-
-use crate::api::auth::sign_in;
-use crate::api::auth::sign_in::AccountResponse;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
+use crate::auth::sign_in;
+use crate::auth::sign_in::AccountResponse;
 
 /// Changes to the caller's account.
 #[derive(Deserialize, ToSchema)]

@@ -4,21 +4,19 @@ mod schema;
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_domain::career::{Career, CareerStage, CareerStageKind};
+use greenroom_domain::command::{CareerUpdate, Command};
+use greenroom_domain::id::PersonId;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::StopSignal;
+use greenroom_insight::cv::profile::{CvProfile, JobProfile};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::career::{Career, CareerStage, CareerStageKind};
-use crate::domain::command::{CareerUpdate, Command};
-use crate::domain::id::PersonId;
-use crate::insight::StopSignal;
-use crate::insight::cv::profile::{CvProfile, JobProfile};
-use crate::store::query;
-
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
 
 /// The caller's corrected work history and skills.
 #[derive(Deserialize, ToSchema)]
@@ -91,7 +89,7 @@ async fn stored(app: &SharedApp, person: PersonId) -> Result<ProfileResponse, Ap
         Ok((context, query::person::career(db, person)?))
     };
     let work = move |(context, career): (_, Option<Career>), stop: &StopSignal| {
-        let context: crate::domain::person::CandidateContext = context;
+        let context: greenroom_domain::person::CandidateContext = context;
         let engine = engine.until(stop);
         let cv = match &career {
             Some(career) => engine.told_profile(&context.cv_text, career),

@@ -1,11 +1,10 @@
 //! The responses of the model routes.
 
+use greenroom_cluster::{Installation, NoReport, NodeModels};
+use greenroom_config::models::{self, ModelKind, WEIGHTS, hub};
+use greenroom_domain::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::cluster::{Installation, NoReport, NodeModels};
-use crate::config::models::{self, ModelKind, WEIGHTS, hub};
-use crate::domain::time::Time;
 
 /// Every kind of model.
 #[derive(Serialize, ToSchema)]

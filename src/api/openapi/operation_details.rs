@@ -62,7 +62,7 @@ pub(crate) fn other_responses(
             &[(200, &["text/csv", "text/html"])]
         }
         ("GET", "/api/v1/positions/{id}/export") => {
-            &[(200, &[crate::export::spreadsheet::XLSX_MEDIA_TYPE, "text/csv"])]
+            &[(200, &[greenroom_export::spreadsheet::XLSX_MEDIA_TYPE, "text/csv"])]
         }
         ("GET", "/api/v1/fairness") => &[(200, &["text/csv"])],
         ("GET", "/api/v1/interviews/{id}/export") => {
@@ -125,7 +125,7 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
             vec![stale]
         }
         ("GET", "/api/v1/interviews/{id}/recording") => {
-            let most = crate::domain::limit::RECORDING_SPEAKERS_MAX;
+            let most = greenroom_domain::limit::RECORDING_SPEAKERS_MAX;
             let count = json!({"type": "integer", "minimum": 1, "maximum": most});
             vec![("speakers", "The number of voices. Defaults to the members who can speak", count)]
         }
@@ -203,7 +203,7 @@ fn of_hiring(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value
             ("format", "`csv` returns a CSV file", text),
             stale,
         ],
-        _ => crate::api::hiring::positions::pipeline::query_parameters(method, path),
+        _ => crate::hiring::positions::pipeline::query_parameters(method, path),
     }
 }
 

@@ -2,30 +2,29 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_auth::password::check_strength;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome, NewPerson};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::search::SearchQuery;
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::auth::password::check_strength;
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome, NewPerson};
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::person::{Person, Role};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::search::SearchQuery;
-use crate::domain::text_validation::{self, Email};
-use crate::domain::time::Time;
-use crate::store::query;
-
 use super::corrections;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::base_url::BaseUrl;
-use crate::http::extract::body::{EmptyBody, WriteOutcome, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging, page};
-use crate::http::router::reply::{Created, Reply};
-use crate::http::state::{App, SharedApp};
 
 /// A new account. Without a password, an invitation link is created.
 #[derive(Deserialize, ToSchema)]
@@ -259,7 +258,7 @@ fn role(text: &str) -> Result<Role, FieldError> {
     Role::parse(text).ok_or_else(|| text_validation::wrong("role", roles))
 }
 
-fn invite_end(app: &App) -> crate::domain::time::Time {
+fn invite_end(app: &App) -> greenroom_domain::time::Time {
     app.replica.now().plus_ms(limit::INVITE_SECONDS * 1_000)
 }
 

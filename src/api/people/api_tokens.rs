@@ -2,28 +2,27 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::person::{Role, Session};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation;
+use greenroom_domain::time::{Day, Time};
+use greenroom_http::auth::caller::{API_TOKEN_PREFIX, Caller};
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::router::reply::{Created, NoContent};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
+use greenroom_store::query::tokens_and_keys::ApiToken;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::limit::http as limit;
-use crate::domain::person::{Role, Session};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::text_validation;
-use crate::domain::time::{Day, Time};
-use crate::store::query;
-use crate::store::query::tokens_and_keys::ApiToken;
-
-use crate::api::people::accounts::person_id;
-use crate::http::auth::caller::{API_TOKEN_PREFIX, Caller};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::router::reply::{Created, NoContent};
-use crate::http::state::{App, SharedApp};
+use crate::people::accounts::person_id;
 
 /// A new API token.
 #[derive(Deserialize, ToSchema)]

@@ -1,13 +1,13 @@
 //! Corrections of a candidate's name or email address, which managers may make as well as admins.
 
-use crate::domain::candidate_profile::not_correctable;
-use crate::domain::command::{Command, ProfileCommand};
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::query::candidate_access::{self, Viewer};
-use crate::store::query::{self, Connection};
+use greenroom_domain::candidate_profile::not_correctable;
+use greenroom_domain::command::{Command, ProfileCommand};
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::candidate_access::{self, Viewer};
+use greenroom_store::query::{self, Connection};
 
 /// Authorises a `ChangePerson`. For a candidate, it returns the command that must precede it in
 /// its batch, which repeats the check and adds the change to their timeline.

@@ -1,32 +1,33 @@
 //! Handlers that export and erase a person's data.
 
+use std::collections::BTreeMap;
+
 use axum::Json;
 use axum::extract::{Path, State};
 use axum::http::{Extensions, header};
 use axum::response::{IntoResponse, Response};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{AuditedAction, Command, CommandOutcome};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::privacy::under_hold;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::schema_version::{self, ACCESS, TRUST};
+use greenroom_domain::time::Time;
+use greenroom_export::personal_data::DataExportError;
+use greenroom_http::audit::witness;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::download::stream_of;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::Serialize;
-use std::collections::BTreeMap;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::api::auth::sign_in;
-use crate::cluster::fresh;
-use crate::domain::command::{AuditedAction, Command, CommandOutcome};
-use crate::domain::id::PersonId;
-use crate::domain::privacy::under_hold;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::RoomCommand;
-use crate::domain::schema_version::{self, ACCESS, TRUST};
-use crate::domain::time::Time;
-use crate::export::personal_data::DataExportError;
-use crate::http::audit::witness;
-use crate::http::auth::caller::Caller;
-use crate::http::download::stream_of;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteOutcome, WriteRequest};
-use crate::http::router::reply::{NoContent, Reply};
-use crate::http::state::SharedApp;
-use crate::store::{Fault, query};
+use crate::auth::sign_in;
 
 /// The receipt for erasing the caller's account.
 #[derive(Serialize, ToSchema)]
@@ -103,7 +104,7 @@ async fn erase(
     write: &WriteRequest<EmptyBody>,
     person: PersonId,
 ) -> Result<WriteOutcome, ApiError> {
-    let cancellations = crate::notify::emails::before_erasure(app, person).await?;
+    let cancellations = greenroom_services::notify::emails::before_erasure(app, person).await?;
     let command = async || {
         app.replica.read(move |db| check_records(db, person)).await??;
         // First end the interviews that no one else could end afterwards. One that cannot be ended
@@ -125,7 +126,7 @@ async fn erase(
         Ok(Command::Erase { person, receipt: fresh() })
     };
     let done = write.run(app, command).await?;
-    crate::notify::emails::send_once(app, cancellations);
+    greenroom_services::notify::emails::send_once(app, cancellations);
     Ok(done)
 }
 

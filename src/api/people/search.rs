@@ -2,20 +2,20 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::search::SearchQuery;
+use greenroom_domain::text_validation::Email;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::candidate_access::Viewer;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::{Person, Role};
-use crate::domain::search::SearchQuery;
-use crate::domain::text_validation::Email;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::Paging;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::{self, Connection, candidate_access::Viewer};
 
 /// Results of each kind unless the caller asks for more: together they fit in a dialog.
 const RESULTS: usize = 8;

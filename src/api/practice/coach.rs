@@ -2,29 +2,28 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::{Room, RoomCommand, follow_up_id};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::StopSignal;
+use greenroom_insight::coach::{NextQuestion, PracticeAnswer, PracticeState, PracticeTurn, choose};
+use greenroom_insight::reports::report::QuestionText;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{PersonId, QuestionId};
-use crate::domain::interview::QuestionReason;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::{Room, RoomCommand, follow_up_id};
-use crate::insight::StopSignal;
-use crate::insight::coach::{NextQuestion, PracticeAnswer, PracticeState, PracticeTurn, choose};
-use crate::insight::reports::report::QuestionText;
-use crate::store::{Fault, query};
-
 use super::progress::newest;
-use crate::api::interview_context::{interview_id, room_for, room_of};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::Created;
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for, room_of};
 
 /// The question that the coach asked.
 #[derive(Serialize, ToSchema)]
@@ -109,7 +108,7 @@ fn turns(db: &query::Connection, room: &Room) -> Result<Vec<PracticeTurn>, Fault
     let answers = query::interview::answers(db, room.plan.id)?;
     let mut asked: Vec<_> = room.questions.iter().filter(|q| q.asked_seq.is_some()).collect();
     asked.sort_by_key(|question| question.asked_seq);
-    let turn = |question: &&crate::domain::interview::Question| PracticeTurn {
+    let turn = |question: &&greenroom_domain::interview::Question| PracticeTurn {
         question_id: question.id,
         text: question.text.clone(),
         competency: question.competency.clone(),

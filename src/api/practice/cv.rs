@@ -7,25 +7,24 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Batch, Command, CommandOutcome};
+use greenroom_domain::file::NewFile;
+use greenroom_domain::id::{FileId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_formats::documents;
+use greenroom_formats::documents::uploads::plain_text::PlainText;
+use greenroom_formats::documents::uploads::{self, plain_text};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{Upload, WriteRequest, form_of};
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::Serialize;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
-
-use crate::cluster::fresh;
-use crate::documents;
-use crate::documents::uploads::{self, plain_text, plain_text::PlainText};
-use crate::domain::command::{Batch, Command, CommandOutcome};
-use crate::domain::file::NewFile;
-use crate::domain::id::{FileId, PersonId};
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::store::{Fault, query};
-
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{Upload, WriteRequest, form_of};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
 
 /// The default name of an unnamed upload.
 const NAMELESS: &str = "cv";

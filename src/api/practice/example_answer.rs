@@ -2,21 +2,20 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_domain::id::AnswerId;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::rephrasing_check::place_of;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::domain::id::AnswerId;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::insight::coach::rephrasing_check::place_of;
-use crate::store::query;
-
 use super::answer_in;
-use crate::api::interview_context::{interview_id, room_for};
-use crate::clients::llm::{LlmClient, LlmPrompt, object_in};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for};
 
 /// The LLM's expected response.
 #[derive(Deserialize)]

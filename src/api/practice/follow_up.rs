@@ -4,28 +4,28 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::content_check::{CheckMethod, PointStatus};
+use greenroom_domain::id::{InterviewId, QuestionId};
+use greenroom_domain::interview::QuestionReason;
+use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::{Room, RoomCommand, follow_up_id};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{Created, Either};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::probe_after;
+use greenroom_room::attempts::{POINT, QuestionAttempts, RETRY};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::interview::StoredAnswer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::cluster::fresh;
-use crate::domain::command::{Command, CommandOutcome};
-use crate::domain::content_check::{CheckMethod, PointStatus};
-use crate::domain::id::{InterviewId, QuestionId};
-use crate::domain::interview::QuestionReason;
-use crate::domain::kit::KitQuestion;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::{Room, RoomCommand, follow_up_id};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::{Created, Either};
-use crate::http::state::SharedApp;
-use crate::insight::coach::probe_after;
-use crate::room::attempts::{POINT, QuestionAttempts, RETRY};
-use crate::store::query::{self, interview::StoredAnswer};
-
 use super::answer_in;
-use crate::api::interview_context::{interview_id, room_for};
+use crate::interview_context::{interview_id, room_for};
 
 /// The result of the person's self-check.
 #[derive(Deserialize, ToSchema)]

@@ -4,27 +4,27 @@
 //! scored. A rephrasing is used only if `wording::check` finds nothing in it that the answer does
 //! not support. `source` says which wording was returned.
 
+use std::time::Duration;
+
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_domain::id::{AnswerId, QuestionId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::rephrasing_check::{OriginalWording, check};
+use greenroom_services::app::App;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
-use std::time::Duration;
 use utoipa::ToSchema;
 
-use crate::domain::id::{AnswerId, QuestionId};
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::insight::coach::rephrasing_check::{OriginalWording, check};
-use crate::store::{Fault, query};
-
 use super::answer_in;
-use crate::api::interview_context::{interview_id, room_for};
-use crate::clients::llm::{LlmClient, LlmPrompt, object_in};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::state::App;
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for};
 
 /// The LLM's expected response.
 #[derive(Deserialize)]

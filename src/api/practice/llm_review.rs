@@ -7,28 +7,27 @@ use std::collections::HashSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_domain::analysis::{AnsweredLabel, Hint};
+use greenroom_domain::command::Command;
+use greenroom_domain::id::AnswerId;
+use greenroom_domain::limit;
+use greenroom_domain::llm_review::{LlmReview, ReviewedAnswer, StrongPassage};
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use crate::domain::analysis::{AnsweredLabel, Hint};
-use crate::domain::command::Command;
-use crate::domain::id::AnswerId;
-use crate::domain::limit;
-use crate::domain::llm_review::{LlmReview, ReviewedAnswer, StrongPassage};
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::Refusal;
-use crate::insight::coach::rephrasing_check::{is_plain, place_of};
-use crate::store::query;
-
 use super::answer_in;
-use crate::api::interview_context::{interview_id, room_for};
-use crate::clients::llm::{LlmClient, LlmPrompt, object_in};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::state::SharedApp;
+use crate::interview_context::{interview_id, room_for};
 
 /// The prompt. It asks for each part separately with a quote, because small models that are asked
 /// for one verdict call everything answered.
@@ -151,7 +150,7 @@ pub(crate) async fn list(
 }
 
 /// Asks the LLM and keeps the claims that can be verified.
-pub(crate) async fn ask(
+pub async fn ask(
     chat: &LlmClient,
     question: &str,
     answer: &str,

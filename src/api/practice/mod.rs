@@ -5,14 +5,15 @@ pub mod cv;
 pub(crate) mod example_answer;
 pub(crate) mod follow_up;
 pub(crate) mod llm_hint_rewording;
-pub(crate) mod llm_review;
+pub mod llm_review;
 pub(crate) mod progress;
 
-use crate::domain::id::{AnswerId, InterviewId};
-use crate::domain::refusal::Refusal;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::query::{self, interview::StoredAnswer};
+use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::interview::StoredAnswer;
 
 /// Loads an interview's answer by the id in a path.
 async fn answer_in(

@@ -1,34 +1,32 @@
 //! Handlers for the caller's practice history: trends, the readiness index, inconsistencies and
 //! report feedback.
 
+use std::collections::BTreeMap;
+
 use axum::Json;
 use axum::extract::{Query, State};
-use std::collections::BTreeMap;
-use utoipa::ToSchema;
-
+use greenroom_domain::analysis::{CalibrationId, Conflict};
+use greenroom_domain::career::Career;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{AnswerId, FeedbackId, InterviewId, PersonId};
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::{Page, Paging};
+use greenroom_insight::reports::progress::{self, PracticeMetrics, Trend};
+use greenroom_insight::reports::readiness::legacy::LegacyReadiness;
+use greenroom_insight::reports::readiness::{self, PracticeSummary, Readiness, legacy};
+use greenroom_insight::reports::report::Report;
+use greenroom_insight::{LedgerEntry, StopSignal};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::interview::OwnAnswer;
+use greenroom_store::{Fault, query};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-
-use crate::domain::analysis::{CalibrationId, Conflict};
-use crate::domain::career::Career;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, FeedbackId, InterviewId, PersonId};
-use crate::domain::interview::InterviewKind;
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::insight::reports::progress::{self, PracticeMetrics, Trend};
-use crate::insight::reports::readiness::legacy::LegacyReadiness;
-use crate::insight::reports::readiness::{self, PracticeSummary, Readiness, legacy};
-use crate::insight::reports::report::Report;
-use crate::insight::{LedgerEntry, StopSignal};
-use crate::store::query::interview::OwnAnswer;
-use crate::store::{Fault, query};
-
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::{Page, Paging};
-use crate::http::state::SharedApp;
+use utoipa::ToSchema;
 
 /// Selects the readiness index.
 #[derive(Deserialize)]

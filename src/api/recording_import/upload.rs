@@ -6,25 +6,26 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version::{RECRUITING, too_low};
+use greenroom_http::error::ApiError;
+use greenroom_http::write::{Upload, WriteRequest};
+use greenroom_runtime::pool::Requester;
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::recording_imports::{ImportPhase, PartialUpload, RecordingImport};
+use greenroom_services::transcription;
+use greenroom_services::transcription::recording_import;
+use greenroom_store::{Fault, backup, disk_space, query};
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 use tokio::sync::watch;
 use utoipa::ToSchema;
 
-use super::{RecordingResponse, find, response, task};
-use crate::api::interview_context::{interview_id, room_for};
-use crate::api::speech;
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::permission::RoomPermission;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::schema_version::{RECRUITING, too_low};
-use crate::http::error::ApiError;
-use crate::http::extract::body::{Upload, WriteRequest};
-use crate::http::state::SharedApp;
-use crate::http::state::recording_imports::{ImportPhase, PartialUpload, RecordingImport};
-use crate::pool::Requester;
-use crate::store::{Fault, backup, disk_space, query};
+use super::{RecordingResponse, find, response};
+use crate::interview_context::{interview_id, room_for};
 
 /// An upload leaves this much of the disk free, so that it never stops other writes.
 const DISK_RESERVE_BYTES: u64 = 4 * limit::DISK_FREE_BYTES_MIN;
@@ -51,9 +52,9 @@ pub(crate) async fn start(
     }
     let speakers = room.members.iter().filter(|(_, role)| **role != MemberRole::Observer);
     let (key, speakers) = ((interview, person.id), speakers.map(|(id, _)| *id).collect::<Vec<_>>());
-    task::check(&app, key, &speakers).await??;
+    recording_import::check(&app, key, &speakers).await??;
     check_size(bytes)?;
-    speech::check_available(&app)?;
+    transcription::check_available(&app)?;
     check_space(app.directory.root(), bytes)?;
     let file = backup::unnamed_file(&app.work_folder())?;
     let import = Arc::new(RecordingImport {
@@ -67,7 +68,7 @@ pub(crate) async fn start(
         let detail = "too many recordings are waiting; import or discard one, and try again";
         Refusal::new(RefusalCode::RateLimited, detail)
     })?;
-    tokio::spawn(task::run(app, key, import.clone(), Requester::current()));
+    tokio::spawn(recording_import::run(app, key, import.clone(), Requester::current()));
     Ok(Json(response(&import, None)))
 }
 

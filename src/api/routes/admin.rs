@@ -1,12 +1,12 @@
 //! The routes for admins and operators: the cluster, backups, retention, imports and upgrades.
 
-use crate::domain::permission::Permission::{Operate, Public};
+use greenroom_domain::permission::Permission::{Operate, Public};
+use greenroom_http::router::{Route, delete, get, post, put};
 
-use crate::api::admin::{
+use crate::admin::{
     audit, backups, calibrations, cluster, config_warnings, doctor, features, legacy_import,
     metrics_history, overview, rate_limits, retention, signing_keys, stats, upgrade,
 };
-use crate::http::router::{Route, delete, get, post, put};
 
 pub(super) fn table() -> Vec<Route> {
     let mut table = operator_routes();

@@ -1,9 +1,10 @@
 //! Routes for audio and video calls.
 
-use crate::api::calls::{self, JoinCallBody};
-use crate::domain::permission::Permission::Visit;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, get, put};
+use greenroom_domain::permission::Permission::Visit;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, get, put};
+
+use crate::calls::{self, JoinCallBody};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[add_schema::<JoinCallBody>];

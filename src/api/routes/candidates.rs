@@ -1,12 +1,13 @@
 //! Routes for candidate profiles and search.
 
-use crate::api::hiring::candidate_profile::{self, comments, cv};
-use crate::api::people::search;
-use crate::domain::candidate_profile::CandidateDetailsPatch;
-use crate::domain::limit;
-use crate::domain::permission::Permission::{ManageHiring, Person, Visit};
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, delete, get, patch, post, put};
+use greenroom_domain::candidate_profile::CandidateDetailsPatch;
+use greenroom_domain::limit;
+use greenroom_domain::permission::Permission::{ManageHiring, Person, Visit};
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, delete, get, patch, post, put};
+
+use crate::hiring::candidate_profile::{self, comments, cv};
+use crate::people::search;
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] =

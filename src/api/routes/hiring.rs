@@ -1,17 +1,17 @@
 //! The routes of kits, scorecards, candidates and positions.
 
-use crate::domain::permission::Permission::{
+use greenroom_domain::permission::Permission::{
     ManageHiring, ManageKits, Operate, Person, Public, Visit,
 };
+use greenroom_http::router::{Route, delete, get, post, put};
 
-use crate::api::hiring::{
+use crate::hiring::{
     agreement, answer_evidence, appointments, calendar_feed, candidate_record, candidates,
     decisions, fairness, guest_links, guests, notification_log, positions, scorecards, todo_list,
 };
-use crate::api::interviews::observers;
-use crate::api::kits::catalog;
-use crate::api::kits::{drafts, import};
-use crate::http::router::{Route, delete, get, post, put};
+use crate::interviews::observers;
+use crate::kits::catalog;
+use crate::kits::{drafts, import};
 
 pub(super) fn table() -> Vec<Route> {
     let mut table = kit_routes();
@@ -27,7 +27,7 @@ fn kit_routes() -> Vec<Route> {
         post("/api/v1/kits", ManageKits, catalog::create, "Create a kit").takes("Kit"),
         post("/api/v1/kits/read", ManageKits, import::read, "Preview a kit import")
             .takes("KitFileBody")
-            .or_file(crate::tables::FILE_BYTES_MAX)
+            .or_file(greenroom_formats::tables::FILE_BYTES_MAX)
             .unkeyed("it writes nothing"),
         get("/api/v1/kits/{id}", Person, catalog::show, "Get a kit"),
         put("/api/v1/kits/{id}", ManageKits, catalog::replace, "Publish a new kit version")
@@ -188,7 +188,7 @@ fn position_routes() -> Vec<Route> {
             "Add candidates to a position",
         )
         .takes("CandidatesBody")
-        .or_file(crate::tables::FILE_BYTES_MAX),
+        .or_file(greenroom_formats::tables::FILE_BYTES_MAX),
         delete(
             "/api/v1/positions/{id}/candidates/{person}",
             ManageHiring,

@@ -1,10 +1,11 @@
 //! Routes for importing files.
 
-use crate::api::people_list;
-use crate::domain::permission::Permission::ManageHiring;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, post};
-use crate::tables;
+use greenroom_domain::permission::Permission::ManageHiring;
+use greenroom_formats::tables;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, post};
+
+use crate::people_list;
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[add_schema::<people_list::PeopleListBody>];

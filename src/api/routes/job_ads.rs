@@ -1,8 +1,9 @@
 //! Routes for job ads that a person practises for.
 
-use crate::api::job_ads::{self, practices};
-use crate::domain::permission::Permission::Person;
-use crate::http::router::{Route, delete, get, patch, post};
+use greenroom_domain::permission::Permission::Person;
+use greenroom_http::router::{Route, delete, get, patch, post};
+
+use crate::job_ads::{self, practices};
 
 pub(super) fn table() -> Vec<Route> {
     vec![

@@ -1,8 +1,9 @@
 //! Routes for the content and speech models.
 
-use crate::api::models;
-use crate::domain::permission::Permission::Operate;
-use crate::http::router::{Route, get, post};
+use greenroom_domain::permission::Permission::Operate;
+use greenroom_http::router::{Route, get, post};
+
+use crate::models;
 
 pub(super) fn table() -> Vec<Route> {
     vec![

@@ -1,10 +1,11 @@
 //! Routes for managing people and for reading the kit catalogue.
 
-use crate::api::auth::account_security;
-use crate::api::kits::catalog;
-use crate::api::people::{accounts, api_tokens, privacy};
-use crate::domain::permission::Permission::{ManageHiring, ManagePeople, Person};
-use crate::http::router::{Route, delete, get, patch, post};
+use greenroom_domain::permission::Permission::{ManageHiring, ManagePeople, Person};
+use greenroom_http::router::{Route, delete, get, patch, post};
+
+use crate::auth::account_security;
+use crate::kits::catalog;
+use crate::people::{accounts, api_tokens, privacy};
 
 pub(super) fn table() -> Vec<Route> {
     vec![

@@ -1,9 +1,10 @@
 //! Routes for a position's pipeline.
 
-use crate::api::hiring::positions::{self, export, pipeline, plan, status};
-use crate::domain::permission::Permission::ManageHiring;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, get, put};
+use greenroom_domain::permission::Permission::ManageHiring;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, get, put};
+
+use crate::hiring::positions::{self, export, pipeline, plan, status};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] =

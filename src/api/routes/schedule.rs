@@ -1,9 +1,10 @@
 //! Routes for changes to scheduled interviews.
 
-use crate::api::hiring::{decision_emails, double_booking};
-use crate::domain::permission::Permission::ManageHiring;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, get, post};
+use greenroom_domain::permission::Permission::ManageHiring;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, get, post};
+
+use crate::hiring::{decision_emails, double_booking};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[add_schema::<decision_emails::DecisionEmailsBody>];

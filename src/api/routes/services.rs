@@ -1,9 +1,10 @@
 //! Routes for testing external services and retrying deliveries.
 
-use crate::api::services::{self, retry, self_test};
-use crate::domain::permission::Permission::Operate;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, get, post};
+use greenroom_domain::permission::Permission::Operate;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, get, post};
+
+use crate::services::{self, retry, self_test};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[add_schema::<self_test::ServiceTestBody>];

@@ -1,12 +1,13 @@
 //! Routes for the transcripts and recordings of interviews that were held elsewhere.
 
-use crate::api::recording_import::{self, ImportRecordingBody, StartRecordingBody};
-use crate::api::transcript_import;
-use crate::domain::limit;
-use crate::domain::permission::Permission::Person;
-use crate::http::extract::body::TranscriptForm;
-use crate::http::router::reply::{AddSchema, add_schema};
-use crate::http::router::{Route, delete, get, post, put};
+use greenroom_domain::limit;
+use greenroom_domain::permission::Permission::Person;
+use greenroom_http::router::reply::{AddSchema, add_schema};
+use greenroom_http::router::{Route, delete, get, post, put};
+use greenroom_http::write::TranscriptForm;
+
+use crate::recording_import::{self, ImportRecordingBody, StartRecordingBody};
+use crate::transcript_import;
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] =

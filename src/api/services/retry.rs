@@ -2,17 +2,16 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::OutboxCommand;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
-
-use crate::domain::command::OutboxCommand;
-use crate::domain::refusal::Refusal;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::store::query;
 
 /// A delivery that is due again. The delivery log shows the result.
 #[derive(Serialize, ToSchema)]

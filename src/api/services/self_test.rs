@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use axum::Json;
 use axum::extract::State;
+use greenroom_clients::diagnosis::{self, TestResult};
+use greenroom_clients::notifications::{OutgoingEmail, WebhookPayload};
+use greenroom_cluster::fresh;
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::error::ApiError;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::{App, SharedApp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::ServiceKind;
-use crate::clients::diagnosis::{self, TestResult};
-use crate::clients::notifications::{OutgoingEmail, WebhookPayload};
-use crate::cluster::fresh;
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::state::{App, SharedApp};
 
 /// The timeout of a test. The web app gives up on a request after 20 seconds.
 const TEST_TIME: Duration = Duration::from_secs(15);

@@ -1,13 +1,13 @@
 //! Close reasons of room sockets, for metrics and the log.
 
-use crate::domain::refusal::RefusalCode;
-use crate::http::state::App;
-use crate::http::websocket::{SocketSink, send};
-use crate::room::disconnect::closing;
-use crate::room::hub::RoomConnection;
-use crate::room::protocol::CloseReason;
-use crate::room::send_queue::OutgoingFrame;
-use crate::telemetry::metrics::Closed;
+use greenroom_domain::refusal::RefusalCode;
+use greenroom_http::websocket::{SocketSink, send};
+use greenroom_room::disconnect::closing;
+use greenroom_room::hub::RoomConnection;
+use greenroom_room::protocol::CloseReason;
+use greenroom_room::send_queue::OutgoingFrame;
+use greenroom_runtime::telemetry::metrics::Closed;
+use greenroom_services::app::App;
 
 /// Closes the socket of a client that has not joined a room.
 pub(super) async fn turn_away(

@@ -4,15 +4,14 @@
 //! a stolen ticket from being used in another person's browser.
 
 use axum::http::{HeaderMap, Uri, header};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::connection::info::{ConnectionInfo, text};
+use greenroom_http::extract::base_url::own_page;
+use greenroom_services::app::App;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
-
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::domain::id::InterviewId;
-use crate::domain::refusal::Refusal;
-use crate::http::connection::info::{ConnectionInfo, text};
-use crate::http::extract::base_url::own_page;
-use crate::http::state::App;
 
 /// The path of a room's socket. If a proxy hides the page's host name, the path includes a token
 /// which proves that this origin requested a ticket.

@@ -1,9 +1,9 @@
 //! Explains why a request to a room's socket was not a WebSocket upgrade.
 
-use crate::http::error::Problem;
-use crate::http::state::App;
-use crate::http::state::config_warnings::UPGRADE_LINES;
 use axum::http::{HeaderMap, StatusCode, header};
+use greenroom_http::error::Problem;
+use greenroom_services::app::App;
+use greenroom_services::app::config_warnings::UPGRADE_LINES;
 
 /// Explains why a request was not upgraded. Browsers hide the reason for a failed WebSocket, so the
 /// web app asks here.

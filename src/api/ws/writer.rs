@@ -4,16 +4,15 @@ use std::time::Duration;
 
 use axum::extract::ws::Message;
 use futures_util::SinkExt;
+use greenroom_domain::limit;
+use greenroom_http::websocket::{SocketSink, in_time, send};
+use greenroom_room::send_queue::{OutgoingFrame, SendQueueReader};
+use greenroom_runtime::telemetry::metrics::Closed;
+use greenroom_services::app::SharedApp;
 use tokio::time::Instant;
-
-use crate::domain::limit;
-use crate::http::state::SharedApp;
-use crate::room::send_queue::{OutgoingFrame, SendQueueReader};
-use crate::telemetry::metrics::Closed;
 
 use super::FRAMES_AT_ONCE;
 use super::close_reason::reason;
-use crate::http::websocket::{SocketSink, in_time, send};
 
 /// Writes queued frames in batches with one flush each, and sends periodic pings. Returns the
 /// reason why the socket closed.

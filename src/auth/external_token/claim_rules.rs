@@ -2,26 +2,25 @@
 //!
 //! **Invariant:** a role claim that is missing or cut off is not an empty list of groups.
 
+use greenroom_config::identity_providers::{ClaimRules, GOOGLE};
+use greenroom_domain::person::Role;
+use greenroom_domain::text_validation::Email;
 use serde_json::Value;
-
-use crate::config::identity_providers::{ClaimRules, GOOGLE};
-use crate::domain::person::Role;
-use crate::domain::text_validation::Email;
 
 use super::{ExternalClaims, email, is_email_verified, lookup, role};
 
 /// What a token says about its user's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ClaimedRole {
+pub struct ClaimedRole {
     /// The role for the groups that the token lists.
-    pub(crate) role: Role,
+    pub role: Role,
     /// Why that list cannot be relied on, if it cannot.
-    pub(crate) gap: Option<GroupsGap>,
+    pub gap: Option<GroupsGap>,
 }
 
 /// Why a user's groups are unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum GroupsGap {
+pub enum GroupsGap {
     /// The token has no such claim.
     Missing,
     /// The issuer left the groups out because there are too many.
@@ -29,12 +28,12 @@ pub(crate) enum GroupsGap {
 }
 
 /// The user's address, if the issuer has verified it or the operator trusts the issuer for it.
-pub(crate) fn trusted_email(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> Option<Email> {
+pub fn trusted_email(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> Option<Email> {
     email(claims).filter(|_| rules.trust_email || is_email_verified(claims))
 }
 
 /// Checks the user's domain against `allowed_domains`. The error is for the log and admins.
-pub(crate) fn check_domain(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> Result<(), String> {
+pub fn check_domain(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> Result<(), String> {
     if rules.allowed_domains.is_empty() {
         return Ok(());
     }
@@ -61,7 +60,7 @@ pub(crate) fn check_domain(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> R
 }
 
 /// Maps the role claim, and reports whether it is complete.
-pub(crate) fn claimed_role(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> ClaimedRole {
+pub fn claimed_role(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> ClaimedRole {
     let gap = rules.role_claim.and_then(|claim| {
         // Entra ID replaces more than 200 groups with a reference (OpenID Connect Core, 5.6.2).
         let referenced = claims.get("_claim_names").is_some_and(|names| names.get(claim).is_some());
@@ -78,10 +77,10 @@ pub(crate) fn claimed_role(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> C
 
 #[cfg(test)]
 mod tests {
+    use greenroom_config::identity_providers::OidcSettings;
     use serde_json::json;
 
     use super::*;
-    use crate::config::identity_providers::OidcSettings;
 
     #[test]
     fn google_is_limited_by_hd_and_others_by_the_verified_address() {

@@ -1,10 +1,10 @@
 //! Tests of valid and forged tokens from external issuers.
 
-use super::*;
+use greenroom_domain::time::Time as Moment;
 use jsonwebtoken::{EncodingKey, Header};
 use serde_json::json;
 
-use crate::domain::time::Time as Moment;
+use super::*;
 
 const NOW: Time = Time(1_795_000_000_120);
 const EXPECTED: ExpectedClaims<'_> =
@@ -93,8 +93,8 @@ fn claims_must_be_there_and_for_us() {
 #[test]
 fn a_key_is_for_its_own_algorithms() {
     let secrets = || {
-        let (signing, linking) = crate::auth::cluster_secrets::Secrets::mint().unwrap();
-        crate::auth::cluster_secrets::Secrets::open(&signing, &linking).unwrap()
+        let (signing, linking) = crate::cluster_secrets::Secrets::mint().unwrap();
+        crate::cluster_secrets::Secrets::open(&signing, &linking).unwrap()
     };
     let jwk = secrets().jwks(Moment(0))["keys"][0].clone();
     let public = URL_SAFE_NO_PAD.decode(jwk["x"].as_str().unwrap()).unwrap();

@@ -8,12 +8,11 @@ use std::sync::Arc;
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::time::Duration;
 
+use greenroom_store::benchmark_control::SqliteBaseline;
 use tokio::sync::oneshot;
 
-use crate::cli::exit::CliError;
-use crate::store::benchmark_control::SqliteBaseline;
-
 use super::load_generator::{BenchResult, BenchWriter, repeat};
+use crate::exit::CliError;
 
 /// The size of the preallocated file. Writes wrap around, so no fsync changes its size.
 const FILE_BYTES: u64 = 8 << 20;

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use futures_util::{SinkExt, StreamExt};
+use greenroom_room::protocol::SUBPROTOCOL;
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
@@ -13,12 +14,10 @@ use tokio_tungstenite::tungstenite::client::IntoClientRequest;
 use tokio_tungstenite::tungstenite::http::HeaderValue;
 use tokio_tungstenite::{WebSocketStream, client_async};
 
-use crate::cli::client::NodeClient;
-use crate::cli::exit::CliError;
-use crate::room::protocol::SUBPROTOCOL;
-
 use super::load_generator::{BenchResult, BenchWriter, MeasureWindow, drive};
 use super::node::{BenchCluster, BenchSpeaker, broken};
+use crate::client::NodeClient;
+use crate::exit::CliError;
 
 /// The number of rooms, and of listening sockets and speakers per room.
 const ROOMS: usize = 4;

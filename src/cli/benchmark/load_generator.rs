@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use crate::cli::exit::CliError;
+use crate::exit::CliError;
 
 /// One writer.
 pub(super) trait BenchWriter: Send + 'static {

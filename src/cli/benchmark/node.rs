@@ -6,6 +6,17 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt};
+use greenroom_cluster::{Replica, fresh};
+use greenroom_config::settings::{SettingFlags, Settings};
+use greenroom_domain::command::{
+    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
+};
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::limit;
+use greenroom_domain::person::Role;
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::Email;
 use http_body_util::{BodyExt, Full};
 use hyper::Request;
 use hyper::client::conn::http1::{SendRequest, handshake};
@@ -13,23 +24,11 @@ use hyper_util::rt::TokioIo;
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
 
-use crate::cli::client::NodeClient;
-use crate::cli::cluster;
-use crate::cli::exit::CliError;
-use crate::cli::serve::{self, RunningNode};
-use crate::cluster::{Replica, fresh};
-use crate::config::settings::{SettingFlags, Settings};
-use crate::domain::command::{
-    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
-};
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use crate::domain::limit;
-use crate::domain::person::Role;
-use crate::domain::room::RoomCommand;
-use crate::domain::text_validation::Email;
-
 use super::load_generator::BenchWriter;
+use crate::client::NodeClient;
+use crate::cluster;
+use crate::exit::CliError;
+use crate::serve::{self, RunningNode};
 
 /// The running nodes and their admin.
 pub(super) struct BenchCluster {

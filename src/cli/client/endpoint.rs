@@ -2,7 +2,7 @@
 
 use hyper::Uri;
 
-use crate::cli::exit::CliError;
+use crate::exit::CliError;
 
 /// A parsed node URL.
 #[derive(Debug)]

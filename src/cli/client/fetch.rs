@@ -3,25 +3,22 @@
 use std::path::Path;
 
 use bytes::Bytes;
+use greenroom_clients::http::{Download, DownloadError};
 
 use super::CliError;
-use crate::clients::http::{Download, DownloadError};
 
 /// A download in progress.
-pub(in crate::cli) struct RemoteFile {
+pub(crate) struct RemoteFile {
     /// The length, if the server reports it.
-    pub(in crate::cli) bytes: Option<u64>,
+    pub(crate) bytes: Option<u64>,
     /// Whether the response is an HTML page.
-    pub(in crate::cli) is_page: bool,
+    pub(crate) is_page: bool,
     url: String,
     download: Download,
 }
 
 /// Starts a download. `trusted` is a CA file to use instead of the system trust store.
-pub(in crate::cli) async fn open(
-    url: &str,
-    trusted: Option<&Path>,
-) -> Result<RemoteFile, CliError> {
+pub(crate) async fn open(url: &str, trusted: Option<&Path>) -> Result<RemoteFile, CliError> {
     // The installers limit the size of each kind of file, and report progress themselves.
     let download = Download::open(url, trusted, u64::MAX, |_, _| ()).await;
     let download = download.map_err(|error| explain(url, error))?;
@@ -31,7 +28,7 @@ pub(in crate::cli) async fn open(
 
 impl RemoteFile {
     /// The next chunk; `None` at the end.
-    pub(in crate::cli) async fn piece(&mut self) -> Result<Option<Bytes>, CliError> {
+    pub(crate) async fn piece(&mut self) -> Result<Option<Bytes>, CliError> {
         self.download.chunk().await.map_err(|error| explain(&self.url, error))
     }
 }
@@ -87,7 +84,7 @@ fn broke(why: &str) -> CliError {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cli::exit::ExitKind;
+    use crate::exit::ExitKind;
 
     #[tokio::test]
     async fn an_address_is_whole_or_a_usage_error() {

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::cli::exit::{CliError, ExitKind};
+use crate::exit::{CliError, ExitKind};
 
 /// How much of an unexpected response is shown.
 const SHOWN_CHARS_MAX: usize = 200;

@@ -1,11 +1,12 @@
 //! Tests how the client reports a node's responses.
 
-use super::response::refusal;
-use super::*;
-use crate::cli::exit::ExitKind;
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
+
+use super::response::refusal;
+use super::*;
+use crate::exit::ExitKind;
 
 /// A mock node that sends these bytes in response to one request, and returns that request.
 async fn once(answer: String) -> (NodeClient, tokio::task::JoinHandle<String>) {

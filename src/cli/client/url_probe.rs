@@ -9,6 +9,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::stream::unfold;
+use greenroom_clients::http::{self, Body, HttpClient, HttpError, TrustRoots};
+use greenroom_http::tls::not_after;
+use greenroom_room::protocol::SUBPROTOCOL;
 use http_body_util::StreamBody;
 use hyper::body::Frame;
 use hyper::header::{ACCEPT, CONTENT_LENGTH, CONTENT_TYPE};
@@ -24,9 +27,6 @@ use tokio_tungstenite::tungstenite::http::HeaderValue;
 
 use super::endpoint::{NodeUrl, place};
 use super::{REPLY_BYTES_MAX, trust};
-use crate::clients::http::{self, Body, HttpClient, HttpError, TrustRoots};
-use crate::http::tls::not_after;
-use crate::room::protocol::SUBPROTOCOL;
 
 /// The origin to probe: scheme, host and port.
 pub(crate) struct ProbeTarget {

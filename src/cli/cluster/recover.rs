@@ -1,12 +1,11 @@
 //! `greenroom cluster recover`: rebuilds a cluster from one node after a permanent loss of quorum.
 
+use greenroom_cluster::reinitialize::{self, RecoverableData};
+use greenroom_config::settings::Settings;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::query::cluster::CredentialCounts;
 use serde_json::json;
-
-use crate::cluster::reinitialize::{self, RecoverableData};
-use crate::config::settings::Settings;
-use crate::store::Fault;
-use crate::store::data_dir::DataDir;
-use crate::store::query::cluster::CredentialCounts;
 
 use super::super::exit::CliError;
 use super::super::output;
@@ -79,7 +78,7 @@ fn unfit(fault: Fault) -> CliError {
 }
 
 /// Explains the key rotation after a restore or recovery, and what must be reissued.
-pub(in crate::cli) fn new_keys(begun: &RecoverableData) -> String {
+pub(crate) fn new_keys(begun: &RecoverableData) -> String {
     let mut text = "The first start rotates all keys, because this copy has no record of later \
          revocations.\nAll sessions, tokens and links stop working. People sign in again with \
          their passwords.\n"

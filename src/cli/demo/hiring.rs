@@ -2,12 +2,12 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use greenroom_domain::time::Time;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::cli::client::NodeClient;
-use crate::cli::exit::CliError;
-use crate::domain::time::Time;
+use crate::client::NodeClient;
+use crate::exit::CliError;
 
 const SCRIPT: &str = include_str!("../../../assets/demo/hiring.toml");
 

@@ -4,13 +4,13 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
+use greenroom_config::settings::{SettingFlags, Settings};
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::cli::exit::CliError;
-use crate::cli::output::note;
-use crate::cli::serve::{self, RunningNode};
-use crate::cli::temp_dir;
-use crate::config::settings::{SettingFlags, Settings};
+use crate::exit::CliError;
+use crate::output::note;
+use crate::serve::{self, RunningNode};
+use crate::temp_dir;
 
 /// The node and its directory.
 pub(super) struct DemoNode {
@@ -114,6 +114,6 @@ mod tests {
         assert_eq!(settings.data_dir, parent.path().join("data"));
         assert_eq!(settings.listen.port(), 0);
         let error = super::settings(parent.path(), "nowhere").unwrap_err();
-        assert_eq!(error.exit(), crate::cli::exit::ExitKind::Usage);
+        assert_eq!(error.exit(), crate::exit::ExitKind::Usage);
     }
 }

@@ -7,6 +7,7 @@ use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use futures_util::{SinkExt, StreamExt};
+use greenroom_room::protocol::SUBPROTOCOL;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde_json::{Value, json};
 use tokio::net::TcpStream;
@@ -16,9 +17,8 @@ use tokio_tungstenite::tungstenite::http::HeaderValue;
 use tokio_tungstenite::tungstenite::{Error as SocketError, Message};
 use tokio_tungstenite::{WebSocketStream, client_async};
 
-use crate::cli::exit::CliError;
-use crate::cli::output::note;
-use crate::room::protocol::SUBPROTOCOL;
+use crate::exit::CliError;
+use crate::output::note;
 
 /// The results of a replay.
 #[derive(Debug)]

@@ -5,12 +5,12 @@
 use std::fmt::Write;
 use std::time::Duration;
 
-use crate::cli::output::{facts, shortened, wrap};
-use crate::domain::analysis::{AnsweredLabel, Driver, Quote, ScoreStatus, Severity};
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::report::{Report, ReportAnswer, ReportConflict};
+use greenroom_domain::analysis::{AnsweredLabel, Driver, Quote, ScoreStatus, Severity};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::reports::report::{Report, ReportAnswer, ReportConflict};
 
 use super::replay::ReplayStats;
+use crate::output::{facts, shortened, wrap};
 
 /// Details for the summary that are not in the report.
 pub(super) struct SummaryContext<'a> {
@@ -192,9 +192,10 @@ fn signed(milli: Milli) -> String {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_insight::reports::report::{AnsweredItem, ReportInput, build};
+    use greenroom_insight::{AnswerInput, Engine};
+
     use super::*;
-    use crate::insight::reports::report::{AnsweredItem, ReportInput, build};
-    use crate::insight::{AnswerInput, Engine};
 
     /// A report built from the script's answers.
     fn sample() -> Report {

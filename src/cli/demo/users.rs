@@ -1,12 +1,11 @@
 //! Creates the demo's accounts through setup and invitations.
 
+use greenroom_auth::cluster_secrets::random_token;
 use serde_json::{Value, json};
 
-use crate::auth::cluster_secrets::random_token;
-use crate::cli::client::NodeClient;
-use crate::cli::exit::CliError;
-
 use super::script::{DemoScript, ScriptPerson};
+use crate::client::NodeClient;
+use crate::exit::CliError;
 
 /// All demo accounts, signed in.
 pub(super) struct DemoAccounts {
@@ -124,6 +123,6 @@ mod tests {
     fn passwords_are_long_and_differ() {
         let (one, two) = (password(), password());
         assert_eq!(one.chars().count(), PASSWORD_CHARS);
-        assert!(PASSWORD_CHARS >= crate::domain::limit::PASSWORD_CHARS_MIN && one != two);
+        assert!(PASSWORD_CHARS >= greenroom_domain::limit::PASSWORD_CHARS_MIN && one != two);
     }
 }

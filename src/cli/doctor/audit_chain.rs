@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use greenroom_domain::limit;
+use greenroom_store::query::audit::{AuditChain, AuditEntry};
 use serde::Deserialize;
 use tokio::time::timeout;
-
-use crate::domain::limit;
-use crate::store::query::audit::{AuditChain, AuditEntry};
 
 use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, failed};

@@ -3,14 +3,14 @@
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
-use crate::cli::output::size;
-use crate::jobs::backup::needed_bytes;
-use crate::store::data_dir::keeper;
-use crate::store::disk_space;
+use greenroom_services::jobs::backup::needed_bytes;
+use greenroom_store::data_dir::keeper;
+use greenroom_store::disk_space;
 
 use super::finding::{AutoFix, CheckResult, CheckResults};
 use super::installation::{Installation, NodeDiagnostics};
 use super::settings::{closed, mode};
+use crate::output::size;
 
 /// Checks the backup schedule and folder.
 pub(super) fn look(patient: &Installation, board: &CheckResults) {

@@ -1,9 +1,8 @@
 //! The check of the media port for calls (510).
 
+use greenroom_config::media::DEFAULT_PORT;
+use greenroom_config::settings::Settings;
 use serde_json::Value;
-
-use crate::config::media::DEFAULT_PORT;
-use crate::config::settings::Settings;
 
 use super::finding::CheckResult;
 

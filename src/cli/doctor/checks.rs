@@ -263,7 +263,7 @@ mod tests {
     /// Checks that the committed page is up to date; `BLESS=1` regenerates it.
     #[test]
     fn the_reference_is_what_the_table_says() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/doctor.md");
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/doctor.md");
         if std::env::var_os("BLESS").is_some() {
             std::fs::write(path, reference()).unwrap();
         }

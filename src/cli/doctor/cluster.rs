@@ -4,17 +4,16 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use futures_util::future::join_all;
+use greenroom_domain::limit;
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use serde_json::Value;
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-use crate::cli::client::url_probe::ProbeTarget;
-use crate::domain::limit;
-
 use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, NodeDiagnostics};
+use crate::client::url_probe::ProbeTarget;
 
 /// A short timeout, because nodes are close to each other.
 const ANSWER_TIME: Duration = Duration::from_secs(2);
@@ -138,9 +137,10 @@ fn others(node: &NodeDiagnostics, field: &str) -> Vec<(u64, String)> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::super::finding::CheckStatus;
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn one_old_release_among_the_nodes_is_told() {

@@ -5,14 +5,14 @@ use std::os::unix::fs::{FileExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use crate::cli::output::size;
-use crate::domain::limit;
-use crate::store::data_dir::{DataDir, DirectoryError};
-use crate::store::disk_space;
+use greenroom_domain::limit;
+use greenroom_store::data_dir::{DataDir, DirectoryError};
+use greenroom_store::disk_space;
 
 use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, failed};
 use super::settings::{closed, mode};
+use crate::output::size;
 
 const IDS: [&str; 6] = ["202", "203", "204", "205", "207", "208"];
 

@@ -4,19 +4,18 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, join_all};
+use greenroom_clients::diagnosis::{self, TestFailure, TestResult};
+use greenroom_clients::notifications::Notifier;
+use greenroom_clients::transcription;
+use greenroom_config::settings::Settings;
+use greenroom_inference::models::speech;
+use greenroom_inference::speech::remote::RemoteTranscriber;
 use tokio::time::timeout;
-
-use crate::cli::client::url_probe::connects;
-use crate::cli::serve;
-use crate::clients::diagnosis::{self, TestFailure, TestResult};
-use crate::clients::notifications::Notifier;
-use crate::clients::transcription;
-use crate::config::settings::Settings;
-use crate::speech::install;
-use crate::speech::remote::RemoteTranscriber;
 
 use super::finding::{CheckResult, CheckResults};
 use super::installation::Installation;
+use crate::client::url_probe::connects;
+use crate::serve;
 
 /// The timeout of each test: just below that of the whole run.
 const TEST_TIME: Duration = Duration::from_secs(8);
@@ -113,7 +112,7 @@ fn summary(names: &[String], results: Vec<TestResult>) -> CheckResult {
 pub(super) fn model(patient: &Installation, board: &CheckResults) {
     board.note(
         "803",
-        match install::current(&install::folder(patient.data_dir())) {
+        match speech::current(&speech::folder(patient.data_dir())) {
             Ok(Some(installed)) => CheckResult::ok(format!("{} is installed", installed.name)),
             Ok(None) if patient.settings.speech.url.is_some() => {
                 CheckResult::ok("speech.url is used instead")

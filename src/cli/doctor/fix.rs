@@ -8,7 +8,7 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, lchown};
 use std::path::Path;
 
-use crate::store::data_dir::restrict;
+use greenroom_store::data_dir::restrict;
 
 use super::finding::{AutoFix, CheckResult};
 
@@ -45,8 +45,9 @@ fn make(folder: &Path, data_dir: &Path) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use std::os::unix::fs::PermissionsExt;
+
+    use super::*;
 
     #[test]
     fn modes_and_folders_are_mended_and_said() {

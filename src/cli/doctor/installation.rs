@@ -3,16 +3,15 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use greenroom_config::settings::{SettingSource, Settings};
+use greenroom_store::data_dir::socket_path;
 use serde_json::Value;
 use tokio::net::UnixStream;
 use tokio::time::timeout;
 
-use crate::cli::client::NodeClient;
-use crate::cli::exit::CliError;
-use crate::config::settings::{SettingSource, Settings};
-use crate::store::data_dir::socket_path;
-
 use super::finding::CheckResult;
+use crate::client::NodeClient;
+use crate::exit::CliError;
 
 /// An installation on this machine.
 pub(super) struct Installation {
@@ -138,9 +137,10 @@ pub(super) fn failed(error: &CliError, otherwise: &str) -> CheckResult {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::super::finding::CheckStatus;
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn the_worst_warning_counts_and_says_what_to_type() {

@@ -3,12 +3,12 @@
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use crate::cli::output::size;
-use crate::domain::limit;
-use crate::telemetry::process::number;
+use greenroom_domain::limit;
+use greenroom_runtime::telemetry::process::number;
 
 use super::finding::{CheckResult, CheckResults};
 use super::installation::Installation;
+use crate::output::size;
 
 /// The minimum free memory. A node needs far less, but below this the OOM killer is a risk.
 const MEMORY_BYTES: u64 = 256 << 20;

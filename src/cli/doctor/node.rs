@@ -3,13 +3,12 @@
 use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use greenroom_store::data_dir::DataDir;
 use serde_json::Value;
-
-use crate::cli::package_detection;
-use crate::store::data_dir::DataDir;
 
 use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, NodeDiagnostics};
+use crate::package_detection;
 
 /// How long a crash counts as recent.
 const LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -140,9 +139,10 @@ pub(super) fn notes(data_dir: &Path) -> Vec<(Duration, String)> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::super::finding::CheckStatus;
     use super::*;
-    use serde_json::json;
 
     #[test]
     fn a_node_that_cannot_serve_says_why() {

@@ -5,18 +5,17 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use bytes::Bytes;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_domain::limit::{self, admin};
+use greenroom_services::app::config_warnings::{CLIENT_LINE, UPGRADE_LINES};
 use hyper::{Response, StatusCode};
 use serde_json::Value;
 use tokio::time::timeout;
 use uuid::Uuid;
 
-use crate::cli::client::url_probe::{ProbeConnection, ProbeError, ProbeTarget};
-use crate::config::tls::ListenSchemes;
-use crate::domain::limit::{self, admin};
-use crate::http::state::config_warnings::{CLIENT_LINE, UPGRADE_LINES};
-
 use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, NodeDiagnostics};
+use crate::client::url_probe::{ProbeConnection, ProbeError, ProbeTarget};
 
 /// The checks that need a connection to the public URL.
 const BEHIND_THE_NAME: [&str; 7] = ["503", "504", "505", "506", "507", "508", "509"];
@@ -305,9 +304,10 @@ fn taken(answer: ProbeResponse, bytes: usize) -> CheckResult {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::super::finding::CheckStatus;
     use super::*;
-    use serde_json::json;
 
     fn answer(status: u16, body: &Value) -> ProbeResponse {
         let answer = Response::builder().status(status).body(Bytes::from(body.to_string()));

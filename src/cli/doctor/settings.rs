@@ -5,12 +5,12 @@ use std::net::SocketAddr;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
-use crate::cli::{package_detection, serve};
-use crate::config::settings::{Environment, Settings};
-use crate::store::data_dir::{DataDir, socket_path};
+use greenroom_config::settings::{Environment, Settings};
+use greenroom_store::data_dir::{DataDir, socket_path};
 
 use super::finding::{AutoFix, CheckResult, CheckResults};
 use super::installation::{Installation, failed};
+use crate::{package_detection, serve};
 
 /// Lower ports need root or systemd, so this user cannot test them.
 const FIRST_FREE_PORT: u16 = 1_024;

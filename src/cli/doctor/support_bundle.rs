@@ -10,13 +10,12 @@ use std::net::IpAddr;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
+use greenroom_config::definitions::{SETTINGS, SettingType};
+use greenroom_config::help_and_template::show_json;
+use greenroom_config::settings::Settings;
 use serde_json::{Value, json};
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
-
-use crate::config::definitions::{SETTINGS, SettingType};
-use crate::config::help_and_template::show_json;
-use crate::config::settings::Settings;
 
 use super::installation::{Installation, NodeDiagnostics};
 use super::node::notes;

@@ -7,11 +7,10 @@
 
 use std::collections::{HashMap, HashSet};
 
+use greenroom_domain::limit;
 use serde::Deserialize;
 use serde_json::Value;
 use uuid::Uuid;
-
-use crate::domain::limit;
 
 use super::LegacyStore;
 use super::json_stream::{self, ScannedEntry};

@@ -8,13 +8,12 @@ use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
+use greenroom_domain::limit::import as limit;
 use serde::de::DeserializeOwned;
 
-use crate::cli::exit::CliError;
-use crate::cli::sudo_hint;
-use crate::domain::limit::import as limit;
-
 use super::json_repair::mended;
+use crate::exit::CliError;
+use crate::sudo_hint;
 
 /// A streaming reader of a store's entries.
 pub(super) struct StoreScanner<R = File> {

@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 use std::path::Path;
 
+use greenroom_domain::text_validation::Email;
+use greenroom_formats::documents;
+use greenroom_formats::tables::people::{self, ListedPerson};
+
 use super::json_stream;
-use crate::cli::exit::CliError;
-use crate::cli::output;
-use crate::documents;
-use crate::domain::text_validation::Email;
-use crate::tables::people::{self, ListedPerson};
+use crate::exit::CliError;
+use crate::output;
 
 /// The address and name of each legacy user id. Skipped rows are reported on stderr.
 pub(super) async fn read(

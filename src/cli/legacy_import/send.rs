@@ -5,16 +5,15 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
 
+use greenroom_domain::limit::import as limit;
+use greenroom_domain::text_validation::Email;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::cli::client::NodeClient;
-use crate::cli::exit::{CliError, ExitKind};
-use crate::domain::limit::import as limit;
-use crate::domain::text_validation::Email;
-
 use super::summary::ImportTally;
 use super::{ImportArgs, LegacyStore};
+use crate::client::NodeClient;
+use crate::exit::{CliError, ExitKind};
 
 /// A row in the form that is sent.
 pub(super) struct ImportRecord {

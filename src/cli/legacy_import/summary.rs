@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use serde_json::{Value, json};
 
-use crate::cli::output;
+use crate::output;
 
 /// The import's totals.
 #[derive(Default)]

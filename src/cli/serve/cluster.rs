@@ -5,22 +5,21 @@ use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_auth::cluster_secrets::Secrets;
+use greenroom_cluster::identity::{NodeIdentity, PendingRecovery};
+use greenroom_cluster::{LeaderLocation, Replica, StopReason, fresh};
+use greenroom_config::settings::Settings;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, RotatedKeys};
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::schema_version::LOCKS;
+use greenroom_http::connection::local_addresses::reached;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::query;
 use tokio::net::TcpListener;
 
-use crate::auth::cluster_secrets::Secrets;
-use crate::cli::exit::CliError;
-use crate::cluster::identity::{NodeIdentity, PendingRecovery};
-use crate::cluster::{LeaderLocation, Replica, StopReason, fresh};
-use crate::config::settings::Settings;
-use crate::domain::command::{Command, CommandOutcome, Envelope, RotatedKeys};
-use crate::domain::id::ClusterId;
-use crate::domain::schema_version::LOCKS;
-use crate::http::connection::local_addresses::reached;
-use crate::store::Fault;
-use crate::store::data_dir::DataDir;
-use crate::store::query;
-
 use super::listeners::{first_scheme, shut};
+use crate::exit::CliError;
 
 /// The cluster listener and this node's advertised addresses.
 pub(super) struct ClusterListener {

@@ -4,22 +4,21 @@ use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 
+use greenroom_config::settings::Settings;
+use greenroom_config::tls::ListenSchemes;
+use greenroom_http::router::Routes;
+use greenroom_http::server::connection_limit::ConnectionLimiter;
+use greenroom_http::server::{self, ListenerConfig};
+use greenroom_http::tls::{LocalCaInputs, ServerTls};
+use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::net::TcpListener;
 use tokio::signal::unix::{Signal, SignalKind};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
-use crate::cli::exit::{CliError, ExitKind};
-use crate::cli::package_detection;
-use crate::config::settings::Settings;
-use crate::config::tls::ListenSchemes;
-use crate::http::router::Routes;
-use crate::http::server::connection_limit::ConnectionLimiter;
-use crate::http::server::{self, ListenerConfig};
-use crate::http::tls::{LocalCaInputs, ServerTls};
-use crate::telemetry::metrics::Metrics;
-
 use super::systemd_notify::taken;
+use crate::exit::{CliError, ExitKind};
+use crate::package_detection;
 
 /// The TLS state and listeners, before they start serving.
 pub(super) struct PublicListeners {

@@ -2,12 +2,13 @@
 
 use std::path::Path;
 
-use crate::cli::exit::CliError;
-use crate::clients::llm::{LlmClient, LlmEndpoint};
-use crate::config::settings::Settings;
+use greenroom_clients::llm::{LlmClient, LlmEndpoint};
+use greenroom_config::settings::Settings;
+
+use crate::exit::CliError;
 
 /// The LLM client; `None` without `chat.url`.
-pub(in crate::cli) fn from(settings: &Settings) -> Result<Option<LlmClient>, CliError> {
+pub(crate) fn from(settings: &Settings) -> Result<Option<LlmClient>, CliError> {
     let Some(url) = settings.chat_url.clone() else {
         // Refuse to start, because the operator expects the feature to work.
         let on = [("chat.rephrase", settings.chat_rephrase), ("chat.read", settings.chat_read)];

@@ -1,8 +1,8 @@
 //! Opens the media port for calls. A failure is logged and does not stop the node.
 
-use crate::config::settings::Settings;
-use crate::http::state::App;
-use crate::media::{MediaOptions, MediaServer};
+use greenroom_config::settings::Settings;
+use greenroom_media::{MediaOptions, MediaServer};
+use greenroom_services::app::App;
 
 /// Starts the forwarding unit. Call it after the other ports are bound, so that it takes none of
 /// them.

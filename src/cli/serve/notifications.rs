@@ -1,10 +1,11 @@
 //! Builds the email and webhook sender from the settings.
 
-use crate::cli::exit::CliError;
-use crate::clients::notifications::Notifier;
-use crate::config::mail::{MailSecurity, MailServer};
-use crate::config::settings::{Environment, Settings};
-use crate::http::connection::info::is_loopback;
+use greenroom_clients::notifications::Notifier;
+use greenroom_config::mail::{MailSecurity, MailServer};
+use greenroom_config::settings::{Environment, Settings};
+use greenroom_http::connection::info::is_loopback;
+
+use crate::exit::CliError;
 
 /// Validates the mail and webhook settings. Without `mail.host` no email is sent.
 pub(super) fn from(settings: &Settings) -> Result<Notifier, CliError> {

@@ -3,16 +3,16 @@
 //! **Invariant:** everything that startup reads is read here, so `config check` finds the same
 //! errors.
 
-use crate::cli::exit::CliError;
-use crate::clients::jwks::ExternalIssuers;
-use crate::clients::llm::LlmClient;
-use crate::clients::notifications::Notifier;
-use crate::clients::oidc::OidcClient;
-use crate::config::settings::{Settings, SpeechSettings};
-use crate::http::tls::ServerTls;
-use crate::store::data_dir::check_folder;
+use greenroom_clients::jwks::ExternalIssuers;
+use greenroom_clients::llm::LlmClient;
+use greenroom_clients::notifications::Notifier;
+use greenroom_clients::oidc::OidcClient;
+use greenroom_config::settings::{Settings, SpeechSettings};
+use greenroom_http::tls::ServerTls;
+use greenroom_store::data_dir::check_folder;
 
 use super::{llm, notifications, speech};
+use crate::exit::CliError;
 
 /// The services and secrets loaded from those files.
 pub(super) struct ConfiguredServices {

@@ -1,8 +1,7 @@
 //! Handles SIGHUP by reloading the keys of external issuers.
 
+use greenroom_services::app::SharedApp;
 use tokio::signal::unix::Signal;
-
-use crate::http::state::SharedApp;
 
 use super::systemd_notify::ServiceManager;
 

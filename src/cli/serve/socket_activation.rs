@@ -3,11 +3,11 @@
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 
+use greenroom_config::settings::Settings;
 use listenfd::ListenFd;
 
-use crate::cli::exit::CliError;
-use crate::cli::package_detection;
-use crate::config::settings::Settings;
+use crate::exit::CliError;
+use crate::package_detection;
 
 /// The listeners passed by systemd, by their `FileDescriptorName`.
 #[derive(Default)]

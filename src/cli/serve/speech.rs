@@ -1,16 +1,16 @@
 //! Sets up transcription with the local model or the configured server.
 
-use crate::cli::exit::CliError;
-use crate::clients::transcription;
-use crate::config::identity_providers::is_safe_url;
-use crate::config::settings::{Settings, SpeechSettings};
-use crate::speech::install;
-use crate::speech::scheduler::{TranscriberState, TranscriptionScheduler};
+use greenroom_clients::transcription;
+use greenroom_config::identity_providers::is_safe_url;
+use greenroom_config::settings::{Settings, SpeechSettings};
+use greenroom_inference::models::speech;
+use greenroom_inference::scheduler::{TranscriberState, TranscriptionScheduler};
 
 use super::llm::key;
+use crate::exit::CliError;
 
 /// The speech settings, with the API key loaded.
-pub(in crate::cli) fn from(settings: &Settings) -> Result<SpeechSettings, CliError> {
+pub(crate) fn from(settings: &Settings) -> Result<SpeechSettings, CliError> {
     let speech = settings.speech.clone();
     match &speech.url {
         None if speech.key_file.is_some() => {
@@ -27,7 +27,7 @@ pub(in crate::cli) fn from(settings: &Settings) -> Result<SpeechSettings, CliErr
 
 /// Builds the transcription scheduler, and logs problems that users would otherwise run into.
 pub(super) fn desk(settings: &Settings, speech: &SpeechSettings) -> TranscriptionScheduler {
-    let desk = TranscriptionScheduler::new(&install::folder(&settings.data_dir), speech);
+    let desk = TranscriptionScheduler::new(&speech::folder(&settings.data_dir), speech);
     let desk = desk.with_way_out(transcription::way_out());
     match desk.state() {
         TranscriberState::Ready { reader, multilingual: false }

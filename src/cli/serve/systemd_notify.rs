@@ -10,14 +10,14 @@ use std::os::unix::net;
 use std::sync::Arc;
 use std::time::Duration;
 
+use greenroom_cluster::{LeaderLocation, Replica};
 use sd_notify::NotifyState::{self, Ready, Reloading, Status, Stopping, Watchdog};
 use tokio::net::UnixDatagram;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::{MissedTickBehavior, interval, timeout};
 
-use crate::cli::exit::ExitKind;
-use crate::cluster::{LeaderLocation, Replica};
+use crate::exit::ExitKind;
 
 /// The connection to the service manager, if there is one.
 #[derive(Clone, Default)]

@@ -4,13 +4,13 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use bytes::{Buf, Bytes};
+use greenroom_inference::models::speech::{self, InstalledSpeechModel, ModelInstallError};
 use tokio::sync::mpsc;
 
-use crate::cli::client::fetch::{self, RemoteFile};
-use crate::cli::exit::CliError;
-use crate::cli::model_source::{DownloadProgress, refusal};
-use crate::cli::output;
-use crate::speech::install::{self, InstalledSpeechModel, ModelInstallError};
+use crate::client::fetch::{self, RemoteFile};
+use crate::exit::CliError;
+use crate::model_source::{DownloadProgress, refusal};
+use crate::output;
 
 /// Adapts downloaded chunks to `Read` for the installer's thread.
 struct ChunkReader {
@@ -39,7 +39,7 @@ pub(super) async fn install(
     let pieces = ChunkReader { coming, piece: Bytes::new() };
     let (folder, sum, from) = (folder.to_owned(), sha256.map(str::to_owned), url.to_owned());
     let installing = tokio::task::spawn_blocking(move || {
-        install::install(&folder, pieces, sum.as_deref(), &from)
+        speech::install(&folder, pieces, sum.as_deref(), &from)
     });
     let broke = pass_on(&mut file, send).await.err();
     let installed = installing

@@ -8,16 +8,16 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use axum::http::{HeaderMap, Request, Response, StatusCode};
 use bytes::Bytes;
-pub(crate) use reqwest::Body;
+use greenroom_config::outbound_proxy::ProxyUrl;
+use http::{HeaderMap, Request, Response, StatusCode};
+pub use reqwest::Body;
 use rustls::{ClientConfig, RootCertStore};
 
 use super::root_certificates::{TrustRoots, tls_config};
-use crate::config::outbound_proxy::ProxyUrl;
 
 /// How to connect. The caller limits the time for the whole request.
-pub(crate) struct HttpClient {
+pub struct HttpClient {
     trust: TrustRoots,
     socket: Option<PathBuf>,
     proxy: Option<ProxyUrl>,
@@ -25,11 +25,11 @@ pub(crate) struct HttpClient {
 }
 
 /// A response whose body has not been read yet. Dropping it closes the connection.
-pub(crate) struct HttpResponse(reqwest::Response);
+pub struct HttpResponse(reqwest::Response);
 
 /// Why a request failed. The text never contains the URL, which may hold a secret.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum HttpError {
+pub enum HttpError {
     /// Nothing was sent. A failed TLS handshake has the kind `InvalidData`.
     #[error("{0}")]
     Connect(io::Error),
@@ -44,12 +44,12 @@ pub(crate) enum HttpError {
 impl HttpClient {
     /// Connects directly over TCP, with TLS for `https` URLs. Requests to external services go
     /// through [`super::send`], which applies the outbound proxy.
-    pub(crate) fn tcp(trust: TrustRoots, connect_timeout: Option<Duration>) -> HttpClient {
+    pub fn tcp(trust: TrustRoots, connect_timeout: Option<Duration>) -> HttpClient {
         HttpClient { trust, socket: None, proxy: None, connect_timeout }
     }
 
     /// Connects to a Unix socket, whatever host the URL names.
-    pub(crate) fn unix(socket: &Path, connect_timeout: Option<Duration>) -> HttpClient {
+    pub fn unix(socket: &Path, connect_timeout: Option<Duration>) -> HttpClient {
         let socket = Some(socket.to_owned());
         HttpClient { socket, ..HttpClient::tcp(TrustRoots::MACHINE, connect_timeout) }
     }
@@ -60,7 +60,7 @@ impl HttpClient {
     }
 
     /// Sends a request with an absolute URL and waits for the response's headers.
-    pub(crate) async fn send(&self, request: Request<Body>) -> Result<HttpResponse, HttpError> {
+    pub async fn send(&self, request: Request<Body>) -> Result<HttpResponse, HttpError> {
         let request = reqwest::Request::try_from(request)?;
         // Plain HTTP must work on a machine without any certificate authority.
         let secure_proxy = self.proxy.as_ref().is_some_and(|at| at.origin.starts_with("https:"));
@@ -97,7 +97,8 @@ impl HttpClient {
 }
 
 impl HttpResponse {
-    pub(crate) fn status(&self) -> StatusCode {
+    /// The status code.
+    pub fn status(&self) -> StatusCode {
         self.0.status()
     }
 
@@ -111,7 +112,7 @@ impl HttpResponse {
     }
 
     /// The next chunk of the body, or `None` at its end.
-    pub(crate) async fn chunk(&mut self, idle: Duration) -> Result<Option<Bytes>, HttpError> {
+    pub async fn chunk(&mut self, idle: Duration) -> Result<Option<Bytes>, HttpError> {
         match tokio::time::timeout(idle, self.0.chunk()).await {
             Ok(chunk) => Ok(chunk?),
             Err(_) => Err(HttpError::Transfer("the download stalled".to_owned())),
@@ -119,7 +120,7 @@ impl HttpResponse {
     }
 
     /// Reads the whole body into memory.
-    pub(crate) async fn collect(mut self, bytes_max: usize) -> Result<Response<Bytes>, HttpError> {
+    pub async fn collect(mut self, bytes_max: usize) -> Result<Response<Bytes>, HttpError> {
         let mut body = Vec::new();
         while let Some(chunk) = self.0.chunk().await? {
             if chunk.len() > bytes_max - body.len() {

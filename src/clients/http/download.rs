@@ -6,12 +6,12 @@
 use std::path::Path;
 use std::time::Duration;
 
-use axum::http::{HeaderValue, Request, StatusCode, Uri, header};
 use bytes::Bytes;
+use greenroom_domain::limit;
+use http::{HeaderValue, Request, StatusCode, Uri, header};
 use reqwest::Url;
 
 use super::{HttpResponse, TrustRoots, proxy};
-use crate::domain::limit;
 
 /// A hub needs one or two; more than this is a loop.
 const REDIRECTS_MAX: usize = 5;
@@ -26,7 +26,7 @@ const HEADERS_TIMEOUT: Duration = Duration::from_secs(40);
 const IDLE_TIMEOUT: Duration = Duration::from_secs(limit::BACKUP_STALL_SECONDS);
 
 /// A download in progress. Dropping it cancels the transfer.
-pub(crate) struct Download {
+pub struct Download {
     response: HttpResponse,
     length: Option<u64>,
     received: u64,
@@ -36,7 +36,8 @@ pub(crate) struct Download {
 
 /// Why a download failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum DownloadError {
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum DownloadError {
     #[error("the URL is invalid: {0}")]
     InvalidUrl(&'static str),
     #[error("{host} cannot be reached: {why}")]
@@ -58,7 +59,7 @@ pub(crate) enum DownloadError {
 impl Download {
     /// Requests the file and waits for its headers. `ca_file` replaces the machine's certificate
     /// authorities. `progress` gets the bytes received and the declared length after each chunk.
-    pub(crate) async fn open(
+    pub async fn open(
         url: &str,
         ca_file: Option<&Path>,
         bytes_max: u64,
@@ -73,19 +74,19 @@ impl Download {
     }
 
     /// The file's length, if the server declared it.
-    pub(crate) fn length(&self) -> Option<u64> {
+    pub fn length(&self) -> Option<u64> {
         self.length
     }
 
     /// Whether the server sent a web page, which usually means that the URL is wrong.
-    pub(crate) fn is_html(&self) -> bool {
+    pub fn is_html(&self) -> bool {
         let media_type = self.response.headers().get(header::CONTENT_TYPE);
         media_type
             .is_some_and(|value| value.as_bytes().to_ascii_lowercase().starts_with(b"text/html"))
     }
 
     /// The next chunk, or `None` once the whole file has arrived.
-    pub(crate) async fn chunk(&mut self) -> Result<Option<Bytes>, DownloadError> {
+    pub async fn chunk(&mut self) -> Result<Option<Bytes>, DownloadError> {
         let chunk = self.response.chunk(IDLE_TIMEOUT).await;
         let chunk = chunk.map_err(|error| DownloadError::Interrupted(error.to_string()))?;
         if let Some(chunk) = &chunk {

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use axum::http::{HeaderMap, header};
 use bytes::Bytes;
+use greenroom_domain::error_excerpt;
+use http::{HeaderMap, header};
 
 use super::{HttpResponse, OutboundError};
-use crate::domain::error_excerpt;
 
 /// The part of an error response that is read. Error documents are a few hundred bytes.
 const BODY_BYTES_MAX: usize = 8 * 1_024;

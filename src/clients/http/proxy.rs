@@ -12,12 +12,12 @@ use std::net::IpAddr;
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
-use axum::http::{Request, StatusCode, Uri};
 use bytes::Bytes;
+use greenroom_config::outbound_proxy::{OutboundSettings, ProxyBypass, ProxyChoice, ProxyUrl};
+use http::{Request, StatusCode, Uri};
 
 use super::client::{Body, HttpClient, HttpError, HttpResponse};
 use super::root_certificates::TrustRoots;
-use crate::config::outbound_proxy::{OutboundSettings, ProxyBypass, ProxyChoice, ProxyUrl};
 
 /// The wait for a connection while another route remains. A firewall may drop packets silently.
 const FIRST_ROUTE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -62,18 +62,18 @@ struct Attempts<'a> {
 }
 
 /// Applies the settings to all later requests of this process.
-pub(crate) fn configure_proxy(settings: &OutboundSettings) {
+pub fn configure_proxy(settings: &OutboundSettings) {
     *RULES.write().unwrap_or_else(PoisonError::into_inner) =
         Arc::new(ProxyRules::new(settings, env));
 }
 
 /// Whether a request to this URL may go through a proxy.
-pub(crate) fn may_use_proxy(url: &Uri) -> bool {
+pub fn may_use_proxy(url: &Uri) -> bool {
     !matches!(RULES.read().unwrap_or_else(PoisonError::into_inner).route(url), Route::Direct(_))
 }
 
 /// Sends a request and waits for the response's headers. `connect_timeout` covers all routes.
-pub(crate) async fn send(
+pub async fn send(
     request: &Request<Bytes>,
     trust: &TrustRoots,
     connect_timeout: Duration,

@@ -3,19 +3,18 @@
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
+use greenroom_domain::limit::http as limit;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject;
 use rustls::{ClientConfig, RootCertStore};
 
-use crate::domain::limit::http as limit;
-
 /// The CA certificates to trust.
 #[derive(Clone)]
-pub(crate) struct TrustRoots(Option<Arc<ClientConfig>>);
+pub struct TrustRoots(Option<Arc<ClientConfig>>);
 
 impl TrustRoots {
     /// The system trust store, so that an organisation's own CA needs no extra setting.
-    pub(crate) const MACHINE: TrustRoots = TrustRoots(None);
+    pub const MACHINE: TrustRoots = TrustRoots(None);
 
     /// Trusts only the CA certificates in this file.
     pub(crate) fn file(path: &Path) -> Result<TrustRoots, String> {
@@ -27,7 +26,7 @@ impl TrustRoots {
     }
 
     /// Like [`TrustRoots::file`], for a file of any size that is named on the command line.
-    pub(crate) fn bundle(path: &Path) -> Result<TrustRoots, String> {
+    pub fn bundle(path: &Path) -> Result<TrustRoots, String> {
         let mut roots = RootCertStore::empty();
         let found = CertificateDer::pem_file_iter(path).map_err(|error| error.to_string())?;
         for certificate in found {
@@ -41,7 +40,7 @@ impl TrustRoots {
     }
 
     /// The TLS configuration. The machine's certificates are loaded on first use.
-    pub(crate) fn config(&self) -> Result<Arc<ClientConfig>, String> {
+    pub fn config(&self) -> Result<Arc<ClientConfig>, String> {
         static MACHINE: OnceLock<Arc<ClientConfig>> = OnceLock::new();
         if let Some(config) = self.0.as_ref().or_else(|| MACHINE.get()) {
             return Ok(config.clone());

@@ -3,13 +3,13 @@
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 const REST: Duration = Duration::from_secs(limit::CHAT_REST_SECONDS);
 
 /// Tracks consecutive failures.
 #[derive(Default)]
-pub(crate) struct CircuitBreaker {
+pub struct CircuitBreaker {
     state: Mutex<BreakerState>,
 }
 

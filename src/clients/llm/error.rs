@@ -4,11 +4,12 @@
 
 use std::time::Duration;
 
-use crate::clients::http::OutboundError;
+use crate::http::OutboundError;
 
 /// Why an LLM request failed.
 #[derive(Clone, Debug, thiserror::Error)]
-pub(crate) enum LlmError {
+#[allow(missing_docs, reason = "the messages describe the variants")]
+pub enum LlmError {
     #[error("the language model is busy; try again in a few seconds")]
     Busy,
     #[error(
@@ -36,7 +37,7 @@ fn next_step(error: &OutboundError, retry_after: Option<Duration>) -> String {
 
 impl LlmError {
     /// The stable error code.
-    pub(crate) fn code(&self) -> &'static str {
+    pub fn code(&self) -> &'static str {
         match self {
             LlmError::Busy => "busy",
             LlmError::Resting(_) => "resting",

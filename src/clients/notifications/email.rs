@@ -2,30 +2,30 @@
 //!
 //! **Invariant:** user input cannot inject a header.
 
+use greenroom_config::mail::with_ascii_domain;
 use lettre::address::{Address, Envelope};
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Mailbox, Message, MultiPart, SinglePart};
 use uuid::Uuid;
 
 use super::DeliveryError;
-use crate::config::mail::with_ascii_domain;
 
 /// An outgoing email. Mailboxes are pairs of name and address.
-pub(crate) struct OutgoingEmail<'a> {
+pub struct OutgoingEmail<'a> {
     /// The `Message-ID`. It is the same on every retry, so that mail clients merge duplicates.
-    pub(crate) id: Uuid,
+    pub id: Uuid,
     /// The sender's display name.
-    pub(crate) by: &'a str,
+    pub by: &'a str,
     /// The recipient.
-    pub(crate) to: (&'a str, &'a str),
+    pub to: (&'a str, &'a str),
     /// The `Reply-To` mailbox.
-    pub(crate) answers: Option<(&'a str, &'a str)>,
+    pub answers: Option<(&'a str, &'a str)>,
     /// The subject line.
-    pub(crate) subject: &'a str,
+    pub subject: &'a str,
     /// The plain-text body.
-    pub(crate) text: &'a str,
+    pub text: &'a str,
     /// The calendar file; empty for an email without one.
-    pub(crate) calendar: &'a str,
+    pub calendar: &'a str,
 }
 
 pub(super) fn message(from: &Address, mail: &OutgoingEmail<'_>) -> Result<Message, DeliveryError> {

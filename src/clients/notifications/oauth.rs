@@ -5,16 +5,16 @@
 use std::path::Path;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use greenroom_auth::service_account::ServiceAccount;
+use greenroom_config::identity_providers::is_safe_url;
+use greenroom_config::mail::MailOAuth;
+use greenroom_domain::limit::http::{OUTSIDE_ANSWER_BYTES_MAX, OUTSIDE_ANSWER_SECONDS};
 use serde_json::Value;
 use tokio::sync::Mutex;
 
 use super::secret;
-use crate::auth::service_account::ServiceAccount;
-use crate::clients::http::{OutboundRequest, RequestLimits, TrustRoots, exchange};
-use crate::clients::oidc::back_channel::form;
-use crate::config::identity_providers::is_safe_url;
-use crate::config::mail::MailOAuth;
-use crate::domain::limit::http::{OUTSIDE_ANSWER_BYTES_MAX, OUTSIDE_ANSWER_SECONDS};
+use crate::http::{OutboundRequest, RequestLimits, TrustRoots, exchange};
+use crate::oidc::back_channel::form;
 
 const MICROSOFT_SCOPE: &str = "https://outlook.office365.com/.default";
 const GOOGLE_SCOPE: &str = "https://mail.google.com/";

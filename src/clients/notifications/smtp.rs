@@ -11,6 +11,8 @@ use std::time::Duration;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_config::mail::{MailSecurity, MailServer};
+use greenroom_domain::{error_excerpt, limit};
 use lettre::address::Address;
 use lettre::message::Message;
 use lettre::transport::smtp::Error;
@@ -20,16 +22,13 @@ use lettre::transport::smtp::client::{
 };
 use lettre::transport::smtp::commands::{Auth, Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+pub use refusal::advice;
 use tokio::time::timeout;
 
 use super::email::{OutgoingEmail, message};
 use super::oauth::TokenSource;
 use super::{DeliveryError, secret};
-use crate::clients::http::TrustRoots;
-use crate::config::mail::{MailSecurity, MailServer};
-use crate::domain::{error_excerpt, limit};
-
-pub(crate) use refusal::advice;
+use crate::http::TrustRoots;
 
 /// The connection settings for the mail server.
 pub(super) struct SmtpClient {

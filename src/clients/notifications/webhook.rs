@@ -4,32 +4,32 @@
 
 use std::time::Duration;
 
+use greenroom_auth::webhook_signature::WebhookSigner;
+use greenroom_config::webhook::Webhook;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use serde_json::json;
 use uuid::Uuid;
 
 use super::{DeliveryError, secret};
-use crate::auth::webhook_signature::WebhookSigner;
-use crate::clients::http::{OutboundError, OutboundRequest, RequestLimits, TrustRoots, exchange};
-use crate::config::webhook::Webhook;
-use crate::domain::id::InterviewId;
-use crate::domain::limit;
-use crate::domain::time::Time;
+use crate::http::{OutboundError, OutboundRequest, RequestLimits, TrustRoots, exchange};
 
 /// A shorter part of a URL is a word, not a token.
 const TOKEN_BYTES_MIN: usize = 8;
 
 /// The payload of a webhook.
-pub(crate) struct WebhookPayload<'a> {
+pub struct WebhookPayload<'a> {
     /// The same on every retry, so that the receiver can detect duplicates.
-    pub(crate) id: Uuid,
+    pub id: Uuid,
     /// The event name.
-    pub(crate) event: &'a str,
+    pub event: &'a str,
     /// When the event happened.
-    pub(crate) at: Time,
+    pub at: Time,
     /// The interview concerned; `None` for a test.
-    pub(crate) interview: Option<InterviewId>,
+    pub interview: Option<InterviewId>,
     /// The time of this attempt.
-    pub(crate) now: Time,
+    pub now: Time,
 }
 
 /// A configured webhook endpoint.
@@ -90,7 +90,7 @@ impl WebhookSender {
 }
 
 /// What an admin can do about an error from calling a webhook.
-pub(crate) fn advice(error: &str) -> &'static str {
+pub fn advice(error: &str) -> &'static str {
     match error.strip_prefix("it responded with status ").and_then(|rest| rest.get(..3)) {
         Some("400" | "401" | "403") => {
             "Check that the receiver has the same secret, and that it ignores unknown events."

@@ -2,35 +2,41 @@
 //!
 //! **Invariant:** errors contain the provider's explanation, but no secret, code or token.
 
-use axum::http::HeaderValue;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_auth::external_token::ExternalClaims;
+use http::HeaderValue;
 use serde::Deserialize;
 use serde_json::Value;
 
 use super::{OidcClient, OidcMetadata};
-use crate::auth::external_token::ExternalClaims;
-use crate::clients::http::{OutboundError, OutboundFailure, OutboundRequest, ask_detailed};
+use crate::http::{OutboundError, OutboundFailure, OutboundRequest, ask_detailed};
 
 /// An authorization code, with what the token endpoint compares it to.
-pub(crate) struct CodeGrant<'a> {
-    pub(crate) code: &'a str,
-    pub(crate) verifier: &'a str,
-    pub(crate) redirect_uri: &'a str,
+pub struct CodeGrant<'a> {
+    /// The authorization code.
+    pub code: &'a str,
+    /// The PKCE verifier.
+    pub verifier: &'a str,
+    /// The redirect URI of the authorization request.
+    pub redirect_uri: &'a str,
 }
 
 /// The token endpoint's response.
 #[derive(Deserialize)]
-pub(crate) struct Tokens {
-    pub(crate) id_token: String,
-    pub(crate) access_token: Option<String>,
+pub struct Tokens {
+    /// The signed claims about the person.
+    pub id_token: String,
+    /// The token for the UserInfo endpoint.
+    pub access_token: Option<String>,
 }
 
 /// Why UserInfo gave no claims.
-pub(crate) struct UserInfoError {
-    pub(crate) why: String,
+pub struct UserInfoError {
+    /// The cause.
+    pub why: String,
     /// Whether it refused the token, as AD FS always does, and is not just failing.
-    pub(crate) refused: bool,
+    pub refused: bool,
 }
 
 /// How the client authenticates (OpenID Connect Core, 9).
@@ -43,7 +49,7 @@ enum ClientAuth<'a> {
 
 impl OidcClient {
     /// Exchanges an authorization code for tokens.
-    pub(crate) async fn redeem(
+    pub async fn redeem(
         &self,
         metadata: &OidcMetadata,
         grant: &CodeGrant<'_>,
@@ -110,7 +116,7 @@ impl OidcClient {
 }
 
 /// Fetches the user's claims from the UserInfo endpoint.
-pub(crate) async fn user_info(url: &str, token: &str) -> Result<ExternalClaims, UserInfoError> {
+pub async fn user_info(url: &str, token: &str) -> Result<ExternalClaims, UserInfoError> {
     let error = |why: String, refused| UserInfoError { why: format!("{url}: {why}"), refused };
     let authorization = HeaderValue::try_from(format!("Bearer {token}"));
     let authorization = authorization.map_err(|why| error(why.to_string(), false))?;
@@ -135,7 +141,7 @@ fn basic(id: &str, secret: &str) -> String {
 }
 
 /// Encodes fields for a query or a form body.
-pub(crate) fn form(fields: &[(&str, &str)]) -> String {
+pub fn form(fields: &[(&str, &str)]) -> String {
     let pairs = fields.iter().map(|(name, value)| format!("{name}={}", encode(value)));
     pairs.collect::<Vec<_>>().join("&")
 }

@@ -1,23 +1,22 @@
 //! W3C Trace Context: parses `traceparent`, creates the request's span id, and passes it on to the
 //! log, the response and forwarded requests.
 
-use axum::http::{HeaderMap, HeaderName, HeaderValue};
-
-use crate::cluster::fresh;
+use http::{HeaderMap, HeaderName, HeaderValue};
+use uuid::Uuid;
 
 /// The request header with the caller's trace context.
-pub(crate) const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
+pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
 
 /// The response header with ours.
-pub(crate) const TRACERESPONSE: HeaderName = HeaderName::from_static("traceresponse");
+pub const TRACERESPONSE: HeaderName = HeaderName::from_static("traceresponse");
 
 /// The trace context of one request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct TraceContext {
+pub struct TraceContext {
     /// The trace id: 32 hex digits.
-    pub(crate) id: String,
+    pub id: String,
     /// This request's span id: 16 hex digits.
-    pub(crate) span: String,
+    pub span: String,
     /// The parent span id.
     pub(crate) parent: Option<String>,
     /// The caller's sampled flag.
@@ -26,7 +25,7 @@ pub(crate) struct TraceContext {
 
 impl TraceContext {
     /// A child of the caller's span; `None` if `traceparent` is missing or invalid.
-    pub(crate) fn below(headers: &HeaderMap) -> Option<TraceContext> {
+    pub fn below(headers: &HeaderMap) -> Option<TraceContext> {
         let mut told = headers.get_all(TRACEPARENT).iter();
         let (Some(only), None) = (told.next(), told.next()) else { return None };
         let mut parts = only.to_str().ok()?.split('-');
@@ -46,8 +45,8 @@ impl TraceContext {
     }
 
     /// The root span of a new trace.
-    pub(crate) fn begun() -> TraceContext {
-        let id = fresh().simple().to_string();
+    pub fn begun() -> TraceContext {
+        let id = Uuid::now_v7().simple().to_string();
         TraceContext { id, span: span(), parent: None, sampled: true }
     }
 
@@ -57,12 +56,12 @@ impl TraceContext {
     }
 
     /// The `traceresponse` value, if the caller sent `traceparent`.
-    pub(crate) fn answer(&self) -> Option<HeaderValue> {
+    pub fn answer(&self) -> Option<HeaderValue> {
         self.parent.as_ref().and_then(|_| self.written())
     }
 
     /// The `traceparent` value for a forwarded request.
-    pub(crate) fn written(&self) -> Option<HeaderValue> {
+    pub fn written(&self) -> Option<HeaderValue> {
         let TraceContext { id, span, sampled, .. } = self;
         HeaderValue::try_from(format!("00-{id}-{span}-0{}", u8::from(*sampled))).ok()
     }
@@ -70,7 +69,7 @@ impl TraceContext {
 
 /// A span id from the second half of a new UUID: 62 random bits, never all zeros.
 fn span() -> String {
-    format!("{:016x}", fresh().as_u64_pair().1)
+    format!("{:016x}", Uuid::now_v7().as_u64_pair().1)
 }
 
 fn is_hex(text: &str, digits: usize) -> bool {

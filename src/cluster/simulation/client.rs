@@ -4,6 +4,13 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use greenroom_domain::command::{
+    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::time::Time;
+use greenroom_store::query;
 use openraft::ReadPolicy;
 use openraft::errors::{ClientWriteError, RaftError};
 use uuid::Uuid;
@@ -12,12 +19,7 @@ use super::linearizability::{RegisterOp, RoomRead, SayOp, TimedOp};
 use super::node::SimProcess;
 use super::world::{SimWorld, lock};
 use super::{InjectedBug, REGISTERS, SimRaft};
-use crate::cluster::raft_types::Proposal;
-use crate::domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::room::RoomCommand;
-use crate::domain::time::Time;
-use crate::store::query;
+use crate::raft_types::Proposal;
 
 /// The only room.
 pub(super) const ROOM: InterviewId = InterviewId(Uuid::from_u128(0x7000_8000_0000_0000_0001));
@@ -133,7 +135,7 @@ async fn look(world: &Arc<SimWorld>) {
 }
 
 /// The texts said in the room, in order.
-pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, crate::store::Fault> {
+pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, greenroom_store::Fault> {
     let events = query::event::after(db, ROOM, 1, 10_000)?;
     let text = |data: &str| -> Option<String> {
         let data: serde_json::Value = serde_json::from_str(data).ok()?;
@@ -194,7 +196,7 @@ pub(super) async fn write(world: &Arc<SimWorld>, wish: SimWrite) -> Option<Comma
 /// Performs a linearizable read on a random node.
 async fn read<T: Send + 'static>(
     world: &Arc<SimWorld>,
-    look: impl FnOnce(&query::Connection) -> Result<T, crate::store::Fault> + Send + 'static,
+    look: impl FnOnce(&query::Connection) -> Result<T, greenroom_store::Fault> + Send + 'static,
 ) -> Option<T> {
     world.sleep(world.chance.micros(20, 3_000)).await;
     let id = world.chance.pick(&world.running_ids())?;

@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::time::Duration;
 use std::{fmt::Debug, sync::Arc};
 
+use greenroom_store::journal::Committer;
 use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
 use openraft::{AsyncRuntime, OptionalSend, RaftLogReader};
 use tokio::sync::Notify;
@@ -13,9 +14,8 @@ use tokio::sync::Notify;
 use super::rng::SimRng;
 use super::runtime::{SimTasks, Simulated};
 use super::{InjectedBug, SimTypes};
-use crate::cluster::log_storage::LogAdapter;
-use crate::cluster::raft_types::{Entry, LogId};
-use crate::store::journal::Committer;
+use crate::log_storage::LogAdapter;
+use crate::raft_types::{Entry, LogId};
 
 /// Caps a write at 1.6 s, which is longer than any election.
 const SLOWNESS_MAX: u64 = 400;

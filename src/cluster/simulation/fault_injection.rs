@@ -14,7 +14,7 @@ use openraft_rt_sim::SimRuntime;
 use super::node::CrashKind;
 use super::world::SimWorld;
 use super::{SimRaft, SimTypes};
-use crate::cluster::raft_types::RaftPeer;
+use crate::raft_types::RaftPeer;
 
 /// The allowed number of voters.
 const VOTERS: std::ops::RangeInclusive<usize> = 3..=5;

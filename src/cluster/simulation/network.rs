@@ -20,7 +20,7 @@ use super::SimTypes;
 use super::node::SimProcess;
 use super::runtime::SimTasks;
 use super::world::{SimWorld, lock};
-use crate::cluster::raft_types::RaftPeer;
+use crate::raft_types::RaftPeer;
 
 type Vote = openraft::alias::VoteOf<SimTypes>;
 type Snapshot = openraft::alias::SnapshotOf<SimTypes, PathBuf>;

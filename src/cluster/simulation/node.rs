@@ -5,6 +5,11 @@ use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
+use greenroom_domain::limit;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::journal::Journal;
+use greenroom_store::query;
+use greenroom_store::state::StateDb;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::Fatal;
 use openraft::{AsyncRuntime, Raft, ReadPolicy, SnapshotPolicy};
@@ -14,17 +19,12 @@ use super::network::SimNetwork;
 use super::runtime::{PowerSwitch, SimTasks, Simulated};
 use super::world::SimWorld;
 use super::{InjectedBug, SimRaft, SimTypes};
-use crate::cluster::log_storage::LogAdapter;
-use crate::cluster::raft_types::{LogId, decode};
-use crate::cluster::startup_check;
-use crate::cluster::state_machine::MachineAdapter;
-use crate::cluster::state_machine::OnApplied;
-use crate::cluster::timing;
-use crate::domain::limit;
-use crate::store::journal::Journal;
-use crate::store::query;
-use crate::store::state::StateDb;
-use crate::telemetry::metrics::Metrics;
+use crate::log_storage::LogAdapter;
+use crate::raft_types::{LogId, decode};
+use crate::startup_check;
+use crate::state_machine::MachineAdapter;
+use crate::state_machine::OnApplied;
+use crate::timing;
 
 /// A node, running or not.
 pub(super) struct SimNode {

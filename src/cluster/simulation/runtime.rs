@@ -17,7 +17,7 @@ use openraft::{AsyncRuntime, OptionalSend};
 use openraft_rt_sim::SimRuntime;
 
 use super::disk::SimDisk;
-use crate::cluster::async_runtime::RaftRuntime;
+use crate::async_runtime::RaftRuntime;
 
 thread_local! {
     /// The node whose task is being polled.

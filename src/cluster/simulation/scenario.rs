@@ -1,31 +1,31 @@
 //! One simulation run: creates a cluster, grows it to three nodes, injects faults, heals it and
 //! checks the result.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
+use greenroom_domain::command::{Command, CommandOutcome, NewPerson};
+use greenroom_domain::id::{ClusterId, SessionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
+use greenroom_domain::person::{Role, Session};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_store::query;
 use openraft::AsyncRuntime;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::type_config::TypeConfigExt;
 use openraft_rt_sim::SimRuntime;
-use std::collections::BTreeMap;
 
 use super::client::{self, PATIENCE, ROOM, SimWrite, person};
 use super::linearizability::{RegisterOp, TimedOp};
 use super::node::CrashKind;
 use super::world::{SimWorld, lock};
 use super::{InjectedBug, REGISTERS, SimTypes, fault_injection};
-use crate::cluster::raft_types::RaftPeer;
-use crate::domain::command::{Command, CommandOutcome, NewPerson};
-use crate::domain::id::{ClusterId, SessionId};
-use crate::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
-use crate::domain::person::{Role, Session};
-use crate::domain::room::RoomCommand;
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::store::query;
+use crate::raft_types::RaftPeer;
 
 /// How many clients there are.
 const CLIENTS: usize = 4;
@@ -225,7 +225,7 @@ async fn judge(world: &Arc<SimWorld>) -> Result<(), String> {
         let names = (1..=REGISTERS).map(|n| query::person::by_id(db, person(n)));
         let names: Vec<String> = names
             .map(|found| Ok(found?.map(|person| person.display_name).unwrap_or_default()))
-            .collect::<Result<_, crate::store::Fault>>()?;
+            .collect::<Result<_, greenroom_store::Fault>>()?;
         let events = query::event::after(db, ROOM, 0, 10_000)?;
         Ok((names, events, client::texts(db)?))
     };

@@ -226,7 +226,7 @@ impl SimWorld {
     pub(super) fn compare(&self, id: u64) {
         let Some(running) = self.running(id) else { return };
         let place = running.applied();
-        let rows = match running.state.read(crate::store::state_checksum::dump) {
+        let rows = match running.state.read(greenroom_store::state_checksum::dump) {
             Ok(rows) => rows,
             Err(fault) => return self.violated(format!("node {id} cannot be read: {fault}")),
         };

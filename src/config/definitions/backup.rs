@@ -1,8 +1,9 @@
 //! The settings of scheduled backups.
 
+use greenroom_domain::limit;
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit;
 
 pub(super) const DIR: Setting = Setting {
     key: "backup.dir",

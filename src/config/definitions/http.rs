@@ -1,10 +1,11 @@
 //! The settings for connection limits, proxies, rate limits and external authentication.
 
+use greenroom_domain::limit::http as limit;
+
 use super::super::cidr::IpNetwork;
 use super::super::identity_providers;
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit::http as limit;
 
 /// The limit on trusted proxy networks. An installation has only a few.
 const PROXIES_MAX: usize = 64;

@@ -1,8 +1,9 @@
 //! The settings of the optional LLM for practices. It is off without `chat.url`.
 
+use greenroom_domain::limit;
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit;
 
 pub(super) const URL: Setting = Setting {
     key: "chat.url",

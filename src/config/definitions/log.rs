@@ -1,8 +1,9 @@
 //! Log settings.
 
+use greenroom_runtime::telemetry::{self, LogFormat};
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType, name_of};
-use crate::telemetry::{self, LogFormat};
 
 const FORMATS: [(&str, LogFormat); 2] = [("text", LogFormat::Text), ("json", LogFormat::Json)];
 

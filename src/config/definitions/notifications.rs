@@ -2,13 +2,14 @@
 
 use std::path::Path;
 
+use greenroom_domain::text_validation::Email;
+
 use super::super::identity_providers::is_safe_url;
 use super::super::mail::{MailSecurity, with_ascii_domain};
 use super::super::value::{self, SettingValue};
 use super::super::webhook;
 use super::http::tables;
 use super::{Setting, SettingType, name_of};
-use crate::domain::text_validation::Email;
 
 const SECURITIES: [(&str, MailSecurity); 3] = [
     ("starttls", MailSecurity::StartTls),

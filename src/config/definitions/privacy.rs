@@ -1,8 +1,9 @@
 //! Consent settings.
 
+use greenroom_domain::limit;
+
 use super::super::value::SettingValue;
 use super::{Setting, SettingType};
-use crate::domain::limit;
 
 pub(super) const CONSENT_TEXT: Setting = Setting {
     key: "privacy.consent_text",

@@ -1,8 +1,9 @@
 //! The settings of rooms.
 
+use greenroom_domain::limit;
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit;
 
 pub(super) const FRAMES_PER_SECOND: Setting = Setting {
     key: "rooms.frames_per_second",

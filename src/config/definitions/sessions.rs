@@ -1,8 +1,9 @@
 //! Session settings.
 
+use greenroom_domain::limit;
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit;
 
 pub(super) const SECONDS: Setting = Setting {
     key: "login.seconds",

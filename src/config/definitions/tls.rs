@@ -1,8 +1,9 @@
 //! TLS settings for browsers and API clients.
 
+use greenroom_domain::limit::http as limit;
+
 use super::super::value::{self, SettingValue};
 use super::{Setting, SettingType};
-use crate::domain::limit::http as limit;
 
 pub(super) const CERTIFICATE_FILE: Setting = Setting {
     key: "tls.certificate_file",

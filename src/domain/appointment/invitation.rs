@@ -2,8 +2,8 @@
 
 use serde::Deserialize;
 
-use crate::domain::interview::MemberRole;
-use crate::domain::time::Time;
+use crate::interview::MemberRole;
+use crate::time::Time;
 
 /// The kinds of email. Each is stored as the `event` of its delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -3,11 +3,11 @@
 use serde::{Deserialize, Serialize};
 
 use super::Delivery;
-use crate::domain::candidate_requests::Demographics;
-use crate::domain::id::{InterviewId, PersonId, SessionId, ShareId};
-use crate::domain::time::Time;
+use crate::candidate_requests::Demographics;
+use crate::id::{InterviewId, PersonId, SessionId, ShareId};
+use crate::time::Time;
 
-/// The commands of schema version [`crate::domain::schema_version::ACCESS`].
+/// The commands of schema version [`crate::schema_version::ACCESS`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "step", rename_all = "snake_case")]
 pub enum AccessCommand {

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::ProfileCommand;
-use crate::domain::application::{PositionAccess, ProfileScope};
-use crate::domain::id::{FileId, InterviewId, PersonId, PositionId, SessionId};
-use crate::domain::time::Time;
+use crate::application::{PositionAccess, ProfileScope};
+use crate::id::{FileId, InterviewId, PersonId, PositionId, SessionId};
+use crate::time::Time;
 
 /// A command on applications and on who has access to them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::domain::candidate_profile::CandidateDetailsPatch;
-pub use crate::domain::candidate_profile::ImportedProfile;
-use crate::domain::file::NewFile;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
+use crate::candidate_profile::CandidateDetailsPatch;
+pub use crate::candidate_profile::ImportedProfile;
+use crate::file::NewFile;
+use crate::id::{InterviewId, PersonId, PositionId};
 
 /// A command on candidate profiles: contact details, CVs and comments.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Command, IdempotencyKey};
-use crate::domain::id::PersonId;
-use crate::domain::time::Time;
+use crate::id::PersonId;
+use crate::time::Time;
 
 /// The version that this build writes; a node that reads a higher one stops.
 pub const ENVELOPE_VERSION: u8 = 1;

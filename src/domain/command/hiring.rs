@@ -3,12 +3,12 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::domain::appointment::Appointment;
-use crate::domain::candidate_requests::{Adjustments, Demographics};
-use crate::domain::id::{ContestId, InterviewId, PersonId, PositionId};
-use crate::domain::position::{PinnedKit, Position};
-use crate::domain::scorecard::{CardPatch, HiringDecision};
-use crate::domain::time::Time;
+use crate::appointment::Appointment;
+use crate::candidate_requests::{Adjustments, Demographics};
+use crate::id::{ContestId, InterviewId, PersonId, PositionId};
+use crate::position::{PinnedKit, Position};
+use crate::scorecard::{CardPatch, HiringDecision};
+use crate::time::Time;
 
 /// A command on the scorecards of a live interview.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -185,7 +185,3 @@ pub enum CandidateCommand {
         demographics: Demographics,
     },
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{CandidateCommand as Visit, HiringCommand as Hire, ScorecardCommand as Rate};

@@ -4,7 +4,7 @@
 //! destroy data. The rule belongs to the command, so it covers every route that proposes it.
 
 use super::{AccessCommand, Command, HiringCommand, ScorecardCommand};
-use crate::domain::person::Role;
+use crate::person::Role;
 
 impl Command {
     /// Whether the command requires a signed-in person.

@@ -3,13 +3,11 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::domain::id::{
-    AnswerId, FeedbackId, FileId, InterviewId, JobAdId, NoteId, QuestionId, ShareId,
-};
-use crate::domain::person::{Person, Session};
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
+use crate::id::{AnswerId, FeedbackId, FileId, InterviewId, JobAdId, NoteId, QuestionId, ShareId};
+use crate::person::{Person, Session};
+use crate::privacy::DeletionCounts;
+use crate::refusal::Refusal;
+use crate::time::Time;
 
 /// The outcome of applying a command.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,16 +122,12 @@ pub enum CommandOutcome {
     },
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::CommandOutcome as Outcome;
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::domain::limit;
-    use crate::domain::person::Role;
-    use crate::domain::text_validation::Email;
+    use crate::limit;
+    use crate::person::Role;
+    use crate::text_validation::Email;
 
     /// Whether it holds only ids, times and counts. The match is exhaustive, so that the size of a
     /// new outcome has to be considered.
@@ -168,7 +162,7 @@ mod tests {
         let host = "@example.org";
         let local = "a".repeat(limit::EMAIL_BYTES_MAX - host.len());
         let person = Box::new(Person {
-            id: crate::domain::id::PersonId(id),
+            id: crate::id::PersonId(id),
             email: Email::parse("email", &format!("{local}{host}")).unwrap(),
             display_name: name.clone(),
             role: Role::Interviewer,
@@ -179,7 +173,7 @@ mod tests {
             invite_generation: u32::MAX,
         });
         let session = Session {
-            id: crate::domain::id::SessionId(id),
+            id: crate::id::SessionId(id),
             person: person.id,
             generation: u32::MAX,
             created_at: Time(i64::MAX),

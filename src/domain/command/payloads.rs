@@ -3,15 +3,14 @@
 use serde::{Deserialize, Serialize};
 
 use super::Command;
-use crate::domain::analysis::Analysis;
-use crate::domain::career::Career;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, ClusterId, InterviewId, PersonId};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-
-pub use crate::domain::person::NewPerson;
+use crate::analysis::Analysis;
+use crate::career::Career;
+use crate::fixed_point::Milli;
+use crate::id::{AnswerId, ClusterId, InterviewId, PersonId};
+pub use crate::person::NewPerson;
+use crate::refusal::{Refusal, RefusalCode};
+use crate::text_validation::Email;
+use crate::time::Time;
 
 /// Commands of one request that are applied together or not at all.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -191,11 +190,3 @@ pub enum ContentCheck {
         score: Option<Milli>,
     },
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    AuditedAction as Witnessed, CareerUpdate as Told, ClockRewind as TurnBack,
-    ExternalSubject as Outsider, IdempotencyKey as Once, KeyRotation as Rotation,
-    RotatedKeys as Locks, SecondFactor as Factor,
-};

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::position::PinnedKit;
+use crate::id::{PersonId, PositionId};
+use crate::pipeline::CandidateStatus;
+use crate::position::PinnedKit;
 
 /// A command on a position's pipeline and rounds.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

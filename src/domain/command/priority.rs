@@ -1,9 +1,9 @@
 //! The commands that are still accepted when the disk is nearly full.
 
 use super::{AccessCommand, Command, HiringCommand};
-use crate::domain::id::PersonId;
-use crate::domain::job_ad::JobAdCommand;
-use crate::domain::room::RoomCommand;
+use crate::id::PersonId;
+use crate::job_ad::JobAdCommand;
+use crate::room::RoomCommand;
 
 impl Command {
     /// Whether the command signs in or out, or removes data or access. Such commands are accepted

@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::time::Time;
+use crate::id::{InterviewId, PersonId, PositionId};
+use crate::time::Time;
 
 /// A command on changes to scheduled interviews, reminders and decision emails.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

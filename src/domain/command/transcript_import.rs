@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::domain::id::{InterviewId, PersonId};
+use crate::id::{InterviewId, PersonId};
 
 /// Adds one `transcript.final` event for each line.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

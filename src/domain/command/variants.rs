@@ -1,10 +1,10 @@
 //! The list of all commands.
 
 use super::*;
-use crate::domain::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
-use crate::domain::time::{Day, Time};
-use crate::domain::{file, interview, kit, legacy_import, llm_review, metrics_sample};
-use crate::domain::{person, position, privacy, room, text_validation};
+use crate::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
+use crate::time::{Day, Time};
+use crate::{file, interview, kit, legacy_import, llm_review, metrics_sample};
+use crate::{person, position, privacy, room, text_validation};
 
 /// A durable write.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -159,7 +159,7 @@ pub enum Command {
     /// Stores the result of checking an answer against its rubric.
     CheckContent(Box<ContentCheck>),
     /// Changes a person's job ads, or ties a practice to one.
-    JobAd(Box<crate::domain::job_ad::JobAdCommand>),
+    JobAd(Box<crate::job_ad::JobAdCommand>),
     /// Changes candidate profiles, pipelines, schedules or the outbox.
     Recruit(Box<RecruitingCommand>),
     /// Stores one chunk of a file; the first chunk begins an upload.
@@ -258,7 +258,7 @@ pub enum Command {
     /// Replaces the cluster's rate limit policies; omitted ones return to their defaults.
     SetRateLimits {
         /// At most one per class and tier.
-        rules: Vec<crate::domain::rate_policy::RateRule>,
+        rules: Vec<crate::rate_policy::RateRule>,
     },
     /// Creates or updates the account of a person who presents an external issuer's token.
     Welcome {

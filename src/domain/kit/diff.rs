@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{Competency, Kit, KitQuestion};
-use crate::domain::analysis::QuestionType;
+use crate::analysis::QuestionType;
 
 /// The kind of a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -169,10 +169,6 @@ fn compare(found: &mut Vec<KitChange>, of: ChangeTarget, old: &DiffItem<'_>, new
         }
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{ChangeTarget as ChangeOf, KitChange as Change};
 
 #[cfg(test)]
 mod tests {

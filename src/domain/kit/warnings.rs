@@ -4,9 +4,9 @@
 use std::collections::BTreeSet;
 
 use super::Kit;
-use crate::domain::limit;
-use crate::domain::refusal::FieldError;
-use crate::domain::text_validation;
+use crate::limit;
+use crate::refusal::FieldError;
+use crate::text_validation;
 
 impl Kit {
     /// What the author should correct, although [`Kit::check`] accepts it.

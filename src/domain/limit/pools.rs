@@ -57,11 +57,11 @@ pub const DOCUMENTS: PoolLimits =
     PoolLimits { units: 2, reserve: 0, person: 1, network: 1, waiting: 16 };
 
 /// Bytes of parsed files in memory, until they are decoded or sent. The largest list takes 40 MB.
-pub(crate) const PARSER_RESULTS: PoolLimits =
+pub const PARSER_RESULTS: PoolLimits =
     PoolLimits { units: 192 << 20, reserve: 0, person: 96 << 20, network: 96 << 20, waiting: 0 };
 
 /// Candidate lists imported concurrently: the largest takes 60 MB and the log for seconds.
-pub(crate) const LIST_IMPORTS: PoolLimits = DOCUMENTS;
+pub const LIST_IMPORTS: PoolLimits = DOCUMENTS;
 
 /// Exports assembled concurrently: each reads all of a person's data.
 pub const EXPORTS: PoolLimits =
@@ -114,7 +114,3 @@ pub const SPEECH: PoolLimits =
 
 /// The same for a remote transcriber: eight speakers who finish a sentence at once.
 pub const SPEECH_OUTSIDE: PoolLimits = PoolLimits { units: 8, ..SPEECH };
-
-// Released paths.
-#[doc(hidden)]
-pub use self::PoolLimits as Terms;

@@ -6,11 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Actor;
-use crate::domain::id::PersonId;
-use crate::domain::interview::{InterviewKind, MemberRole};
-use crate::domain::refusal::Refusal;
-use crate::domain::room::Room;
-use crate::domain::scorecard::CardState;
+use crate::id::PersonId;
+use crate::interview::{InterviewKind, MemberRole};
+use crate::refusal::Refusal;
+use crate::room::Room;
+use crate::scorecard::CardState;
 
 /// A permission on the scorecards of an interview.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -170,11 +170,11 @@ mod tests {
     use uuid::Uuid;
 
     use super::*;
-    use crate::domain::id::InterviewId;
-    use crate::domain::interview::InterviewPlan;
-    use crate::domain::permission::{AccessRequest, may};
-    use crate::domain::person::Role;
-    use crate::domain::time::Time;
+    use crate::id::InterviewId;
+    use crate::interview::InterviewPlan;
+    use crate::permission::{AccessRequest, may};
+    use crate::person::Role;
+    use crate::time::Time;
 
     const ANN: u128 = 1;
     const BEN: u128 = 2;
@@ -281,6 +281,6 @@ mod tests {
             who,
             AccessRequest::Cards(CardPermission::SeeStates, &room, &CardProgress::default()),
         );
-        assert_eq!(refusal.unwrap_err().code, crate::domain::refusal::RefusalCode::NotFound);
+        assert_eq!(refusal.unwrap_err().code, crate::refusal::RefusalCode::NotFound);
     }
 }

@@ -1,12 +1,13 @@
 //! Renders one answer in the HTML report: its text with evidence highlighted, then its signals.
 
+use greenroom_domain::analysis::{Analysis, Evidence, StarPart};
+use greenroom_insight::reports::report::ReportAnswer;
+
 use super::super::escape::html as safe;
 use super::super::highlights::{CodePointIndex, SentencePieces, cut};
 use super::super::labels::{self, amount, figure, plain, signal_title};
 use super::super::waterfall::steps;
 use super::{drivers, further, table};
-use crate::domain::analysis::{Analysis, Evidence, StarPart};
-use crate::insight::reports::report::ReportAnswer;
 
 /// Quotes of one signal in the table; all of them are marked in the text.
 const QUOTES_MAX: usize = 12;

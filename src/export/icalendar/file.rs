@@ -4,7 +4,6 @@
 //! allow. User input must therefore pass through `text` or `name` first.
 
 use calcard::icalendar::{ICalendar, ICalendarMethod};
-
 pub(super) use calcard::icalendar::{
     ICalendarComponent as Part, ICalendarComponentType as Kind, ICalendarProperty as Property,
 };

@@ -245,7 +245,7 @@ fn days(starts: &str, rule: Option<&str>) -> Vec<DateTime> {
 
 #[test]
 fn the_golden_appointments_give_the_golden_files() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/calendar");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/calendar");
     for (name, file, times) in files() {
         let path = PathBuf::from(folder).join(name).with_extension("ics");
         if std::env::var_os("BLESS").is_some() {

@@ -7,11 +7,10 @@
 
 use std::iter::once;
 
+use greenroom_domain::time::Time;
 use jiff::Timestamp;
 use jiff::civil::{DateTime, date};
 use jiff::tz::{Offset, TimeZone, TimeZoneTransition};
-
-use crate::domain::time::Time;
 
 use super::file::{CalendarFile, Kind, Part, Property};
 

@@ -3,38 +3,37 @@
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method};
-
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::permission::{self, AccessRequest, Permission};
-use crate::domain::person::{Person, Session};
-use crate::domain::rate_policy::{RateClass, RateTier};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
-use crate::pool::{ClientNetwork, RequesterId};
-use crate::store::query::tokens_and_keys::ApiToken;
-use crate::store::{Fault, query};
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::permission::{self, AccessRequest, Permission};
+use greenroom_domain::person::{Person, Session};
+use greenroom_domain::rate_policy::{RateClass, RateTier};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
+use greenroom_runtime::pool::{ClientNetwork, RequesterId};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query::tokens_and_keys::ApiToken;
+use greenroom_store::{Fault, query};
 
 use super::credentials::{bearer, cookie, says_json};
 use super::external_identity;
 use super::guest_session;
-use crate::http::error::ApiError;
-use crate::http::state::{App, SharedApp};
+use crate::error::ApiError;
 
 /// The browser's session cookie.
-pub(crate) const SESSION_COOKIE: &str = "greenroom_session";
+pub const SESSION_COOKIE: &str = "greenroom_session";
 
 /// The cookie that a page repeats in [`CSRF_HEADER`].
-pub(crate) const CSRF_COOKIE: &str = "csrf";
+pub const CSRF_COOKIE: &str = "csrf";
 
 const CSRF_HEADER: &str = "x-csrf-token";
 
 /// The prefix of API tokens, so that people and secret scanners recognise them.
-pub(crate) const API_TOKEN_PREFIX: &str = "grt_";
+pub const API_TOKEN_PREFIX: &str = "grt_";
 
 /// The authenticated identity behind a request.
 #[derive(Clone, Debug)]
-pub(crate) enum Caller {
+pub enum Caller {
     /// No credentials.
     Anonymous,
     /// A person and the credential that they presented.
@@ -45,7 +44,7 @@ pub(crate) enum Caller {
 
 /// How a person authenticated.
 #[derive(Clone, Debug)]
-pub(crate) enum CallerCredential {
+pub enum CallerCredential {
     /// A regular session.
     Login(Session),
     /// A guest session, limited to one interview.
@@ -77,7 +76,7 @@ pub(crate) struct GuardConfig {
 
 impl Caller {
     /// The caller's account, or a refusal if there is none.
-    pub(crate) fn person(&self) -> Result<&Person, Refusal> {
+    pub fn person(&self) -> Result<&Person, Refusal> {
         match self {
             Caller::Person(person, _) => Ok(person),
             Caller::Anonymous => Err(missing()),
@@ -88,7 +87,7 @@ impl Caller {
     }
 
     /// The account's id, if there is one.
-    pub(crate) fn person_id(&self) -> Option<PersonId> {
+    pub fn person_id(&self) -> Option<PersonId> {
         match self {
             Caller::Person(person, _) => Some(person.id),
             _ => None,
@@ -96,7 +95,7 @@ impl Caller {
     }
 
     /// The session, if there is one.
-    pub(crate) fn session(&self) -> Option<SessionId> {
+    pub fn session(&self) -> Option<SessionId> {
         match self {
             Caller::Person(
                 _,
@@ -109,7 +108,7 @@ impl Caller {
     }
 
     /// The interview that a guest session is limited to.
-    pub(crate) fn visits(&self) -> Option<InterviewId> {
+    pub fn visits(&self) -> Option<InterviewId> {
         match self {
             Caller::Person(_, CallerCredential::Visit(_, interview)) => Some(*interview),
             _ => None,
@@ -117,12 +116,12 @@ impl Caller {
     }
 
     /// The session, if it was opened with a link to one interview.
-    pub(crate) fn guest_session(&self) -> Option<SessionId> {
+    pub fn guest_session(&self) -> Option<SessionId> {
         self.visits().and(self.session())
     }
 
     /// The session, if it is an API token's.
-    pub(crate) fn api_token(&self) -> Option<SessionId> {
+    pub fn api_token(&self) -> Option<SessionId> {
         match self {
             Caller::Person(_, CallerCredential::Token(session, _)) => Some(session.id),
             _ => None,
@@ -130,7 +129,7 @@ impl Caller {
     }
 
     /// The expiry of an external token, which has no session.
-    pub(crate) fn ends_at(&self) -> Option<Time> {
+    pub fn ends_at(&self) -> Option<Time> {
         match self {
             Caller::Person(_, CallerCredential::Outside(until)) => *until,
             _ => None,
@@ -138,7 +137,7 @@ impl Caller {
     }
 
     /// Refuses API tokens, for actions that would escalate their privileges.
-    pub(crate) fn in_person(&self) -> Result<(), Refusal> {
+    pub fn in_person(&self) -> Result<(), Refusal> {
         match self {
             Caller::Person(_, CallerCredential::Token(..)) => {
                 Err(Refusal::denied("an API token cannot do this; sign in with your account"))
@@ -149,7 +148,7 @@ impl Caller {
 
     /// The scope of the caller's idempotency keys. For anonymous callers the handler sets it, so
     /// that the keys of two clients cannot collide.
-    pub(crate) fn scope(&self) -> Option<String> {
+    pub fn scope(&self) -> Option<String> {
         match self {
             Caller::Person(person, _) => Some(scope_of(person.id)),
             Caller::Operator => Some("operator".to_owned()),
@@ -316,7 +315,7 @@ fn no_token() -> Refusal {
 }
 
 /// The session named by a request's access token or cookie, even if it has ended.
-pub(crate) fn named_login(app: &App, headers: &HeaderMap) -> Option<SessionId> {
+pub fn named_login(app: &App, headers: &HeaderMap) -> Option<SessionId> {
     if let Some(token) = bearer(headers) {
         let claims = app.secrets.read_access(token, app.replica.now(), &app.issuer);
         return claims.ok().map(|claims| claims.sid);
@@ -326,7 +325,7 @@ pub(crate) fn named_login(app: &App, headers: &HeaderMap) -> Option<SessionId> {
 }
 
 /// Loads a session and its person, if the session is valid and the account enabled.
-pub(crate) async fn login(
+pub async fn login(
     app: &SharedApp,
     session: SessionId,
 ) -> Result<Option<(Person, Session)>, Fault> {
@@ -354,7 +353,7 @@ fn is_safe(method: &Method) -> bool {
 }
 
 /// The refusal that most routes return before setup.
-pub(crate) fn setup_needed() -> Refusal {
+pub fn setup_needed() -> Refusal {
     Refusal::new(
         RefusalCode::SetupNeeded,
         "this node is not set up yet; open the setup link that it printed, or run `greenroom \

@@ -3,31 +3,31 @@
 //! **Invariant:** accounts are found by issuer and subject only. An address is stored only if no
 //! other account has it, and a role changes only on a complete role claim.
 
-use crate::auth::external_token::claim_rules::{
+use greenroom_auth::external_token::claim_rules::{
     ClaimedRole, GroupsGap, check_domain, claimed_role, trusted_email,
 };
-use crate::auth::external_token::{
+use greenroom_auth::external_token::{
     ExpectedClaims, ExternalClaims, ExternalUser, peek, read_unverified, stranger,
 };
-use crate::cluster::fresh;
-use crate::config::identity_providers::ClaimRules;
-use crate::domain::command::{Command, CommandOutcome, Envelope, ExternalSubject, NewPerson};
-use crate::domain::id::PersonId;
-use crate::domain::person::{Person, Role};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::store::query;
+use greenroom_cluster::fresh;
+use greenroom_config::identity_providers::ClaimRules;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, ExternalSubject, NewPerson};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::sign_in_problems::AccountProblem;
+use greenroom_store::query;
 
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::http::state::sign_in_problems::AccountProblem;
+use crate::error::ApiError;
 
 /// The issuer prefix for unsigned tokens, which keeps their accounts separate.
 const UNVERIFIED: &str = "unverified:";
 
 /// What an issuer says about a user, as far as its settings trust it.
-pub(crate) struct ClaimedIdentity {
+pub struct ClaimedIdentity {
     issuer: String,
     user: ExternalUser,
     role: ClaimedRole,
@@ -35,7 +35,7 @@ pub(crate) struct ClaimedIdentity {
 
 impl ClaimedIdentity {
     /// Reads verified claims. The caller checks the domain.
-    pub(crate) fn read(
+    pub fn read(
         claims: &ExternalClaims,
         rules: &ClaimRules<'_>,
         now: Time,
@@ -100,7 +100,7 @@ async fn look_up(
 }
 
 /// Finds, updates or creates the account for an identity.
-pub(crate) async fn identified(
+pub async fn identified(
     app: &SharedApp,
     identity: &ClaimedIdentity,
     welcome: bool,

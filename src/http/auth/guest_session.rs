@@ -1,16 +1,13 @@
 //! Guest sessions, which are opened with a link and limited to one interview.
 
-use crate::auth::cluster_secrets::TokenPurpose;
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::{Person, Role};
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::store::{Fault, query};
-
-use crate::http::state::App;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_services::app::App;
+use greenroom_store::{Fault, query};
 
 /// The path prefix of interview routes.
 const INTERVIEWS: &str = "/api/v1/interviews/";
@@ -31,13 +28,13 @@ pub(crate) async fn holds(
 }
 
 /// Whether a guest link works for a member with this part, given when the interview ended.
-pub(crate) fn is_open((part, ended): (MemberRole, Option<Time>), now: Time) -> bool {
+pub fn is_open((part, ended): (MemberRole, Option<Time>), now: Time) -> bool {
     let last = |end: Time| end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000);
     part != MemberRole::Interviewer && ended.is_none_or(|end| last(end) > now)
 }
 
 /// Until when a link into the interview works at least: it expires a week after the interview ends.
-pub(crate) async fn valid_until(
+pub async fn valid_until(
     app: &App,
     person: PersonId,
     interview: InterviewId,
@@ -45,45 +42,6 @@ pub(crate) async fn valid_until(
     let found = app.replica.read(move |db| query::person::visit(db, person, interview)).await?;
     let end = found.and_then(|(_, ended)| ended).unwrap_or_else(|| app.replica.now());
     Ok(end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000))
-}
-
-/// Who can see a guest's link.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum LinkAudience {
-    /// Staff can copy it, so it opens the interview and cannot set a password.
-    Staff,
-    /// It is emailed to the guest or shown to an admin, so it can also set a password.
-    Private,
-}
-
-impl LinkAudience {
-    /// The audience of a link that is shown to this person.
-    pub(crate) fn of(viewer: &Person) -> LinkAudience {
-        match may(viewer, AccessRequest::In(Permission::ManagePeople)) {
-            Ok(()) => LinkAudience::Private,
-            Err(_) => LinkAudience::Staff,
-        }
-    }
-}
-
-/// The path of the link into one interview, for a member who has neither a password nor an
-/// invitation from an admin. `generation` is from [`query::guest_session::link_generation`].
-pub(crate) fn link(
-    app: &App,
-    (interview, generation): (InterviewId, u32),
-    (member, part): (&Person, MemberRole),
-    audience: LinkAudience,
-) -> Option<String> {
-    let needed = member.may_visit() && !member.is_invited(app.replica.now());
-    if !needed || part == MemberRole::Interviewer {
-        return None;
-    }
-    let purpose = match audience {
-        LinkAudience::Staff => TokenPurpose::Invite,
-        LinkAudience::Private => TokenPurpose::PrivateInvite,
-    };
-    let token = app.secrets.link_into(purpose, (member.id.0, generation, Some(interview)));
-    Some(format!("invite#{token}"))
 }
 
 /// The id in a path below one interview, as it was sent.

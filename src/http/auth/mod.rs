@@ -1,7 +1,7 @@
 //! Authenticates requests: sessions, guest sessions and tokens of external issuers.
 
-pub(crate) mod caller;
-pub(crate) mod credentials;
-pub(crate) mod external_identity;
-pub(crate) mod guest_session;
-pub(crate) mod session_expiry;
+pub mod caller;
+pub mod credentials;
+pub mod external_identity;
+pub mod guest_session;
+pub mod session_expiry;

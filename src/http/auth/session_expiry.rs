@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use crate::domain::person::Session;
-use crate::domain::time::Time;
+use greenroom_domain::person::Session;
+use greenroom_domain::time::Time;
+use greenroom_services::app::SharedApp;
 
 use super::caller::login;
-use crate::http::state::SharedApp;
 
 /// Waits until an external token expires, or forever if it has no expiry.
 async fn outside_ends(app: &SharedApp, until: Option<Time>) {
@@ -20,7 +20,7 @@ async fn outside_ends(app: &SharedApp, until: Option<Time>) {
 
 /// Waits until the session expires, or the external token if there is no session. Revocations reach
 /// the rooms through the log instead.
-pub(crate) async fn login_ends(app: &SharedApp, session: Option<Session>, until: Option<Time>) {
+pub async fn login_ends(app: &SharedApp, session: Option<Session>, until: Option<Time>) {
     let Some(Session { id, mut expires_at, .. }) = session else {
         return outside_ends(app, until).await;
     };

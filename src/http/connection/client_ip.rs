@@ -5,9 +5,8 @@ use std::net::{IpAddr, SocketAddr};
 
 use axum::extract::{ConnectInfo, Request};
 use axum::http::{Extensions, HeaderMap, HeaderName};
-
-use crate::config::cidr::IpNetwork;
-use crate::domain::limit::http as limit;
+use greenroom_config::cidr::IpNetwork;
+use greenroom_domain::limit::http as limit;
 
 use super::request_info::RemoteAddr;
 
@@ -26,7 +25,7 @@ pub(crate) fn settle(request: &mut Request, trusted: &[IpNetwork]) {
 }
 
 /// The address used for rate limiting.
-pub(crate) fn of(extensions: &Extensions) -> IpAddr {
+pub fn of(extensions: &Extensions) -> IpAddr {
     let peer = extensions.get::<ConnectInfo<RemoteAddr>>();
     let address = peer.and_then(|ConnectInfo(peer)| peer.address());
     address.map_or(IpAddr::from([0, 0, 0, 0]), |address| address.ip())
@@ -78,8 +77,9 @@ fn parse(hop: &str) -> Option<IpAddr> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use axum::http::HeaderValue;
+
+    use super::*;
 
     fn found(near: &str, lines: &[&str], trusted: &[&str]) -> String {
         let mut headers = HeaderMap::new();

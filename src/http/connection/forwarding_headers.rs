@@ -5,10 +5,9 @@ use axum::extract::{ConnectInfo, Request};
 use axum::http::request::Parts;
 use axum::http::{Extensions, HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use axum::response::Response;
+use greenroom_domain::id::PersonId;
+use greenroom_runtime::pool::RequesterId;
 use hyper::body::Incoming;
-
-use crate::domain::id::PersonId;
-use crate::pool::RequesterId;
 
 use super::super::error::{FailoverOutcome, Problem};
 use super::info::ConnectionInfo;
@@ -92,7 +91,7 @@ pub(crate) fn depart(mut response: Response) -> Response {
 }
 
 /// Adds the headers that describe the client, replacing any that the client sent.
-pub(crate) fn introduce(headers: &mut HeaderMap, from: &Extensions) {
+pub fn introduce(headers: &mut HeaderMap, from: &Extensions) {
     for name in [CALLER, WAY, OPERATOR, LOST, KNOCKS] {
         headers.remove(name);
     }

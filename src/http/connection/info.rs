@@ -6,37 +6,37 @@ use std::net::{IpAddr, Ipv6Addr};
 
 use axum::extract::{ConnectInfo, Request};
 use axum::http::{Extensions, HeaderMap, HeaderName, HeaderValue, Version, header};
+use greenroom_config::cidr::IpNetwork;
+use greenroom_config::{host, origin};
+use greenroom_domain::limit::http as limit;
+use greenroom_services::app::config_warnings::ProxyNotices;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use crate::config::cidr::IpNetwork;
-use crate::config::{host, origin};
-use crate::domain::limit::http as limit;
-
 use super::client_ip;
 use super::request_info::{LocalEndpoint, RemoteAddr};
-use crate::http::tls::PRIVATE_NAMES;
+use crate::tls::PRIVATE_NAMES;
 
 /// How a client reached this node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ConnectionInfo {
+pub struct ConnectionInfo {
     /// Whether the client uses HTTPS, to this node or to a proxy.
-    pub(crate) secure: bool,
+    pub secure: bool,
     /// The origin that the client requested, unless an attacker could have chosen it.
-    pub(crate) site: Option<String>,
+    pub site: Option<String>,
     /// The proxy that forwarded the request, if any.
-    pub(crate) proxy: Option<ProxyInfo>,
+    pub proxy: Option<ProxyInfo>,
 }
 
 /// A reverse proxy in front of this node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ProxyInfo {
+pub struct ProxyInfo {
     /// Its address.
-    pub(crate) at: IpAddr,
+    pub at: IpAddr,
     /// Whether it is listed in `trusted_proxies`.
-    pub(crate) trusted: bool,
+    pub trusted: bool,
     /// The client address that it reports.
-    pub(crate) client: Option<IpAddr>,
+    pub client: Option<IpAddr>,
 }
 
 /// Headers that proxies set and browsers do not.
@@ -50,6 +50,15 @@ const OF_PROXIES: [HeaderName; 6] = [
 ];
 
 impl ConnectionInfo {
+    /// Reports the proxy that this request came through, if there is one.
+    pub(crate) fn report_proxy(&self, notices: &ProxyNotices) {
+        let Some(ProxyInfo { at, trusted, client }) = self.proxy else { return };
+        // Public clients can forge headers, and an old HTTP client is not a proxy.
+        if is_private(at) && (client.is_some() || self.secure) {
+            notices.proxy_seen(at, trusted, client);
+        }
+    }
+
     /// Determines the connection info of a request that was not forwarded by another node.
     pub(crate) fn of(request: &Request, trusted: &[IpNetwork], names: &[String]) -> ConnectionInfo {
         let line = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
@@ -84,12 +93,12 @@ impl ConnectionInfo {
     }
 
     /// The connection info stored in a request's extensions.
-    pub(crate) fn known(extensions: &Extensions) -> Option<&ConnectionInfo> {
+    pub fn known(extensions: &Extensions) -> Option<&ConnectionInfo> {
         extensions.get::<ConnectionInfo>()
     }
 
     /// Whether the client connected without a proxy and used one of our host names.
-    pub(crate) fn is_straight(&self) -> bool {
+    pub fn is_straight(&self) -> bool {
         self.proxy.is_none() && self.site.is_some()
     }
 
@@ -107,7 +116,7 @@ impl ConnectionInfo {
 /// The address under which wrong passwords for an account are counted. Behind an untrusted proxy
 /// all clients share one address, so one visitor could lock the owner out. They are hashed into a
 /// few buckets instead, which also limits the gain from forging addresses.
-pub(crate) fn visitor(extensions: &Extensions) -> IpAddr {
+pub fn visitor(extensions: &Extensions) -> IpAddr {
     let proxy =
         ConnectionInfo::known(extensions).and_then(|way| way.proxy).filter(|proxy| !proxy.trusted);
     let Some(ProxyInfo { at, client: Some(client), .. }) = proxy else {
@@ -161,7 +170,7 @@ pub(crate) fn is_private_name(name: &str) -> bool {
 }
 
 /// The host of an origin, including IPv6 brackets.
-pub(crate) fn host_of(site: &str) -> &str {
+pub fn host_of(site: &str) -> &str {
     let authority = site.rsplit("//").next().unwrap_or_default();
     match authority.rsplit_once(':') {
         Some((host, port)) if !port.ends_with(']') => host,
@@ -170,7 +179,7 @@ pub(crate) fn host_of(site: &str) -> &str {
 }
 
 /// Whether a host is a loopback address or `localhost`.
-pub(crate) fn is_loopback(name: &str) -> bool {
+pub fn is_loopback(name: &str) -> bool {
     let bare = name.trim_start_matches('[').trim_end_matches(']');
     let address = bare.parse::<IpAddr>().map(|address| address.to_canonical());
     address.is_ok_and(|address| address.is_loopback())
@@ -188,7 +197,8 @@ pub(crate) fn is_passed_on(request: &Request) -> bool {
         || upgrades && !headers.contains_key(header::UPGRADE)
 }
 
-pub(crate) fn text<'a>(headers: &'a HeaderMap, name: &HeaderName) -> Option<&'a str> {
+/// A header's value, if it is text.
+pub fn text<'a>(headers: &'a HeaderMap, name: &HeaderName) -> Option<&'a str> {
     headers.get(name)?.to_str().ok()
 }
 
@@ -207,8 +217,9 @@ fn first_from_right(headers: &HeaderMap) -> Option<IpAddr> {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use axum::body::Body;
+
+    use super::*;
 
     fn way(from: &str, headers: &[(&str, &str)], trusted: &str) -> ConnectionInfo {
         let mut request = Request::new(Body::empty());

@@ -2,15 +2,15 @@
 
 use std::net::{IpAddr, SocketAddr};
 
-use crate::pool::RequesterId;
+use greenroom_runtime::pool::RequesterId;
 
 /// The request id, passed from the HTTP layer to the journal entry.
 #[derive(Clone, Debug)]
-pub(crate) struct RequestId(pub(crate) String);
+pub struct RequestId(pub String);
 
 /// The remote address of a connection.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct RemoteAddr(pub(crate) Option<SocketAddr>);
+pub struct RemoteAddr(pub(crate) Option<SocketAddr>);
 
 impl RemoteAddr {
     /// The client of a forwarded request. An unknown address never counts as loopback.
@@ -25,7 +25,7 @@ impl RemoteAddr {
     }
 
     /// Whether the peer is on this machine.
-    pub(crate) fn is_loopback(self) -> bool {
+    pub fn is_loopback(self) -> bool {
         self.0.is_none_or(|address| address.ip().is_loopback())
     }
 }
@@ -41,11 +41,11 @@ pub(crate) struct LocalEndpoint {
 
 /// Marks requests that came through the operator's socket in the data directory.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ThroughOperatorSocket;
+pub struct ThroughOperatorSocket;
 
 /// Marks requests forwarded by another node.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ThroughPeer {
+pub struct ThroughPeer {
     /// The id of the forwarding node.
     pub(crate) node: u64,
 }

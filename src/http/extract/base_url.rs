@@ -5,18 +5,17 @@
 use axum::extract::FromRequestParts;
 use axum::http::request::Parts;
 use axum::http::{Extensions, HeaderMap, header};
+use greenroom_config::origin;
+use greenroom_services::app::{App, SharedApp};
 
-use crate::config::origin;
-
-use crate::http::auth::caller::SESSION_COOKIE;
-use crate::http::auth::credentials::{bearer, cookie};
-use crate::http::connection::info::{ConnectionInfo, host_of, is_loopback, text};
-use crate::http::error::ApiError;
-use crate::http::state::{App, SharedApp};
+use crate::auth::caller::SESSION_COOKIE;
+use crate::auth::credentials::{bearer, cookie};
+use crate::connection::info::{ConnectionInfo, host_of, is_loopback, text};
+use crate::error::ApiError;
 
 /// Extractor for the base URL of links.
 #[derive(Clone, Debug)]
-pub(crate) struct BaseUrl(pub(crate) String);
+pub struct BaseUrl(pub String);
 
 impl FromRequestParts<SharedApp> for BaseUrl {
     type Rejection = ApiError;
@@ -40,7 +39,7 @@ fn site(app: &App, headers: &HeaderMap, extensions: &Extensions) -> String {
 
 /// The `Origin` of a request from our own web app. Cookie requests have passed the CSRF check
 /// (`caller`), so the header can be trusted.
-pub(crate) fn own_page(headers: &HeaderMap) -> Option<String> {
+pub fn own_page(headers: &HeaderMap) -> Option<String> {
     if bearer(headers).is_some() || cookie(headers, SESSION_COOKIE).is_none() {
         return None;
     }

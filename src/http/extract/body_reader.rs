@@ -4,13 +4,12 @@ use std::sync::{Arc, OnceLock};
 
 use axum::body::{Body, Bytes};
 use axum::http::{HeaderMap, header};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_runtime::pool::{Pool, PoolFull, PoolPermit, Requester};
 use http_body_util::BodyExt;
 
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::pool::{Pool, PoolFull, PoolPermit, Requester};
-
-use crate::http::error::ApiError;
+use crate::error::ApiError;
 
 /// A fully read request body.
 #[derive(Clone, Default)]

@@ -2,37 +2,37 @@
 
 use std::borrow::Cow;
 
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
 use serde::{Deserialize, Serialize};
 use utoipa::openapi::schema::SchemaType;
 use utoipa::openapi::{ArrayBuilder, ObjectBuilder, Ref, RefOr, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-
 /// The query of a list. Like every query it ignores unknown parameters, such as a cache buster.
 #[derive(Debug, Default, Deserialize)]
-pub(crate) struct Paging {
+pub struct Paging {
     limit: Option<usize>,
     cursor: Option<String>,
 }
 
 /// A page of a list. For items named `PersonResponse`, its schema is named `PersonPage`.
 #[derive(Serialize)]
-pub(crate) struct Page<T> {
-    pub(crate) items: Vec<T>,
+pub struct Page<T> {
+    #[allow(missing_docs, reason = "a comment would change the OpenAPI document")]
+    pub items: Vec<T>,
     /// The cursor of the next page.
-    pub(crate) next: Option<String>,
+    pub next: Option<String>,
 }
 
 impl Paging {
     /// For routes whose query has more parameters.
-    pub(crate) fn of(limit: Option<usize>, cursor: Option<String>) -> Paging {
+    pub fn of(limit: Option<usize>, cursor: Option<String>) -> Paging {
         Paging { limit, cursor }
     }
 
     /// The page size.
-    pub(crate) fn limit(&self) -> Result<usize, Refusal> {
+    pub fn limit(&self) -> Result<usize, Refusal> {
         match self.limit {
             None => Ok(limit::PAGE_ITEMS),
             Some(0) => Err(Refusal::field("limit", "must be at least 1")),
@@ -42,7 +42,7 @@ impl Paging {
     }
 
     /// The parsed cursor, if any.
-    pub(crate) fn cursor<T: std::str::FromStr>(&self) -> Result<Option<T>, Refusal> {
+    pub fn cursor<T: std::str::FromStr>(&self) -> Result<Option<T>, Refusal> {
         let parse = |text: &String| {
             let detail = "not a valid cursor; use `next` from the previous page";
             text.parse().map_err(|_| Refusal::field("cursor", detail))
@@ -52,7 +52,7 @@ impl Paging {
 
     /// Paginates a short in-memory list. Without a `limit` it returns all remaining items. The
     /// cursor is an offset.
-    pub(crate) fn part_of<T>(&self, mut whole: Vec<T>) -> Result<Page<T>, Refusal> {
+    pub fn part_of<T>(&self, mut whole: Vec<T>) -> Result<Page<T>, Refusal> {
         let from = self.cursor::<usize>()?.unwrap_or(0).min(whole.len());
         let most = self.limit.map_or(Ok(whole.len()), |_| self.limit())?;
         let to = from.saturating_add(most).min(whole.len());
@@ -63,14 +63,14 @@ impl Paging {
 }
 
 /// Builds a page, with `next` set if the page is full.
-pub(crate) fn page<T>(items: Vec<T>, limit: usize, cursor: impl Fn(&T) -> String) -> Page<T> {
+pub fn page<T>(items: Vec<T>, limit: usize, cursor: impl Fn(&T) -> String) -> Page<T> {
     let next = if items.len() == limit { items.last().map(cursor) } else { None };
     Page { items, next }
 }
 
 impl<T> Page<T> {
     /// A list that always fits on one page.
-    pub(crate) fn whole(items: Vec<T>) -> Page<T> {
+    pub fn whole(items: Vec<T>) -> Page<T> {
         Page { items, next: None }
     }
 }

@@ -5,23 +5,20 @@ use axum::extract::{Request, State};
 use axum::http::{HeaderMap, Method, StatusCode};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use greenroom_auth::rate_limiter::RateStatus;
+use greenroom_domain::rate_policy::RateClass;
+use greenroom_runtime::pool::{ClientNetwork, Requester, RequesterId};
 use hyper::body::Body;
-
-use crate::auth::rate_limiter::RateStatus;
-use crate::domain::rate_policy::RateClass;
-use crate::pool::{ClientNetwork, Requester, RequesterId};
 
 use super::position_filter;
 use super::rate_limit;
-use crate::http::auth::caller::{Caller, GuardConfig, admit, counted_as, identify, open_yet};
-use crate::http::auth::credentials::bearer;
-use crate::http::auth::guest_session;
-use crate::http::connection::client_ip;
-use crate::http::connection::request_info::{
-    BodyPreflight, PreflightAccepted, ThroughOperatorSocket,
-};
-use crate::http::error::ApiError;
-use crate::http::extract::body_reader::{BodySlot, BufferedBody};
+use crate::auth::caller::{Caller, GuardConfig, admit, counted_as, identify, open_yet};
+use crate::auth::credentials::bearer;
+use crate::auth::guest_session;
+use crate::connection::client_ip;
+use crate::connection::request_info::{BodyPreflight, PreflightAccepted, ThroughOperatorSocket};
+use crate::error::ApiError;
+use crate::extract::body_reader::{BodySlot, BufferedBody};
 
 /// The parts of a request that the guard checks.
 struct GuardInput<'a> {

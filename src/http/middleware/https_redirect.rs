@@ -16,16 +16,15 @@ use axum::extract::{ConnectInfo, Request, State};
 use axum::http::{HeaderValue, Method, StatusCode, Uri, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
-
-use crate::cluster::fresh;
-use crate::config::cidr::IpNetwork;
-use crate::domain::refusal::{Refusal, RefusalCode};
+use greenroom_cluster::fresh;
+use greenroom_config::cidr::IpNetwork;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
 
 use super::request_context;
-use crate::http::connection::info::{host_of, is_loopback, is_passed_on, is_private, text};
-use crate::http::connection::request_info::{LocalEndpoint, RemoteAddr};
-use crate::http::error::Problem;
-use crate::http::tls::ServerTls;
+use crate::connection::info::{host_of, is_loopback, is_passed_on, is_private, text};
+use crate::connection::request_info::{LocalEndpoint, RemoteAddr};
+use crate::error::Problem;
+use crate::tls::ServerTls;
 
 /// The settings of the middleware that leads browsers to HTTPS.
 pub(crate) struct HttpsGuide {
@@ -166,8 +165,9 @@ fn target(public_url: Option<&str>, port: u16, request: &Request) -> Option<Stri
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use axum::body::Body;
+
+    use super::*;
 
     fn asked(host: &str, path: &str) -> Request {
         Request::builder().uri(path).header(header::HOST, host).body(Body::empty()).unwrap()

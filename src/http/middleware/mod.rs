@@ -3,6 +3,6 @@
 pub(crate) mod authorize;
 pub(crate) mod https_redirect;
 pub(crate) mod position_filter;
-pub(crate) mod rate_limit;
+pub mod rate_limit;
 pub(crate) mod request_context;
 pub(crate) mod timeout;

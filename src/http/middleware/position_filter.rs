@@ -1,13 +1,13 @@
 //! Applies a position's access rules to the routes of its interviews.
 
-use crate::domain::person::Role;
-use crate::domain::refusal::Refusal;
-use crate::store::query::{Connection, position_access};
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::Refusal;
+use greenroom_services::app::App;
+use greenroom_store::query::{Connection, position_access};
 
-use crate::http::auth::caller::Caller;
-use crate::http::auth::guest_session::interview_segment;
-use crate::http::error::ApiError;
-use crate::http::state::App;
+use crate::auth::caller::Caller;
+use crate::auth::guest_session::interview_segment;
+use crate::error::ApiError;
 
 /// Responds 404 for a hidden interview, and makes a manager outside its hiring team an interviewer.
 /// It runs before every route below an interview, so that no handler can forget it.

@@ -5,14 +5,13 @@ use std::sync::PoisonError;
 use std::time::{Duration, Instant};
 
 use axum::http::{HeaderMap, HeaderName, HeaderValue};
+use greenroom_auth::rate_limiter::{AuthAttempt, RateStatus, RequesterId};
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::rate_policy::{RateClass, RateTier};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_store::query;
 
-use crate::auth::rate_limiter::{AuthAttempt, RateStatus, RequesterId};
-use crate::domain::limit::http as limit;
-use crate::domain::rate_policy::{RateClass, RateTier};
-use crate::store::query;
-
-use crate::http::error::ApiError;
-use crate::http::state::{App, SharedApp};
+use crate::error::ApiError;
 
 /// The headers of the IETF draft on rate limit fields.
 pub(crate) const HEADERS: [HeaderName; 2] =
@@ -61,7 +60,7 @@ pub(crate) fn too_many(what: &str, standing: &RateStatus) -> ApiError {
 }
 
 /// Counts an attempt to use a secret, before the secret is checked.
-pub(crate) fn attempt(app: &App, attempt: AuthAttempt) -> Result<(), ApiError> {
+pub fn attempt(app: &App, attempt: AuthAttempt) -> Result<(), ApiError> {
     let what = match attempt {
         AuthAttempt::Password(..) => "wrong passwords for this account from your address",
         AuthAttempt::AnyPassword(_) => "wrong passwords from your address",
@@ -89,7 +88,8 @@ async fn look(app: &SharedApp) {
     }
 }
 
-pub(crate) async fn refresh(app: &SharedApp) -> Result<(), ApiError> {
+/// Reloads the policies that admins have set.
+pub async fn refresh(app: &SharedApp) -> Result<(), ApiError> {
     let rules = app.replica.read(query::access_policy::rules).await?;
     app.limiter.set_rules(rules);
     Ok(())

@@ -8,21 +8,18 @@ use axum::extract::{MatchedPath, Request, State};
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, Version, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-
-use crate::cluster::fresh;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
+use greenroom_clients::otlp::trace_context::{TRACEPARENT, TRACERESPONSE, TraceContext};
+use greenroom_clients::otlp::{RequestSpan, SpanExporter};
+use greenroom_cluster::fresh;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_services::app::SharedApp;
 
 use super::rate_limit;
-use crate::clients::otlp::trace_context::{TRACEPARENT, TRACERESPONSE, TraceContext};
-use crate::clients::otlp::{RequestSpan, SpanExporter};
-use crate::http::connection::client_ip;
-use crate::http::connection::info::ConnectionInfo;
-use crate::http::connection::request_info::{
-    ForwardedTo, RequestId, ThroughOperatorSocket, ThroughPeer,
-};
-use crate::http::error::Problem;
-use crate::http::state::SharedApp;
+use crate::connection::client_ip;
+use crate::connection::info::ConnectionInfo;
+use crate::connection::request_info::{ForwardedTo, RequestId, ThroughOperatorSocket, ThroughPeer};
+use crate::error::Problem;
 
 /// The path prefix of routes whose duration grows with the size of the state.
 const SLOW: &str = "/api/v1/admin/backup";
@@ -61,7 +58,7 @@ pub(crate) async fn around(
     if asked.passed_by.is_none() {
         // Only the node that accepted the connection knows these details. It forwards them.
         let way = ConnectionInfo::of(&request, &app.trusted_proxies, &app.names);
-        app.notices.look(&way);
+        way.report_proxy(&app.notices);
         request.extensions_mut().insert(way);
         client_ip::settle(&mut request, &app.trusted_proxies);
     }

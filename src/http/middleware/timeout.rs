@@ -12,16 +12,15 @@ use std::time::Duration;
 
 use axum::body::Bytes;
 use axum::http::{HeaderMap, header};
+use greenroom_domain::limit::{self, pools};
+use greenroom_runtime::pool::{ClientNetwork, Pool, Requester, RequesterId};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Frame, Incoming, SizeHint};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::runtime::Handle;
 use tokio::time::{Instant, Sleep, sleep, timeout};
 
-use crate::domain::limit::{self, pools};
-use crate::pool::{ClientNetwork, Pool, Requester, RequesterId};
-
-use crate::http::connection::request_info::RemoteAddr;
+use crate::connection::request_info::RemoteAddr;
 
 /// A request body with an idle timeout.
 pub(crate) struct TimeoutBody {

@@ -8,6 +8,7 @@
 //! **Invariant:** a request is retried only if it had no effect or is idempotent: a read, or a
 //! write with an idempotency key.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::Body;
@@ -16,27 +17,28 @@ use axum::http::request::Parts;
 use axum::http::{HeaderName, HeaderValue, Method};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
+use greenroom_cluster::{LeaderLocation, Unavailable};
+use greenroom_domain::limit;
+use greenroom_runtime::pool::{ClientNetwork, Requester, RequesterId};
+use greenroom_services::app::SharedApp;
 use hyper::body::Body as _;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 
-use crate::cluster::{LeaderLocation, Unavailable};
-use crate::domain::limit;
-use crate::pool::{ClientNetwork, Requester, RequesterId};
-
-use crate::http::connection::client_ip;
-use crate::http::connection::forwarding_headers::{incoming, lost, outgoing, welcomed};
-use crate::http::connection::request_info::{ForwardedTo, ThroughOperatorSocket, ThroughPeer};
-use crate::http::error::{ApiError, FailoverOutcome, Problem};
-use crate::http::extract::body_reader::{BodySlot, BufferedBody, declared_bytes};
-use crate::http::state::SharedApp;
-
-pub(crate) use crate::http::connection::forwarding_headers::introduce;
+use crate::connection::client_ip;
+pub use crate::connection::forwarding_headers::introduce;
+use crate::connection::forwarding_headers::{incoming, lost, outgoing, welcomed};
+use crate::connection::request_info::{ForwardedTo, ThroughOperatorSocket, ThroughPeer};
+use crate::error::{ApiError, FailoverOutcome, Problem};
+use crate::extract::body_reader::{BodySlot, BufferedBody, declared_bytes};
+use crate::proxy::peer_connections::PeerPool;
 
 /// The forwarding settings for one route.
 #[derive(Clone)]
 pub(crate) struct ForwardConfig {
     pub(crate) app: SharedApp,
+    /// The connections to other nodes, which all routes share.
+    pub(crate) peers: Arc<PeerPool>,
     /// The body size limit.
     pub(crate) body_bytes_max: usize,
     /// Whether an idempotency key makes a write safe to retry.
@@ -47,6 +49,7 @@ pub(crate) struct ForwardConfig {
 
 /// A request that is being routed to the leader.
 struct PendingRequest {
+    peers: Arc<PeerPool>,
     body_bytes_max: usize,
     keyed: bool,
     vital: bool,
@@ -83,7 +86,7 @@ pub(crate) async fn door(
     request: Request,
     next: Next,
 ) -> Response {
-    let ForwardConfig { app, body_bytes_max, keyed, vital } = door;
+    let ForwardConfig { app, peers, body_bytes_max, keyed, vital } = door;
     if is_stale(&request) {
         // An isolated node may miss revocations, so it serves only the operator, for diagnosis.
         let operator = request.extensions().get::<ThroughOperatorSocket>().is_some();
@@ -106,11 +109,11 @@ pub(crate) async fn door(
         true => PendingBody::Whole(BufferedBody::default()),
         false => PendingBody::Coming(body),
     };
-    PendingRequest { body_bytes_max, keyed, vital, head, load }.run(&app, next).await
+    PendingRequest { peers, body_bytes_max, keyed, vital, head, load }.run(&app, next).await
 }
 
 /// Confirms that this node is the leader and has applied all earlier writes.
-pub(crate) async fn up_to_date(app: &SharedApp) -> Result<(), Unavailable> {
+pub async fn up_to_date(app: &SharedApp) -> Result<(), Unavailable> {
     if app.replica.seat() != LeaderLocation::Here {
         return Err(Unavailable::NoLeader);
     }
@@ -207,7 +210,7 @@ impl PendingRequest {
         let mut who = stranger;
         if matches!(self.load, PendingBody::Coming(_)) && !self.is_small() {
             let knock = outgoing(&self.head, None);
-            let sent = send(app, node, knock, self.may_repeat());
+            let sent = send(app, &self.peers, node, knock, self.may_repeat());
             let leg = Requester::of(who).during(sent).await;
             let ForwardResult::Answer(response) = leg else { return leg };
             match welcomed(&response) {
@@ -222,7 +225,8 @@ impl PendingRequest {
                     return ForwardResult::Answer(error.into_response());
                 }
                 let body = self.body();
-                send(app, node, outgoing(&self.head, Some(body)), self.may_repeat()).await
+                send(app, &self.peers, node, outgoing(&self.head, Some(body)), self.may_repeat())
+                    .await
             })
             .await
     }
@@ -269,14 +273,15 @@ impl PendingRequest {
 /// Sends a request to the leader and returns its response.
 async fn send(
     app: &SharedApp,
+    peers: &PeerPool,
     node: u64,
     request: hyper::Request<Body>,
     again: bool,
 ) -> ForwardResult {
-    let Ok(_place) = app.lines.place().await else {
+    let Ok(_place) = peers.place().await else {
         return ForwardResult::Answer(ApiError::from(Unavailable::Busy).into_response());
     };
-    let Ok(mut line) = app.lines.to(&app.replica, node).await else {
+    let Ok(mut line) = peers.to(&app.replica, node).await else {
         return ForwardResult::Untouched(no_leader());
     };
     let answer = tokio::select! {
@@ -291,7 +296,7 @@ async fn send(
         Err(FailoverOutcome::Untouched) => return ForwardResult::Untouched(no_leader()),
         Err(FailoverOutcome::Unknown) => return ForwardResult::Unknown(unknown()),
     };
-    app.lines.keep(node, line);
+    peers.keep(node, line);
     let lost = lost(&response);
     let mut response = incoming(response.map(Body::new));
     response.extensions_mut().insert(ForwardedTo(node));

@@ -1,4 +1,5 @@
 //! The cluster proxy: forwards requests and WebSockets to the leader.
 
-pub(crate) mod forward;
-pub(crate) mod websocket_tunnel;
+pub mod forward;
+pub(crate) mod peer_connections;
+pub mod websocket_tunnel;

@@ -20,6 +20,16 @@ use axum::extract::ws::{Message, WebSocket};
 use axum::http::{HeaderMap, HeaderValue, Request, header};
 use futures_util::stream::{SplitSink, SplitStream};
 use futures_util::{SinkExt, StreamExt};
+use greenroom_cluster::{LeaderLocation, Unavailable};
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::limit;
+use greenroom_room::disconnect::{closing, come_back_ms};
+use greenroom_room::protocol::tunnel_frames::passing;
+use greenroom_room::protocol::{CloseReason, HelloFrame, SUBPROTOCOL};
+use greenroom_room::send_queue::OutgoingFrame;
+use greenroom_runtime::telemetry::metrics::FrameDirection;
+use greenroom_services::app::SharedApp;
+use resume_state::{FrameAction, ResumeState};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::watch;
 use tokio::time::{Instant, interval_at, timeout};
@@ -28,33 +38,22 @@ use tokio_tungstenite::tungstenite::protocol::WebSocketConfig;
 use tokio_tungstenite::tungstenite::{self, Utf8Bytes};
 use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 
-use crate::cluster::{LeaderLocation, Unavailable};
-use crate::domain::id::InterviewId;
-use crate::domain::limit;
-use crate::room::disconnect::{closing, come_back_ms};
-use crate::room::protocol::tunnel_frames::passing;
-use crate::room::protocol::{CloseReason, HelloFrame, SUBPROTOCOL};
-use crate::room::send_queue::OutgoingFrame;
-use crate::telemetry::metrics::FrameDirection;
-
 use super::forward::next_leader;
-use crate::http::server;
-use crate::http::state::SharedApp;
-use crate::http::websocket::{SocketSink, close_code, in_time, send};
-use resume_state::{FrameAction, ResumeState};
+use crate::server;
+use crate::websocket::{SocketSink, close_code, in_time, send};
 
 /// A tunnel's room and client.
-pub(crate) struct TunnelRequest {
+pub struct TunnelRequest {
     /// The room.
-    pub(crate) interview: InterviewId,
+    pub interview: InterviewId,
     /// The forwarding headers that describe the client.
-    pub(crate) introduction: HeaderMap,
+    pub introduction: HeaderMap,
     /// The client's first frame.
-    pub(crate) first: String,
+    pub first: String,
     /// The first frame, parsed.
-    pub(crate) hello: HelloFrame,
+    pub hello: HelloFrame,
     /// This node's router, used if it becomes the leader.
-    pub(crate) home: Router,
+    pub home: Router,
 }
 
 /// A bidirectional byte stream.
@@ -88,7 +87,7 @@ const BUFFER_BYTES: usize = 4_096;
 const RETRY: Duration = Duration::from_millis(5 * limit::LEADER_RETRY_MS);
 
 /// Proxies a client's socket until it closes.
-pub(crate) async fn carry(
+pub async fn carry(
     app: &SharedApp,
     visit: TunnelRequest,
     sink: &mut SocketSink,

@@ -10,54 +10,59 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{RefOr, Schema};
 
-use crate::http::extract::body::{WriteOutcome, answer};
+use crate::write::{WriteOutcome, answer};
 
 /// A JSON response with a body of type `T`. Unlike [`Json`], it can have headers and any status.
-pub(crate) struct Reply<T, const STATUS: u16 = 200> {
+pub struct Reply<T, const STATUS: u16 = 200> {
     response: Response,
     body: PhantomData<fn() -> T>,
 }
 
 /// A 201 response with a body of type `T`.
-pub(crate) type Created<T> = Reply<T, 201>;
+pub type Created<T> = Reply<T, 201>;
 
 /// A 204 response.
 #[derive(Default)]
-pub(crate) struct NoContent {
+pub struct NoContent {
     replayed: bool,
 }
 
 /// One of two responses with different statuses.
-pub(crate) enum Either<A, B> {
+pub enum Either<A, B> {
+    /// The first kind of response.
     Left(A),
+    /// The second kind.
     Right(B),
 }
 
 /// Schemas by name, in the form in which utoipa collects them.
-pub(crate) type Schemas = Vec<(String, RefOr<Schema>)>;
+pub type Schemas = Vec<(String, RefOr<Schema>)>;
 
 /// Adds a type's schema and all that it refers to, and returns the type's schema name.
-pub(crate) type AddSchema = fn(&mut Schemas) -> String;
+pub type AddSchema = fn(&mut Schemas) -> String;
 
 /// A success response, as the document lists it.
-pub(crate) struct Success {
-    pub(crate) status: u16,
+pub struct Success {
+    /// The status code.
+    pub status: u16,
     /// `None` if there is no JSON body.
-    pub(crate) schema: Option<AddSchema>,
+    pub schema: Option<AddSchema>,
 }
 
 /// A return type that knows its success responses.
-pub(crate) trait Documented {
+pub trait Documented {
+    /// The responses for the OpenAPI document.
     fn successes() -> Vec<Success>;
 }
 
 /// A handler with a [`Documented`] return type. `Args` is the type parameter of axum's `Handler`.
-pub(crate) trait DocumentedHandler<Args> {
+pub trait DocumentedHandler<Args> {
+    /// The handler's return type.
     type Returns: Documented;
 }
 
 /// The [`AddSchema`] of `T`.
-pub(crate) fn add_schema<T: ToSchema>(schemas: &mut Schemas) -> String {
+pub fn add_schema<T: ToSchema>(schemas: &mut Schemas) -> String {
     let name = T::name().into_owned();
     schemas.push((name.clone(), T::schema()));
     T::schemas(schemas);
@@ -66,29 +71,30 @@ pub(crate) fn add_schema<T: ToSchema>(schemas: &mut Schemas) -> String {
 
 impl<T: Serialize, const STATUS: u16> Reply<T, STATUS> {
     /// The response to a request that was not replayed.
-    pub(crate) fn new(body: T) -> Self {
+    pub fn new(body: T) -> Self {
         Self::unchecked(Json(body).into_response(), false)
     }
 
     /// For a body that the compiler cannot check: a `T` that is already serialised, or a file in
     /// another format that the route offers.
-    pub(crate) fn unchecked(body: Response, replayed: bool) -> Self {
+    pub fn unchecked(body: Response, replayed: bool) -> Self {
         Reply { response: finish(body, STATUS, replayed), body: PhantomData }
     }
 
-    pub(crate) fn headers_mut(&mut self) -> &mut HeaderMap {
+    /// The response's headers.
+    pub fn headers_mut(&mut self) -> &mut HeaderMap {
         self.response.headers_mut()
     }
 }
 
 impl WriteOutcome {
     /// The response to a write, marked if it was replayed.
-    pub(crate) fn reply<T: Serialize, const STATUS: u16>(&self, body: Json<T>) -> Reply<T, STATUS> {
+    pub fn reply<T: Serialize, const STATUS: u16>(&self, body: Json<T>) -> Reply<T, STATUS> {
         Reply::unchecked(body.into_response(), self.is_replayed())
     }
 
     /// The same without a body.
-    pub(crate) fn no_content(&self) -> NoContent {
+    pub fn no_content(&self) -> NoContent {
         NoContent { replayed: self.is_replayed() }
     }
 }

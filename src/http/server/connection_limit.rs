@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use std::net::{IpAddr, Ipv6Addr};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use crate::config::cidr::IpNetwork;
+use greenroom_config::cidr::IpNetwork;
 
 /// Counts the open connections per address.
 pub struct ConnectionLimiter {
@@ -25,7 +25,7 @@ pub(crate) struct ConnectionPermit {
 
 /// A shared permit, because a WebSocket outlives the request that opened it.
 #[derive(Clone)]
-pub(crate) struct SharedPermit {
+pub struct SharedPermit {
     _counted: Option<Arc<ConnectionPermit>>,
 }
 
@@ -85,10 +85,6 @@ fn one_holder(address: IpAddr) -> IpAddr {
         v4 => v4,
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ConnectionLimiter as Crowd;
 
 #[cfg(test)]
 mod tests {

@@ -67,7 +67,7 @@ pub fn reading(name: &str) -> Result<&'static str, String> {
 }
 
 /// Decompresses a text that `build.rs` compressed.
-pub(in crate::insight) fn unpacked(packed: &[u8]) -> String {
+pub(crate) fn unpacked(packed: &[u8]) -> String {
     let text = miniz_oxide::inflate::decompress_to_vec_zlib(packed).ok();
     text.and_then(|text| String::from_utf8(text).ok())
         .expect("invariant: embedded data decompresses to UTF-8")

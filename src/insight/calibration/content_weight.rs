@@ -5,12 +5,12 @@
 //!
 //! **Invariant:** no other driver changes, so a newer content result can replace an older one.
 
+use greenroom_domain::analysis::{Analysis, Driver};
+use greenroom_domain::content_check::{Content, DRIVER};
+use greenroom_domain::fixed_point::Milli;
 use serde::{Deserialize, Serialize};
 
 use super::{Calibration, ScoreBreakdown, WHOLE};
-use crate::domain::analysis::{Analysis, Driver};
-use crate::domain::content_check::{Content, DRIVER};
-use crate::domain::fixed_point::Milli;
 
 /// The `[content]` table of a calibration: the content score's share of the score, in per cent.
 #[derive(Clone, Debug, Serialize, Deserialize)]

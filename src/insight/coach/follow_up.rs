@@ -2,9 +2,10 @@
 //!
 //! **Invariant:** a quote consists of whole words of the answer, verbatim.
 
-use crate::domain::analysis::{Analysis, Hint, QuestionType};
-use crate::insight::scoring::hints::ONE_OCCASION;
-use crate::insight::text::cut;
+use greenroom_domain::analysis::{Analysis, Hint, QuestionType};
+
+use crate::scoring::hints::ONE_OCCASION;
+use crate::text::cut;
 
 /// A follow-up question.
 pub(super) struct Probe {

@@ -2,11 +2,11 @@
 
 pub(crate) mod rules;
 
+use greenroom_domain::analysis::{Conflict, QuestionType};
+use rules::{HintContext, RULES};
 use serde::Serialize;
 
-use crate::domain::analysis::{Conflict, QuestionType};
-use crate::insight::{AnswerInput, Engine};
-use rules::{HintContext, RULES};
+use crate::{AnswerInput, Engine};
 
 /// An answer that is still being typed or spoken.
 #[derive(Clone, Copy, Debug, Default)]

@@ -8,16 +8,17 @@ mod cv_claims;
 mod requirement_phrase;
 mod templates;
 
-use super::BankQuestion;
-use crate::domain::career::Career;
-use crate::domain::job_ad::{JobQuestion, Origin, Reason};
-use crate::domain::kit::{Kit, KitQuestion};
-use crate::insight::cv::profile::lines::Lines;
-use crate::insight::cv::profile::{Requirement, RequirementWeight, job_description};
-use crate::insight::engine::Engine;
-use crate::insight::text::Document;
-use crate::insight::text::language_detection::is_foreign;
+use greenroom_domain::career::Career;
+use greenroom_domain::job_ad::{JobQuestion, Origin, Reason};
+use greenroom_domain::kit::{Kit, KitQuestion};
 use requirement_phrase::Subject;
+
+use super::BankQuestion;
+use crate::cv::profile::lines::Lines;
+use crate::cv::profile::{Requirement, RequirementWeight, job_description};
+use crate::engine::Engine;
+use crate::text::Document;
+use crate::text::language_detection::is_foreign;
 
 /// Questions of one practice: about half an hour with their follow-ups.
 pub const QUESTIONS_MAX: usize = 7;

@@ -13,12 +13,3 @@ pub use hint::{HintSeverity, LiveHint, PartialAnswer, ShownHint, next_hint, paus
 pub use next_question::{
     BankQuestion, NextQuestion, PracticeAnswer, PracticeState, PracticeTurn, choose, probe_after,
 };
-
-// Released paths.
-#[doc(hidden)]
-pub use self::rephrasing_check as wording;
-#[doc(hidden)]
-pub use self::{
-    HintSeverity as Severity, LiveHint as Prompt, NextQuestion as Chosen, PartialAnswer as Partial,
-    PracticeAnswer as Past, PracticeState as Practice, PracticeTurn as Turn, ShownHint as Shown,
-};

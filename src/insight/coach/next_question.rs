@@ -6,14 +6,14 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::{Analysis, AnsweredLabel, ScoreStatus};
+use greenroom_domain::content_check::Rubric;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::QuestionId;
+use greenroom_domain::interview::QuestionReason;
 use serde::Deserialize;
 
 use super::follow_up;
-use crate::domain::analysis::{Analysis, AnsweredLabel, ScoreStatus};
-use crate::domain::content_check::Rubric;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::QuestionId;
-use crate::domain::interview::QuestionReason;
 
 /// A question in the question bank.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::domain::limit;
+use greenroom_domain::limit;
 
 /// The sources that a rephrasing is checked against.
 #[derive(Clone, Copy, Debug)]
@@ -284,10 +284,6 @@ fn names_hold(wording: &str, sources: &[&str]) -> bool {
 fn plain(word: &str) -> String {
     bare(&word.to_lowercase().replace('’', "'"))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{OriginalWording as Original, WordingFlaw as Flaw};
 
 #[cfg(test)]
 mod tests;

@@ -6,11 +6,11 @@
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use greenroom_domain::limit;
 use sha2::{Digest, Sha256};
 
 use super::Statements;
-use crate::domain::limit;
-use crate::insight::text::lexicon::Lexicon;
+use crate::text::lexicon::Lexicon;
 
 /// Statements keyed by the text's hash.
 #[derive(Clone, Debug, Default)]

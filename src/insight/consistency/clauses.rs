@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
+use greenroom_domain::limit;
+
 use super::super::text::lexicon::{WordClass, WordList};
 use super::super::text::{Document, Punctuation};
-use crate::domain::limit;
 
 /// A clause.
 #[derive(Clone, Debug)]

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use greenroom_domain::career::CareerStageKind;
+
 use super::super::cv::parser::{self, CareerEntry};
 use super::super::text::dates::PeriodEnd;
 use super::super::text::{Document, Punctuation};
 use super::topic_words::{names, stems};
-use crate::domain::career::CareerStageKind;
 
 /// A CV's jobs in text order, each with its first token and its employer's names.
 #[derive(Debug, Default)]

@@ -9,6 +9,9 @@ mod mentions;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use greenroom_domain::career::CareerStageKind;
+use mentions::{employers, rises, times};
+
 use super::super::cv::parser::{self, CareerEntry, EmployerMention, TenureClaim};
 use super::super::text::dates::{PeriodEnd, YearMonth};
 use super::super::text::{Document, Punctuation};
@@ -17,8 +20,6 @@ use super::employer_index::{employer, goes_on};
 use super::employment_statements::{PLAIN, is_aside, is_one_event, now, own, plain};
 use super::tenure::{self, Tenure};
 use super::topic_words::{is_loose, names};
-use crate::domain::career::CareerStageKind;
-use mentions::{employers, rises, times};
 
 /// A CV's tenures by employer name, or an answer's claims about dates.
 #[derive(Debug, Default)]

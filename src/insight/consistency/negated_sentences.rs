@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::limit;
+
 use super::super::text::Document;
 use super::super::text::lexicon::{WordClass, WordList};
 use super::Clash;
-use crate::domain::limit;
 
 /// Words that qualify a denial: "I can't start before June".
 const LIMITS: WordList = WordList::of(

@@ -1,11 +1,12 @@
 //! Determines a conflict's state from later answers: open, explained, or resolved by a retraction.
 
+use greenroom_domain::analysis::{Conflict, ConflictState};
+use greenroom_domain::limit;
+
 use super::super::scoring::signals::amounts;
 use super::super::text::Document;
 use super::super::text::inverted_index::InvertedIndex;
 use super::super::text::lexicon::{Lexicon, PhraseList, WordClass, WordList};
-use crate::domain::analysis::{Conflict, ConflictState};
-use crate::domain::limit;
 
 /// Words that retract a statement.
 const WITHDRAWN: WordList =
@@ -176,8 +177,9 @@ fn sides(lexicon: &Lexicon, text: &str) -> ConflictSide {
 
 #[cfg(test)]
 mod tests {
-    use crate::domain::analysis::ConflictState::{self, Explained, Open, Resolved};
-    use crate::insight::Engine;
+    use greenroom_domain::analysis::ConflictState::{self, Explained, Open, Resolved};
+
+    use crate::Engine;
 
     fn state(cv: &str, answer: &str, later: &str) -> ConflictState {
         let entries = Engine::built_in().ledger(Some(cv), &[answer, later]).entries;

@@ -6,6 +6,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use greenroom_domain::limit;
+
 use super::super::scoring::signals::{Amount, AmountUnit, amounts};
 use super::super::text::lexicon::{WordClass, WordList};
 use super::super::text::{Document, Punctuation};
@@ -15,7 +17,6 @@ use super::denials::FRONT;
 use super::employer_index::CvEmployers;
 use super::topic_words::{is_loose, names, stems};
 use super::workplace_counts::ABOUT;
-use crate::domain::limit;
 
 /// The numbers of one text.
 #[derive(Debug, Default)]

@@ -90,8 +90,8 @@ fn follows_own_work(
 
 #[cfg(test)]
 mod tests {
-    use crate::insight::calibration::built_in;
-    use crate::insight::{AnswerInput, Engine};
+    use crate::calibration::built_in;
+    use crate::{AnswerInput, Engine};
 
     #[test]
     fn a_tenure_in_passing_conflicts_with_a_shorter_post_under_the_newest_calibration_only() {

@@ -1,7 +1,7 @@
 //! Tests of contradiction detection.
 
 use super::*;
-use crate::insight::Engine;
+use crate::Engine;
 
 /// The rules that report a conflict between a CV and an answer.
 fn rules(before: &str, now: &str) -> Vec<String> {

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::quote;
-use crate::insight::text::lexicon::{WordClass, WordList, small_number, stem_hash};
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::{WordClass, WordList, small_number, stem_hash};
+use crate::text::{Document, Punctuation};
 
 /// An answer, indexed by its terms.
 pub(super) struct LexicalOverlap<'a> {

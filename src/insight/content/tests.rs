@@ -1,10 +1,11 @@
 //! Which rubrics are checked without a model, what counts as overlap, and rescoring.
 
-use crate::domain::analysis::{Analysis, QuestionType};
-use crate::domain::content_check::{CheckMethod, Content, PointStatus, Rubric};
-use crate::domain::fixed_point::Milli;
-use crate::insight::calibration::built_in;
-use crate::insight::{AnswerInput, Engine};
+use greenroom_domain::analysis::{Analysis, QuestionType};
+use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, Rubric};
+use greenroom_domain::fixed_point::Milli;
+
+use crate::calibration::built_in;
+use crate::{AnswerInput, Engine};
 
 fn analyse(question: &str, asks: Option<QuestionType>, rubric: Rubric, answer: &str) -> Analysis {
     let (question, answer) = (Some(question.to_owned()), answer.to_owned());

@@ -1,9 +1,10 @@
 //! The statements that an entailment model checks against an answer, and what its verdicts mean.
 
+use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, RedFlag, RubricPoint};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
+
 use super::{ContentSubject, quote};
-use crate::domain::content_check::{CheckMethod, Content, PointStatus, RedFlag, RubricPoint};
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
 
 /// The work for an entailment model on one answer. The answer is the premise.
 #[derive(Clone, Debug)]
@@ -46,10 +47,7 @@ const HOLLOW_BELOW: Milli = Milli(37_500);
 
 impl ContentTask {
     /// `None` if the rubric has nothing to check.
-    pub(in crate::insight) fn new(
-        subject: &ContentSubject<'_>,
-        form: Milli,
-    ) -> Option<ContentTask> {
+    pub(crate) fn new(subject: &ContentSubject<'_>, form: Milli) -> Option<ContentTask> {
         let (lexical, answer) = (subject.check(), subject.answer);
         let red_flags = subject.rubric.red_flags.iter().take(limit::RED_FLAGS_MAX);
         let task = ContentTask {

@@ -1,6 +1,6 @@
 //! Recognises job titles by occupation nouns.
 
-use crate::insight::text::lexicon::WordList;
+use crate::text::lexicon::WordList;
 
 /// Nouns that name an occupation; a phrase with one of them may be a title.
 const OCCUPATIONS: WordList = WordList::of(

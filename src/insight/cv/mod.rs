@@ -1,5 +1,5 @@
 //! Parses CVs and job descriptions.
 
 pub(crate) mod job_titles;
-pub(crate) mod parser;
+pub mod parser;
 pub mod profile;

@@ -19,15 +19,15 @@ mod word_gap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use crate::domain::career::CareerStageKind;
-use crate::insight::calibration::built_in::unpacked;
-use crate::insight::text::Document;
-use crate::insight::text::dates::{PeriodEnd, YearMonth};
 pub(crate) use employment_classifier::{EmployerMention, TenureClaim};
-
 use entry_builder::EntryCandidates;
+use greenroom_domain::career::CareerStageKind;
 use layout::CvPage;
 use tagger::CvModels;
+
+use crate::calibration::built_in::unpacked;
+use crate::text::Document;
+use crate::text::dates::{PeriodEnd, YearMonth};
 
 /// A job or course of study, as token ranges.
 #[derive(Clone, Debug, PartialEq, Eq)]

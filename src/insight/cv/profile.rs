@@ -5,25 +5,24 @@
 //! text is omitted rather than guessed, and the CV's owner can correct the result.
 
 pub(crate) mod corrections;
-pub(in crate::insight) mod job_description;
-pub(in crate::insight) mod lines;
-pub(in crate::insight) mod skills;
+pub(crate) mod job_description;
+pub(crate) mod lines;
+pub(crate) mod skills;
 
 use std::ops::Range;
 
+pub use corrections::MisparsedSpans;
+use greenroom_domain::career::{CareerStageKind, moment};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
+pub use job_description::{JobProfile, Requirement, RequirementWeight};
 use serde::Serialize;
 
 use super::parser::{self, CareerEntry};
-use crate::domain::career::{CareerStageKind, moment};
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
-use crate::insight::scoring::signals::{AmountUnit, amounts};
-use crate::insight::text::dates::{PeriodEnd, YearMonth};
-use crate::insight::text::lexicon::{Lexicon, WordList};
-use crate::insight::text::{Document, Punctuation};
-
-pub use corrections::MisparsedSpans;
-pub use job_description::{JobProfile, Requirement, RequirementWeight};
+use crate::scoring::signals::{AmountUnit, amounts};
+use crate::text::dates::{PeriodEnd, YearMonth};
+use crate::text::lexicon::{Lexicon, WordList};
+use crate::text::{Document, Punctuation};
 
 /// A name with its span in the text.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -190,13 +189,6 @@ fn years(stages: &[ProfileStage]) -> Option<Milli> {
     }
     (!ended.is_empty()).then_some(Milli(months * 1000 / 12))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    CvProfile as Profile, JobProfile as Job, MisparsedSpans as Corrected, NamedSpan as Named,
-    ProfileStage as Stage, RequirementWeight as Weight,
-};
 
 #[cfg(test)]
 mod tests;

@@ -1,10 +1,11 @@
 //! The engine's entry points for parsing CVs and job descriptions.
 
+use greenroom_domain::career::Career;
+
 use super::Engine;
-use crate::domain::career::Career;
-use crate::insight::cv::profile::corrections::{self, MisparsedSpans};
-use crate::insight::cv::profile::job_description::{self, JobProfile};
-use crate::insight::cv::profile::{self, CvProfile};
+use crate::cv::profile::corrections::{self, MisparsedSpans};
+use crate::cv::profile::job_description::{self, JobProfile};
+use crate::cv::profile::{self, CvProfile};
 
 impl Engine {
     /// A CV in parts.

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use super::*;
-use crate::insight::calibration::built_in;
+use crate::calibration::built_in;
 
 fn place(version: &str) -> PathBuf {
-    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
+    let root = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
     root.join("tests/golden/calibrations").join(format!("{version}.json"))
 }
 

@@ -1,11 +1,11 @@
 //! Detects which kit questions were asked, from the content words that the interviewers used.
 
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::Document;
-use crate::insight::text::inverted_index::InvertedIndex;
-use crate::insight::text::lexicon::{Lexicon, WordClass};
+use crate::text::Document;
+use crate::text::inverted_index::InvertedIndex;
+use crate::text::lexicon::{Lexicon, WordClass};
 
 /// How closely the interviewers followed the kit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -11,17 +11,16 @@ mod kit_adherence;
 mod question_form;
 mod unlawful_questions;
 
+use greenroom_domain::analysis::Evidence;
+use greenroom_domain::fixed_point::Milli;
+pub use kit_adherence::Adherence;
+pub use question_form::QuestionForm;
 use serde::Serialize;
+use unlawful_questions::UnlawfulPhrases;
+pub use unlawful_questions::UnlawfulQuestion;
 
 use super::engine::Engine;
 use super::text::Document;
-use crate::domain::analysis::Evidence;
-use crate::domain::fixed_point::Milli;
-
-pub use kit_adherence::Adherence;
-pub use question_form::QuestionForm;
-use unlawful_questions::UnlawfulPhrases;
-pub use unlawful_questions::UnlawfulQuestion;
 
 /// One speaker's turn in a live interview. Pass turns oldest first.
 #[derive(Clone, Copy, Debug)]
@@ -136,13 +135,6 @@ fn forms(document: &Document, turn: usize) -> Vec<AskedQuestion> {
     });
     asked.take(QUESTIONS_MAX).collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    AskedQuestion as Asked, InterviewTurn as Turn, QuestionForm as Form,
-    UnlawfulQuestion as Unlawful,
-};
 
 #[cfg(test)]
 mod tests;

@@ -5,8 +5,8 @@ use std::ops::Range;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Punctuation};
 
 /// The form of a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]

@@ -7,12 +7,12 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use greenroom_domain::analysis::Evidence;
 use serde::Serialize;
 
 use super::question_form::matches_at;
-use crate::domain::analysis::Evidence;
-use crate::insight::text::lexicon::WordList;
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::WordList;
+use crate::text::{Document, Punctuation};
 
 /// A question that should not be asked.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -5,16 +5,16 @@
 //! thin if only mentioned. A competency is met only if a content check confirmed an answer, because
 //! a well-told story can still be a bad one.
 
+use greenroom_domain::analysis::{AnsweredLabel, Sentence, StarPart};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::stored_answer::AnsweredItem;
-use crate::domain::analysis::{AnsweredLabel, Sentence, StarPart};
-use crate::insight::cv::profile::{Requirement, RequirementWeight};
-use crate::insight::engine::Engine;
-use crate::insight::text::inverted_index::InvertedIndex;
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Token};
+use crate::cv::profile::{Requirement, RequirementWeight};
+use crate::engine::Engine;
+use crate::text::inverted_index::InvertedIndex;
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Token};
 
 /// Something that the answers should demonstrate.
 #[derive(Clone, Debug)]
@@ -233,18 +233,12 @@ fn stems(document: &Document) -> Vec<u32> {
     stems
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    CoverageRow as Covered, CoverageStatus as Shown, CoverageTarget as Wanted,
-    EvidenceSpan as Place,
-};
-
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::content_check::{Content, PointStatus, RedFlag, RubricPoint};
+
     use super::*;
-    use crate::domain::content_check::{Content, PointStatus, RedFlag, RubricPoint};
-    use crate::insight::AnswerInput;
+    use crate::AnswerInput;
 
     fn answer(engine: &Engine, question: &str, text: &str) -> AnsweredItem {
         let input = AnswerInput {

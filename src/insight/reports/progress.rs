@@ -6,10 +6,9 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::fixed_point::Milli;
 
 /// One practice's metrics by name, including `score`.
 pub type PracticeMetrics = BTreeMap<String, Option<Milli>>;
@@ -161,10 +160,6 @@ fn pairs(values: &[Milli]) -> impl Iterator<Item = (i64, i64)> + '_ {
         later.map(move |(b, to)| ((b - a) as i64, to.0 - from.0))
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{PracticeMetrics as Numbers, TrendDirection as Direction};
 
 #[cfg(test)]
 mod tests {

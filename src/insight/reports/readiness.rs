@@ -10,12 +10,12 @@ pub mod legacy;
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::Driver;
+use greenroom_domain::fixed_point::Milli;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::report::Finding;
-use crate::domain::analysis::Driver;
-use crate::domain::fixed_point::Milli;
 
 /// The parts of a report that the index uses.
 #[derive(Clone, Debug, Deserialize)]
@@ -259,12 +259,6 @@ fn fixes(practices: &[&PracticeSummary], drivers: &[Driver]) -> Vec<ImprovementT
     // Signals without evidence get no tip.
     costly.iter().filter_map(shown).take(FIXES_MAX).collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::legacy as seed;
-#[doc(hidden)]
-pub use self::{ImprovementTip as Fix, PracticeSummary as Practice, ReadinessPoint as Point};
 
 #[cfg(test)]
 mod tests;

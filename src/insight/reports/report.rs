@@ -15,21 +15,19 @@ mod timeline;
 
 use std::collections::BTreeMap;
 
+pub use findings::Finding;
+use greenroom_domain::analysis::{
+    Analysis, CalibrationId, Conflict, Driver, Evidence, Quote, ScoreStatus, Signal,
+};
+use greenroom_domain::fixed_point::Milli;
+pub use hide_live_scores::OF_DELIVERY;
+use means::{mean, mean_drivers};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::competency_coverage::{CoverageRow, CoverageTarget};
-use crate::domain::analysis::{
-    Analysis, CalibrationId, Conflict, Driver, Evidence, Quote, ScoreStatus, Signal,
-};
-use crate::domain::fixed_point::Milli;
-use crate::insight::engine::Engine;
-use means::{mean, mean_drivers};
-
 pub use super::stored_answer::AnsweredItem;
-
-pub use findings::Finding;
-pub use hide_live_scores::OF_DELIVERY;
+use crate::engine::Engine;
 
 /// The stored data of one interview.
 #[derive(Clone, Debug, Default)]
@@ -289,7 +287,7 @@ fn summary(answers: &[AnsweredItem]) -> BTreeMap<String, Option<Milli>> {
     let signals = |name: &str| {
         mean(answers.iter().filter_map(|answer| answer.analysis.signals.get(name)?.value))
     };
-    for name in crate::domain::analysis::SIGNAL_NAMES {
+    for name in greenroom_domain::analysis::SIGNAL_NAMES {
         names.insert(name.to_owned(), signals(name));
     }
     for name in answers.iter().flat_map(|answer| answer.analysis.signals.keys()) {
@@ -357,10 +355,6 @@ impl<'a> CharIndex<'a> {
         start.is_some_and(|(near, byte)| near[byte..].starts_with(&quote.text))
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::DeliveryStats as Delivery;
 
 #[cfg(test)]
 mod tests;

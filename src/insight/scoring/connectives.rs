@@ -1,7 +1,7 @@
 //! Causal connectives: the words that join a reason to what it explains.
 
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Punctuation};
 
 /// The version of the counting rules. Older calibrations keep theirs, so their results do not
 /// change.

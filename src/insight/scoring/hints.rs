@@ -4,13 +4,14 @@
 //! 90%). Precision on real answers is lower (`docs/evaluation.md`), and many gaps go unreported.
 //! The exception is the request to say more after only a few words. A hint never judges the person.
 
+use greenroom_domain::analysis::{Hint, QuestionType, Sentence, StarPart};
+use greenroom_domain::limit;
+
 use super::model::{Predictions, ScoringModels};
 use super::question_parts;
 use super::signals::AnswerDocument;
-use crate::domain::analysis::{Hint, QuestionType, Sentence, StarPart};
-use crate::domain::limit;
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Punctuation, cut};
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Punctuation, cut};
 
 /// Minimum words for a score, unless the question asks for a fact.
 pub(crate) const WORDS_MIN: usize = 8;
@@ -241,7 +242,7 @@ fn hint(code: &str, text: &str, place: HintSpan) -> Hint {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn the_last_of_several_things_asked_is_quoted() {

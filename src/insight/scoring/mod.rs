@@ -2,7 +2,7 @@
 
 pub(crate) mod connectives;
 pub(crate) mod hints;
-pub(crate) mod model;
+pub mod model;
 pub(crate) mod question_parts;
 pub(crate) mod signal_descriptions;
 pub(crate) mod signals;

@@ -23,17 +23,18 @@ mod word_frequency;
 
 use std::collections::HashMap;
 
-use crate::domain::analysis::{QuestionType, StarPart};
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::Document;
 use embeddings::{TopicModel, TopicSimilarity};
 use feature_extraction::FeatureContext;
 use features::{FeatureTokens, Features};
 pub(crate) use grade::PredictedGrade;
 use grade::VerdictBonus;
+use greenroom_domain::analysis::{QuestionType, StarPart};
+use greenroom_domain::fixed_point::Milli;
 use linear::{LinearModel, MatchedFeatures, ModelOutputs, SIGNALS};
 use question_type::{beside_by, best_kind, nearer, only};
 use word_frequency::WordRarity;
+
+use crate::text::Document;
 
 /// Sentence roles in a story, in the order of the model's outputs.
 const LABELS: [&str; 6] = ["situation", "task", "action", "result", "reflection", "other"];

@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use crate::insight::text::lexicon::WordList;
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::WordList;
+use crate::text::{Document, Punctuation};
 
 const ASKS: WordList = WordList::of("what how why when where which who whom whose whether");
 

@@ -17,18 +17,18 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::ops::Range;
 
 pub(crate) use delivery::fillers;
+use greenroom_domain::analysis::{
+    Evidence, QuestionType, SIGNAL_NAMES, Sentence, Signal, StarPart, TimedWord,
+};
+use greenroom_domain::fixed_point::Milli;
 pub(crate) use number_parser::{Amount, AmountUnit, amounts};
 
 pub(crate) use super::connectives::RulesVersion;
 use super::connectives::joins_reason;
 use super::model::{Predictions, ScoringModels};
-use crate::domain::analysis::{
-    Evidence, QuestionType, SIGNAL_NAMES, Sentence, Signal, StarPart, TimedWord,
-};
-use crate::domain::fixed_point::Milli;
-use crate::insight::AnswerInput;
-use crate::insight::text::lexicon::{Lexicon, WordClass, WordList};
-use crate::insight::text::{Document, Punctuation, Token};
+use crate::AnswerInput;
+use crate::text::lexicon::{Lexicon, WordClass, WordList};
+use crate::text::{Document, Punctuation, Token};
 
 /// A tokenised answer that evidence is taken from.
 #[derive(Debug)]
@@ -336,7 +336,7 @@ pub(crate) fn quote_job_terms(
     const PLAIN: WordClass =
         WordClass::FUNCTION.or(WordClass::EVERYDAY).or(WordClass::ASK).or(WordClass::VAGUE);
     let job = Document::read(lexicon, job);
-    let telling = |token: &&crate::insight::text::Token| {
+    let telling = |token: &&crate::text::Token| {
         !token.number && !token.bits.any(PLAIN) && token.to > token.from + 1
     };
     let mut open: HashSet<u32> = job.tokens.iter().filter(telling).map(|t| t.stem).collect();

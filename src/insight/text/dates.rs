@@ -8,10 +8,11 @@ mod vocabulary;
 
 use std::ops::Range;
 
-use super::{Document, Punctuation};
-use crate::domain::limit;
+use greenroom_domain::limit;
 use short_year::two_digit_end;
 use vocabulary::{MONTHS, NOW, ROMAN, SEASONS, SINCE, TO};
+
+use super::{Document, Punctuation};
 
 /// A year with an optional month.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

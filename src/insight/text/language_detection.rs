@@ -45,7 +45,7 @@ pub(crate) fn is_foreign(text: &Document) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn other_languages_are_told_from_english_with_foreign_names() {

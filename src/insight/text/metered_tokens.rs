@@ -7,7 +7,7 @@ use std::ops::{Index, IndexMut, Range};
 use std::slice::Iter;
 
 use super::Token;
-use crate::insight::work_budget::StepBudget;
+use crate::work_budget::StepBudget;
 
 /// Words and numbers in reading order.
 #[derive(Debug)]

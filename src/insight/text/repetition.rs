@@ -7,7 +7,7 @@
 use std::collections::HashSet;
 
 use super::Document;
-use crate::insight::text::lexicon::WordClass;
+use crate::text::lexicon::WordClass;
 
 /// With fewer content words, a sentence can match earlier ones by chance.
 const CONTENT_WORDS_MIN: usize = 4;
@@ -50,7 +50,7 @@ pub(super) fn mark_restated(document: &mut Document) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     fn repeated(text: &str) -> Vec<bool> {
         let document = Document::read(&Lexicon::new(), text);

@@ -4,10 +4,11 @@
 //! A silence ends a sentence unless the word before it implies more ("the", "and", "um"), because
 //! speakers also pause to find a word. Punctuated text is left unchanged.
 
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::fixed_point::Milli;
+
 use super::{Document, Punctuation};
-use crate::domain::analysis::TimedWord;
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::lexicon::WordClass;
+use crate::text::lexicon::WordClass;
 
 /// The shortest silence that can end a sentence. Shorter ones occur between any words.
 const SILENCE_MIN: Milli = Milli(600);

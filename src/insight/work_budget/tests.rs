@@ -3,11 +3,11 @@
 use std::iter::repeat_with;
 
 use super::*;
-use crate::insight::coach::{PartialAnswer, next_hint};
-use crate::insight::interviewer::InterviewTurn;
-use crate::insight::reports::competency_coverage::CoverageTarget;
-use crate::insight::reports::report::{AnsweredItem, ReportInput};
-use crate::insight::{AnswerInput, Engine};
+use crate::coach::{PartialAnswer, next_hint};
+use crate::interviewer::InterviewTurn;
+use crate::reports::competency_coverage::CoverageTarget;
+use crate::reports::report::{AnsweredItem, ReportInput};
+use crate::{AnswerInput, Engine};
 
 /// A name, and a generator for the text's n-th piece.
 type TextPattern = (&'static str, fn(usize) -> String);

@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::command::RecruitingCommand::Schedule;
+use greenroom_domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
+use greenroom_domain::event::EventKind;
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::room::RoomCommand;
+use greenroom_runtime::telemetry::metrics::ShareLink;
+use greenroom_store::query;
+use greenroom_store::state::Applied;
+
 use super::super::task_messages::RoomInput;
 use super::{Hub, tell};
-use crate::cluster;
-use crate::domain::command::RecruitingCommand::Schedule;
-use crate::domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
-use crate::domain::event::EventKind;
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::room::RoomCommand;
-use crate::store::query;
-use crate::store::state::Applied;
-use crate::telemetry::metrics::ShareLink;
 
 impl Hub {
     /// Called for every applied command, in log order; it must not block.
@@ -23,7 +23,7 @@ impl Hub {
                 self.metrics().event(event.what.kind());
                 if let (EventKind::Finished {}, Some(tell)) =
                     (&event.what, self.inner.on_finished.get())
-                    && self.replica().seat() == cluster::LeaderLocation::Here
+                    && self.replica().seat() == greenroom_cluster::LeaderLocation::Here
                 {
                     tell(*interview);
                 }

@@ -1,5 +1,11 @@
 //! Parses client frames. Unknown fields are refused.
 
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::QuestionId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
+use greenroom_domain::text_validation;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
@@ -7,12 +13,6 @@ use serde_json::value::RawValue;
 
 use super::word_timestamps::{check_duration, check_words};
 use super::{BadFrame, ClientFrame, ClientRequest, HelloFrame, ListenRequest};
-use crate::domain::analysis::TimedWord;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::QuestionId;
-use crate::domain::limit;
-use crate::domain::refusal::{FieldError, Refusal, RefusalCode};
-use crate::domain::text_validation;
 
 /// Reads the first frame.
 pub fn hello(text: &str) -> Result<HelloFrame, BadFrame> {

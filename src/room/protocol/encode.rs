@@ -1,16 +1,16 @@
 //! Serialises server frames.
 
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_insight::coach::LiveHint;
 use serde_json::json;
 use serde_json::value::RawValue;
 
 use super::CloseReason;
-use crate::domain::analysis::TimedWord;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{ConnectionId, PersonId, QuestionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
-use crate::insight::coach::LiveHint;
 
 /// `ack`, with the id of what was created.
 pub fn ack(id: &str, seq: Option<u64>, made: Option<(&'static str, String)>) -> String {

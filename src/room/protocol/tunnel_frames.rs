@@ -8,13 +8,13 @@
 
 use std::borrow::Cow;
 
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::limit;
+use greenroom_domain::text_validation;
+use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 
 use super::{BadFrame, HelloFrame, decode};
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::limit;
-use crate::domain::text_validation;
-use crate::domain::time::Time;
 
 /// The identity of a tunnel's client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -166,10 +166,3 @@ pub fn keeping(text: &str) -> ReplayPolicy {
         _ => ReplayPolicy::Nothing,
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    LeaderFrame as Passing, RehelloFrame as Rehello, ReplayPolicy as Keeping,
-    SeatedFrame as Seated, TunnelOpening as Opening,
-};

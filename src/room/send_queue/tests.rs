@@ -1,7 +1,8 @@
 //! Tests of the send queue: order, limits, and no loss of durable frames.
 
-use super::*;
 use proptest::prelude::*;
+
+use super::*;
 
 fn frame(text: &str) -> Arc<str> {
     text.into()

@@ -3,22 +3,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::id::ConnectionId;
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::{limit, room};
+use greenroom_runtime::pool::Requester;
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::event::StoredEvent;
 use tokio::time::Instant;
 
 use super::{RoomLoop, speech};
-use crate::domain::event::{Event, EventKind};
-use crate::domain::id::ConnectionId;
-use crate::domain::interview::InterviewKind;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::{limit, room};
-use crate::pool::Requester;
-use crate::room::disconnect::come_back_ms;
-use crate::room::event_buffer::EventRing;
-use crate::room::protocol::CloseReason;
-use crate::room::send_queue::SendQueue;
-use crate::room::{event_replay, view};
-use crate::store::Fault;
-use crate::store::query::{self, event::StoredEvent};
+use crate::disconnect::come_back_ms;
+use crate::event_buffer::EventRing;
+use crate::protocol::CloseReason;
+use crate::send_queue::SendQueue;
+use crate::{event_replay, view};
 
 impl RoomLoop {
     pub(super) async fn take(&mut self, events: &[Event]) {

@@ -2,21 +2,21 @@
 
 use std::sync::Arc;
 
+use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room_rules::declined;
+use greenroom_insight::{Engine, StopSignal};
+use greenroom_store::{Fault, query};
 use serde_json::value::RawValue;
 
 use super::RoomLoop;
-use crate::domain::id::{ConnectionId, PersonId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewState};
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room_rules::declined;
-use crate::insight::{Engine, StopSignal};
-use crate::room::build_command::AnswerAnalyser;
-use crate::room::connections::RosterEntry;
-use crate::room::live_feedback::PartialFeedback;
-use crate::room::protocol;
-use crate::room::send_queue::FrameTopic;
-use crate::store::{Fault, query};
+use crate::build_command::AnswerAnalyser;
+use crate::connections::RosterEntry;
+use crate::live_feedback::PartialFeedback;
+use crate::protocol;
+use crate::send_queue::FrameTopic;
 
 impl RoomLoop {
     pub(super) fn partial(

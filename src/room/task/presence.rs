@@ -3,14 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
 use serde_json::json;
 use tokio::time::Instant;
 
 use super::RoomLoop;
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::room::send_queue::FrameTopic;
-use crate::room::task_messages::Disconnect;
+use crate::send_queue::FrameTopic;
+use crate::task_messages::Disconnect;
 
 /// When presence was last broadcast, and when the next broadcast is due.
 #[derive(Default)]

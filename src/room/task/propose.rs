@@ -1,20 +1,22 @@
 //! The pipeline of durable commands: queue, prepare, propose, confirm.
 
+use greenroom_cluster::Unavailable;
+use greenroom_domain::command::{
+    Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+};
+use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::room_rules::{acting_as, decide};
+use greenroom_domain::schema_version;
+use greenroom_domain::time::Time;
+use greenroom_store::{query, schema};
 use serde_json::json;
 
 use super::RoomLoop;
-use crate::cluster::Unavailable;
-use crate::domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey};
-use crate::domain::id::{ConnectionId, PersonId, QuestionId};
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::RoomCommand;
-use crate::domain::room_rules::{acting_as, decide};
-use crate::domain::schema_version;
-use crate::domain::time::Time;
-use crate::room::build_command::{PrepareError, room_command};
-use crate::room::protocol::{self, ClientRequest};
-use crate::store::{query, schema};
+use crate::build_command::{PrepareError, room_command};
+use crate::protocol::{self, ClientRequest};
 
 /// A queued durable frame.
 pub(super) struct QueuedRequest {

@@ -1,13 +1,13 @@
 //! Decides who may stream audio in a room, and shows their interim transcription to the others.
 
+use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::room_rules::{decide, declined};
 use tokio::sync::oneshot;
 
 use super::RoomLoop;
-use crate::domain::id::{ConnectionId, PersonId, QuestionId};
-use crate::domain::refusal::Refusal;
-use crate::domain::room::RoomCommand;
-use crate::domain::room_rules::{decide, declined};
-use crate::room::task_messages::{SpeakingPermit, SpeechInput};
+use crate::task_messages::{SpeakingPermit, SpeechInput};
 
 /// The refusal for all other speakers: their microphones may pick up the person who declined.
 pub(super) fn nearby() -> Refusal {

@@ -1,9 +1,8 @@
 //! The futures that a room's loop waits for besides its inputs.
 
+use greenroom_cluster::LeaderLocation;
 use tokio::sync::watch;
 use tokio::time::Instant;
-
-use crate::cluster::LeaderLocation;
 
 use super::BoxedFuture;
 

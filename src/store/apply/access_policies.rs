@@ -1,15 +1,14 @@
 //! Stores rate limit policies, and provisions accounts for external identities.
 
+use greenroom_domain::command::{CommandOutcome, Envelope, ExternalSubject, NewPerson};
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::rate_policy::{self, RateRule};
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CommandOutcome, Envelope, ExternalSubject, NewPerson};
-use crate::domain::person::{Person, Role};
-use crate::domain::rate_policy::{self, RateRule};
 
 use super::super::query;
 use super::people::account_changes;
 use super::{ApplyResult, people};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn set_rate_limits(
     db: &Connection,
@@ -108,15 +107,16 @@ fn reassign(
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::domain::command::Command;
-    use crate::domain::id::PersonId;
-    use crate::domain::rate_policy::{RateClass, RateTier};
-    use crate::domain::text_validation::Email;
-    use crate::domain::time::Time;
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use greenroom_domain::command::Command;
+    use greenroom_domain::id::PersonId;
+    use greenroom_domain::rate_policy::{RateClass, RateTier};
+    use greenroom_domain::text_validation::Email;
+    use greenroom_domain::time::Time;
     use uuid::Uuid;
+
+    use super::*;
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     struct TestState {
         _dir: tempfile::TempDir,

@@ -2,17 +2,18 @@
 //!
 //! **Invariant:** only erasure and retention delete history.
 
+use greenroom_domain::application::{ApplicationEventKind, HISTORY_MAX, not_a_decider};
+use greenroom_domain::command::Envelope;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::{Room, RoomCommand};
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
-use crate::domain::application::{ApplicationEventKind, HISTORY_MAX, not_a_decider};
-use crate::domain::command::Envelope;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::{Room, RoomCommand};
-use crate::store::query::{self, application_history::hides_rejection, position_access};
+use crate::query::application_history::hides_rejection;
+use crate::query::{self, position_access};
 
 type Application = (PositionId, PersonId);
 

@@ -1,12 +1,12 @@
 //! Applies the commands on applications and on who has access to them.
 
+use greenroom_domain::application::PositionAccess;
+use greenroom_domain::command::{ApplicationCommand, CommandOutcome, Envelope};
+use greenroom_domain::id::PositionId;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, candidate_profile};
-use crate::domain::application::PositionAccess;
-use crate::domain::command::{ApplicationCommand, CommandOutcome, Envelope};
-use crate::domain::id::PositionId;
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,

@@ -1,14 +1,13 @@
 //! Stores and activates the organisation's calibrations.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::limit;
-use crate::domain::refusal::Refusal;
 
 use super::super::query;
 use super::ApplyResult;
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn put(
     db: &Connection,

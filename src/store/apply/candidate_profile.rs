@@ -5,23 +5,20 @@
 
 mod comments;
 
-use rusqlite::{Connection, params};
-
-use crate::domain::application::{ProfileScope, held};
-use crate::domain::candidate_profile::{
+use greenroom_domain::application::{ProfileScope, held};
+use greenroom_domain::candidate_profile::{
     CHANGES_MAX, CandidateDetails, ProfileChange, not_correctable,
 };
-use crate::domain::command::{CommandOutcome, Envelope, ProfileCommand};
-use crate::domain::file::NewFile;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::refusal::Refusal;
-use crate::store::query::candidate_profile::{
-    APPLICATION_CV, as_json, cv_in, details_in, in_scope,
-};
-use crate::store::query::{self, position_access};
+use greenroom_domain::command::{CommandOutcome, Envelope, ProfileCommand};
+use greenroom_domain::file::NewFile;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::refusal::Refusal;
+use rusqlite::{Connection, params};
 
 use super::{ApplyResult, erase, people, uploaded_files};
+use crate::query::candidate_profile::{APPLICATION_CV, as_json, cv_in, details_in, in_scope};
+use crate::query::{self, position_access};
 
 /// One candidate's profile, within the scopes of a command.
 struct Profile<'a> {

@@ -1,15 +1,14 @@
 //! Rewinds stored timestamps after a clock ran ahead. Otherwise sessions and links created by that
 //! clock would stay valid for too long.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::limit;
+use greenroom_domain::person::BY_INTERVIEW;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::limit;
-use crate::domain::person::BY_INTERVIEW;
-use crate::domain::time::Time;
-
 use super::{ApplyResult, erase};
-use crate::store::audit;
+use crate::audit;
 
 /// Tables with a start and an expiry. A future start moves to now, and the lifetime is kept.
 const SPANS: [&str; 3] = ["session", "share", "join_token"];
@@ -84,14 +83,15 @@ pub(super) fn turn_back(
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::{ClockRewind, Command, NewPerson};
+    use greenroom_domain::id::PersonId;
+    use greenroom_domain::person::Role;
+    use greenroom_domain::text_validation::Email;
+
     use super::*;
-    use crate::domain::command::{ClockRewind, Command, NewPerson};
-    use crate::domain::id::PersonId;
-    use crate::domain::person::Role;
-    use crate::domain::text_validation::Email;
-    use crate::store::query;
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::query;
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     const DAY: i64 = 24 * 60 * 60 * 1_000;
 

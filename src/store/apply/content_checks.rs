@@ -1,12 +1,11 @@
 //! The queue of answers that wait for a content check, and the results.
 
+use greenroom_domain::analysis::Analysis;
+use greenroom_domain::command::{CommandOutcome, ContentCheck};
+use greenroom_domain::id::{AnswerId, InterviewId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-
-use crate::domain::analysis::Analysis;
-use crate::domain::command::{CommandOutcome, ContentCheck};
-use crate::domain::id::{AnswerId, InterviewId};
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
 
 use super::ApplyResult;
 

@@ -1,16 +1,15 @@
 //! Applies password changes and second-factor commands.
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, SecondFactor};
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::person::Session;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{Command, CommandOutcome, Envelope, SecondFactor};
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::person::Session;
-use crate::domain::refusal::{Refusal, RefusalCode};
 
 use super::super::query;
 use super::people::account_changes;
 use super::{ApplyResult, no_place, people};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
     match &envelope.command {

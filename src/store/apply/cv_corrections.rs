@@ -1,10 +1,9 @@
 //! Stores self-reported career history.
 
+use greenroom_domain::command::{CareerUpdate, CommandOutcome, Envelope};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CareerUpdate, CommandOutcome, Envelope};
-use crate::domain::id::PersonId;
-use crate::domain::refusal::Refusal;
 
 use super::super::Fault;
 use super::super::query;

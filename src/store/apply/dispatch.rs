@@ -1,5 +1,9 @@
 //! Routes each command to the module that applies it.
 
+use greenroom_domain::command::{
+    AuditedAction, Batch, Command, CommandOutcome, Envelope, RecruitingCommand,
+};
+use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
 use super::{Applied, ApplyError, ApplyResult, Fault, RoomCache};
@@ -9,11 +13,7 @@ use super::{
     legacy_import, llm_reviews, metrics_history, nodes, outbox, people, pipeline, privacy, rooms,
     schedule, schema_version, shares, tokens_and_keys, uploaded_files,
 };
-use crate::domain::command::{
-    AuditedAction, Batch, Command, CommandOutcome, Envelope, RecruitingCommand,
-};
-use crate::domain::refusal::Refusal;
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn dispatch(
     db: &Connection,

@@ -10,12 +10,11 @@
 pub(crate) mod anonymise;
 pub(super) mod profiles;
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
-
-use crate::domain::id::PersonId;
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
 
 use super::super::Fault;
 use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBODY};
@@ -89,7 +88,7 @@ const OF_PERSON: [(&str, &str); 31] = [
 
 /// Deletes a person and all their data; does nothing if they do not exist. Without `at`, as in a
 /// backup, the removal time of an external identity is that of its latest token.
-pub(in crate::store) fn person(
+pub(crate) fn person(
     db: &Connection,
     person: PersonId,
     at: Option<Time>,
@@ -128,7 +127,7 @@ pub(in crate::store) fn person(
 }
 
 /// Deletes one interview with all its rows.
-pub(in crate::store) fn interview_rows(
+pub(crate) fn interview_rows(
     db: &Connection,
     interview: &str,
     counts: &mut DeletionCounts,
@@ -144,7 +143,7 @@ pub(in crate::store) fn interview_rows(
 }
 
 /// Deletes a person's practice CV, as text and as a file, and their job description.
-pub(in crate::store) fn context(
+pub(crate) fn context(
     db: &Connection,
     person: PersonId,
     counts: &mut DeletionCounts,
@@ -337,7 +336,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::store::schema;
+    use crate::schema;
 
     /// Tables that refer to people or interviews and have their own statements above.
     const BY_NAME: [&str; 10] = [
@@ -386,7 +385,7 @@ mod tests {
     fn what_was_removed_is_on_no_page_of_a_state_that_was_written_anew() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("state.db");
-        let state = crate::store::state::StateDb::open(&path).unwrap();
+        let state = crate::state::StateDb::open(&path).unwrap();
         let db = Connection::open(&path).unwrap();
         let id = |n: u32| format!("019a0b1c-2d3e-7f40-8a5b-{n:012x}");
         for n in 0..200_u32 {

@@ -3,16 +3,15 @@
 //! **Invariant:** below schema version [`ACCESS`] nothing here changes a row, because older nodes
 //! must reach the same state.
 
+use greenroom_domain::command::{AccessCommand, CandidateCommand, CommandOutcome, Envelope};
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{AccessCommand, CandidateCommand, CommandOutcome, Envelope};
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::refusal::Refusal;
 
 use super::super::query;
 use super::people::account_changes::replace_links;
 use super::{ApplyResult, guests, hiring, kits, people, privacy, shares};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,

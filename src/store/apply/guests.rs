@@ -1,12 +1,11 @@
 //! Applies candidates' own commands: adjustments, transcript disputes and demographics.
 
+use greenroom_domain::command::{CandidateCommand, Envelope};
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CandidateCommand, Envelope};
-use crate::domain::id::InterviewId;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::Refusal;
 
 use super::super::query;
 use super::ApplyResult;

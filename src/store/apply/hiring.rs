@@ -1,23 +1,22 @@
 //! Applies hiring commands: positions, candidates, appointments, kit drafts, feeds, deliveries.
 
+use greenroom_domain::application::ApplicationEventKind::{Added, Removed};
+use greenroom_domain::application::held;
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::command::{CommandOutcome, Delivery, Envelope, HiringCommand};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::position::{PinnedKit, Position};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-
-use crate::domain::application::ApplicationEventKind::{Added, Removed};
-use crate::domain::application::held;
-use crate::domain::appointment::Appointment;
-use crate::domain::command::{CommandOutcome, Delivery, Envelope, HiringCommand};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::position::{PinnedKit, Position};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
 
 use super::super::query::{self, privacy::NOBODY};
 use super::{ApplyResult, RoomCache, application_history, candidate_profile};
 use super::{guests, people, pipeline_index, scorecards};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,

@@ -1,12 +1,12 @@
 //! Idempotency records: a request's outcome is stored under its key, so a retry has no effect.
 
+use greenroom_domain::command::{CommandOutcome, IdempotencyKey};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{Fault, query};
-use crate::domain::command::{CommandOutcome, IdempotencyKey};
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
 
 /// Deletes some expired records. SQLite plans with the value of a bare `LIMIT ?` and would
 /// recompile the statement on every binding; the `+` prevents that.

@@ -1,10 +1,9 @@
 //! Creates interviews.
 
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::interview::{InterviewPlan, InterviewState, Member, Question};
+use greenroom_domain::position::PinnedKit;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::CommandOutcome;
-use crate::domain::interview::{InterviewPlan, InterviewState, Member, Question};
-use crate::domain::position::PinnedKit;
 
 use super::{ApplyResult, hiring};
 

@@ -1,12 +1,11 @@
 //! Applies the commands about job ads. Each names the owner, so no one reaches another's ad.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::{JobAdId, PersonId};
+use greenroom_domain::job_ad::{ADS_MAX, JobAdCommand};
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::id::{JobAdId, PersonId};
-use crate::domain::job_ad::{ADS_MAX, JobAdCommand};
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::refusal::Refusal;
 
 use super::ApplyResult;
 
@@ -90,15 +89,15 @@ fn delete(db: &Connection, ad: JobAdId, person: PersonId) -> ApplyResult<usize> 
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::Command;
+    use greenroom_domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
+    use greenroom_domain::time::Time;
     use uuid::Uuid;
 
     use super::*;
-    use crate::domain::command::Command;
-    use crate::domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
-    use crate::domain::time::Time;
-    use crate::store::query;
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::query;
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     #[test]
     fn the_cv_retention_rule_deletes_each_ad_by_its_own_age_unless_its_owner_is_held() {

@@ -1,13 +1,12 @@
 //! Rotates all keys after a restore or recovery, so that credentials revoked after the copy was
 //! made do not become valid again.
 
+use greenroom_domain::command::{CommandOutcome, Envelope, RotatedKeys};
+use greenroom_domain::person::BY_INTERVIEW;
 use rusqlite::{Connection, params};
 
-use crate::domain::command::{CommandOutcome, Envelope, RotatedKeys};
-use crate::domain::person::BY_INTERVIEW;
-
 use super::ApplyResult;
-use crate::store::audit;
+use crate::audit;
 
 /// Revokes every session, API token, share link and invite, and replaces both keys. The CA that
 /// browsers trust is kept.

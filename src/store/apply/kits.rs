@@ -1,17 +1,16 @@
 //! Publishing and deleting the organisation's kits.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::kit::Kit;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
 
 use super::super::query;
 use super::{ApplyResult, erase, people};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResult<CommandOutcome> {
     // The row requires an author, and a fault here would stop every node of the cluster.

@@ -2,23 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
+use greenroom_domain::legacy_import::{
+    Import, ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_NAME,
+};
+use greenroom_domain::person::Role;
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::domain::command::{CommandOutcome, Envelope, NewPerson};
-use crate::domain::id::PersonId;
-use crate::domain::interview::{InterviewKind, InterviewState, MemberRole};
-use crate::domain::legacy_import::{
-    Import, ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_NAME,
-};
-use crate::domain::person::Role;
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-
 use super::super::query::{self, legacy_import::LegacyMatch};
 use super::{ApplyResult, people};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,

@@ -1,10 +1,9 @@
 //! Stores LLM reviews of answers.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::llm_review::ReviewedAnswer;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, OptionalExtension, params};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::llm_review::ReviewedAnswer;
-use crate::domain::refusal::Refusal;
 
 use super::super::Fault;
 use super::ApplyResult;

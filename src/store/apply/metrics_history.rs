@@ -1,10 +1,9 @@
 //! Stores one day of per-minute metrics history.
 
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::limit::admin as limit;
+use greenroom_domain::metrics_sample::MinuteMetrics;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::CommandOutcome;
-use crate::domain::limit::admin as limit;
-use crate::domain::metrics_sample::MinuteMetrics;
 
 use super::ApplyResult;
 
@@ -21,13 +20,14 @@ pub(super) fn keep(db: &Connection, minute: &MinuteMetrics) -> ApplyResult<Comma
 
 #[cfg(test)]
 mod tests {
-    use crate::domain::command::{Command, CommandOutcome, Envelope};
-    use crate::domain::limit::admin::{HISTORY_MS, MINUTE_MS};
-    use crate::domain::metrics_sample::MinuteMetrics;
-    use crate::domain::time::Time;
-    use crate::store::query;
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+    use greenroom_domain::limit::admin::{HISTORY_MS, MINUTE_MS};
+    use greenroom_domain::metrics_sample::MinuteMetrics;
+    use greenroom_domain::time::Time;
+
+    use crate::query;
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     fn apply(state: &StateDb, command: Command) -> CommandOutcome {
         let at = match &command {

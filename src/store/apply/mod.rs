@@ -48,18 +48,17 @@ mod tokens_and_keys;
 mod transcript_import;
 mod uploaded_files;
 
+use greenroom_domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
+use greenroom_domain::event::Event;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Transaction};
-
-use crate::domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
-use crate::domain::refusal::Refusal;
 
 use self::dispatch::{dispatch, no_place};
 use self::idempotency::{recall, remember};
 pub(super) use self::room_cache::RoomCache;
 use super::Fault;
 use super::query;
-use crate::domain::event::Event;
-use crate::domain::id::InterviewId;
 
 /// Why a command was aborted.
 enum ApplyError {

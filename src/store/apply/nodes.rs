@@ -2,18 +2,17 @@
 //!
 //! **Invariant:** a node id is never reused, so rows of `node` are never deleted.
 
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::id::ClusterId;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::time::Time;
-
 use super::super::query;
 use super::ApplyResult;
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn keep_authority(
     db: &Connection,

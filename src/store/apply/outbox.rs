@@ -1,12 +1,11 @@
 //! Applies the commands on the outbox of emails and webhook calls.
 
+use greenroom_domain::command::{CommandOutcome, Envelope, OutboxCommand};
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use crate::domain::command::{CommandOutcome, Envelope, OutboxCommand};
-use crate::domain::refusal::Refusal;
-use crate::store::audit;
-
 use super::{ApplyResult, RoomCache};
+use crate::audit;
 
 pub(super) fn apply(
     db: &Connection,

@@ -2,19 +2,19 @@
 
 pub(super) mod account_changes;
 
+use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson};
+use greenroom_domain::id::{ClusterId, PersonId, SessionId};
+use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
+use greenroom_domain::person::{CandidateContext, Person, Role, Session};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::schema_version;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{CommandOutcome, Envelope, NewPerson};
-use crate::domain::id::{ClusterId, PersonId, SessionId};
-use crate::domain::person::{CandidateContext, Person, Role, Session};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::domain::{limit::http::LOGINS_PER_PERSON_MAX, schema_version};
 
 use super::super::query;
 use super::{ApplyResult, cv_corrections};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn found(
     db: &Connection,

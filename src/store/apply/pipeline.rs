@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::command::{CommandOutcome, Envelope, PipelineCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::position::PinnedKit;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use crate::domain::command::{CommandOutcome, Envelope, PipelineCommand};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::position::PinnedKit;
-use crate::domain::refusal::Refusal;
-use crate::store::{audit, query};
-
 use super::{ApplyResult, RoomCache, application_history, hiring, pipeline_index};
+use crate::{audit, query};
 
 pub(super) fn apply(
     db: &Connection,

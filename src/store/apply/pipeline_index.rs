@@ -5,16 +5,15 @@
 //!
 //! **Invariant:** after each command, the derived rows match the rows that they are derived from.
 
+use greenroom_domain::command::Command;
+use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::{Connection, params};
 
-use crate::domain::command::Command;
-use crate::domain::event::{Event, EventKind};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::schema_version::RECRUITING;
-use crate::store::query::position::RoundInterview;
-use crate::store::query::{self, pipeline, pipeline_index};
-
 use super::{Applied, Fault};
+use crate::query::position::RoundInterview;
+use crate::query::{self, pipeline, pipeline_index};
 
 /// Recomputes the rows of the candidates that a command affected.
 pub(super) fn follow(db: &Connection, command: &Command, applied: &Applied) -> Result<(), Fault> {

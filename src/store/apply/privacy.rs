@@ -2,23 +2,22 @@
 
 pub(crate) mod position_retention;
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::privacy::{self, DeletionCounts, HoldSubject};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
-
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::privacy::{self, DeletionCounts, HoldSubject};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
 
 use super::super::query;
 use super::room_cache::RoomCache;
 use super::{ApplyResult, erase, job_ads, legacy_import, no_place, people};
-use crate::store::audit;
-use crate::store::query::candidate_retention::{self, ProfilesDue};
+use crate::audit;
+use crate::query::candidate_retention::{self, ProfilesDue};
 
 pub(super) fn apply(
     db: &Connection,
@@ -249,10 +248,11 @@ pub(super) fn receipt_of(
 mod tests {
     use std::path::Path;
 
+    use greenroom_domain::privacy::{RetentionKind, RetentionRule};
+
     use super::*;
-    use crate::domain::privacy::{RetentionKind, RetentionRule};
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 

@@ -6,11 +6,11 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::room::Room;
 use rusqlite::Connection;
 
-use crate::domain::id::InterviewId;
-use crate::domain::room::Room;
-use crate::store::{Fault, query};
+use crate::{Fault, query};
 
 /// The most recently used rooms.
 #[derive(Default)]

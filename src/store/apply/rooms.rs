@@ -1,21 +1,20 @@
 //! Applies room commands: `domain::room` decides, and this module writes the rows.
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, RecruitingCommand};
+use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::{self, Room, RoomCommand};
+use greenroom_domain::room_rules::{self, decide};
+use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{Command, CommandOutcome, Envelope, RecruitingCommand};
-use crate::domain::event::{Event, EventKind};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::{InterviewKind, MemberRole};
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::{self, Room, RoomCommand};
-use crate::domain::room_rules::{self, decide};
-use crate::domain::schema_version::RECRUITING;
 
 use super::super::query;
 use super::Applied;
 use super::{ApplyResult, RoomCache, application_history, content_checks, interviews, scorecards};
-use crate::store::audit;
+use crate::audit;
 
 /// Applies a room command. All checks run before any write, because it may have no savepoint.
 pub(super) fn act(
@@ -352,14 +351,15 @@ fn write_answer(
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::NewPerson;
+    use greenroom_domain::event::AudioSpan;
+    use greenroom_domain::interview::{InterviewPlan, Member};
+    use greenroom_domain::person::Role;
+    use greenroom_domain::text_validation::Email;
+    use greenroom_domain::time::Time;
+
     use super::*;
-    use crate::domain::command::NewPerson;
-    use crate::domain::event::AudioSpan;
-    use crate::domain::interview::{InterviewPlan, Member};
-    use crate::domain::person::Role;
-    use crate::domain::text_validation::Email;
-    use crate::domain::time::Time;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     fn id<T: std::str::FromStr>(n: u8) -> T
     where
@@ -452,7 +452,7 @@ mod tests {
         };
         let early = apply(&state, opening().into_iter().chain([heard("a", 0, 900)]));
         assert_eq!(early[3], Some(99), "an older release would lose where it was heard");
-        let raise = Command::RaiseLevel { to: crate::store::schema::NEWEST };
+        let raise = Command::RaiseLevel { to: crate::schema::NEWEST };
         let raise = Envelope::own(Time(1), raise);
         state
             .apply(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&raise) }])

@@ -4,13 +4,12 @@ pub(super) mod decision_emails;
 pub(super) mod invitations;
 mod panel;
 
+use greenroom_domain::command::{CommandOutcome, Envelope, ScheduleCommand};
+use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
-use crate::domain::command::{CommandOutcome, Envelope, ScheduleCommand};
-use crate::domain::time::Time;
-use crate::store::query::appointment::invitation;
-
 use super::{ApplyResult, RoomCache};
+use crate::query::appointment::invitation;
 
 pub(super) fn apply(
     db: &Connection,

@@ -1,15 +1,14 @@
 //! Raises and lowers the schema version, at the same log position on every node.
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version;
 use rusqlite::Connection;
-
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version;
 
 use super::super::schema::{self, FIRST, NEWEST};
 use super::super::{Fault, query};
 use super::ApplyResult;
-use crate::store::audit;
+use crate::audit;
 
 /// Refuses a command that needs a higher schema version than the state has.
 pub(super) fn suffices(db: &Connection, command: &Command) -> ApplyResult<()> {
@@ -68,9 +67,10 @@ pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::time::Time;
+
     use super::*;
-    use crate::domain::time::Time;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     fn state() -> (tempfile::TempDir, StateDb) {
         let dir = tempfile::tempdir().unwrap();
@@ -165,7 +165,7 @@ mod tests {
     fn a_snapshot_carries_its_level_and_one_too_new_is_refused() {
         let (dir, state) = state();
         apply(&state, vec![Command::RaiseLevel { to: NEWEST }]).unwrap();
-        let taken = crate::store::snapshot::build(&state, dir.path()).unwrap();
+        let taken = crate::snapshot::build(&state, dir.path()).unwrap();
         let (_other_dir, other) = self::state();
         other.install(&taken.path).unwrap();
         assert_eq!(other.read(query::schema_version::current).unwrap(), NEWEST);

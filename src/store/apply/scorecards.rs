@@ -1,23 +1,22 @@
 //! Applies scorecard commands and decisions. Permissions are checked again here, in log order.
 
+use greenroom_domain::command::{Envelope, ScorecardCommand};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::kit::Competency;
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, CardPermission, CardProgress, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::Room;
+use greenroom_domain::schema_version::OPERATIONS;
+use greenroom_domain::scorecard::{Amendment, Card, CardPatch, CardState};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{Envelope, ScorecardCommand};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::kit::Competency;
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, CardPermission, CardProgress, may};
-use crate::domain::person::Person;
-use crate::domain::refusal::Refusal;
-use crate::domain::room::Room;
-use crate::domain::schema_version::OPERATIONS;
-use crate::domain::scorecard::{Amendment, Card, CardPatch, CardState};
-use crate::domain::time::Time;
 
 use super::super::query::{self, privacy::NOBODY, scorecard::StoredCard};
 use super::{ApplyResult, application_history, erase, people};
-use crate::store::audit;
+use crate::audit;
 
 /// The caller and the interview that a scorecard command acts on.
 struct CardContext<'a> {

@@ -1,17 +1,16 @@
 //! Share links and feedback on reports.
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::id::{FeedbackId, InterviewId, ShareId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-
-use crate::domain::command::{Command, CommandOutcome, Envelope};
-use crate::domain::id::{FeedbackId, InterviewId, ShareId};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
 
 use super::super::query;
 use super::{ApplyResult, no_place};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
     match &envelope.command {

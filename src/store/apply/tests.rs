@@ -1,17 +1,18 @@
 //! Tests of idempotency keys, constraint violations and the session limit.
 
+use greenroom_domain::command::{IdempotencyKey, NewPerson};
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::limit;
+use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
+use greenroom_domain::person::{Role, Session};
+use greenroom_domain::refusal::RefusalCode;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+
 use super::idempotency::PRUNE;
 use super::*;
-use crate::domain::command::{IdempotencyKey, NewPerson};
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::interview::{InterviewKind, InterviewPlan};
-use crate::domain::limit;
-use crate::domain::limit::http::LOGINS_PER_PERSON_MAX;
-use crate::domain::person::{Role, Session};
-use crate::domain::refusal::RefusalCode;
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::store::state::{StateDb, StateEntry, StatePayload};
+use crate::state::{StateDb, StateEntry, StatePayload};
 
 fn apply_one(state: &StateDb, command: Command) -> CommandOutcome {
     let envelope = Envelope::own(Time(1), command);
@@ -132,7 +133,7 @@ fn a_command_that_breaks_a_constraint_is_refused_and_the_state_goes_on() {
     let CommandOutcome::Refused { refusal } = apply_one(&state, orphan) else { panic!("it fits") };
     assert_eq!(refusal.code, RefusalCode::ConflictState);
     let (signing_key, link_key) = (String::new(), String::new());
-    let cluster_id = crate::domain::id::ClusterId(nobody.0);
+    let cluster_id = greenroom_domain::id::ClusterId(nobody.0);
     let found = Command::Found { cluster_id, signing_key, link_key };
     assert_eq!(apply_one(&state, found), CommandOutcome::Done);
 }
@@ -141,7 +142,7 @@ fn a_command_that_breaks_a_constraint_is_refused_and_the_state_goes_on() {
 fn the_login_that_was_not_used_for_longest_makes_room() {
     let dir = tempfile::tempdir().unwrap();
     let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-    apply_one(&state, Command::RaiseLevel { to: crate::store::schema::NEWEST });
+    apply_one(&state, Command::RaiseLevel { to: crate::schema::NEWEST });
     add(&state, 1, 1, "k", "f");
     let login = |n: u128| SessionId(uuid::Uuid::from_u128(n));
     let open = |n: u128, expires_at: i64| {

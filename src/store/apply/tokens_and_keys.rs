@@ -1,18 +1,17 @@
 //! Applies API token commands and signing key rotation.
 
+use greenroom_domain::command::{Command, CommandOutcome, Envelope, KeyRotation, KeyStep};
+use greenroom_domain::id::SessionId;
+use greenroom_domain::limit::http as limit;
+use greenroom_domain::person::Session;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::SUCCESSORS;
+use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
-
-use crate::domain::command::{Command, CommandOutcome, Envelope, KeyRotation, KeyStep};
-use crate::domain::id::SessionId;
-use crate::domain::limit::http as limit;
-use crate::domain::person::Session;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::SUCCESSORS;
-use crate::domain::time::{Day, Time};
 
 use super::super::query;
 use super::{ApplyResult, no_place, people};
-use crate::store::audit;
+use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
     match &envelope.command {

@@ -1,16 +1,15 @@
 //! Applies the import of a transcript.
 
+use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptImport};
+use greenroom_domain::event::{AudioSpan, Event, EventKind};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::{self, Room};
 use rusqlite::Connection;
 
-use crate::domain::command::{CommandOutcome, Envelope, TranscriptImport};
-use crate::domain::event::{AudioSpan, Event, EventKind};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, RoomPermission, may};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::{self, Room};
-use crate::store::{audit, query};
-
 use super::{Applied, ApplyResult, RoomCache, rooms};
+use crate::{audit, query};
 
 /// Writes the events. The interview may not have started here, or may be over, and keeps its state.
 pub(super) fn apply(

@@ -6,15 +6,14 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::file::NewFile;
+use greenroom_domain::id::{FileId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::person::CandidateContext;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
-
-use crate::domain::command::{CommandOutcome, Envelope};
-use crate::domain::file::NewFile;
-use crate::domain::id::{FileId, PersonId};
-use crate::domain::limit;
-use crate::domain::person::CandidateContext;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
 
 use super::super::query;
 use super::{ApplyResult, people};
@@ -153,12 +152,13 @@ fn given_up() -> super::ApplyError {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::{Command, NewPerson};
+    use greenroom_domain::person::Role;
+    use greenroom_domain::refusal::RefusalCode;
+    use greenroom_domain::text_validation::Email;
+
     use super::*;
-    use crate::domain::command::{Command, NewPerson};
-    use crate::domain::person::Role;
-    use crate::domain::refusal::RefusalCode;
-    use crate::domain::text_validation::Email;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     fn id<T: std::str::FromStr>(n: u8) -> T
     where

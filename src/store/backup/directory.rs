@@ -7,9 +7,9 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::domain::id::PersonId;
-use crate::domain::limit;
-use crate::domain::time::Time;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 
 use super::super::{Fault, disk_space};
 use super::{BackupError, PendingBackup, Verification, create, keep, make_folder, verify, without};
@@ -81,7 +81,7 @@ impl BackupDir {
         make_folder(&self.folder)?;
         let probe = self.folder.join(format!("{UNFINISHED}-probe-{}", std::process::id()));
         create(&probe)?;
-        crate::store::snapshot::remove(&probe)
+        crate::snapshot::remove(&probe)
     }
 
     /// Lists the backups, newest first. Files with other names are ignored.
@@ -121,7 +121,7 @@ impl BackupDir {
                         "this backup is unreadable, so an erased person cannot be removed from \
                          it; deleting it"
                     );
-                    crate::store::snapshot::remove(&kept.path)?;
+                    crate::snapshot::remove(&kept.path)?;
                     continue;
                 }
             };
@@ -279,10 +279,6 @@ fn read_name(file: &str) -> Option<(Time, Option<String>, bool)> {
     // Accept only our exact spelling, so that a copy renamed by hand is left alone.
     (name(at, asked, verified) == file).then(|| (at, asked.map(str::to_owned), verified))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{BackupDir as Shelf, BackupFile as Kept, BackupRetention as Policy};
 
 #[cfg(test)]
 mod tests {

@@ -8,12 +8,11 @@
 use std::collections::BTreeMap;
 use std::io::{BufRead, Read};
 
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
-
-use crate::domain::id::ClusterId;
-use crate::domain::limit;
-use crate::domain::time::Time;
 
 use super::super::Fault;
 use super::super::schema::hexadecimal;

@@ -7,8 +7,8 @@
 //! then renamed.
 
 pub mod directory;
-mod header;
-mod verify;
+pub mod header;
+pub mod verify;
 
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{BufReader, Cursor, Read, Write};
@@ -16,20 +16,18 @@ use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::time::Time;
+pub use header::{AuditHead, BackupManifest, BackupPayload, SchemaStep, header};
 use rusqlite::Connection;
 use sha2::{Digest, Sha256};
-
-use crate::domain::id::PersonId;
-use crate::domain::time::Time;
+pub use verify::{BackupCheck, Verification};
 
 use super::apply::erase;
 use super::audit;
 use super::schema::hexadecimal;
 use super::state::{markers, open_reader};
 use super::{Fault, query, snapshot};
-
-pub use header::{AuditHead, BackupManifest, BackupPayload, SchemaStep, header};
-pub use verify::{BackupCheck, Verification};
 
 /// A backup that is not saved yet. Dropping it frees its disk space.
 pub struct PendingBackup {
@@ -245,7 +243,7 @@ pub fn make_folder(folder: &Path) -> Result<(), Fault> {
 }
 
 /// Creates a file and unlinks it at once, so that nothing is left however its use ends.
-pub(crate) fn unnamed_file(work: &Path) -> Result<File, Fault> {
+pub fn unnamed_file(work: &Path) -> Result<File, Fault> {
     let path = unfinished(work)?;
     let open = || {
         let mut options = File::options();
@@ -352,12 +350,3 @@ fn folder_of(path: &Path) -> &Path {
         _ => Path::new("."),
     }
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::directory as shelf;
-#[doc(hidden)]
-pub use self::{
-    BackupCheck as Check, BackupError as Unfit, BackupManifest as Manifest,
-    BackupPayload as Payload, PendingBackup as Draft, Verification as Verdict,
-};

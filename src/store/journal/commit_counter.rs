@@ -12,7 +12,7 @@ use std::fs::{File, OpenOptions};
 use std::os::unix::fs::FileExt;
 use std::path::Path;
 
-use crate::store::Fault;
+use crate::Fault;
 
 /// The counter file of an open journal.
 pub(super) struct CommitCounter {

@@ -7,7 +7,7 @@ use rusqlite::{Connection, Transaction, params};
 use super::commit_counter::CommitCounter;
 use super::rows::{self, damage, fault};
 use super::{PURGED, signed, wal_check};
-use crate::store::{Fault, schema};
+use crate::{Fault, schema};
 
 /// The writing side of the database.
 pub(super) struct JournalDb {

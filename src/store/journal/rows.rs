@@ -5,7 +5,7 @@
 
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
-use crate::store::Fault;
+use crate::Fault;
 
 /// What an operator can do about a corrupt journal.
 const NEXT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \

@@ -97,7 +97,7 @@ fn a_journal_without_sums_is_taken_over_once() {
     db.execute_batch(include_str!("../../../migrations/journal/0001_log.sql")).unwrap();
     let sum = |text: &str| {
         use sha2::{Digest, Sha256};
-        crate::store::schema::hexadecimal(&Sha256::digest(text.as_bytes()))
+        crate::schema::hexadecimal(&Sha256::digest(text.as_bytes()))
     };
     db.execute_batch(&format!(
         "CREATE TABLE migration (

@@ -10,7 +10,7 @@ use std::io::{BufReader, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use super::rows::damage;
-use crate::store::Fault;
+use crate::Fault;
 
 /// A running checksum, or the two salts that all frames of one log share.
 type WordPair = (u32, u32);

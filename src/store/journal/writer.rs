@@ -16,7 +16,7 @@ const WRITES_PER_SYNC_MAX: usize = 1_024;
 const CHECKPOINT_BYTES: usize = 2 << 20;
 
 /// The writing side of the log.
-pub(crate) struct Committer {
+pub struct Committer {
     db: JournalDb,
     pub(super) received: Receiver<(Instant, JournalWrite)>,
     pending: Arc<Mutex<PendingLog>>,

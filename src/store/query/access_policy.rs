@@ -1,15 +1,15 @@
 //! Queries for rate limit policies and external identities.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::Role;
+use greenroom_domain::rate_policy::RateRule;
+use greenroom_domain::schema_version::{DOORS, LOCKS};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};
 
 use super::{Fault, id, schema_version, time, word};
-use crate::domain::id::PersonId;
-use crate::domain::person::Role;
-use crate::domain::rate_policy::RateRule;
-use crate::domain::schema_version::{DOORS, LOCKS};
-use crate::domain::time::Time;
-use crate::store::schema::hexadecimal;
+use crate::schema::hexadecimal;
 
 /// An identity from an external issuer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,7 +90,3 @@ pub fn is_outdated(
 pub fn trace(issuer: &str, subject: &str) -> String {
     hexadecimal(&Sha256::digest([issuer.as_bytes(), &[0], subject.as_bytes()].concat()))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ExternalIdentity as OutsideIdentity;

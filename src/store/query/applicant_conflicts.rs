@@ -3,10 +3,10 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use rusqlite::Connection;
 
 use super::{Fault, id, scorecard};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
 
 /// The positions that person `?1` applies for, or was interviewed for before being withdrawn.
 const APPLIED_FOR: &str = "SELECT position FROM applicant WHERE person = ?1

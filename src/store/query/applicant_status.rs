@@ -1,12 +1,12 @@
 //! Queries for the candidates who were rejected, withdrew or did not show up.
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, optional_id, schema_version, time, word};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::schema_version::RECRUITING;
-use crate::domain::time::Time;
 
 /// The statuses of person `?1`, for the export of their personal data.
 pub(super) const PERSONAL_STATUSES: &str =

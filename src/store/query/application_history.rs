@@ -1,28 +1,31 @@
 //! Queries for the history of an application, and for what scorecards that are due hide of it.
 
+use greenroom_domain::application::ApplicationEventKind;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::pipeline::ApplicationInterview;
 use super::{Fault, applicant_status, id, optional_id, position, position_access};
 use super::{room, scorecard, time, word};
-use crate::domain::application::ApplicationEventKind;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::pipeline::CandidateStatus;
-use crate::domain::time::Time;
 
 /// An entry in the history of an application.
 #[derive(Clone, Debug)]
-pub(crate) struct ApplicationEvent {
-    pub(crate) kind: ApplicationEventKind,
+pub struct ApplicationEvent {
+    /// What happened.
+    pub kind: ApplicationEventKind,
     /// May be empty.
-    pub(crate) reason: String,
-    pub(crate) by: Option<PersonId>,
-    pub(crate) at: Time,
+    pub reason: String,
+    /// Who did it.
+    pub by: Option<PersonId>,
+    /// When it happened.
+    pub at: Time,
 }
 
 /// The history of an application that a member of the hiring team may see, oldest first.
-pub(crate) fn events_for(
+pub fn events_for(
     db: &Connection,
     (position, person): (PositionId, PersonId),
     viewer: PersonId,
@@ -78,10 +81,7 @@ fn events(
 }
 
 /// The positions that a person has applied for, now or earlier, with their titles.
-pub(crate) fn positions(
-    db: &Connection,
-    person: PersonId,
-) -> Result<Vec<(PositionId, String)>, Fault> {
+pub fn positions(db: &Connection, person: PersonId) -> Result<Vec<(PositionId, String)>, Fault> {
     let table = if position_access::known(db)? { "application_event" } else { "applicant" };
     let sql = format!(
         "SELECT id, body ->> 'title' AS title FROM position
@@ -128,7 +128,7 @@ pub(crate) fn hides_rejection(
 
 /// The time from which what colleagues do about a candidate could reveal a hidden outcome: the
 /// viewer owes a scorecard since then, or may not read a decision of that time.
-pub(crate) fn blind_since(
+pub fn blind_since(
     db: &Connection,
     (position, person): (PositionId, PersonId),
     viewer: PersonId,
@@ -143,7 +143,7 @@ pub(crate) fn blind_since(
 }
 
 /// The raters who would learn of a rejection if this interview of the candidate were cancelled.
-pub(crate) fn blind_witnesses(
+pub fn blind_witnesses(
     db: &Connection,
     (position, person): (PositionId, PersonId),
     interview: InterviewId,
@@ -161,15 +161,17 @@ pub(crate) fn blind_witnesses(
 }
 
 /// An upcoming interview of a rejected candidate.
-pub(crate) struct DueCancellation {
-    pub(crate) interview: InterviewId,
+pub struct DueCancellation {
+    /// The interview.
+    pub interview: InterviewId,
     /// Who rejected the candidate.
-    pub(crate) by: Option<PersonId>,
-    pub(crate) lead: PersonId,
+    pub by: Option<PersonId>,
+    /// Its lead interviewer.
+    pub lead: PersonId,
 }
 
 /// The cancellations that waited for a scorecard and no longer do.
-pub(crate) fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellation>, Fault> {
+pub fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellation>, Fault> {
     if !super::candidate_profile::known(db)? {
         return Ok(Vec::new());
     }

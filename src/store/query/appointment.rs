@@ -4,14 +4,14 @@ pub mod decision_email;
 pub mod double_booking;
 pub mod invitation;
 
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
 use super::{Fault, id, optional_id, optional_time, scorecard, time, word};
-use crate::domain::appointment::Appointment;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::time::Time;
 
 /// An appointment with its revision.
 #[derive(Clone, Debug)]
@@ -226,7 +226,3 @@ fn delivery(row: &Row<'_>) -> Result<StoredDelivery, rusqlite::Error> {
         error: row.get("error")?,
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::StoredAppointment as Appointed;

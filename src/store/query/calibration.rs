@@ -1,11 +1,11 @@
 //! Calibrations of the organisation.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::schema_version::CALIBRATIONS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
 use super::{Fault, optional_id, schema_version, time};
-use crate::domain::id::PersonId;
-use crate::domain::schema_version::CALIBRATIONS;
-use crate::domain::time::Time;
 
 /// An uploaded calibration.
 #[derive(Clone, Debug)]
@@ -98,7 +98,3 @@ fn stored(row: &Row<'_>) -> Result<StoredCalibration, rusqlite::Error> {
         at: time(row, "at")?,
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::StoredCalibration as Stored;

@@ -6,19 +6,19 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::application::{ApplicationEventKind, PositionRole, ProfileScope};
+use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::time::Time;
 use rusqlite::Connection;
 
 use super::candidate_profile::{self, StoredComment, StoredCv};
 use super::{Fault, application_history, id, optional_id, optional_time, position_access};
 use super::{scorecard, time, word};
-use crate::domain::application::{ApplicationEventKind, PositionRole, ProfileScope};
-use crate::domain::candidate_profile::CandidateDetails;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::{BY_INTERVIEW, Person, Role};
-use crate::domain::schema_version::RECRUITING;
-use crate::domain::time::Time;
 
 /// A person who looks at candidates.
 #[derive(Clone, Debug)]
@@ -85,11 +85,7 @@ impl Viewer {
     }
 
     /// The comments on a candidate, except those that may be about a hidden position.
-    pub(crate) fn comments(
-        &self,
-        db: &Connection,
-        person: PersonId,
-    ) -> Result<Vec<StoredComment>, Fault> {
+    pub fn comments(&self, db: &Connection, person: PersonId) -> Result<Vec<StoredComment>, Fault> {
         let mut visible = Vec::new();
         for one in candidate_profile::comments(db, person)? {
             let others = candidate_profile::other_positions(db, one.id)?.into_iter().map(Some);
@@ -108,20 +104,20 @@ impl Candidacy {
     }
 
     /// What the candidate's CV in this interview belongs to.
-    pub(crate) fn scope(&self) -> ProfileScope {
+    pub fn scope(&self) -> ProfileScope {
         let position = self.position.filter(|_| self.is_approved);
         position.map_or(ProfileScope::Interview(self.interview), ProfileScope::Position)
     }
 
     /// The CV that the candidate, and the panel that the hiring team assigned, see in it.
-    pub(crate) fn cv(&self, db: &Connection, person: PersonId) -> Result<Option<StoredCv>, Fault> {
+    pub fn cv(&self, db: &Connection, person: PersonId) -> Result<Option<StoredCv>, Fault> {
         let is_scoped = position_access::known(db)?;
         let cv = candidate_profile::cv_in(db, person, Some(self.scope()))?;
         Ok(cv.filter(|cv| is_scoped || self.shares(cv)))
     }
 
     /// Whether a viewer who may see this interview may also read its CV.
-    pub(crate) fn opens_cv(&self, db: &Connection, viewer: PersonId) -> Result<bool, Fault> {
+    pub fn opens_cv(&self, db: &Connection, viewer: PersonId) -> Result<bool, Fault> {
         Ok(self.scope().position().is_none()
             || position_access::manages(db, viewer, self.position)?
             || !position_access::is_unassigned(db, self.interview, viewer)?)
@@ -131,11 +127,7 @@ impl Candidacy {
 impl CandidateAccess {
     /// The scopes whose data the viewer may read: the applications, open and older ones first.
     /// Only without any is it what was stored outside a position, which anyone could have sent.
-    pub(crate) fn scopes(
-        &self,
-        db: &Connection,
-        viewer: &Viewer,
-    ) -> Result<Vec<ProfileScope>, Fault> {
+    pub fn scopes(&self, db: &Connection, viewer: &Viewer) -> Result<Vec<ProfileScope>, Fault> {
         let mut applications: Vec<&Application> = self.applications.iter().rev().collect();
         applications.sort_by_key(|one| one.closed_at.is_some());
         let mut scopes: Vec<_> =
@@ -154,7 +146,7 @@ impl CandidateAccess {
     }
 
     /// Whether the viewer sees this candidate as a manager, and not only from a panel.
-    pub(crate) fn is_managed_by(&self, viewer: &Viewer) -> bool {
+    pub fn is_managed_by(&self, viewer: &Viewer) -> bool {
         let is_on_panel_only = self.applications.is_empty()
             && !self.interviews.is_empty()
             && self.interviews.iter().all(|one| viewer.hides(one.position));
@@ -216,7 +208,7 @@ pub fn cv(
 }
 
 /// The same for one of [`CandidateAccess::scopes`].
-pub(crate) fn cv_in(
+pub fn cv_in(
     db: &Connection,
     viewer: &Viewer,
     access: &CandidateAccess,
@@ -231,7 +223,7 @@ pub(crate) fn cv_in(
 
 /// The scope to show if the request names none: the first application with a CV, or else with
 /// details. Without an application it is the scope of the newest CV.
-pub(crate) fn default_scope(
+pub fn default_scope(
     db: &Connection,
     person: PersonId,
     scopes: &[ProfileScope],
@@ -257,11 +249,7 @@ pub fn may_correct(db: &Connection, viewer: &Person, person: &Person) -> Result<
 }
 
 /// The same as far as the viewer can know, for a page: it must not reveal a hidden application.
-pub(crate) fn seems_correctable(
-    db: &Connection,
-    viewer: &Person,
-    person: &Person,
-) -> Result<bool, Fault> {
+pub fn seems_correctable(db: &Connection, viewer: &Person, person: &Person) -> Result<bool, Fault> {
     is_correctable(db, viewer, person, |_| true)
 }
 

@@ -1,16 +1,16 @@
 //! Queries for a candidate's details, CV, comments and changes. Below schema version
 //! [`RECRUITING`] each is empty, and until details and CVs have scopes, every scope has the same.
 
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::{CandidateDetails, ProfileChange};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::uploaded_file::{self, StoredFile};
 use super::{Fault, id, optional_id, position_access, schema_version, time, word};
-use crate::domain::application::ProfileScope;
-use crate::domain::candidate_profile::{CandidateDetails, ProfileChange};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::schema_version::RECRUITING;
-use crate::domain::time::Time;
 
 /// The purpose of the file that staff may read. The practice CV has another, and stays private.
 pub const APPLICATION_CV: &str = "application_cv";
@@ -60,7 +60,7 @@ pub fn known(db: &Connection) -> Result<bool, Fault> {
 }
 
 /// The condition that a row is in scope `?2`, or in any if that is NULL.
-pub(in crate::store) fn in_scope(db: &Connection) -> Result<&'static str, Fault> {
+pub(crate) fn in_scope(db: &Connection) -> Result<&'static str, Fault> {
     Ok(if position_access::known(db)? { "coalesce(scope = ?2, 1)" } else { "?2 IS ?2" })
 }
 
@@ -70,7 +70,7 @@ pub fn details(db: &Connection, person: PersonId) -> Result<CandidateDetails, Fa
 }
 
 /// A candidate's details in one scope, or else the newest.
-pub(crate) fn details_in(
+pub fn details_in(
     db: &Connection,
     person: PersonId,
     scope: Option<ProfileScope>,
@@ -99,7 +99,7 @@ pub fn cv(db: &Connection, person: PersonId) -> Result<Option<StoredCv>, Fault> 
 }
 
 /// A candidate's CV in one scope, or else the newest.
-pub(crate) fn cv_in(
+pub fn cv_in(
     db: &Connection,
     person: PersonId,
     scope: Option<ProfileScope>,
@@ -165,7 +165,7 @@ pub fn changes(db: &Connection, person: PersonId) -> Result<Vec<StoredChange>, F
 }
 
 /// The changes to their name and address, and those in any of these scopes, or in all.
-pub(crate) fn changes_in(
+pub fn changes_in(
     db: &Connection,
     person: PersonId,
     scopes: Option<&[ProfileScope]>,
@@ -193,6 +193,6 @@ pub(crate) fn changes_in(
 }
 
 /// Scopes as a JSON array of their stored values.
-pub(in crate::store) fn as_json(scopes: &[ProfileScope]) -> Result<String, Fault> {
+pub(crate) fn as_json(scopes: &[ProfileScope]) -> Result<String, Fault> {
     Ok(serde_json::to_string(&scopes.iter().map(ProfileScope::to_string).collect::<Vec<_>>())?)
 }

@@ -1,11 +1,11 @@
 //! Which candidate profiles are due for deletion, and which a legal hold protects.
 
+use greenroom_domain::candidate_profile::UNUSED_PROFILE_DAYS;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{Fault, candidate_profile, id, position_access};
-use crate::domain::candidate_profile::UNUSED_PROFILE_DAYS;
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::time::Time;
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -38,7 +38,7 @@ const OLD_CVS: &str = "candidate_cv AS c WHERE at <= ?1 AND NOT EXISTS (
     AND i.state IN ('scheduled', 'lobby', 'live'))";
 
 /// The columns in which staff write to or about the candidate in the column `person`.
-pub(in crate::store) const STAFF_TEXTS: [(&str, &str); 4] = [
+pub(crate) const STAFF_TEXTS: [(&str, &str); 4] = [
     ("decision_email", "subject"),
     ("decision_email", "text"),
     ("applicant_status", "reason"),
@@ -47,7 +47,7 @@ pub(in crate::store) const STAFF_TEXTS: [(&str, &str); 4] = [
 
 /// The rows `c` in which such a text names the person `?1`. In a colleague's text only the address
 /// or full name of a member of staff counts, and not if the candidate has the same name.
-pub(in crate::store) fn mentions(table: &str, column: &str) -> String {
+pub(crate) fn mentions(table: &str, column: &str) -> String {
     format!(
         "FROM person AS p CROSS JOIN {table} AS c WHERE p.id = ?1 AND c.person <> ?1
          AND (p.role <> 'candidate' OR p.demoted_at IS NOT NULL)
@@ -100,7 +100,7 @@ pub fn due(db: &Connection, now: Time, cv_days: Option<u32>) -> Result<ProfilesD
 }
 
 /// The scopes of a candidate's CVs that are due for deletion; `None` until CVs have scopes.
-pub(in crate::store) fn old_cv_scopes(
+pub(crate) fn old_cv_scopes(
     db: &Connection,
     person: PersonId,
     (now, days): (Time, u32),
@@ -114,7 +114,7 @@ pub(in crate::store) fn old_cv_scopes(
 }
 
 /// The details and CVs that are due because their application or interview is gone.
-pub(crate) fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fault> {
+pub fn orphans(db: &Connection, now: Time) -> Result<Vec<(PersonId, String)>, Fault> {
     if !position_access::known(db)? {
         return Ok(Vec::new());
     }

@@ -1,12 +1,12 @@
 //! The cluster's identity.
 
+use greenroom_domain::id::ClusterId;
+use greenroom_domain::person::BY_INTERVIEW;
+use greenroom_domain::schema_version::{KEYS, LOCKS};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, id, schema_version};
-use crate::domain::id::ClusterId;
-use crate::domain::person::BY_INTERVIEW;
-use crate::domain::schema_version::{KEYS, LOCKS};
-use crate::domain::time::Time;
 
 /// The cluster's id and secrets.
 #[derive(Clone)]
@@ -111,7 +111,3 @@ pub fn founded_at(db: &Connection) -> Result<Option<Time>, Fault> {
         db.query_row("SELECT founded_at FROM cluster", [], |row| row.get(0)).optional()?;
     Ok(founded.map(Time))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{ClusterIdentity as Identity, CredentialCounts as GivenOut, SiteCaKey as Site};

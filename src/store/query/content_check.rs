@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::id::{AnswerId, InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::schema_version::RUBRICS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{Fault, id, schema_version};
-use crate::domain::id::{AnswerId, InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::schema_version::RUBRICS;
-use crate::domain::time::Time;
 
 /// An answer that waits for a content check.
 #[derive(Clone, Copy, Debug)]

@@ -4,15 +4,15 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{Fault, event, interview, person};
-use crate::domain::event::AudioSpan;
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::limit;
-use crate::domain::time::Time;
 
 /// The text of one exported transcript. An hour of speech has about 60 kB, but an interview's
 /// events could hold hundreds of megabytes.

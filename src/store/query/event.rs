@@ -5,17 +5,16 @@ mod transcript;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::{Question, QuestionReason, QuestionState};
+use greenroom_domain::limit;
+use greenroom_domain::room::Room;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
+pub use transcript::{AssembledAnswer, Utterance, heard, heard_until, said, speaker};
 
 use super::{Fault, optional_id, time};
-use crate::domain::event::{Event, EventKind};
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::interview::{Question, QuestionReason, QuestionState};
-use crate::domain::limit;
-use crate::domain::room::Room;
-use crate::domain::time::Time;
-
-pub use transcript::{AssembledAnswer, Utterance, heard, heard_until, said, speaker};
 
 /// An event with its data as JSON text: what was stored is what is sent, byte for byte.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,7 +103,7 @@ pub fn begun(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault
 }
 
 /// The person who last added a member to an interview.
-pub(crate) fn added_by(
+pub fn added_by(
     db: &Connection,
     interview: InterviewId,
     member: PersonId,
@@ -172,7 +171,7 @@ pub(super) fn up_to(
 }
 
 /// Splits an event into its `kind` and `data` columns.
-pub(in crate::store) fn columns(what: &EventKind) -> Result<(String, String), Fault> {
+pub(crate) fn columns(what: &EventKind) -> Result<(String, String), Fault> {
     #[derive(serde::Deserialize)]
     struct EventColumns {
         kind: String,
@@ -243,7 +242,3 @@ pub fn words_after(
     }
     Ok(all)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{AssembledAnswer as Whole, TranscriptPassage as Words, Utterance as Said};

@@ -1,28 +1,31 @@
 //! Queries for the adverse impact report.
 
+use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::privacy::NOBODY;
 use super::scorecard::{self, ARE_ALL_IN};
 use super::{Fault, id, position_access, time, word};
-use crate::domain::candidate_requests::Demographics;
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::scorecard::HiringDecision;
-use crate::domain::time::Time;
 
 /// A decision that is the viewer's own, or that no scorecard is still blind to.
-pub(crate) struct OpenDecision {
-    pub(crate) position: PositionId,
-    pub(crate) person: PersonId,
-    pub(crate) outcome: HiringDecision,
+pub struct OpenDecision {
+    /// The position.
+    pub position: PositionId,
+    /// The candidate.
+    pub person: PersonId,
+    /// The decision on them.
+    pub outcome: HiringDecision,
     /// The candidate's answers, if they gave any.
-    pub(crate) answers: Option<Demographics>,
+    pub answers: Option<Demographics>,
     /// When the last of the decision, its scorecards and the answers came in.
-    pub(crate) since: Time,
+    pub since: Time,
 }
 
 /// The open decisions of one position or of all, in the order in which they were made.
-pub(crate) fn open_decisions(
+pub fn open_decisions(
     db: &Connection,
     viewer: PersonId,
     position: Option<PositionId>,
@@ -64,7 +67,7 @@ pub(crate) fn open_decisions(
 }
 
 /// Up to when a person has been shown a position's decisions.
-pub(crate) fn cutoff(
+pub fn cutoff(
     db: &Connection,
     person: PersonId,
     position: PositionId,

@@ -1,10 +1,10 @@
 //! Queries for feedback on reports.
 
+use greenroom_domain::id::{FeedbackId, InterviewId, PersonId};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{Fault, id, time};
-use crate::domain::id::{FeedbackId, InterviewId, PersonId};
-use crate::domain::time::Time;
 
 /// Feedback on one report.
 #[derive(Clone, Debug)]

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::candidate_requests::{Adjustments, Demographics};
+use greenroom_domain::id::{ContestId, InterviewId, PersonId, PositionId};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, id, scorecard, time};
-use crate::domain::candidate_requests::{Adjustments, Demographics};
-use crate::domain::id::{ContestId, InterviewId, PersonId, PositionId};
-use crate::domain::time::Time;
 
 /// A transcript passage that a candidate disputes.
 #[derive(Clone, Debug)]
@@ -111,7 +111,3 @@ pub fn all_demographics(
     })
     .collect()
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::StoredContest as Contest;

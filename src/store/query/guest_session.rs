@@ -1,10 +1,10 @@
 //! What guest sessions did, and which of a guest's links is current.
 
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::schema_version::ACCESS;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, schema_version};
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::schema_version::ACCESS;
 
 /// How often a guest's link to an interview was replaced. Only a link with this number works.
 pub fn link_generation(

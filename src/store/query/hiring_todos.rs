@@ -3,6 +3,9 @@
 //! Every query starts from the person's own memberships and positions. `CROSS JOIN` fixes that
 //! order for SQLite's planner.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::schema_version::HIRING;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::schema_version::RAISED;
@@ -11,9 +14,6 @@ use super::scorecard::{ARE_ALL_IN, OpenInterviewTask};
 use super::{
     Fault, applicant_status, application_history, id, optional_time, position_access, time,
 };
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::schema_version::HIRING;
-use crate::domain::time::Time;
 
 /// A finished interview that may need something from a person.
 #[derive(Clone, Copy, Debug)]
@@ -165,7 +165,7 @@ pub fn is_moot(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
 }
 
 /// The same as far as a viewer can know.
-pub(crate) fn is_moot_for(
+pub fn is_moot_for(
     db: &Connection,
     interview: InterviewId,
     viewer: Option<PersonId>,

@@ -1,12 +1,12 @@
 //! Queries for idempotency records. An early lookup saves a retry from analysing an answer again;
 //! the authoritative check is in `apply`.
 
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::Fault;
-use crate::domain::command::CommandOutcome;
-use crate::domain::limit;
-use crate::domain::time::Time;
 
 /// The first outcome under this key, and the fingerprint of its request.
 pub fn find(

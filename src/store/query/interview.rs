@@ -1,13 +1,13 @@
 //! Lists of interviews, answers, notes.
 
+use greenroom_domain::analysis::{Analysis, QuestionType, TimedWord};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, optional_id, optional_time, room, time, word};
-use crate::domain::analysis::{Analysis, QuestionType, TimedWord};
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{AnswerId, InterviewId, NoteId, PersonId, QuestionId};
-use crate::domain::interview::{InterviewKind, InterviewState};
-use crate::domain::time::Time;
 
 /// An interview as shown in lists.
 #[derive(Clone, Debug)]
@@ -351,9 +351,3 @@ fn summary(row: &Row<'_>) -> Result<InterviewSummary, rusqlite::Error> {
         candidates: row.get("candidates")?,
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    AbandonedInterview as Forgotten, InterviewSummary as Summary, ScoredAnswer as WholeAnswer,
-};

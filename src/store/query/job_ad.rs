@@ -1,12 +1,12 @@
 //! Reads job ads and the practices that were made for them.
 
+use greenroom_domain::id::{InterviewId, JobAdId, PersonId};
+use greenroom_domain::job_ad::{JobAd, JobPractice};
+use greenroom_domain::schema_version::JOB_ADS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, schema_version, time};
-use crate::domain::id::{InterviewId, JobAdId, PersonId};
-use crate::domain::job_ad::{JobAd, JobPractice};
-use crate::domain::schema_version::JOB_ADS;
-use crate::domain::time::Time;
 
 /// Ads that one retention command deletes. The job repeats the command until none is due.
 const EXPIRED_MAX: i64 = 200;

@@ -1,14 +1,14 @@
 //! Kits of the organisation.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::kit::Kit;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::Role;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::schema_version::has_scorecards;
 use super::{Fault, time};
-use crate::domain::id::PersonId;
-use crate::domain::kit::Kit;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::Role;
-use crate::domain::time::Time;
 
 /// The newest version of every kit.
 pub fn list(db: &Connection) -> Result<Vec<Kit>, Fault> {
@@ -81,7 +81,7 @@ pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
                             AND json_extract(body, '$.id') = ?1)",
         )?
         .query_row([kit], |row| row.get(0))?;
-    if used || super::schema_version::current(db)? < crate::domain::schema_version::RECRUITING {
+    if used || super::schema_version::current(db)? < greenroom_domain::schema_version::RECRUITING {
         return Ok(used);
     }
     let by_round = "SELECT EXISTS (SELECT 1 FROM pinned_kit

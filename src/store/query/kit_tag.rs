@@ -1,12 +1,12 @@
 //! The entity tags of kits and drafts. They depend only on the log, so all nodes agree.
 
+use greenroom_domain::command::KitPrecondition;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
 use rusqlite::{Connection, OptionalExtension, params};
 use sha2::{Digest, Sha256};
 
 use super::Fault;
 use super::schema_version::has_scorecards;
-use crate::domain::command::KitPrecondition;
-use crate::domain::refusal::{Refusal, RefusalCode};
 
 /// The tag of a kit's version, or of its newest. The time tells a deleted kit from its successor.
 pub fn of_version(

@@ -1,13 +1,13 @@
 //! Queries for legacy imports: matching users, known records and unowned records.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::legacy_import::ImportedPerson;
+use greenroom_domain::schema_version::OPERATIONS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 use uuid::Uuid;
 
 use super::{Fault, access_policy, id, optional_id, person, schema_version, time};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::legacy_import::ImportedPerson;
-use crate::domain::schema_version::OPERATIONS;
-use crate::domain::time::Time;
 
 /// The account that matches a legacy user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -163,7 +163,3 @@ fn row(row: &Row<'_>) -> Result<UnownedRecord, rusqlite::Error> {
         body: row.get("body")?,
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{LegacyMatch as Who, UnownedRecord as Unowned};

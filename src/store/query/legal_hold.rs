@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::schema_version::TRUST;
+use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use uuid::Uuid;
 
 use super::{Fault, id, schema_version};
 use super::{optional_id, optional_time, time};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::schema_version::ACCESS;
-use crate::domain::schema_version::TRUST;
-use crate::domain::time::Time;
 
 /// Every interview that a person took part in, as `(person, interview, is_candidate)`. Membership
 /// alone is not enough: members can be removed, and a manager decides without being one.

@@ -1,10 +1,10 @@
 //! Queries for LLM reviews of answers.
 
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::llm_review::ReviewedAnswer;
 use rusqlite::Connection;
 
 use super::{Fault, id, schema_version};
-use crate::domain::id::InterviewId;
-use crate::domain::llm_review::ReviewedAnswer;
 
 /// The schema version that adds reviews.
 const READINGS: u32 = 11;

@@ -1,6 +1,9 @@
 //! Which rows of the delivery log and the audit log would tell an admin what is hidden from them:
 //! a rival's application, or an outcome while scorecards are due.
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::{InterviewKind, MemberRole};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::application_history::blind_since;
@@ -8,12 +11,9 @@ use super::appointment::StoredDelivery;
 use super::audit::AuditEntry;
 use super::pipeline::ApplicationInterview;
 use super::{Fault, candidate_profile, id, optional_id, position_access, room, scorecard};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::{InterviewKind, MemberRole};
-use crate::domain::time::Time;
 
 /// Whether a delivery must be left out for this admin.
-pub(crate) fn hides_delivery(
+pub fn hides_delivery(
     db: &Connection,
     delivery: &StoredDelivery,
     viewer: PersonId,
@@ -28,11 +28,7 @@ pub(crate) fn hides_delivery(
 }
 
 /// Whether an audit entry must be withheld from this admin.
-pub(crate) fn hides_entry(
-    db: &Connection,
-    entry: &AuditEntry,
-    viewer: PersonId,
-) -> Result<bool, Fault> {
+pub fn hides_entry(db: &Connection, entry: &AuditEntry, viewer: PersonId) -> Result<bool, Fault> {
     if entry.by == Some(viewer.to_string()) {
         return Ok(false);
     }

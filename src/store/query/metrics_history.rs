@@ -1,10 +1,10 @@
 //! Queries for the metrics history.
 
+use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::schema_version::OPERATIONS;
 use rusqlite::Connection;
 
 use super::{Fault, schema_version};
-use crate::domain::metrics_sample::MinuteMetrics;
-use crate::domain::schema_version::OPERATIONS;
 
 /// All stored minutes, oldest first.
 pub fn all(db: &Connection) -> Result<Vec<MinuteMetrics>, Fault> {

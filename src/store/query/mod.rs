@@ -4,7 +4,7 @@
 pub mod access_policy;
 pub mod applicant_conflicts;
 pub mod applicant_status;
-pub(crate) mod application_history;
+pub mod application_history;
 pub mod appointment;
 pub mod calibration;
 pub mod candidate_access;
@@ -14,7 +14,7 @@ pub mod cluster;
 pub mod content_check;
 pub mod conversation;
 pub mod event;
-pub(crate) mod fairness;
+pub mod fairness;
 pub mod feedback;
 pub mod guest_request;
 pub mod guest_session;
@@ -27,7 +27,7 @@ pub mod kit_tag;
 pub mod legacy_import;
 pub mod legal_hold;
 pub mod llm_review;
-pub(crate) mod log_access;
+pub mod log_access;
 pub mod metrics_history;
 pub mod node;
 pub mod outbox;
@@ -36,10 +36,10 @@ pub mod personal_data;
 pub mod pipeline;
 pub mod pipeline_index;
 pub mod position;
-pub(crate) mod position_access;
+pub mod position_access;
 pub mod privacy;
 pub mod quota_checks;
-pub(crate) mod reminders;
+pub mod reminders;
 pub mod report;
 pub mod room;
 pub mod schema_version;
@@ -54,17 +54,14 @@ pub mod uploaded_file;
 
 use std::str::FromStr;
 
-use rusqlite::Row;
-
+use greenroom_domain::time::Time;
 /// Re-exported so that higher layers need not import rusqlite.
 pub use rusqlite::Connection;
-
-use crate::domain::time::Time;
-
-/// The audit log's queries, which are defined beside its writer.
-pub use super::audit;
+use rusqlite::Row;
 
 use super::Fault;
+/// The audit log's queries, which are defined beside its writer.
+pub use super::audit;
 
 /// As `items_max`: every row. For lists that their subject bounds, such as one person's sessions.
 pub const ALL: usize = i32::MAX as usize;
@@ -111,15 +108,3 @@ fn time(row: &Row<'_>, column: &str) -> Result<Time, rusqlite::Error> {
 fn optional_time(row: &Row<'_>, column: &str) -> Result<Option<Time>, rusqlite::Error> {
     Ok(row.get::<_, Option<i64>>(column)?.map(Time))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    access_policy as doors, guest_request as visit, idempotency as once, llm_review as reading,
-    metrics_history as minute, personal_data as takeout, schema_version as level,
-    tokens_and_keys as keys,
-};
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{legacy_import as imported, uploaded_file as file};

@@ -1,10 +1,10 @@
 //! Queries for the cluster's nodes and its certificate authority. Schema version 1 has neither.
 
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 
 use super::schema_version::NODES_SINCE;
 use super::{Fault, optional_time, schema_version};
-use crate::domain::time::Time;
 
 /// The cluster's certificate authority.
 #[derive(Clone)]
@@ -97,7 +97,3 @@ pub fn kept_by_nodes(db: &Connection, to: u32) -> Result<Option<String>, Fault> 
         )
     }))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{StoredCa as Authority, StoredNode as Node};

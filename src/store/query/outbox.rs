@@ -1,10 +1,10 @@
 //! Queries for the admin's view of the outbox.
 
+use greenroom_domain::id::InterviewId;
 use rusqlite::{Connection, OptionalExtension};
 use uuid::Uuid;
 
 use super::{Fault, id, scorecard};
-use crate::domain::id::InterviewId;
 
 /// The deliveries to one target that failed and will be retried.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,14 +1,14 @@
 //! Queries for accounts, sessions and candidate contexts.
 
+use greenroom_domain::career::Career;
+use greenroom_domain::id::{InterviewId, PersonId, SessionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
+use greenroom_domain::schema_version::{CAREERS, HIRING, LOCKS, OPERATIONS};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, optional_time, schema_version, time, word};
-use crate::domain::career::Career;
-use crate::domain::id::{InterviewId, PersonId, SessionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
-use crate::domain::schema_version::{CAREERS, HIRING, LOCKS, OPERATIONS};
-use crate::domain::time::Time;
 
 /// Ids up to this one are reserved for placeholders: the rows that erased people's records refer
 /// to. They are not accounts.
@@ -142,7 +142,7 @@ pub fn is_elsewhere(
         ),
         (
             "application_event",
-            crate::domain::schema_version::APPLICATIONS,
+            greenroom_domain::schema_version::APPLICATIONS,
             "position IS NOT (SELECT position FROM appointment WHERE interview = ?2)",
         ),
         ("imported_person", OPERATIONS, "?2 = ?2"),

@@ -3,14 +3,14 @@
 //! Whole rows are exported, so that new columns are included automatically. Exclusions are listed
 //! here: secrets, and what other people wrote.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, RECRUITING};
+use greenroom_domain::time::{Day, Time};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Row, ToSql};
 use serde_json::{Map, Value};
 
 use super::{Fault, schema_version};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, RECRUITING};
-use crate::domain::time::{Day, Time};
 
 /// A section of the export: its name and rows.
 pub type ExportSection = (&'static str, Vec<Value>);
@@ -127,7 +127,7 @@ const INTERVIEW: [(&str, &str, u32); 10] = [
         "SELECT c.* FROM content_check AS c JOIN interview AS i ON i.id = c.interview
          WHERE c.interview = ?1 AND i.kind = 'practice' AND i.owner = ?2
          AND c.analysis IS NOT NULL ORDER BY c.at",
-        crate::domain::schema_version::RUBRICS,
+        greenroom_domain::schema_version::RUBRICS,
     ),
     ("job", "SELECT * FROM job_practice WHERE interview = ?1 AND ?2 = ?2", JOB_ADS),
     ("notes", "SELECT * FROM note WHERE interview = ?1 AND by = ?2 ORDER BY at", 1),
@@ -227,7 +227,3 @@ fn object(row: &Row<'_>) -> Result<Value, Fault> {
     }
     Ok(Value::Object(object))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::ExportSection as Part;

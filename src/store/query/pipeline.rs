@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::permission::{AccessRequest, Actor, CardPermission, CardProgress, may};
+use greenroom_domain::person::Role;
+use greenroom_domain::pipeline::{CandidateStatus, InterviewFacts, Placement, place};
+use greenroom_domain::position::Round;
+use greenroom_domain::room::Room;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::applicant_status::{self, StoredStatus};
 use super::position::RoundInterview;
 use super::scorecard::StoredDecision;
 use super::{Fault, position, room, scorecard};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::permission::{AccessRequest, Actor, CardPermission, CardProgress, may};
-use crate::domain::person::Role;
-use crate::domain::pipeline::{CandidateStatus, InterviewFacts, Placement, place};
-use crate::domain::position::Round;
-use crate::domain::room::Room;
-use crate::domain::time::Time;
 
 /// A candidate of a position, with everything that their stage depends on.
 #[derive(Clone, Debug)]

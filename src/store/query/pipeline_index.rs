@@ -2,6 +2,11 @@
 //!
 //! Before that table's schema version, the same rows are computed for each request.
 
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::pipeline::{PipelineStage, Placement};
+use greenroom_domain::position::{Position, Round};
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::search::fold;
 use rusqlite::types::Value as Cell;
 use rusqlite::{Connection, params_from_iter};
 use serde::Deserialize;
@@ -11,18 +16,13 @@ use uuid::Uuid;
 use super::pipeline::{self, Application};
 use super::position::{self, RoundInterview};
 use super::{Fault, id, schema_version};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::pipeline::{PipelineStage, Placement};
-use crate::domain::position::{Position, Round};
-use crate::domain::schema_version::RECRUITING;
-use crate::domain::search::fold;
 
 /// The columns of `pipeline_entry`, in the order of [`ENTRIES_OF_JSON`].
-pub(in crate::store) const COLUMNS: &str = "position, name_key, person, viewer, hidden_from, \
+pub(crate) const COLUMNS: &str = "position, name_key, person, viewer, hidden_from, \
     stage, round, added_at, interview_at, search_text";
 
 /// Turns position `?1` and the JSON array `?2` of [`entries`] into rows.
-pub(in crate::store) const ENTRIES_OF_JSON: &str = "SELECT ?1, value ->> 0, value ->> 1, \
+pub(crate) const ENTRIES_OF_JSON: &str = "SELECT ?1, value ->> 0, value ->> 1, \
     value ->> 2, value ->> 3, value ->> 4, value ->> 5, value ->> 6, value ->> 7, value ->> 8 \
     FROM json_each(?2)";
 
@@ -175,7 +175,7 @@ pub fn cards_missing(db: &Connection, position: PositionId) -> Result<usize, Fau
 }
 
 /// The candidates whose derived rows are out of date.
-pub(in crate::store) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
+pub(crate) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     let mut statement =
         db.prepare_cached("SELECT DISTINCT person FROM pipeline_stale ORDER BY person")?;
     let rows = statement.query_map([], |row| id(row, "person"))?;
@@ -183,7 +183,7 @@ pub(in crate::store) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
 }
 
 /// One candidate's rows, each as an array of the [`COLUMNS`] after the position.
-pub(in crate::store) fn entries(application: &Application, rounds: &[Round]) -> Vec<Value> {
+pub(crate) fn entries(application: &Application, rounds: &[Round]) -> Vec<Value> {
     let name = fold(&application.display_name);
     let search_text = format!("{name} {}", fold(&application.email));
     let row = |viewer: String, hidden_from: Option<String>, at: &Placement| {

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::kit::Kit;
+use greenroom_domain::position::{Position, Round};
+use greenroom_domain::schema_version::{APPLICATIONS, OPERATIONS, RECRUITING};
+use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, optional_time, schema_version, scorecard, time, word};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::kit::Kit;
-use crate::domain::position::{Position, Round};
-use crate::domain::schema_version::{APPLICATIONS, OPERATIONS, RECRUITING};
-use crate::domain::scorecard::HiringDecision;
-use crate::domain::time::Time;
 
 /// A position with its owner, kit and times.
 #[derive(Clone, Debug)]
@@ -350,7 +350,3 @@ pub fn due(db: &Connection, now: Time) -> Result<Vec<PositionId>, Fault> {
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::RoundInterview as Sitting;

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::application::{PositionAccess, PositionRole};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::schema_version::APPLICATIONS;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, applicant_conflicts, id, optional_id, person, schema_version, scorecard};
-use crate::domain::application::{PositionAccess, PositionRole};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::person::{Person, Role};
-use crate::domain::schema_version::APPLICATIONS;
 
 /// The condition that person `?1` is named as a decision maker of position `p`.
 const IS_DECIDER: &str = "?1 IN (SELECT value FROM json_each(p.body, '$.deciders'))";
@@ -21,7 +21,7 @@ pub(crate) fn known(db: &Connection) -> Result<bool, Fault> {
 }
 
 /// A person's relation to a position. What belongs to no position is open to all managers.
-pub(crate) fn role(
+pub fn role(
     db: &Connection,
     viewer: PersonId,
     position: Option<PositionId>,
@@ -41,7 +41,7 @@ pub(crate) fn role(
 }
 
 /// Whether a person manages a position.
-pub(crate) fn manages(
+pub fn manages(
     db: &Connection,
     viewer: PersonId,
     position: Option<PositionId>,
@@ -61,7 +61,7 @@ fn is_shut_out(db: &Connection, viewer: PersonId, position: PositionId) -> Resul
 }
 
 /// Whether a member of the hiring team may decide on the position's candidates.
-pub(crate) fn may_decide(
+pub fn may_decide(
     db: &Connection,
     viewer: PersonId,
     position: Option<PositionId>,
@@ -76,7 +76,7 @@ pub(crate) fn may_decide(
 }
 
 /// A position's access settings.
-pub(crate) fn settings(db: &Connection, position: PositionId) -> Result<PositionAccess, Fault> {
+pub fn settings(db: &Connection, position: PositionId) -> Result<PositionAccess, Fault> {
     if !known(db)? {
         return Ok(PositionAccess::default());
     }
@@ -96,10 +96,7 @@ pub(crate) fn settings(db: &Connection, position: PositionId) -> Result<Position
 }
 
 /// The positions that a person applies for, and the restricted ones that they do not manage.
-pub(crate) fn hidden_positions(
-    db: &Connection,
-    viewer: PersonId,
-) -> Result<BTreeSet<PositionId>, Fault> {
+pub fn hidden_positions(db: &Connection, viewer: PersonId) -> Result<BTreeSet<PositionId>, Fault> {
     let mut hidden = applicant_conflicts::hidden_positions(db, viewer)?;
     if known(db)? {
         let mut restricted =
@@ -115,10 +112,7 @@ pub(crate) fn hidden_positions(
 }
 
 /// The position of an interview.
-pub(crate) fn position_of(
-    db: &Connection,
-    interview: InterviewId,
-) -> Result<Option<PositionId>, Fault> {
+pub fn position_of(db: &Connection, interview: InterviewId) -> Result<Option<PositionId>, Fault> {
     if !scorecard::known(db)? {
         return Ok(None);
     }
@@ -129,7 +123,7 @@ pub(crate) fn position_of(
 }
 
 /// Whether an interview's position hides it from a person: it must not show that it exists.
-pub(crate) fn hides_interview(
+pub fn hides_interview(
     db: &Connection,
     interview: InterviewId,
     viewer: PersonId,
@@ -144,7 +138,7 @@ pub(crate) fn hides_interview(
 }
 
 /// The interviews that are hidden from a person although they are a member.
-pub(crate) fn hidden_memberships(
+pub fn hidden_memberships(
     db: &Connection,
     viewer: PersonId,
 ) -> Result<BTreeSet<InterviewId>, Fault> {
@@ -164,7 +158,7 @@ pub(crate) fn hidden_memberships(
 }
 
 /// Whether a person is only an interviewer in this interview although they are a manager.
-pub(crate) fn is_demoted(
+pub fn is_demoted(
     db: &Connection,
     interview: InterviewId,
     (person, account_role): (PersonId, Role),
@@ -174,7 +168,7 @@ pub(crate) fn is_demoted(
 }
 
 /// The account with the role that it has in this interview.
-pub(crate) fn acting_in(
+pub fn acting_in(
     db: &Connection,
     interview: InterviewId,
     mut account: Person,
@@ -187,7 +181,7 @@ pub(crate) fn acting_in(
 
 /// Whether a person outside the hiring team added this member to a position's interview, and the
 /// team has not named them in a round either.
-pub(crate) fn is_unassigned(
+pub fn is_unassigned(
     db: &Connection,
     interview: InterviewId,
     member: PersonId,
@@ -200,10 +194,7 @@ pub(crate) fn is_unassigned(
 }
 
 /// The members of an interview from whom it is hidden, because they apply for its position.
-pub(crate) fn barred_members(
-    db: &Connection,
-    interview: InterviewId,
-) -> Result<Vec<PersonId>, Fault> {
+pub fn barred_members(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>, Fault> {
     let mut barred = Vec::new();
     let mut members = db.prepare_cached("SELECT person FROM member WHERE interview = ?1")?;
     for member in members.query_map([interview.to_string()], |row| id(row, "person"))? {

@@ -1,17 +1,16 @@
 //! Queries for consent, retention, legal holds and erasure receipts.
 
+use greenroom_domain::id::{InterviewId, JobAdId, PersonId, PositionId};
+use greenroom_domain::privacy::{DeletionCounts, RetentionKind, RetentionRule};
+use greenroom_domain::time::Time;
+use greenroom_domain::{limit, schema_version};
 use rusqlite::{Connection, OptionalExtension, params};
 use uuid::Uuid;
 
 use super::candidate_retention::{self, ProfilesDue};
-use super::{Fault, id, optional_id, time};
-use crate::domain::id::{InterviewId, JobAdId, PersonId, PositionId};
-use crate::domain::privacy::{DeletionCounts, RetentionKind, RetentionRule};
-use crate::domain::time::Time;
-use crate::domain::{limit, schema_version};
-
 pub use super::legal_hold::{LegalHold, holds};
 pub use super::person::NOBODY;
+use super::{Fault, id, optional_id, time};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
@@ -251,9 +250,3 @@ pub fn erased(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     let rows = statement.query_map([], |row| id(row, "person"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ConsentRecord as Consent, ErasureReceipt as Receipt, LegalHold as Hold, RetentionDue as Due,
-};

@@ -1,16 +1,16 @@
 //! Checks whether an organisation, a position or a panel can take more people.
 
+use greenroom_domain::command::{Batch, Command, HiringCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::{Room, RoomCommand};
+use greenroom_domain::room_rules::decide;
+use greenroom_domain::schema_version::BATCHES;
 use rusqlite::Connection;
 
 use super::{Fault, appointment, person, position, schema_version};
-use crate::domain::command::{Batch, Command, HiringCommand};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::interview::MemberRole;
-use crate::domain::limit;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::{Room, RoomCommand};
-use crate::domain::room_rules::decide;
-use crate::domain::schema_version::BATCHES;
 
 /// Why the organisation cannot take this many new accounts, if it cannot.
 pub fn of_organisation(db: &Connection, new: usize) -> Result<Option<Refusal>, Fault> {

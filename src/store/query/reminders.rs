@@ -1,11 +1,11 @@
 //! Finds the reminders that are due.
 
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::appointment::invitation::Recipient;
 use super::{Fault, hiring_todos, id, person};
-use crate::domain::interview::MemberRole;
-use crate::domain::time::Time;
 
 /// The members to remind of interviews that start within `notice_ms`. One who was invited or
 /// updated within that time needs no reminder.

@@ -1,9 +1,9 @@
 //! Stored reports.
 
+use greenroom_domain::id::{InterviewId, PersonId};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, id};
-use crate::domain::id::{InterviewId, PersonId};
 
 /// The ids of a person's latest practices with a scored report, oldest first. Reports are long, so
 /// callers load them one at a time.

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
+use greenroom_domain::room::{self, Room};
 use rusqlite::{Connection, OptionalExtension, Row};
 
 use super::{Fault, event, id, optional_id, optional_time, time, word};
-use crate::domain::analysis::QuestionType;
-use crate::domain::id::InterviewId;
-use crate::domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
-use crate::domain::room::{self, Room};
 
 /// The room with this id, as after its last event.
 pub fn load(db: &Connection, interview: InterviewId) -> Result<Option<Room>, Fault> {

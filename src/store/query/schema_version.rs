@@ -1,10 +1,10 @@
 //! Queries for the schema version, and for what a downgrade would delete.
 
+use greenroom_domain::schema_version::HIRING;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::Fault;
-use crate::domain::schema_version::HIRING;
-use crate::store::schema::{self, DowngradeLoss};
+use crate::schema::{self, DowngradeLoss};
 
 /// The state's schema version.
 pub fn current(db: &Connection) -> Result<u32, Fault> {
@@ -52,10 +52,6 @@ pub(crate) const RAISED: &str = "upgrade.raise";
 
 /// The audit action for a downgrade.
 pub(crate) const LOWERED: &str = "upgrade.lower";
-
-// Released path.
-#[doc(hidden)]
-pub use super::node::kept_by_nodes;
 
 /// Whether the schema version supports scorecards.
 pub fn has_scorecards(db: &Connection) -> Result<bool, Fault> {

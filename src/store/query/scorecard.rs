@@ -1,17 +1,16 @@
 //! Queries for scorecards, decisions and the kits pinned to interviews.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::permission::CardProgress;
+use greenroom_domain::schema_version::{ACCESS, OPERATIONS};
+use greenroom_domain::scorecard::{Amendment, Card, CardState, HiringDecision};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::person::NOBODY;
-use super::{Fault, id, optional_time, schema_version, time, word};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::kit::Kit;
-use crate::domain::permission::CardProgress;
-use crate::domain::schema_version::{ACCESS, OPERATIONS};
-use crate::domain::scorecard::{Amendment, Card, CardState, HiringDecision};
-use crate::domain::time::Time;
-
 pub use super::schema_version::has_scorecards as known;
+use super::{Fault, id, optional_time, schema_version, time, word};
 
 /// The condition that no scorecard is due in the interview of the decision `d`.
 pub(super) const ARE_ALL_IN: &str = "NOT EXISTS (SELECT 1 FROM (
@@ -318,16 +317,10 @@ pub struct OpenInterviewTask {
     pub at: Time,
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::{OpenInterviewTask as Waiting, StoredDecision as Decided, TimeRange as Period};
-#[doc(hidden)]
-pub use super::hiring_todos::waiting;
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::schema;
+    use crate::schema;
 
     fn key(n: u32) -> String {
         format!("019a0b1c-2d3e-7f40-8a5b-{n:012x}")
@@ -388,7 +381,9 @@ mod tests {
             (Some("draft"), false),
         ]);
         let waits = |person: u32, items_max| -> Vec<i64> {
-            let found = waiting(&db, key(person).parse().unwrap(), items_max).unwrap();
+            let found =
+                crate::query::hiring_todos::waiting(&db, key(person).parse().unwrap(), items_max)
+                    .unwrap();
             found.iter().map(|one| one.at.0 - 10).collect()
         };
         assert_eq!(waits(2, 2), [4, 6], "cards that are still to be written");

@@ -1,14 +1,14 @@
 //! Finds candidates, accounts and positions by text. SQLite cannot ignore accents, so each query
 //! scans its table, whose size is limited, and matches in Rust.
 
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::person::Person;
+use greenroom_domain::search::{MatchRank, SearchQuery, fold};
 use rusqlite::{Connection, Params};
 
 use super::candidate_access::{self, CandidateAccess, Viewer};
 use super::person::{self, IS_ACCOUNT};
 use super::{Fault, candidate_profile, id, position_access, scorecard};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::person::Person;
-use crate::domain::search::{MatchRank, SearchQuery, fold};
 
 /// A position that matches.
 #[derive(Clone, Debug)]

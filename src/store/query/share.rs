@@ -1,10 +1,10 @@
 //! Share links.
 
+use greenroom_domain::id::{InterviewId, ShareId};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, optional_time, time};
-use crate::domain::id::{InterviewId, ShareId};
-use crate::domain::time::Time;
 
 /// A share link as its owner sees it; the token is not stored.
 #[derive(Clone, Debug)]
@@ -49,11 +49,7 @@ pub fn by_token_hash(db: &Connection, hash: &str) -> Result<Option<StoredShare>,
 }
 
 /// The number of an interview's links that are valid at a time.
-pub(in crate::store) fn alive(
-    db: &Connection,
-    interview: InterviewId,
-    at: Time,
-) -> Result<usize, Fault> {
+pub(crate) fn alive(db: &Connection, interview: InterviewId, at: Time) -> Result<usize, Fault> {
     let count: i64 = db.query_row(
         "SELECT count(*) FROM share
          WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",

@@ -1,12 +1,12 @@
 //! Queries about where the text of a transcript came from.
 
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::Room;
 use rusqlite::{Connection, params};
 
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::Room;
-use crate::store::Fault;
+use crate::Fault;
 
 /// Whether a transcript or a recording may be imported into an interview.
 pub fn may_import(db: &Connection, room: &Room) -> Result<Result<(), Refusal>, Fault> {

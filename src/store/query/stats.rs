@@ -66,7 +66,3 @@ pub fn stats(db: &Connection) -> Result<UsageStats, Fault> {
         state_bytes: one("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size")?,
     })
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{FeedbackCounts as Feedback, UsageStats as Stats};

@@ -1,11 +1,11 @@
 //! Queries for API tokens and signing keys.
 
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::schema_version::{KEYS, SUCCESSORS};
+use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::{Fault, cluster, id, schema_version, time};
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::schema_version::{KEYS, SUCCESSORS};
-use crate::domain::time::{Day, Time};
 
 /// An API token.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,7 +133,3 @@ fn next(db: &Connection) -> Result<Option<PreparedKey>, Fault> {
         .optional()?;
     Ok(found)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{PreparedKey as NextKey, StoredKeys as Keys};

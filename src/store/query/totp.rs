@@ -1,10 +1,10 @@
 //! Second factors.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::schema_version::TRUST;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::{Fault, schema_version};
-use crate::domain::id::PersonId;
-use crate::domain::schema_version::TRUST;
 
 /// A person's TOTP enrolment.
 #[derive(Clone, Debug)]
@@ -43,7 +43,3 @@ pub fn of(db: &Connection, person: PersonId) -> Result<Option<StoredTotp>, Fault
         recovery: serde_json::from_str(&recovery)?,
     }))
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::StoredTotp as Totp;

@@ -1,10 +1,10 @@
 //! Queries for uploaded files.
 
+use greenroom_domain::id::{FileId, PersonId};
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
 use super::{Fault, id, schema_version, time};
-use crate::domain::id::{FileId, PersonId};
-use crate::domain::time::Time;
 
 /// The purpose of a CV.
 pub const CV: &str = "cv";
@@ -35,11 +35,7 @@ pub fn of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Option<Stor
 }
 
 /// A person's files for a purpose, newest first. Only CVs for applications can be several.
-pub(crate) fn all_of(
-    db: &Connection,
-    owner: PersonId,
-    purpose: &str,
-) -> Result<Vec<StoredFile>, Fault> {
+pub fn all_of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Vec<StoredFile>, Fault> {
     if schema_version::current(db)? < SINCE {
         return Ok(Vec::new());
     }
@@ -80,7 +76,3 @@ pub fn content(db: &Connection, file: &StoredFile) -> Result<Vec<u8>, Fault> {
     }
     Ok(content)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::StoredFile as File;

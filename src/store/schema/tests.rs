@@ -116,7 +116,7 @@ fn what_questions_ask_for_leaves_the_kits_with_its_level() {
 /// The previous release refuses a kit with these fields.
 #[test]
 fn rubrics_are_removed_from_kits_when_their_schema_version_is_rolled_back() {
-    let version = crate::domain::schema_version::RUBRICS;
+    let version = greenroom_domain::schema_version::RUBRICS;
     let mut db = memory();
     open_state(&mut db).unwrap();
     raise_state(&db, FIRST, version).unwrap();
@@ -142,7 +142,7 @@ fn a_journal_goes_back_to_what_a_level_knew() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("journal.db");
     migrate(&mut Connection::open(&path).unwrap(), JOURNAL).unwrap();
-    lower_journal(&path, 1).unwrap();
+    crate::journal::lower(&path, 1).unwrap();
     let db = Connection::open(&path).unwrap();
     assert_eq!(verified(&db, JOURNAL).unwrap(), JOURNAL_AT[0]);
     let mut old = memory();

@@ -11,8 +11,8 @@ use std::path::Path;
 use sha2::{Digest, Sha256};
 
 use super::{Snapshot, describe, remove};
-use crate::store::Fault;
-use crate::store::schema::hexadecimal;
+use crate::Fault;
+use crate::schema::hexadecimal;
 
 /// The prefix of pinned files.
 const PINNED: &str = "pinned-";
@@ -48,8 +48,8 @@ pub(crate) fn unpin(folder: &Path) -> std::io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::store::snapshot;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::snapshot;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     #[test]
     fn a_pinned_snapshot_is_not_replaced_by_the_next() {

@@ -6,17 +6,18 @@
 use std::collections::HashMap;
 use std::sync::Mutex;
 
+use greenroom_domain::command::Command;
+use greenroom_domain::id::{PersonId, SessionId};
+use greenroom_domain::person::{Person, Session};
+
 use super::guard;
-use crate::domain::command::Command;
-use crate::domain::id::{PersonId, SessionId};
-use crate::domain::person::{Person, Session};
 
 /// Of each kind; about 2 MB in all. A full cache starts over.
 const ENTRIES_MAX: usize = 4_096;
 
 /// Copies of rows, as stored. Callers check expiry and revocation. Missing rows are not cached.
 #[derive(Default)]
-pub(crate) struct AccountCache(Mutex<Entries>);
+pub struct AccountCache(Mutex<Entries>);
 
 #[derive(Default)]
 struct Entries {
@@ -26,23 +27,23 @@ struct Entries {
 }
 
 impl AccountCache {
-    pub(crate) fn person(&self, id: PersonId) -> Option<Person> {
+    pub fn person(&self, id: PersonId) -> Option<Person> {
         guard(&self.0).people.get(&id).cloned()
     }
 
-    pub(crate) fn session(&self, id: SessionId) -> Option<(Person, Session)> {
+    pub fn session(&self, id: SessionId) -> Option<(Person, Session)> {
         let entries = guard(&self.0);
         let session = entries.sessions.get(&id)?;
         Some((entries.people.get(&session.person)?.clone(), session.clone()))
     }
 
     /// Take this before the read transaction begins, and pass it to [`AccountCache::insert`].
-    pub(crate) fn generation(&self) -> u64 {
+    pub fn generation(&self) -> u64 {
         guard(&self.0).generation
     }
 
     /// Stores rows, unless the cache was cleared while they were being read.
-    pub(crate) fn insert(&self, generation: u64, person: &Person, session: Option<&Session>) {
+    pub fn insert(&self, generation: u64, person: &Person, session: Option<&Session>) {
         let mut entries = guard(&self.0);
         if entries.generation != generation {
             return;
@@ -75,13 +76,14 @@ pub(super) fn is_invalidated_by(command: &Command) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::command::{Envelope, NewPerson};
+    use greenroom_domain::person::Role;
+    use greenroom_domain::text_validation::Email;
+    use greenroom_domain::time::Time;
+
     use super::super::{StateDb, StateEntry, StatePayload};
     use super::*;
-    use crate::domain::command::{Envelope, NewPerson};
-    use crate::domain::person::Role;
-    use crate::domain::text_validation::Email;
-    use crate::domain::time::Time;
-    use crate::store::query;
+    use crate::query;
 
     #[test]
     fn a_row_that_was_read_before_a_change_is_not_served_after_it() {

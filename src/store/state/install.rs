@@ -7,8 +7,8 @@ use std::time::Duration;
 use rusqlite::Connection;
 
 use super::{READERS, StateDb, guard, open_reader, open_readers, open_writer};
-use crate::store::data_dir::restrict;
-use crate::store::{Fault, chunked_write, crash_recovery, schema};
+use crate::data_dir::restrict;
+use crate::{Fault, chunked_write, crash_recovery, schema};
 
 /// How long a statement waits for another process's lock; rusqlite's default.
 const BUSY: Duration = Duration::from_secs(5);

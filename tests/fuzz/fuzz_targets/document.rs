@@ -8,8 +8,8 @@
 
 use std::panic::{catch_unwind, set_hook};
 
-use greenroom::domain::limit;
-use greenroom::documents::{DocumentKind, text_of};
+use greenroom_domain::{limit};
+use greenroom_formats::documents::{DocumentKind, text_of};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(

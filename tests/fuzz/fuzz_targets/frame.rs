@@ -5,8 +5,8 @@
 
 #![no_main]
 
-use greenroom::domain::limit;
-use greenroom::room::protocol::{self, BadFrame, ClientFrame, tunnel_frames};
+use greenroom_domain::{limit};
+use greenroom_room::protocol::{self, BadFrame, ClientFrame, tunnel_frames};
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 

@@ -2,8 +2,8 @@
 
 #![no_main]
 
-use greenroom::insight::Engine;
-use greenroom::insight::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
+use greenroom_insight::{Engine};
+use greenroom_insight::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {

@@ -4,9 +4,10 @@
 
 #![no_main]
 
-use greenroom::config::models::ModelOrigin;
-use greenroom::entailment::{EntailmentModel, install};
-use greenroom::speech::install::install_published;
+use greenroom_config::models::{ModelOrigin};
+use greenroom_inference::entailment::{EntailmentModel};
+use greenroom_inference::models::{content};
+use greenroom_inference::models::speech::{install_published};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
@@ -18,7 +19,7 @@ fuzz_target!(|bytes: &[u8]| {
         _ => Ok(weights),
     };
     let folder = std::env::temp_dir().join(format!("greenroom-fuzz-{}", std::process::id()));
-    match install::install(&folder, &ModelOrigin::default(), open) {
+    match content::install(&folder, &ModelOrigin::default(), open) {
         Ok(installed) => {
             let path = installed.path(&folder);
             let model = EntailmentModel::open(&path).expect("an installed model loads");

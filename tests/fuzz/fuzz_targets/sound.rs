@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom::speech::audio::wav;
+use greenroom_inference::speech::audio::{wav};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| match wav(bytes) {

@@ -2,9 +2,9 @@
 
 #![no_main]
 
-use greenroom::kits::file::{self, KitFormat};
-use greenroom::tables::encoding;
-use greenroom::tables::people::{self, ListOptions};
+use greenroom_formats::kits::file::{self, KitFormat};
+use greenroom_formats::tables::{encoding};
+use greenroom_formats::tables::people::{self, ListOptions};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {

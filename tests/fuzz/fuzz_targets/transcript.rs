@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom::speech::transcript_file::parse;
+use greenroom_formats::transcript_file::{parse};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|text: &str| {

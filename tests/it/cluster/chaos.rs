@@ -8,11 +8,10 @@ use axum::http::Method;
 use futures_util::future::join_all;
 use serde_json::{Value, json};
 
+use super::Cluster;
 use crate::api::{Api, items};
 use crate::deadline::until;
 use crate::node::Node;
-
-use super::Cluster;
 
 /// Creates interviews on each node in turn, and retries each under its own idempotency key until it
 /// is acknowledged. Counts how often each title was acknowledged as new.

@@ -10,12 +10,11 @@ use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
+use super::Cluster;
 use crate::deadline::until;
 use crate::node::{Node, run};
 use crate::org::Org;
 use crate::scene;
-
-use super::Cluster;
 
 fn cli(node: &Node, args: &[&str]) -> Output {
     run(node.command().args(args), b"")

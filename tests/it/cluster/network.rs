@@ -6,14 +6,13 @@ use std::sync::atomic::Ordering;
 
 use futures_util::future::join_all;
 
+use super::Cluster;
+use super::chaos::{Writers, check, wait_for};
 use crate::api::Api;
 use crate::deadline::until;
 use crate::durability::Chance;
 use crate::node::Node;
 use crate::org::Org;
-
-use super::Cluster;
-use super::chaos::{Writers, check, wait_for};
 
 /// Network namespaces on one bridge, removed on drop.
 struct Wires {

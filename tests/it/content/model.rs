@@ -1,6 +1,6 @@
 //! The content model, on tiny generated weights.
 
-use greenroom::entailment::EntailmentModel;
+use greenroom_inference::entailment::EntailmentModel;
 use serde_json::{Value, json};
 
 use super::tiny::{self, AGREES, DISAGREES};

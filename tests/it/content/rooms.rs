@@ -1,8 +1,8 @@
 //! Answers in a room are checked against their question's rubric.
 
-use greenroom::domain::command::Command;
-use greenroom::domain::schema_version::{self, KINDS, RUBRICS};
-use greenroom::kits;
+use greenroom_domain::command::Command;
+use greenroom_domain::schema_version::{self, KINDS, RUBRICS};
+use greenroom_formats::kits;
 use serde_json::{Value, json};
 
 use super::statuses;

@@ -1,6 +1,6 @@
 //! `greenroom score` with a rubric and without a model.
 
-use greenroom::kits;
+use greenroom_formats::kits;
 use serde_json::{Value, json};
 
 use super::{number, quoted, score, statuses};

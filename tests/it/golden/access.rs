@@ -1,7 +1,7 @@
 //! One sample of each access command.
 
-use greenroom::domain::candidate_requests::{Demographics, Sex};
-use greenroom::domain::command::{AccessCommand, AuditedAction, Command};
+use greenroom_domain::candidate_requests::{Demographics, Sex};
+use greenroom_domain::command::{AccessCommand, AuditedAction, Command};
 
 use super::commands::{AT, text};
 use super::id;

@@ -1,8 +1,8 @@
 //! Samples of the commands on applications and on who has access to them.
 
-use greenroom::domain::application::{PositionAccess, ProfileScope};
-use greenroom::domain::command::{ApplicationCommand, Command, ProfileCommand};
-use greenroom::domain::time::Time;
+use greenroom_domain::application::{PositionAccess, ProfileScope};
+use greenroom_domain::command::{ApplicationCommand, Command, ProfileCommand};
+use greenroom_domain::time::Time;
 
 use super::id;
 

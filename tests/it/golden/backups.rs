@@ -1,7 +1,7 @@
 //! The backup header format, which must stay readable for years.
 
-use greenroom::domain::time::Time;
-use greenroom::store::backup::{
+use greenroom_domain::time::Time;
+use greenroom_store::backup::{
     AuditHead, BackupManifest, BackupPayload, SchemaStep, header, manifest,
 };
 

@@ -1,8 +1,8 @@
 //! Samples of the commands on candidate profiles: contact details, CVs and comments.
 
-use greenroom::domain::candidate_profile::{CandidateDetailsPatch, CandidateField};
-use greenroom::domain::command::{Command, ImportedProfile, ProfileCommand};
-use greenroom::domain::file::NewFile;
+use greenroom_domain::candidate_profile::{CandidateDetailsPatch, CandidateField};
+use greenroom_domain::command::{Command, ImportedProfile, ProfileCommand};
+use greenroom_domain::file::NewFile;
 
 use super::commands::text;
 use super::id;

@@ -2,28 +2,28 @@
 
 use std::collections::BTreeSet;
 
-use greenroom::domain::analysis::{AnsweredLabel, QuestionType, TimedWord};
-use greenroom::domain::career::{self, Career, CareerStage};
-use greenroom::domain::command::{
+use greenroom_domain::analysis::{AnsweredLabel, QuestionType, TimedWord};
+use greenroom_domain::career::{self, Career, CareerStage};
+use greenroom_domain::command::{
     AuditedAction, CareerUpdate, ClockRewind, Command, ENVELOPE_VERSION, Envelope, ExternalSubject,
     IdempotencyKey, KeyRotation, KeyStep, NewPerson, RotatedKeys, SecondFactor,
 };
-use greenroom::domain::event::AudioSpan;
-use greenroom::domain::file::NewFile;
-use greenroom::domain::fixed_point::Milli;
-use greenroom::domain::id::PersonId;
-use greenroom::domain::interview::{
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::file::NewFile;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::{
     InterviewKind, InterviewPlan, Member, MemberRole, Question, QuestionReason,
 };
-use greenroom::domain::kit::{Competency, Kit, KitQuestion};
-use greenroom::domain::llm_review::{LlmReview, ReviewedAnswer, StrongPassage};
-use greenroom::domain::metrics_sample::MinuteMetrics;
-use greenroom::domain::person::{CandidateContext, Role, Session};
-use greenroom::domain::privacy::{self, HoldSubject, RetentionKind};
-use greenroom::domain::rate_policy::{RateClass, RateRule, RateTier};
-use greenroom::domain::room::RoomCommand;
-use greenroom::domain::text_validation::Email;
-use greenroom::domain::time::Time;
+use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::llm_review::{LlmReview, ReviewedAnswer, StrongPassage};
+use greenroom_domain::metrics_sample::MinuteMetrics;
+use greenroom_domain::person::{CandidateContext, Role, Session};
+use greenroom_domain::privacy::{self, HoldSubject, RetentionKind};
+use greenroom_domain::rate_policy::{RateClass, RateRule, RateTier};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
 
 use super::places::place;
 use super::{analysis, id, kept_for_ever};

@@ -1,7 +1,7 @@
 //! One sample of each step of a content check.
 
-use greenroom::domain::command::{Command, ContentCheck};
-use greenroom::domain::fixed_point::Milli;
+use greenroom_domain::command::{Command, ContentCheck};
+use greenroom_domain::fixed_point::Milli;
 
 use super::{analysis, id};
 

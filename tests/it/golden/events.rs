@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use greenroom::domain::analysis::TimedWord;
-use greenroom::domain::event::{AudioSpan, Event, EventKind};
-use greenroom::domain::fixed_point::Milli;
-use greenroom::domain::interview::{MemberRole, QuestionReason};
-use greenroom::domain::time::Time;
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::event::{AudioSpan, Event, EventKind};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::interview::{MemberRole, QuestionReason};
+use greenroom_domain::time::Time;
 
 use super::{analysis, id, insufficient, kept_for_ever};
 

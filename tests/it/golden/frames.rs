@@ -1,12 +1,12 @@
 //! Every frame of the subprotocol: how client frames are parsed and server frames serialised.
 
-use greenroom::domain::analysis::TimedWord;
-use greenroom::domain::fixed_point::Milli;
-use greenroom::domain::id::PersonId;
-use greenroom::domain::interview::MemberRole;
-use greenroom::domain::refusal::{Refusal, RefusalCode};
-use greenroom::insight::coach::{HintSeverity, LiveHint};
-use greenroom::room::protocol::{self, CloseReason, HeardFrame, WelcomeFrame, tunnel_frames};
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_insight::coach::{HintSeverity, LiveHint};
+use greenroom_room::protocol::{self, CloseReason, HeardFrame, WelcomeFrame, tunnel_frames};
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 

@@ -1,13 +1,13 @@
 //! Samples of the hiring commands.
 
-use greenroom::domain::appointment::Appointment;
-use greenroom::domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
-use greenroom::domain::command::{
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::candidate_requests::{Adjustments, Demographics, Ethnicity, Sex};
+use greenroom_domain::command::{
     Batch, CandidateCommand, Command, Delivery, HiringCommand, ScorecardCommand,
 };
-use greenroom::domain::kit::Kit;
-use greenroom::domain::position::{PinnedKit, Position, Round};
-use greenroom::domain::scorecard::{CardPatch, HiringDecision, RatingPatch, Recommendation};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::position::{PinnedKit, Position, Round};
+use greenroom_domain::scorecard::{CardPatch, HiringDecision, RatingPatch, Recommendation};
 
 use super::commands::{AT, person, text};
 use super::id;

@@ -1,13 +1,13 @@
 //! Samples of the import commands.
 
-use greenroom::domain::command::{Command, NewPerson};
-use greenroom::domain::fixed_point::Milli;
-use greenroom::domain::id::PersonId;
-use greenroom::domain::legacy_import::{
+use greenroom_domain::command::{Command, NewPerson};
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::legacy_import::{
     Import, ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice,
 };
-use greenroom::domain::person::{BY_INTERVIEW, CandidateContext, Role};
-use greenroom::domain::text_validation::Email;
+use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Role};
+use greenroom_domain::text_validation::Email;
 use uuid::Uuid;
 
 use super::commands::{AT, text};

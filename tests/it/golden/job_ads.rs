@@ -1,8 +1,8 @@
 //! One sample of each command about job ads.
 
-use greenroom::domain::command::Command;
-use greenroom::domain::job_ad::{JobAdCommand, JobPractice, JobQuestion, Origin, Reason};
-use greenroom::domain::kit::KitQuestion;
+use greenroom_domain::command::Command;
+use greenroom_domain::job_ad::{JobAdCommand, JobPractice, JobQuestion, Origin, Reason};
+use greenroom_domain::kit::KitQuestion;
 
 use super::commands::text;
 use super::id;

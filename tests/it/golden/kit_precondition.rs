@@ -1,6 +1,6 @@
 //! A sample of the condition for a change to a kit.
 
-use greenroom::domain::command::{Command, KitPrecondition, RecruitingCommand};
+use greenroom_domain::command::{Command, KitPrecondition, RecruitingCommand};
 
 pub(super) fn command() -> Command {
     Command::Recruit(Box::new(RecruitingCommand::Kit(KitPrecondition {

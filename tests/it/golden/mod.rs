@@ -23,11 +23,11 @@ mod transcript_import;
 
 use std::path::Path;
 
-use greenroom::domain::analysis::{
+use greenroom_domain::analysis::{
     Analysis, AnsweredLabel, CalibrationId, Conflict, ConflictState, Driver, Evidence, Hint,
     QuestionType, Quote, Responsiveness, ScoreStatus, Sentence, Severity, Signal, StarPart,
 };
-use greenroom::domain::fixed_point::Milli;
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;

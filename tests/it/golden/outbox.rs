@@ -1,6 +1,6 @@
 //! Samples of the commands on the outbox of emails and webhook calls.
 
-use greenroom::domain::command::{Command, OutboxCommand};
+use greenroom_domain::command::{Command, OutboxCommand};
 use uuid::Uuid;
 
 /// The number of variants.

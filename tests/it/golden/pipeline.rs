@@ -1,9 +1,9 @@
 //! Samples of the commands on a position's pipeline and rounds.
 
-use greenroom::domain::command::{Command, PipelineCommand};
-use greenroom::domain::kit::Kit;
-use greenroom::domain::pipeline::CandidateStatus;
-use greenroom::domain::position::PinnedKit;
+use greenroom_domain::command::{Command, PipelineCommand};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::pipeline::CandidateStatus;
+use greenroom_domain::position::PinnedKit;
 use serde_json::json;
 
 use super::commands::text;

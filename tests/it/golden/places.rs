@@ -1,7 +1,7 @@
 //! Numbers each kind of command, so that the golden file has a sample of every one.
 
-use greenroom::domain::command::{Command, KeyStep, RecruitingCommand};
-use greenroom::domain::room::RoomCommand;
+use greenroom_domain::command::{Command, KeyStep, RecruitingCommand};
+use greenroom_domain::room::RoomCommand;
 
 use super::{application, candidate_profile, outbox, pipeline, schedule};
 

@@ -1,7 +1,7 @@
 //! Samples of the commands on changes to scheduled interviews, reminders and decision emails.
 
-use greenroom::domain::command::{Command, DecisionEmail, ScheduleCommand};
-use greenroom::domain::time::Time;
+use greenroom_domain::command::{Command, DecisionEmail, ScheduleCommand};
+use greenroom_domain::time::Time;
 
 use super::commands::text;
 use super::id;

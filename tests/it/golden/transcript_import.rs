@@ -1,6 +1,6 @@
 //! A sample of the command that imports a transcript.
 
-use greenroom::domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
+use greenroom_domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
 
 use super::id;
 

@@ -1,10 +1,10 @@
 //! Imports, the personal export, holds, erasure and retention of candidate profiles.
 
-use greenroom::domain::command::{Command, Envelope, ImportedProfile, ProfileCommand};
-use greenroom::domain::id::PersonId;
-use greenroom::domain::time::Time;
-use greenroom::store::query::candidate_profile;
-use greenroom::store::state::{StateDb, StateEntry, StatePayload};
+use greenroom_domain::command::{Command, Envelope, ImportedProfile, ProfileCommand};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::time::Time;
+use greenroom_store::query::candidate_profile;
+use greenroom_store::state::{StateDb, StateEntry, StatePayload};
 use rusqlite::Connection;
 use serde_json::{Value, json};
 
@@ -150,7 +150,7 @@ fn an_import_fills_gaps_and_overwrites_nothing() {
         let what = StatePayload::Command(&envelope);
         state.apply(&[StateEntry { log_id: vec![1], what }]).unwrap();
     };
-    apply(Command::RaiseLevel { to: greenroom::domain::schema_version::RECRUITING });
+    apply(Command::RaiseLevel { to: greenroom_domain::schema_version::RECRUITING });
     let person = PersonId(uuid::Uuid::from_u128(u128::MAX));
     let account = "INSERT INTO person (id, email, display_name, role, created_at)
                    VALUES (?1, 'p@example.org', 'P', 'candidate', 0)";

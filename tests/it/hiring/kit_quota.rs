@@ -1,6 +1,6 @@
 //! One person cannot use up the organisation's kits or drafts, and unused kits can be deleted.
 
-use greenroom::domain::limit::{KIT_DRAFTS_PER_PERSON_MAX, KITS_PER_PERSON_MAX};
+use greenroom_domain::limit::{KIT_DRAFTS_PER_PERSON_MAX, KITS_PER_PERSON_MAX};
 use serde_json::json;
 
 use super::{COMPETENCIES, kit, position, publish};

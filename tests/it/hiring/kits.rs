@@ -1,6 +1,6 @@
 //! Kit editing: incomplete drafts, immutable versions, and kit files that round-trip.
 
-use greenroom::domain::limit::{KIT_BYTES_MAX, KITS_OF_PERSON_BYTES_MAX, QUESTION_BYTES_MAX};
+use greenroom_domain::limit::{KIT_BYTES_MAX, KITS_OF_PERSON_BYTES_MAX, QUESTION_BYTES_MAX};
 use serde_json::{Value, json};
 
 use super::{COMPETENCIES, kit, publish};

@@ -24,7 +24,7 @@ mod staff;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use greenroom::domain::time::Time;
+use greenroom_domain::time::Time;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};

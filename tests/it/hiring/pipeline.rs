@@ -3,8 +3,8 @@
 use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx};
-use greenroom::domain::schema_version::RECRUITING;
-use greenroom::store::schema::NEWEST;
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_store::schema::NEWEST;
 use serde_json::{Value, json};
 
 use super::{appoint, at, card, position, submit};

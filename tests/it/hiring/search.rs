@@ -1,6 +1,6 @@
 //! Search across candidates, positions and people.
 
-use greenroom::domain::search::fold;
+use greenroom_domain::search::fold;
 use serde_json::{Value, json};
 
 use super::candidate_page::{column, enter, page};

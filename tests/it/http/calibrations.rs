@@ -89,7 +89,7 @@ async fn a_calibration_never_changes_and_bad_ones_are_refused_with_the_rule() {
     add(admin, "house-1").await;
     let other = scene::calibration("house-1").replacen("weight = 50", "weight = 51", 1);
     post("house-1", other).await.refused(409, "conflict.state");
-    let toml = greenroom::insight::calibration::built_in::NEWEST.to_owned();
+    let toml = greenroom_insight::calibration::built_in::NEWEST.to_owned();
     post("core-11", toml.clone()).await.refused(409, "conflict.state");
     let wrong = post("house-2", toml.clone()).await.refused(400, "input.invalid");
     assert_eq!(wrong["errors"][0]["field"], "version");

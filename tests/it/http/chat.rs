@@ -7,6 +7,7 @@ mod rephrase;
 mod rubric;
 mod secure;
 
+use model::{Act, Model};
 use serde_json::json;
 
 use crate::api::text;
@@ -14,8 +15,6 @@ use crate::deadline::until;
 use crate::node::Node;
 use crate::org::{Org, Person, shared};
 use crate::scene;
-
-use model::{Act, Model};
 
 /// A node with this model and these extra settings.
 async fn with(model: &Model, more: &[String]) -> Org {

@@ -5,12 +5,11 @@ use std::path::Path;
 
 use serde_json::json;
 
+use super::tls::{ask, in_clear};
 use crate::api::{Api, text};
 use crate::deadline::until;
 use crate::node::{Node, run};
 use crate::org::{ADMIN, Org, PASSWORD};
-
-use super::tls::{ask, in_clear};
 
 const HTML: &str = "text/html,application/xhtml+xml,*/*;q=0.8";
 

@@ -1,6 +1,6 @@
 //! Endpoints for machines: health, metrics, JWKS, the OpenAPI document and the operator socket.
 
-use greenroom::domain::limit::EVENTS_PAGE_BYTES;
+use greenroom_domain::limit::EVENTS_PAGE_BYTES;
 use http_body_util::{BodyExt, Full};
 use hyper_util::rt::TokioIo;
 use serde_json::{Value, json};
@@ -52,8 +52,8 @@ async fn a_stranger_can_check_our_tokens_by_the_published_key() {
     let token = text(&person.login["access_token"]);
     let kid = jsonwebtoken::decode_header(&token).unwrap().kid.unwrap();
     // Creating a signer selects the crypto provider for the whole process.
-    let (signing, linking) = greenroom::auth::cluster_secrets::Secrets::mint().unwrap();
-    greenroom::auth::cluster_secrets::Secrets::open(&signing, &linking).unwrap();
+    let (signing, linking) = greenroom_auth::cluster_secrets::Secrets::mint().unwrap();
+    greenroom_auth::cluster_secrets::Secrets::open(&signing, &linking).unwrap();
     let key = jsonwebtoken::DecodingKey::from_jwk(set.find(&kid).unwrap()).unwrap();
     let mut rules = jsonwebtoken::Validation::new(jsonwebtoken::Algorithm::EdDSA);
     rules.set_audience(&["greenroom"]);

@@ -5,14 +5,13 @@ use hyper::Method;
 use rusqlite::Connection;
 use serde_json::{Value, json};
 
+use super::post::ear::Ear;
 use crate::api::items;
 use crate::deadline::until;
 use crate::node::Node;
 use crate::org::Org;
 use crate::scene;
 use crate::socket::Socket;
-
-use super::post::ear::Ear;
 
 const OVERVIEW: &str = "/api/v1/admin/overview";
 const HISTORY: &str = "/api/v1/admin/history";

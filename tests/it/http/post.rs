@@ -4,8 +4,10 @@ pub(super) mod ear;
 pub(crate) mod office;
 mod schedule;
 
-use greenroom::auth::webhook_signature::WebhookSigner;
+use ear::Ear;
+use greenroom_auth::webhook_signature::WebhookSigner;
 use hyper::Method;
+use office::Office;
 use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
@@ -13,9 +15,6 @@ use crate::deadline::until;
 use crate::node::{Node, run};
 use crate::org::{Org, Person, fresh_email};
 use crate::scene;
-
-use ear::Ear;
-use office::Office;
 
 const SECRET: &str = "whsec_AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
 

@@ -7,6 +7,7 @@ mod smtp_mock;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use http_mock::{HttpMock, Response};
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 
@@ -15,8 +16,6 @@ use crate::deadline::until;
 use crate::node::{Node, run};
 use crate::org::Org;
 use crate::scene;
-
-use http_mock::{HttpMock, Response};
 
 /// Environment variables without the `GREENROOM_` prefix.
 type Settings = Vec<(&'static str, String)>;

@@ -5,6 +5,7 @@ mod providers;
 use std::sync::Arc;
 
 use hyper::Method;
+use providers::{Providers, SECRET};
 use serde_json::{Value, json};
 
 use super::issuers::{with, within};
@@ -12,7 +13,6 @@ use crate::api::{items, text};
 use crate::deadline::until;
 use crate::node::Node;
 use crate::org::Org;
-use providers::{Providers, SECRET};
 
 const HANDBOOK: &str = include_str!("../../../docs/handbook/single-sign-on.md");
 

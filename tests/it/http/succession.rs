@@ -3,11 +3,10 @@
 use rusqlite::Connection;
 use serde_json::{Value, json};
 
+use super::programs::kids;
 use crate::api::{Api, text};
 use crate::deadline::until;
 use crate::org::{Org, PASSWORD, Person};
-
-use super::programs::kids;
 
 const KEYS: &str = "/api/v1/admin/keys";
 const ROTATE: &str = "/api/v1/admin/keys/rotate";

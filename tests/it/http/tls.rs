@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use greenroom::domain::limit::http::TLS_NAMES_LEARNED_MAX;
+use greenroom_domain::limit::http::TLS_NAMES_LEARNED_MAX;
 use rcgen::{CertifiedKey, KeyPair, generate_simple_self_signed};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, ServerName};

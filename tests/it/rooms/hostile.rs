@@ -3,10 +3,10 @@
 
 use std::path::Path;
 
-use greenroom::domain::id::PersonId;
-use greenroom::domain::limit;
-use greenroom::domain::refusal::RefusalCode;
-use greenroom::room::protocol::{
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::RefusalCode;
+use greenroom_room::protocol::{
     self, BadFrame, ClientFrame, ClientRequest, ListenRequest, tunnel_frames,
 };
 use serde_json::{Value, json};

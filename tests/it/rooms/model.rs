@@ -5,13 +5,14 @@ mod limits;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use greenroom::domain::event::{Event, EventKind};
-use greenroom::domain::id::PersonId;
-use greenroom::domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
-use greenroom::domain::limit;
-use greenroom::domain::refusal::{Refusal, RefusalCode};
-use greenroom::domain::room::{Room, RoomCommand, decide, fold};
-use greenroom::domain::time::Time;
+use greenroom_domain::event::{Event, EventKind};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, MemberRole, Question};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::{Room, RoomCommand, fold};
+use greenroom_domain::room_rules::decide;
+use greenroom_domain::time::Time;
 use proptest::prelude::*;
 
 /// Random choices of actor, action, target and one more parameter.

@@ -1,8 +1,9 @@
 //! A long list is paginated, or keeps the important items and says that it is incomplete.
 
-use greenroom::domain::limit::{self, http::LOGINS_PER_PERSON_MAX};
-use greenroom::domain::time::Time;
-use greenroom::store::backup::directory::BackupDir;
+use greenroom_domain::limit;
+use greenroom_domain::limit::http::LOGINS_PER_PERSON_MAX;
+use greenroom_domain::time::Time;
+use greenroom_store::backup::directory::BackupDir;
 use serde_json::{Value, json};
 
 use super::all_pages;

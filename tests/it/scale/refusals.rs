@@ -1,9 +1,9 @@
 //! A refused request changes nothing, and each limit holds on every route that can reach it.
 
 use futures_util::future::join_all;
-use greenroom::domain::command::{Command, HiringCommand};
-use greenroom::domain::limit;
-use greenroom::domain::schema_version::BATCHES;
+use greenroom_domain::command::{Command, HiringCommand};
+use greenroom_domain::limit;
+use greenroom_domain::schema_version::BATCHES;
 use hyper::Method;
 use serde_json::{Value, json};
 
@@ -49,7 +49,7 @@ fn add_accounts(db: &rusqlite::Connection, role: &str, count: usize) -> Vec<Stri
 async fn a_refused_request_leaves_no_account_at_this_schema_version_and_the_one_without_batches() {
     let org = organisation(&[]).await;
     for undo in [false, true] {
-        let mut level = greenroom::store::schema::NEWEST;
+        let mut level = greenroom_store::schema::NEWEST;
         while undo && level >= BATCHES {
             let body = json!({"accept_loss": true});
             let undone = org.admin.api.post("/api/v1/admin/upgrade/undo", body).await.ok(200);

@@ -3,9 +3,9 @@
 //! The measure is the bytes that SQLite reads from the file with a cold cache, as Linux counts them
 //! for this thread. It depends on the query plan and not on the machine's speed.
 
-use greenroom::domain::id::{PersonId, PositionId};
-use greenroom::domain::time::Time;
-use greenroom::store::query::{self, ALL};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::time::Time;
+use greenroom_store::query::{self, ALL};
 use rusqlite::{Connection, OpenFlags};
 
 use super::seed::{department, of_size};

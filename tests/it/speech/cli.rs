@@ -5,7 +5,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-use greenroom::speech::audio::to_wav;
+use greenroom_inference::speech::audio::to_wav;
 use hyper::Method;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};

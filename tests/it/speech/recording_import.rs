@@ -1,6 +1,6 @@
 //! Importing the recording of an interview that was held elsewhere.
 
-use greenroom::speech::audio::to_wav;
+use greenroom_inference::speech::audio::to_wav;
 use hyper::Method;
 use serde_json::{Value, json};
 

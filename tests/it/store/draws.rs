@@ -1,20 +1,20 @@
 //! Generates random journals of commands.
 
-use greenroom::domain::career::Career;
-use greenroom::domain::command::{
+use greenroom_domain::career::Career;
+use greenroom_domain::command::{
     CareerUpdate, ClockRewind, Command, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
     RotatedKeys,
 };
-use greenroom::domain::event::AudioSpan;
-use greenroom::domain::file::NewFile;
-use greenroom::domain::fixed_point::Milli;
-use greenroom::domain::id::{InterviewId, PersonId};
-use greenroom::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
-use greenroom::domain::person::{CandidateContext, Role, Session};
-use greenroom::domain::room::RoomCommand;
-use greenroom::domain::text_validation::Email;
-use greenroom::domain::time::Time;
-use greenroom::store::schema;
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::file::NewFile;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::person::{CandidateContext, Role, Session};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_store::schema;
 
 /// The random numbers for one command. They are small, so that commands touch the same rows.
 pub(super) type Draw = (u8, u8, u8, u8);

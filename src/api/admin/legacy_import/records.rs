@@ -2,26 +2,25 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_cluster::fresh;
+use greenroom_domain::command::NewPerson;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{FeedbackId, InterviewId, PersonId};
+use greenroom_domain::legacy_import::{
+    ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_ADDRESS, NO_NAME,
+};
+use greenroom_domain::limit::{self, import as bounds};
+use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Role};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::{self, Email};
+use greenroom_domain::time::Time;
+use greenroom_insight::Calibration;
+use greenroom_insight::reports::readiness::legacy::record::{self, LegacySession};
+use greenroom_store::query::legacy_import::UnownedRecord;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
-
-use crate::cluster::fresh;
-use crate::domain::command::NewPerson;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{FeedbackId, InterviewId, PersonId};
-use crate::domain::legacy_import::{
-    ImportItem, ImportedFeedback, ImportedPerson, ImportedPractice, NO_ADDRESS, NO_NAME,
-};
-use crate::domain::limit::{self, import as bounds};
-use crate::domain::person::{BY_INTERVIEW, CandidateContext, Role};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::text_validation::{self, Email};
-use crate::domain::time::Time;
-use crate::insight::Calibration;
-use crate::insight::reports::readiness::legacy::record::{self, LegacySession};
-use crate::store::query::legacy_import::UnownedRecord;
 
 use super::{ImportRowBody, ImportUserBody};
 

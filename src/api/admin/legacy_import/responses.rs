@@ -1,11 +1,10 @@
 //! Response bodies for imports from the previous system.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
-
-use crate::domain::id::PersonId;
-use crate::domain::time::Time;
 
 /// The result of an import.
 #[derive(Serialize, ToSchema)]

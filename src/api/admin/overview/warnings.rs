@@ -2,17 +2,17 @@
 //!
 //! **Invariant:** a warning disappears when its cause does, so it never has to be dismissed.
 
+use greenroom_cluster::{ClusterOverview, NodeRole, NodeView};
+use greenroom_domain::limit::{self, admin};
+use greenroom_domain::time::Time;
+use greenroom_room::calibrations::CalibrationChange;
+use greenroom_services::app::config_warnings::ProxyNotice;
+use greenroom_services::jobs::backup::BackupStatus;
+use greenroom_store::schema::NEWEST;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::api::admin::calibrations;
-use crate::cluster::{ClusterOverview, NodeRole, NodeView};
-use crate::domain::limit::{self, admin};
-use crate::domain::time::Time;
-use crate::http::state::config_warnings::ProxyNotice;
-use crate::jobs::backup::BackupStatus;
-use crate::room::calibrations::CalibrationChange;
-use crate::store::schema::NEWEST;
+use crate::admin::calibrations;
 
 /// A problem that an admin should fix.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]

@@ -1,23 +1,22 @@
 //! Handlers that add and delete comments on a candidate.
 
 use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::COMMENT_BYTES_MAX;
+use greenroom_domain::command::ProfileCommand;
+use greenroom_domain::id::PositionId;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::APPLICATIONS;
+use greenroom_domain::text_validation;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{Created, NoContent};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::SharedApp;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
-
-use crate::cluster::fresh;
-use crate::domain::application::ProfileScope;
-use crate::domain::candidate_profile::COMMENT_BYTES_MAX;
-use crate::domain::command::ProfileCommand;
-use crate::domain::id::PositionId;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::APPLICATIONS;
-use crate::domain::text_validation;
-use crate::http::error::ApiError;
-use crate::http::extract::body::{EmptyBody, WriteRequest};
-use crate::http::router::reply::{Created, NoContent};
-use crate::http::state::SharedApp;
 
 use super::responses::CandidateResponse;
 use super::{ApplicationQuery, Visible, managed, removed, scoped, view};

@@ -2,24 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::hiring::decisions::decided;
-use crate::api::interview_context::scorecards::{self, CardAccess, kit_of, names};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::kit::Competency;
-use crate::domain::permission::CardPermission;
-use crate::domain::person::Person;
-use crate::domain::room::Room;
-use crate::domain::scorecard::CardState;
-use crate::domain::time::Time;
-use crate::http::state::App;
-use crate::store::Fault;
-use crate::store::query::{self, Connection, scorecard::StoredCard};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::kit::Competency;
+use greenroom_domain::permission::CardPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::room::Room;
+use greenroom_domain::scorecard::CardState;
+use greenroom_domain::time::Time;
+use greenroom_services::app::App;
+use greenroom_store::Fault;
+use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::{self, Connection};
 
 use super::responses::{
     CandidateEvent, CandidateEventKind, ProfileDecision, ProfileInterview, ProfileRating,
     ProfileScorecard, ProfileScorecardContent,
 };
+use crate::hiring::decisions::decided;
+use crate::interview_context::scorecards::{self, CardAccess, kit_of, names};
 
 /// An interview, and its share of the rest of the page.
 pub(super) struct InterviewEntry {

@@ -1,21 +1,21 @@
 //! Assembles the candidate page for one viewer, in one read of the state.
 
-use crate::api::interview_context::scorecards::names;
-use crate::domain::application::ProfileScope;
-use crate::domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
-use crate::domain::id::PersonId;
-use crate::domain::person::Person;
-use crate::domain::time::Time;
-use crate::http::state::App;
-use crate::store::Fault;
-use crate::store::query::candidate_access::{self, Application, Viewer};
-use crate::store::query::{self, Connection, application_history, candidate_profile};
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::person::Person;
+use greenroom_domain::time::Time;
+use greenroom_services::app::App;
+use greenroom_store::Fault;
+use greenroom_store::query::candidate_access::{self, Application, Viewer};
+use greenroom_store::query::{self, Connection, application_history, candidate_profile};
 
 use super::responses::{
     CandidateApplication, CandidateComment, CandidateCv, CandidateEvent, CandidateEventKind,
     CandidateResponse,
 };
 use super::{Visible, interviews};
+use crate::interview_context::scorecards::names;
 
 /// The page; `None` if the person has just been erased.
 pub(super) fn read(

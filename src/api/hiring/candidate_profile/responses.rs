@@ -1,19 +1,19 @@
 //! The response types of the candidate page.
 
+use greenroom_domain::application::ApplicationEventKind;
+use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_store::query::candidate_profile::StoredCv;
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::api::interview_context::scorecards::ScorecardState;
-use crate::domain::application::ApplicationEventKind;
-use crate::domain::candidate_profile::CandidateDetails;
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::pipeline::PipelineStage;
-use crate::domain::scorecard::{HiringDecision, Recommendation};
-use crate::domain::text_validation::Email;
-use crate::domain::time::Time;
-use crate::store::query::candidate_profile::StoredCv;
+use crate::interview_context::scorecards::ScorecardState;
 
 /// What the caller may see of a candidate. An interviewer gets only the name, the CV and their own
 /// interviews.

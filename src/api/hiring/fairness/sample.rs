@@ -6,17 +6,17 @@
 
 use std::collections::BTreeMap;
 
-use crate::domain::candidate_requests::Demographics;
-use crate::domain::command::{ApplicationCommand, CommandOutcome, Envelope};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::limit;
-use crate::domain::schema_version::APPLICATIONS;
-use crate::domain::scorecard::HiringDecision;
-use crate::domain::time::Time;
-use crate::http::state::App;
-use crate::store::Fault;
-use crate::store::query::fairness::{self, OpenDecision};
-use crate::store::query::{Connection, position_access};
+use greenroom_domain::candidate_requests::Demographics;
+use greenroom_domain::command::{ApplicationCommand, CommandOutcome, Envelope};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::limit;
+use greenroom_domain::schema_version::APPLICATIONS;
+use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::time::Time;
+use greenroom_services::app::App;
+use greenroom_store::Fault;
+use greenroom_store::query::fairness::{self, OpenDecision};
+use greenroom_store::query::{Connection, position_access};
 
 /// The candidates in a report.
 #[derive(Default)]

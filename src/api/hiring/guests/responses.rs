@@ -1,13 +1,12 @@
 //! Response bodies for the candidate's side of a live interview.
 
+use greenroom_domain::candidate_requests::{Adjustments, Demographics};
+use greenroom_domain::id::{ContestId, InterviewId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::time::Time;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
-
-use crate::domain::candidate_requests::{Adjustments, Demographics};
-use crate::domain::id::{ContestId, InterviewId};
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::time::Time;
 
 /// What a candidate is told before an interview.
 #[derive(Serialize, ToSchema)]

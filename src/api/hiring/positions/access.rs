@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use crate::domain::application::{PositionAccess, TEAM_MAX};
-use crate::domain::command::{ApplicationCommand, Command};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::Role;
-use crate::domain::refusal::Refusal;
-use crate::domain::schema_version::{APPLICATIONS, too_low};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::query::position::StoredPosition;
-use crate::store::query::{self, Connection, position_access};
+use greenroom_domain::application::{PositionAccess, TEAM_MAX};
+use greenroom_domain::command::{ApplicationCommand, Command};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::Role;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::{APPLICATIONS, too_low};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::{self, Connection, position_access};
 
 /// The access settings in a request. What is omitted stays.
 pub(super) struct AccessChange {

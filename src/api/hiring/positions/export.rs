@@ -5,30 +5,29 @@
 use axum::extract::{Path, Query, State};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::permission::{AccessRequest, CardPermission, may};
+use greenroom_domain::person::Person;
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::position::Position;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::scorecard::{HiringDecision, Recommendation};
+use greenroom_domain::search::fold;
+use greenroom_export::spreadsheet::{Sheet, SheetCell, XLSX_MEDIA_TYPE};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::pipeline::{Application, ApplicationInterview};
+use greenroom_store::query::pipeline_index::PipelineView;
+use greenroom_store::query::scorecard::StoredCard;
+use greenroom_store::query::{self, ALL, Connection};
 use serde::Deserialize;
-
-use crate::api::interview_context::scorecards::names;
-use crate::domain::application::ProfileScope;
-use crate::domain::interview::{InterviewState, MemberRole};
-use crate::domain::permission::{AccessRequest, CardPermission, may};
-use crate::domain::person::Person;
-use crate::domain::pipeline::PipelineStage;
-use crate::domain::position::Position;
-use crate::domain::refusal::Refusal;
-use crate::domain::scorecard::{HiringDecision, Recommendation};
-use crate::domain::search::fold;
-use crate::export::spreadsheet::{Sheet, SheetCell, XLSX_MEDIA_TYPE};
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::pipeline::{Application, ApplicationInterview};
-use crate::store::query::pipeline_index::PipelineView;
-use crate::store::query::scorecard::StoredCard;
-use crate::store::query::{self, ALL, Connection};
 
 use super::pipeline::PipelineQuery;
 use super::{existing, position_id};
+use crate::interview_context::scorecards::names;
 
 const CANDIDATE_COLUMNS: [&str; 8] =
     ["Name", "Email", "Stage", "Round", "Status reason", "Added (UTC)", "Phone", "Source"];

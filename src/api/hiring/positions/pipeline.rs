@@ -2,23 +2,22 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::pipeline::{CandidateStatus, PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
+use greenroom_domain::position::Position;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineSort, PipelineView};
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
-
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::pipeline::{CandidateStatus, PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
-use crate::domain::position::Position;
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::http::auth::caller::Caller;
-use crate::http::error::ApiError;
-use crate::http::extract::pagination::Paging;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::pipeline_index::{PipelineFilter, PipelineSort, PipelineView};
-use crate::store::query::{self, Connection};
 
 use super::responses::PositionCandidate;
 use super::{existing, position_id, view};

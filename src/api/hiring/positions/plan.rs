@@ -5,29 +5,28 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::command::{Command, HiringCommand, PipelineCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::limit;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::position::{Position, Round};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::schema_version::{RECRUITING, too_low};
+use greenroom_domain::text_validation::{optional_prose, without_direction_marks, wrong};
+use greenroom_http::error::ApiError;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::{self, Connection};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use crate::api::interview_context::appointment::pinned;
-use crate::api::kits::catalog;
-use crate::domain::command::{Command, HiringCommand, PipelineCommand};
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::kit::Kit;
-use crate::domain::limit;
-use crate::domain::person::{Person, Role};
-use crate::domain::position::{Position, Round};
-use crate::domain::refusal::{FieldError, Refusal};
-use crate::domain::schema_version::{RECRUITING, too_low};
-use crate::domain::text_validation::{optional_prose, without_direction_marks, wrong};
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::state::SharedApp;
-use crate::store::Fault;
-use crate::store::query::position::StoredPosition;
-use crate::store::query::{self, Connection};
-
 use super::access::{self, AccessChange};
 use super::responses::KitUpdate;
+use crate::interview_context::appointment::pinned;
+use crate::kits::catalog;
 
 /// A position.
 #[derive(Clone, Deserialize, ToSchema)]

@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::person::Role;
+use greenroom_domain::position::Round;
+use greenroom_domain::scorecard::HiringDecision;
+use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::interview::InterviewState;
-use crate::domain::person::Role;
-use crate::domain::position::Round;
-use crate::domain::scorecard::HiringDecision;
-use crate::domain::time::Time;
 
 /// A position, as it appears in lists.
 #[derive(Serialize, ToSchema)]

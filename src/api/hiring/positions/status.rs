@@ -4,29 +4,28 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::{Command, HiringCommand, PipelineCommand};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::limit;
+use greenroom_domain::pipeline::{CandidateStatus, SELECTION_MAX};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::optional_prose;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::notify::templates;
+use greenroom_store::Fault;
+use greenroom_store::query::application_history::blind_witnesses;
+use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::interview_context::scorecards::names;
-use crate::api::interviews::room_commands::command;
-use crate::domain::command::{Command, HiringCommand, PipelineCommand};
-use crate::domain::id::{InterviewId, PersonId, PositionId};
-use crate::domain::limit;
-use crate::domain::pipeline::{CandidateStatus, SELECTION_MAX};
-use crate::domain::refusal::{Refusal, RefusalCode};
-use crate::domain::room::RoomCommand;
-use crate::domain::text_validation::optional_prose;
-use crate::http::error::ApiError;
-use crate::http::extract::body::WriteRequest;
-use crate::http::router::reply::Reply;
-use crate::http::state::SharedApp;
-use crate::notify::templates;
-use crate::store::Fault;
-use crate::store::query::application_history::blind_witnesses;
-use crate::store::query::{self, Connection};
-
 use super::pipeline::{PipelineCandidate, candidate};
 use super::{existing, position_id};
+use crate::interview_context::scorecards::names;
+use crate::interviews::room_commands::command;
 
 /// A status for one or more candidates.
 #[derive(Deserialize, ToSchema)]

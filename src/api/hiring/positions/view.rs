@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::interview_context::scorecards::names;
-use crate::domain::application::PositionAccess;
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::kit::Kit;
-use crate::domain::position::{Position, Round};
-use crate::store::Fault;
-use crate::store::query::pipeline::ApplicationInterview;
-use crate::store::query::position::StoredPosition;
-use crate::store::query::{self, Connection, position_access};
+use greenroom_domain::application::PositionAccess;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::kit::Kit;
+use greenroom_domain::position::{Position, Round};
+use greenroom_store::Fault;
+use greenroom_store::query::pipeline::ApplicationInterview;
+use greenroom_store::query::position::StoredPosition;
+use greenroom_store::query::{self, Connection, position_access};
 
 use super::responses::{
     CandidateInterview, CompetencyRounds, KitUpdate, PositionCandidate, PositionKit,
     PositionResponse, PositionState, PositionSummary, ScorecardCount,
 };
+use crate::interview_context::scorecards::names;
 
 pub(super) fn summary(db: &Connection, stored: &StoredPosition) -> Result<PositionSummary, Fault> {
     let StoredPosition { position, owner, kit, created_at, closed_at, .. } = stored;

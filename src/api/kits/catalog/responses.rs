@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::{CalibrationId, QuestionType};
+use greenroom_domain::kit::Competency;
+use greenroom_domain::refusal::FieldError;
+use greenroom_domain::time::Time;
+use greenroom_insight::calibration::Mode;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
-
-use crate::domain::analysis::{CalibrationId, QuestionType};
-use crate::domain::kit::Competency;
-use crate::domain::refusal::FieldError;
-use crate::domain::time::Time;
-use crate::insight::calibration::Mode;
 
 /// A page of the scoring modes of the active calibration.
 #[derive(Serialize, ToSchema)]

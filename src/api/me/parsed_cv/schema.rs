@@ -2,10 +2,9 @@
 
 #![expect(dead_code, reason = "these types exist only for their schemas")]
 
+use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::fixed_point::Milli;
 use utoipa::ToSchema;
-
-use crate::domain::career::CareerStageKind;
-use crate::domain::fixed_point::Milli;
 
 /// A CV, parsed into parts. Offsets count code points.
 #[derive(ToSchema)]

@@ -78,7 +78,7 @@ pub(super) fn is_about_settings(code: u16, text: &str) -> bool {
 }
 
 /// What an admin can do about an error from sending an email.
-pub(crate) fn advice(error: &str) -> &'static str {
+pub fn advice(error: &str) -> &'static str {
     let error = error.to_lowercase();
     let found = ADVICE.iter().find(|(words, _)| words.iter().any(|word| error.contains(word)));
     found.map_or("Check the mail server's log.", |(_, advice)| advice)

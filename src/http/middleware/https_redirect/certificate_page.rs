@@ -4,8 +4,8 @@ use axum::extract::Request;
 use axum::http::{HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
 
-use crate::http::connection::info::text;
-use crate::http::tls::CaCertificate;
+use crate::connection::info::text;
+use crate::tls::CaCertificate;
 
 const PAGE: &str = include_str!("page.html");
 const LEAD: &str = include_str!("lead.html");

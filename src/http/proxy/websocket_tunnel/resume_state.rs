@@ -2,8 +2,8 @@
 
 use std::collections::VecDeque;
 
-use crate::domain::limit;
-use crate::room::protocol::tunnel_frames::{
+use greenroom_domain::limit;
+use greenroom_room::protocol::tunnel_frames::{
     LeaderFrame, RehelloFrame, ReplayPolicy, SeatedFrame, frame, keeping,
 };
 
@@ -155,10 +155,11 @@ impl ResumeState {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::domain::id::PersonId;
-    use crate::room::protocol::tunnel_frames::passing;
+    use greenroom_domain::id::PersonId;
+    use greenroom_room::protocol::tunnel_frames::passing;
     use uuid::Uuid;
+
+    use super::*;
 
     const SEATED: SeatedFrame =
         SeatedFrame { person_id: PersonId(Uuid::from_u128(1)), session_id: None, until: None };

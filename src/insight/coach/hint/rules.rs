@@ -3,12 +3,13 @@
 //! A rule waits for a minimum number of words, because a story may reach its point late. The
 //! minimum is lower at higher intensity.
 
+use greenroom_domain::analysis::Signal;
+use greenroom_domain::fixed_point::Milli;
+
 use super::{HintSeverity, PartialAnswer, conflicts};
-use crate::domain::analysis::Signal;
-use crate::domain::fixed_point::Milli;
-use crate::insight::engine::ParsedAnswer;
-use crate::insight::scoring::hints::{ONE_OCCASION, tells_no_occasion};
-use crate::insight::{AnswerInput, Engine};
+use crate::engine::ParsedAnswer;
+use crate::scoring::hints::{ONE_OCCASION, tells_no_occasion};
+use crate::{AnswerInput, Engine};
 
 /// A rule for one live hint.
 pub(crate) struct HintRule {
@@ -219,7 +220,7 @@ fn no_setting(view: &HintContext<'_>) -> Option<RuleMatch> {
 }
 
 fn fillers(view: &HintContext<'_>) -> Option<RuleMatch> {
-    let signal: Signal = crate::insight::scoring::signals::fillers(&view.whole.reading);
+    let signal: Signal = crate::scoring::signals::fillers(&view.whole.reading);
     (signal.value? > FILLERS).then_some(())?;
     let last = signal.evidence.last()?;
     found("Pause instead of filling: nobody minds a silent second.", Some((last.from, last.to)))

@@ -1,8 +1,9 @@
 //! Finds the built-in question that asks for what a line of an ad requires.
 
+use greenroom_domain::kit::KitQuestion;
+
 use super::Sources;
-use crate::domain::kit::KitQuestion;
-use crate::insight::cv::profile::lines::Words;
+use crate::cv::profile::lines::Words;
 
 /// The built-in questions that suit an ad, each with the phrases that call for it.
 pub(super) struct Library(Vec<(&'static str, KitQuestion)>);
@@ -89,7 +90,7 @@ mod tests {
                 Some((kit, id)) => (format!("kits/{kit}"), id),
                 None => ("questions/practice".to_owned(), id),
             };
-            let path = format!("{}/assets/{file}.toml", env!("CARGO_MANIFEST_DIR"));
+            let path = format!("{}/../../assets/{file}.toml", env!("CARGO_MANIFEST_DIR"));
             let text = std::fs::read_to_string(path).unwrap();
             assert!(text.contains(&format!("\nid = \"{id}\"\n")), "{file}: {id}");
         }

@@ -2,16 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::career::CareerStageKind;
+use greenroom_domain::job_ad::{JobQuestion, Origin, Reason};
+use greenroom_domain::text_validation::in_one_line;
+
 use super::{Sources, for_quote, templates};
-use crate::domain::career::CareerStageKind;
-use crate::domain::job_ad::{JobQuestion, Origin, Reason};
-use crate::domain::text_validation::in_one_line;
-use crate::insight::cv::profile::lines::{Line, Lines};
-use crate::insight::cv::profile::{CvProfile, JobProfile, ProfileStage, Skill};
-use crate::insight::engine::Engine;
-use crate::insight::scoring::signals::{AmountUnit, amounts};
-use crate::insight::text::lexicon::WordClass;
-use crate::insight::text::{Document, cut};
+use crate::cv::profile::lines::{Line, Lines};
+use crate::cv::profile::{CvProfile, JobProfile, ProfileStage, Skill};
+use crate::engine::Engine;
+use crate::scoring::signals::{AmountUnit, amounts};
+use crate::text::lexicon::WordClass;
+use crate::text::{Document, cut};
 
 /// Words of an achievement: fewer are a label with a figure.
 const ACHIEVEMENT_WORDS_MIN: usize = 4;

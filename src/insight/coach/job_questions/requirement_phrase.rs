@@ -2,10 +2,11 @@
 
 use std::ops::Range;
 
-use crate::domain::job_ad::Reason;
-use crate::insight::cv::profile::lines::Lines;
-use crate::insight::text::Punctuation;
-use crate::insight::text::lexicon::{WordClass, WordList};
+use greenroom_domain::job_ad::Reason;
+
+use crate::cv::profile::lines::Lines;
+use crate::text::Punctuation;
+use crate::text::lexicon::{WordClass, WordList};
 
 /// What a line asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]

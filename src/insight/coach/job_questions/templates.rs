@@ -1,8 +1,9 @@
 //! Model-written templates for questions and rubrics. Points are listed by importance.
 
+use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::kit::KitQuestion;
+
 use super::requirement_phrase::Subject;
-use crate::domain::analysis::QuestionType;
-use crate::domain::kit::KitQuestion;
 
 /// Bytes of a line that a question may quote. A longer one is a paragraph.
 pub(super) const QUOTE_BYTES_MAX: usize = 400;

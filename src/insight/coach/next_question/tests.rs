@@ -1,8 +1,9 @@
 //! Tests of question choice: follow-ups, coverage and difficulty.
 
+use greenroom_domain::analysis::Hint;
+
 use super::*;
-use crate::domain::analysis::Hint;
-use crate::insight::{AnswerInput, Engine};
+use crate::{AnswerInput, Engine};
 
 fn id(n: u128) -> QuestionId {
     format!("019a0b1c-2d3e-7f40-8a5b-{n:012x}").parse().unwrap()

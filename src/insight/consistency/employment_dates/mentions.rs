@@ -1,12 +1,13 @@
 //! Finds the employers and dates that an answer mentions.
 
-use super::{DateClaimKind, TOLD_MAX};
-use crate::insight::consistency::topic_words::names;
-use crate::insight::scoring::signals::{Amount, AmountUnit, amounts};
-use crate::insight::text::dates::date_at;
-use crate::insight::text::lexicon::WordList;
-use crate::insight::text::{Document, Punctuation};
 use std::ops::Range;
+
+use super::{DateClaimKind, TOLD_MAX};
+use crate::consistency::topic_words::names;
+use crate::scoring::signals::{Amount, AmountUnit, amounts};
+use crate::text::dates::date_at;
+use crate::text::lexicon::WordList;
+use crate::text::{Document, Punctuation};
 
 /// Whether the sentence describes a promotion.
 pub(super) fn rises(document: &Document, mut sentence: Range<usize>) -> bool {

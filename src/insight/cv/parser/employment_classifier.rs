@@ -8,8 +8,8 @@ use std::ops::Range;
 
 use super::features::EmitFeature;
 use super::tagger::{CvModel, LabelScores};
-use crate::insight::text::lexicon::WordClass;
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::WordClass;
+use crate::text::{Document, Punctuation};
 
 /// What a sentence claims about an employer and a time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

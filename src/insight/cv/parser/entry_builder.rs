@@ -7,13 +7,14 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
+use greenroom_domain::career::CareerStageKind;
+
 use super::features::EmitFeature;
 use super::layout::{CvDate, CvPage};
 use super::name_candidates::{NameCandidates, NameSlot, level};
 use super::tagger::{CvModel, CvSegment, PageScores, SegmentLabel};
-use crate::domain::career::CareerStageKind;
-use crate::insight::text::dates::{PeriodEnd, YearMonth, is_now};
-use crate::insight::text::lexicon::WordList;
+use crate::text::dates::{PeriodEnd, YearMonth, is_now};
+use crate::text::lexicon::WordList;
 
 /// A date that may belong to an entry.
 #[derive(Clone, Debug)]

@@ -3,12 +3,13 @@
 
 use std::ops::Range;
 
+use greenroom_domain::limit;
+
 use super::vocabulary;
 pub(super) use super::word_gap::Gap;
-use crate::domain::limit;
-use crate::insight::text::Document;
-use crate::insight::text::dates::{self, DatePeriod, PeriodEnd, YearMonth};
-use crate::insight::text::lexicon::WordList;
+use crate::text::Document;
+use crate::text::dates::{self, DatePeriod, PeriodEnd, YearMonth};
+use crate::text::lexicon::WordList;
 
 /// A date expression.
 #[derive(Clone, Debug)]

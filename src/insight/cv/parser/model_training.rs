@@ -8,15 +8,15 @@ mod synthetic_cvs;
 
 use std::ops::Range;
 
+pub use employment_classifier::learn as learn_stays;
+use greenroom_domain::career::CareerStageKind;
+pub use synthetic_cvs::made;
+
 use super::CareerEntry;
 use super::layout::CvPage;
-use crate::domain::career::CareerStageKind;
-use crate::insight::text::Document;
-use crate::insight::text::dates::{PeriodEnd, YearMonth};
-use crate::insight::text::lexicon::Lexicon;
-
-pub use employment_classifier::learn as learn_stays;
-pub use synthetic_cvs::made;
+use crate::text::Document;
+use crate::text::dates::{PeriodEnd, YearMonth};
+use crate::text::lexicon::Lexicon;
 
 /// An entry as labelled in a training file.
 #[derive(Clone, Debug, Default)]
@@ -163,7 +163,3 @@ pub fn judge(cvs: &[LabelledCv]) -> CvEvaluation {
     }
     judged
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{CvEvaluation as Judged, LabelledCv as Labelled};

@@ -8,10 +8,11 @@ use std::fmt::{self, Arguments, Write as _};
 use std::hash::{BuildHasherDefault, Hasher};
 use std::ops::Range;
 
+use greenroom_domain::career::CareerStageKind;
+
 use super::features::EmitFeature;
 use super::layout::{CvDate, CvPage, CvUnit, Gap};
-use crate::domain::career::CareerStageKind;
-use crate::insight::text::lexicon::Fnv;
+use crate::text::lexicon::Fnv;
 
 /// The label of a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

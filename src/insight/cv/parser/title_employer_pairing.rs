@@ -4,13 +4,14 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::Range;
 
+use greenroom_domain::career::CareerStageKind;
+
 use super::CareerEntry;
 use super::entry_builder::{BestPicks, EntryCandidates, NamePick, RelativePosition};
 use super::features::EmitFeature;
 use super::layout::{CvDate, CvPage};
 use super::name_candidates::{NameSlot, level};
 use super::tagger::{CvModel, CvSegment, SegmentLabel};
-use crate::domain::career::CareerStageKind;
 
 /// Each date's independent best picks, and how many picks share each relative position.
 #[derive(Debug)]

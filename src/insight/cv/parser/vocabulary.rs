@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use crate::insight::cv::job_titles;
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Punctuation};
+use crate::cv::job_titles;
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Punctuation};
 
 /// Words with their category letters. Lower case marks a job, firm, school, degree or place; upper
 /// case marks a heading's section.

@@ -1,8 +1,9 @@
 //! Applies the owner's corrections to a parsed CV.
 
+use greenroom_domain::analysis::Conflict;
+use greenroom_domain::career::Career;
+
 use super::{CvProfile, NamedSpan, ProfileStage, Skill, years};
-use crate::domain::analysis::Conflict;
-use crate::domain::career::Career;
 
 /// Spans of a CV whose parse the owner corrected.
 #[derive(Debug)]
@@ -49,7 +50,7 @@ impl ProfileStage {
         self.kind == super::CareerStageKind::Work && self.begun.is_some() && self.ended.is_none()
     }
 
-    fn is(&self, told: &crate::domain::career::CareerStage) -> bool {
+    fn is(&self, told: &greenroom_domain::career::CareerStage) -> bool {
         let text = |named: &Option<NamedSpan>| named.as_ref().map(|named| named.text.clone());
         self.kind == told.kind
             && text(&self.role) == told.role
@@ -65,7 +66,11 @@ impl ProfileStage {
     }
 }
 
-fn stage(text: &str, read: &CvProfile, told: &crate::domain::career::CareerStage) -> ProfileStage {
+fn stage(
+    text: &str,
+    read: &CvProfile,
+    told: &greenroom_domain::career::CareerStage,
+) -> ProfileStage {
     if let Some(same) = read.stages.iter().find(|stage| stage.is(told)) {
         return same.clone();
     }

@@ -5,16 +5,16 @@ mod title;
 
 use std::ops::Range;
 
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
+use sections::{Heading, Section};
 use serde::{Deserialize, Serialize};
 
 use super::lines::{Line, Lines, Words};
 use super::skills::{SkillIndex, SkillMatch};
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
-use crate::insight::scoring::signals::{Amount, AmountUnit, amounts};
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::Lexicon;
-use sections::{Heading, Section};
+use crate::scoring::signals::{Amount, AmountUnit, amounts};
+use crate::text::Document;
+use crate::text::lexicon::Lexicon;
 
 /// How much a requirement matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::insight::text::{Document, Punctuation};
+use crate::text::{Document, Punctuation};
 
 /// A text with its list items and sentences.
 pub(crate) struct Lines<'a> {

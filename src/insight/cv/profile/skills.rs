@@ -11,10 +11,11 @@
 
 use std::collections::HashMap;
 
-use crate::domain::limit;
-use crate::insight::text::dates::date_at;
-use crate::insight::text::lexicon::WordList;
-use crate::insight::text::{Document, Punctuation};
+use greenroom_domain::limit;
+
+use crate::text::dates::date_at;
+use crate::text::lexicon::WordList;
+use crate::text::{Document, Punctuation};
 
 /// Tools. An ambiguous word next to one of them counts as a skill too.
 const TOOLS: &[&str] = &[
@@ -344,7 +345,7 @@ pub(super) fn is_vague(document: &Document, hit: &SkillMatch) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     fn found(text: &str) -> Vec<&'static str> {
         let skills = SkillIndex::new();

@@ -1,10 +1,11 @@
 //! Tests of CV and job description parsing.
 
+use greenroom_domain::analysis::{Conflict, ConflictState, Quote, Severity};
+use greenroom_domain::career::Career;
+
 use super::*;
-use crate::domain::analysis::{Conflict, ConflictState, Quote, Severity};
-use crate::domain::career::Career;
-use crate::insight::Engine;
-use crate::insight::careers as training;
+use crate::Engine;
+use crate::cv::parser::model_training as training;
 
 const CV: &str = "Linh Pham\nlinh@example.org\n\nExperience\n\
     Senior Nurse, St Mary Hospital, Mar 2019 – present\n\
@@ -118,7 +119,7 @@ fn studies_are_no_years_of_work() {
 fn what_the_owner_says_takes_the_place_of_what_was_read() {
     let engine = Engine::built_in();
     let text = "Nurse, Oak Ward, 2015 - 2019\nExcel";
-    let stage = crate::domain::career::CareerStage {
+    let stage = greenroom_domain::career::CareerStage {
         role: Some("Ward manager".to_owned()),
         employer: Some("Oak Ward".to_owned()),
         begun: Some("2015-01".to_owned()),

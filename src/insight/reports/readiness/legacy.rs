@@ -9,12 +9,10 @@
 mod conversion;
 pub mod record;
 
+pub use conversion::{LegacyReadiness, NAME, session, told};
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
-
-use crate::domain::fixed_point::Milli;
-
-pub use conversion::{LegacyReadiness, NAME, session, told};
 
 /// The legacy metrics of one session: 0 to 100, except for counts and shares.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -163,12 +161,6 @@ fn cents(value: i128) -> Milli {
     let cent = ONE / 100;
     Milli(((value + cent / 2).div_euclid(cent) * 10) as i64)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::{
-    ConfidenceBand as Band, LegacyIndex as Index, LegacyMetrics as Session, LegacyReadiness as Told,
-};
 
 #[cfg(test)]
 mod tests {

@@ -1,12 +1,12 @@
 //! A report's strengths and risks, each linked to its evidence.
 
+use greenroom_domain::analysis::{Conflict, Driver, Hint};
+use greenroom_domain::content_check::{DRIVER, PointStatus};
+use greenroom_domain::fixed_point::Milli;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{AnsweredItem, Evidence, Signal};
-use crate::domain::analysis::{Conflict, Driver, Hint};
-use crate::domain::content_check::{DRIVER, PointStatus};
-use crate::domain::fixed_point::Milli;
 
 /// A strength or a risk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

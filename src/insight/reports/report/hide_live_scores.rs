@@ -1,7 +1,8 @@
 //! Removes automated scores from the reports of live interviews, which people judge.
 
+use greenroom_domain::content_check::Content;
+
 use super::{DeliveryStats, Report};
-use crate::domain::content_check::Content;
 
 /// The delivery signals.
 pub const OF_DELIVERY: [&str; 3] = ["filler_rate", "words_per_minute", "pause_share"];

@@ -1,7 +1,8 @@
 //! The report behind a share link: one practice, and nothing from the owner's other data.
 
+use greenroom_domain::content_check::DRIVER;
+
 use super::Report;
-use crate::domain::content_check::DRIVER;
 
 /// The evidence rule for words that an answer shares with the job ad.
 const JOB_TERM: &str = "relevance.job_term";

@@ -1,8 +1,9 @@
 //! A report's short summary: the overall impression, what the score covers, and the next step.
 
+use greenroom_domain::fixed_point::Milli;
+
 use super::AnsweredItem;
 use super::findings::advice;
-use crate::domain::fixed_point::Milli;
 
 /// Scores at least one grade apart differ reliably.
 const GRADE: Milli = Milli::whole(25);

@@ -1,7 +1,7 @@
 //! Tests of report sums, findings and summaries.
 
 use super::*;
-use crate::insight::{AnswerInput, Engine};
+use crate::{AnswerInput, Engine};
 
 const STRONG: &str = "\
     Last spring our returns desk was overloaded and parcels went missing. I mapped every step \

@@ -3,9 +3,9 @@
 use std::collections::HashMap;
 use std::hash::BuildHasherDefault;
 
-use crate::insight::scoring::question_parts;
-use crate::insight::text::lexicon::{Fnv, WordClass};
-use crate::insight::text::{Document, Token};
+use crate::scoring::question_parts;
+use crate::text::lexicon::{Fnv, WordClass};
+use crate::text::{Document, Token};
 
 /// Embedding dimensions. More barely improve accuracy.
 pub(super) const AXES: usize = 32;

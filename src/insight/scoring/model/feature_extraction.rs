@@ -1,12 +1,13 @@
 //! Feature extraction for each model: question, sentence, sentence sequence and answer.
 
+use greenroom_domain::analysis::QuestionType;
+
 use super::embeddings::TopicSimilarity;
 use super::features::{FeatureTokens, Features, log2};
 use super::linear::ModelOutputs;
 use super::{GRADE, LABELS, SAID, WordRarity};
-use crate::domain::analysis::QuestionType;
-use crate::insight::text::lexicon::{WordClass, WordList};
-use crate::insight::text::{Document, Punctuation, Token};
+use crate::text::lexicon::{WordClass, WordList};
+use crate::text::{Document, Punctuation, Token};
 
 /// A question's features: its words, plus character n-grams because questions are short.
 pub(super) fn question(document: &Document, mut features: Features) -> Features {

@@ -4,11 +4,11 @@
 //! file is readable, and only features present in the answer are looked up.
 
 use std::collections::BTreeMap;
+use std::hash::Hasher;
 use std::ops::Range;
 
-use crate::insight::text::lexicon::{Fnv, WordClass};
-use crate::insight::text::{Document, Punctuation};
-use std::hash::Hasher;
+use crate::text::lexicon::{Fnv, WordClass};
+use crate::text::{Document, Punctuation};
 
 /// A word or punctuation mark with its word class.
 #[derive(Clone, Copy, Debug)]
@@ -256,7 +256,7 @@ pub(super) fn log2(number: usize) -> i64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn logarithms_are_right_to_a_thousandth() {

@@ -5,7 +5,7 @@ use std::hash::BuildHasherDefault;
 use std::ops::Range;
 
 use super::features::{FeatureKey, Features, GRAM_MAX};
-use crate::insight::text::lexicon::Fnv;
+use crate::text::lexicon::Fnv;
 
 /// The number of signals that a score is attributed to.
 pub(super) const SIGNALS: usize = 8;

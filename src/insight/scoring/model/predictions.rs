@@ -1,8 +1,10 @@
 //! Reads the predictions for one answer.
 
-use super::{Predictions, SAID, output_of};
-use crate::domain::analysis::QuestionType;
 use std::ops::Range;
+
+use greenroom_domain::analysis::QuestionType;
+
+use super::{Predictions, SAID, output_of};
 
 impl Predictions {
     /// The clauses that contribute most for (`adds`) or against an output.

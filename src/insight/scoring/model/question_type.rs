@@ -1,7 +1,8 @@
 //! Helpers for the question-kind classifier's scores.
 
+use greenroom_domain::analysis::QuestionType;
+
 use super::linear::ModelOutputs;
-use crate::domain::analysis::QuestionType;
 
 /// One-hot scores for a question of known kind.
 pub(super) fn only(asks: QuestionType) -> ModelOutputs {

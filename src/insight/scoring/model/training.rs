@@ -13,18 +13,19 @@ use std::collections::{BTreeMap, HashMap};
 use std::fmt::Write as _;
 use std::hash::Hasher;
 
+pub use data::TrainingData;
+use data::{AugmentPhrases, LabelledAnswer};
+use greenroom_domain::analysis::{QuestionType, StarPart};
+use ridge_regression::{FittedWeights, Hyperparameters, TrainingSet};
+use stacking::{added, learn_lacking, learn_verdict};
+
 use super::embeddings::{TopicModel, TopicSimilarity};
 use super::feature_extraction::{self, FeatureContext};
 use super::features::{FeatureTokens, Features, log2};
 use super::linear::ModelOutputs;
 use super::{LABELS, SAID, STARS, ScoringModels, WordRarity, beside_by, best_kind, only};
-use crate::domain::analysis::{QuestionType, StarPart};
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::{Fnv, Lexicon};
-pub use data::TrainingData;
-use data::{AugmentPhrases, LabelledAnswer};
-use ridge_regression::{FittedWeights, Hyperparameters, TrainingSet};
-use stacking::{added, learn_lacking, learn_verdict};
+use crate::text::Document;
+use crate::text::lexicon::{Fnv, Lexicon};
 
 /// Cross-validation folds. They are split by question, so no model is evaluated on a question that
 /// it was trained on.
@@ -341,7 +342,3 @@ fn write_line(file: &mut String, name: &str, weights: impl IntoIterator<Item = i
     }
     file.push('\n');
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use self::TrainingData as Labelled;

@@ -1,10 +1,11 @@
 //! Parser for the weights file, which has sections of tab-separated names and weights.
 
+use greenroom_domain::analysis::QuestionType;
+
 use super::features::FeatureKey;
 use super::linear::{FeatureWeights, OUTPUTS_MAX};
 use super::{SAID, ScoringModels, TOLD_BY, VerdictBonus};
-use crate::domain::analysis::QuestionType;
-use crate::insight::text::lexicon::{Lexicon, stem_hash};
+use crate::text::lexicon::{Lexicon, stem_hash};
 
 impl ScoringModels {
     /// Parses the weights.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::hash::BuildHasherDefault;
 
-use crate::insight::text::lexicon::Fnv;
+use crate::text::lexicon::Fnv;
 
 /// Inverse document frequency by stem, as log2 in thousandths.
 #[derive(Clone, Debug, Default)]

@@ -8,12 +8,13 @@ pub(crate) mod fluency;
 use std::collections::{BTreeMap, HashSet};
 use std::ops::Range;
 
+use greenroom_domain::analysis::{Evidence, Signal, TimedWord};
+use greenroom_domain::fixed_point::Milli;
+
 use super::{AnswerDocument, RulesVersion, share, signal};
-use crate::domain::analysis::{Evidence, Signal, TimedWord};
-use crate::domain::fixed_point::Milli;
-use crate::insight::AnswerInput;
-use crate::insight::text::Punctuation;
-use crate::insight::text::lexicon::{PhraseList, WordClass, WordList};
+use crate::AnswerInput;
+use crate::text::Punctuation;
+use crate::text::lexicon::{PhraseList, WordClass, WordList};
 
 /// The shortest silence between words that counts as a pause.
 const PAUSE_MIN: Milli = Milli(600);
@@ -86,7 +87,7 @@ pub(super) fn measure(
 /// Fillers per 100 words.
 pub(crate) fn fillers(reading: &AnswerDocument) -> Signal {
     let words = reading.document.tokens.iter().filter(|token| !token.repeated).count() as i64;
-    let filler = |&(_, token): &(usize, &crate::insight::text::Token)| {
+    let filler = |&(_, token): &(usize, &crate::text::Token)| {
         token.bits.any(WordClass::FILLER) && !token.repeated
     };
     let evidence: Vec<Evidence> = reading
@@ -193,7 +194,7 @@ fn repairs(reading: &AnswerDocument, words: i64) -> Signal {
         if twice
             && !token.number
             && !token.repeated
-            && before.after < crate::insight::text::Punctuation::Stop
+            && before.after < crate::text::Punctuation::Stop
         {
             evidence.push(reading.evidence(at - 1..at + 1, "repair_rate.said_twice"));
         }

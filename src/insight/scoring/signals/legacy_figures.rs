@@ -3,12 +3,13 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::analysis::{Evidence, Signal};
+use greenroom_domain::fixed_point::Milli;
+
 use super::number_parser::amounts_with;
 use super::{Amount, AmountUnit, AnswerDocument, signal};
-use crate::domain::analysis::{Evidence, Signal};
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::WordList;
+use crate::text::Document;
+use crate::text::lexicon::WordList;
 
 /// Maximum words between the two ends of "from … to …".
 const FROM_TO_WORDS: usize = 10;
@@ -106,7 +107,7 @@ fn said_when(before: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn figures_with_units_count_once_and_changes_twice() {

@@ -4,9 +4,10 @@ pub(crate) mod fractions;
 
 use std::ops::Range;
 
-use crate::insight::text::lexicon::{WordClass, small_number, stem_hash};
-use crate::insight::text::{Document, Punctuation, Token};
 use fractions::share_at;
+
+use crate::text::lexicon::{WordClass, small_number, stem_hash};
+use crate::text::{Document, Punctuation, Token};
 
 /// What a number counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -237,7 +238,7 @@ fn digits(folded: &str) -> Option<(i64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     fn read(text: &str) -> Vec<(i64, AmountUnit)> {
         let document = Document::read(&Lexicon::new(), text);

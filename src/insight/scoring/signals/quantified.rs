@@ -6,10 +6,11 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::analysis::{Evidence, Signal};
+use greenroom_domain::fixed_point::Milli;
+
 use super::{Amount, AmountUnit, AnswerDocument, signal};
-use crate::domain::analysis::{Evidence, Signal};
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::lexicon::{WordClass, WordList};
+use crate::text::lexicon::{WordClass, WordList};
 
 /// Maximum words between the two ends of "from … to …".
 const FROM_TO_WORDS: usize = 10;
@@ -135,7 +136,7 @@ fn range(reading: &AnswerDocument, first: &Amount, second: &Amount) -> Option<bo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn what_is_measured_counts_once_and_what_only_has_a_number_does_not() {

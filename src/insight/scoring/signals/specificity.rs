@@ -3,11 +3,12 @@
 //! One formula serves all subjects. Figures, names and uncommon words add; vague words, hedges and
 //! pronouns subtract. Texts over [`WINDOW`] words are scored by density, so length gains nothing.
 
+use greenroom_domain::analysis::{Evidence, Signal};
+use greenroom_domain::fixed_point::Milli;
+
 use super::{AnswerDocument, RulesVersion, signal};
-use crate::domain::analysis::{Evidence, Signal};
-use crate::domain::fixed_point::Milli;
-use crate::insight::text::lexicon::WordClass;
-use crate::insight::text::{Punctuation, Token};
+use crate::text::lexicon::WordClass;
+use crate::text::{Punctuation, Token};
 
 /// Above this many words, about two spoken sentences, density counts instead of the total.
 const WINDOW: i64 = 30;
@@ -94,7 +95,7 @@ fn weigh(token: &Token, inside: bool) -> (i64, &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::text::lexicon::Lexicon;
+    use crate::text::lexicon::Lexicon;
 
     #[test]
     fn the_exact_telling_beats_the_vague_one() {

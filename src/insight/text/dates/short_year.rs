@@ -1,7 +1,7 @@
 //! Periods whose end year has two digits.
 
 use super::{DatePeriod, PeriodEnd, YearMonth};
-use crate::insight::text::Document;
+use crate::text::Document;
 
 /// A period whose end is the last two digits of a year.
 pub(super) fn two_digit_end(

@@ -1,7 +1,7 @@
 //! Tests of date and period formats.
 
 use super::*;
-use crate::insight::text::lexicon::Lexicon;
+use crate::text::lexicon::Lexicon;
 
 fn told(text: &str) -> Vec<(i64, i64, String)> {
     let document = Document::read(&Lexicon::new(), text);

@@ -1,6 +1,6 @@
 //! Date vocabulary in the most common CV languages.
 
-use crate::insight::text::lexicon::WordList;
+use crate::text::lexicon::WordList;
 
 /// Month names and abbreviations.
 pub(super) const MONTHS: [WordList; 12] = [

@@ -11,10 +11,10 @@ use std::collections::HashMap;
 use std::hash::{BuildHasherDefault, Hasher};
 use std::sync::Arc;
 
-use crate::insight::work_budget::{StepBudget, StopSignal};
-
 pub(crate) use word_list::{PhraseList, WordList};
 pub(crate) use words::small_number;
+
+use crate::work_budget::{StepBudget, StopSignal};
 
 /// A bit set of word classes. A word can be in several.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! before the rule was run on them; do not tune the rule to them.
 
 use super::*;
-use crate::insight::text::lexicon::Lexicon;
+use crate::text::lexicon::Lexicon;
 
 const SPOKEN: [&str; 60] = [
     "i worked at a bakery for two years | every morning we counted the trays by hand",

@@ -1,15 +1,16 @@
 //! Adds and deletes comments on a candidate.
 
+use greenroom_domain::application::{ProfileScope, held};
+use greenroom_domain::candidate_profile::COMMENTS_MAX;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::domain::application::{ProfileScope, held};
-use crate::domain::candidate_profile::COMMENTS_MAX;
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::refusal::Refusal;
-use crate::domain::time::Time;
-use crate::store::apply::ApplyResult;
-use crate::store::query::{self, candidate_profile::as_json};
+use crate::apply::ApplyResult;
+use crate::query;
+use crate::query::candidate_profile::as_json;
 
 /// `others` are further positions that the comment may be about.
 pub(super) fn add(

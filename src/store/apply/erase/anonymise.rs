@@ -3,14 +3,14 @@
 //! These are records about the candidate. They move to a placeholder account, one for each erased
 //! author, so that two cards of one interview stay apart and rater agreement does not change.
 
+use greenroom_domain::id::PersonId;
 use rusqlite::{Connection, params};
 use serde_json::Value;
 
 use super::GONE;
-use crate::domain::id::PersonId;
-use crate::store::Fault;
-use crate::store::query::candidate_retention::{STAFF_TEXTS, mentions};
-use crate::store::query::person::LAST_PLACEHOLDER;
+use crate::Fault;
+use crate::query::candidate_retention::{STAFF_TEXTS, mentions};
+use crate::query::person::LAST_PLACEHOLDER;
 
 /// The JSON fields of scorecards and amendments that hold free text.
 const TEXT_FIELDS: [&str; 3] = ["evidence", "summary", "reason"];

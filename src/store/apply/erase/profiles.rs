@@ -1,12 +1,12 @@
 //! Deletes candidates' profiles: whole, or within one scope.
 
+use greenroom_domain::id::PersonId;
+use greenroom_domain::privacy::DeletionCounts;
 use rusqlite::{Connection, params};
 
 use super::{delete, has, note};
-use crate::domain::id::PersonId;
-use crate::domain::privacy::DeletionCounts;
-use crate::store::Fault;
-use crate::store::query::candidate_profile::APPLICATION_CV;
+use crate::Fault;
+use crate::query::candidate_profile::APPLICATION_CV;
 
 /// Tables with the profile of the candidate in their column `person`.
 pub(super) const TABLES: [&str; 4] =
@@ -18,7 +18,7 @@ fn is_scoped(db: &Connection) -> Result<bool, Fault> {
 }
 
 /// Deletes a candidate's details, their CVs for applications and the comments on them.
-pub(in crate::store::apply) fn whole(
+pub(in crate::apply) fn whole(
     db: &Connection,
     person: PersonId,
     counts: &mut DeletionCounts,
@@ -29,7 +29,7 @@ pub(in crate::store::apply) fn whole(
 }
 
 /// Deletes a candidate's CV in one scope, or in all, as text and as a file.
-pub(in crate::store::apply) fn cv(
+pub(in crate::apply) fn cv(
     db: &Connection,
     person: PersonId,
     scope: Option<&str>,
@@ -57,7 +57,7 @@ pub(in crate::store::apply) fn cv(
 }
 
 /// Deletes a candidate's details, CV and changes in one scope.
-pub(in crate::store::apply) fn scope(
+pub(in crate::apply) fn scope(
     db: &Connection,
     person: PersonId,
     scope: &str,
@@ -81,7 +81,7 @@ pub(in crate::store::apply) fn scope(
 }
 
 /// Deletes what is stored about a position's candidates, besides their interviews.
-pub(in crate::store::apply) fn of_position(
+pub(in crate::apply) fn of_position(
     db: &Connection,
     position: &str,
     counts: &mut DeletionCounts,

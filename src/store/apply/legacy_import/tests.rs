@@ -2,16 +2,17 @@
 
 use std::path::Path;
 
+use greenroom_domain::command::Command;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{FeedbackId, InterviewId};
+use greenroom_domain::legacy_import::NO_ADDRESS;
+use greenroom_domain::person::{BY_INTERVIEW, CandidateContext};
+use greenroom_domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
+use greenroom_domain::text_validation::Email;
+
 use super::*;
-use crate::domain::command::Command;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{FeedbackId, InterviewId};
-use crate::domain::legacy_import::NO_ADDRESS;
-use crate::domain::person::{BY_INTERVIEW, CandidateContext};
-use crate::domain::privacy::{ExpiredData, HoldSubject, RetentionKind, RetentionRule};
-use crate::domain::text_validation::Email;
-use crate::store::schema::NEWEST;
-use crate::store::state::{StateDb as Store, StateEntry, StatePayload};
+use crate::schema::NEWEST;
+use crate::state::{StateDb as Store, StateEntry, StatePayload};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 

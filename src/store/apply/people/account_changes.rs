@@ -1,20 +1,19 @@
 //! What follows from a change to an account: links, shares and passwords that must end with it.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::permission::{AccessRequest, Permission, may};
+use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
+use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::permission::{AccessRequest, Permission, may};
-use crate::domain::person::{BY_INTERVIEW, Person, Role};
-use crate::domain::schema_version::ACCESS;
-use crate::domain::time::Time;
-use crate::store::apply::ApplyResult;
-use crate::store::query;
-
 use super::{existing, revoke_all};
+use crate::apply::ApplyResult;
+use crate::query;
 
 /// Follows up a change to an account. Returns the account as it is afterwards.
-pub(in crate::store::apply) fn account_changed(
+pub(in crate::apply) fn account_changed(
     db: &Connection,
     at: Time,
     before: &Person,
@@ -50,11 +49,7 @@ pub(in crate::store::apply) fn account_changed(
 }
 
 /// Ends a person's share links and calendar feed, after their account was disabled or reset.
-pub(in crate::store::apply) fn end_links(
-    db: &Connection,
-    person: PersonId,
-    at: Time,
-) -> ApplyResult<()> {
+pub(in crate::apply) fn end_links(db: &Connection, person: PersonId, at: Time) -> ApplyResult<()> {
     if is_tracked(db)? {
         let id = person.to_string();
         db.prepare_cached("UPDATE share SET revoked_at = ?2 WHERE by = ?1 AND revoked_at IS NULL")?
@@ -65,7 +60,7 @@ pub(in crate::store::apply) fn end_links(
 }
 
 /// Ends the share links that a person's revoked API tokens created.
-pub(in crate::store::apply) fn end_token_shares(
+pub(in crate::apply) fn end_token_shares(
     db: &Connection,
     person: PersonId,
     at: Time,
@@ -82,10 +77,7 @@ pub(in crate::store::apply) fn end_token_shares(
 }
 
 /// Follows up a password that was set through a link; `before` is the account before that.
-pub(in crate::store::apply) fn password_set_by_link(
-    db: &Connection,
-    before: &Person,
-) -> ApplyResult<()> {
+pub(in crate::apply) fn password_set_by_link(db: &Connection, before: &Person) -> ApplyResult<()> {
     if !is_tracked(db)? {
         return Ok(());
     }
@@ -98,7 +90,7 @@ pub(in crate::store::apply) fn password_set_by_link(
 }
 
 /// Invalidates a guest's link to one interview, or to all, and ends the sessions opened with it.
-pub(in crate::store::apply) fn replace_links(
+pub(in crate::apply) fn replace_links(
     db: &Connection,
     id: PersonId,
     only: Option<InterviewId>,
@@ -123,6 +115,6 @@ pub(in crate::store::apply) fn replace_links(
     Ok(())
 }
 
-pub(in crate::store::apply) fn is_tracked(db: &Connection) -> ApplyResult<bool> {
+pub(in crate::apply) fn is_tracked(db: &Connection) -> ApplyResult<bool> {
     Ok(query::schema_version::current(db)? >= ACCESS)
 }

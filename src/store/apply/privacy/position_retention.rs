@@ -2,19 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::limit;
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::schema_version::OPERATIONS;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::limit;
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::schema_version::OPERATIONS;
-use crate::domain::time::Time;
-
 use super as privacy;
-use crate::store::apply::{ApplyResult, erase};
-use crate::store::query;
+use crate::apply::{ApplyResult, erase};
+use crate::query;
 
 /// Deletes a closed position's candidates with their interviews. They are deleted together, because
 /// the difference between two totals would identify a candidate.
@@ -57,7 +56,7 @@ pub(crate) fn expire(
         people.extend(guests_of(db, &interview)?);
         erase::interview_rows(db, &interview, counts)?;
     }
-    crate::store::apply::schedule::decision_emails::expire(db, position, counts)?;
+    crate::apply::schedule::decision_emails::expire(db, position, counts)?;
     let out = db.prepare_cached("DELETE FROM applicant WHERE position = ?1")?.execute([&key])?;
     *counts.entry("applicant".to_owned()).or_default() += out as u64;
     erase::profiles::of_position(db, &key, counts)?;
@@ -114,17 +113,18 @@ fn ids(db: &Connection, sql: &str, key: &str) -> ApplyResult<Vec<PersonId>> {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::appointment::Appointment;
+    use greenroom_domain::command::{Command, CommandOutcome, Envelope, HiringCommand, NewPerson};
+    use greenroom_domain::id::InterviewId;
+    use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
+    use greenroom_domain::person::{BY_INTERVIEW, Role};
+    use greenroom_domain::position::{Position, Round};
+    use greenroom_domain::privacy::ExpiredData;
+    use greenroom_domain::text_validation::Email;
+
     use super::*;
-    use crate::domain::appointment::Appointment;
-    use crate::domain::command::{Command, CommandOutcome, Envelope, HiringCommand, NewPerson};
-    use crate::domain::id::InterviewId;
-    use crate::domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole};
-    use crate::domain::person::{BY_INTERVIEW, Role};
-    use crate::domain::position::{Position, Round};
-    use crate::domain::privacy::ExpiredData;
-    use crate::domain::text_validation::Email;
-    use crate::store::schema::NEWEST;
-    use crate::store::state::{StateDb, StateEntry, StatePayload};
+    use crate::schema::NEWEST;
+    use crate::state::{StateDb, StateEntry, StatePayload};
 
     const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 

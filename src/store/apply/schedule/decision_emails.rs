@@ -1,15 +1,15 @@
 //! Stores and queues the emails that staff write to candidates, and deletes them for retention.
 
+use greenroom_domain::appointment::invitation::EmailKind;
+use greenroom_domain::command::{DecisionEmail, Delivery, Envelope};
+use greenroom_domain::id::{InterviewId, PositionId};
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::domain::appointment::invitation::EmailKind;
-use crate::domain::command::{DecisionEmail, Delivery, Envelope};
-use crate::domain::id::{InterviewId, PositionId};
-use crate::domain::privacy::DeletionCounts;
-use crate::domain::refusal::Refusal;
-use crate::store::apply::{ApplyResult, erase, hiring};
-use crate::store::{audit, query};
+use crate::apply::{ApplyResult, erase, hiring};
+use crate::{audit, query};
 
 /// Emails to one candidate about one position: one for each of many rounds, and corrections.
 const PER_CANDIDATE_MAX: usize = 50;
@@ -62,7 +62,7 @@ pub(super) fn queue(
 }
 
 /// Deletes the emails about a position whose retention period is over.
-pub(in crate::store::apply) fn expire(
+pub(in crate::apply) fn expire(
     db: &Connection,
     position: PositionId,
     counts: &mut DeletionCounts,

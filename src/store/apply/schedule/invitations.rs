@@ -6,24 +6,26 @@
 //!
 //! **Invariant:** a command that changes none of these facts queues nothing.
 
+use greenroom_domain::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
+use greenroom_domain::command::{Command, Delivery, Envelope};
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::interview::{InterviewKind, InterviewState};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
 use uuid::Builder;
 
-use crate::domain::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
-use crate::domain::command::{Command, Delivery, Envelope};
-use crate::domain::id::InterviewId;
-use crate::domain::interview::{InterviewKind, InterviewState};
-use crate::domain::room::RoomCommand;
-use crate::domain::time::Time;
-use crate::store::apply::{ApplyResult, hiring};
-use crate::store::query::{self, appointment::invitation, appointment::invitation::Recipient};
+use crate::apply::{ApplyResult, hiring};
+use crate::query;
+use crate::query::appointment::invitation;
+use crate::query::appointment::invitation::Recipient;
 
 /// How long after its start a cancelled invitation is kept: longer than any interview lasts.
 const CANCELLED_KEPT_MS: i64 = 24 * 60 * 60 * 1_000;
 
 /// Queues the emails that the command just applied calls for.
-pub(in crate::store::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
+pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
     if is_unrelated(&envelope.command) || !invitation::is_tracked(db)? {
         return Ok(());
     }

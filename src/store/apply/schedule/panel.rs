@@ -1,15 +1,15 @@
 //! Changes the interviewers and the lead of a scheduled interview in one step.
 
+use greenroom_domain::command::Envelope;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::room::RoomCommand;
 use rusqlite::Connection;
 
-use crate::domain::command::Envelope;
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::interview::MemberRole;
-use crate::domain::permission::{AccessRequest, Actor, RoomPermission, may};
-use crate::domain::refusal::Refusal;
-use crate::domain::room::RoomCommand;
-use crate::store::apply::{ApplyResult, RoomCache, rooms};
-use crate::store::{audit, query};
+use crate::apply::{ApplyResult, RoomCache, rooms};
+use crate::{audit, query};
 
 pub(super) fn change(
     db: &Connection,

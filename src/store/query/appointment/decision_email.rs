@@ -1,13 +1,13 @@
 //! Queries for the emails that staff wrote to candidates.
 
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row};
 use uuid::Uuid;
 
-use crate::domain::id::{PersonId, PositionId};
-use crate::domain::schema_version::RECRUITING;
-use crate::domain::time::Time;
-use crate::store::Fault;
-use crate::store::query::{id, optional_id, schema_version, time};
+use crate::Fault;
+use crate::query::{id, optional_id, schema_version, time};
 
 /// An email that staff wrote to a candidate.
 #[derive(Clone, Debug)]

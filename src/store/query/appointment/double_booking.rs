@@ -1,12 +1,12 @@
 //! Finds the people and rooms that are booked for another interview at the same time.
 
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::limit;
-use crate::domain::time::Time;
-use crate::store::Fault;
-use crate::store::query::{id, schema_version, time};
+use crate::Fault;
+use crate::query::{id, schema_version, time};
 
 /// A member of a live interview that is still to be held.
 #[derive(Clone, Debug)]

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::appointment::invitation::{Invitation, InvitationDetails};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::Connection;
 
-use crate::domain::appointment::invitation::{Invitation, InvitationDetails};
-use crate::domain::id::{InterviewId, PersonId};
-use crate::domain::schema_version::RECRUITING;
-use crate::store::Fault;
-use crate::store::query::{id, schema_version, time, word};
+use crate::Fault;
+use crate::query::{id, schema_version, time, word};
 
 /// A member of an interview.
 pub type Recipient = (InterviewId, PersonId);
@@ -57,7 +57,3 @@ pub fn stale(db: &Connection) -> Result<Vec<InterviewId>, Fault> {
     let rows = statement.query_map([], |row| id(row, "interview"))?;
     Ok(rows.collect::<Result<_, _>>()?)
 }
-
-// Released paths.
-#[doc(hidden)]
-pub use crate::store::query::reminders::{interview_reminders, scorecard_reminders};

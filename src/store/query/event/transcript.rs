@@ -2,15 +2,15 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::limit;
 use rusqlite::{Connection, OptionalExtension, params};
 use serde::Deserialize;
 
 use super::{Fault, optional_id};
-use crate::domain::analysis::TimedWord;
-use crate::domain::event::AudioSpan;
-use crate::domain::fixed_point::Milli;
-use crate::domain::id::{InterviewId, PersonId, QuestionId};
-use crate::domain::limit;
 
 /// One transcript event.
 #[derive(Clone, Debug, Deserialize)]
@@ -192,8 +192,9 @@ fn timeline(all: &[Utterance]) -> Option<Vec<TimedWord>> {
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::time::Time;
+
     use super::*;
-    use crate::domain::time::Time;
 
     /// Words of half a second each from this time, in the given stream or typed.
     fn said(listen: Option<&str>, from_ms: i64, words: usize) -> Utterance {

@@ -4,9 +4,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use greenroom::domain::schema_version::RECRUITING;
-use greenroom::domain::time::Time;
-use greenroom::store::schema::NEWEST;
+use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::time::Time;
+use greenroom_store::schema::NEWEST;
 use hyper::Method;
 use serde_json::{Value, json};
 

@@ -1,10 +1,10 @@
 //! Trains the classifier for statements about employment, from labelled sentences.
 
 use super::perceptron::{FeatureIndex, NamedWeights, Perceptron, SeededRng, mean, sum, written};
-use crate::insight::cv::parser::employment_classifier::{self, EmployerMention, STAYS};
-use crate::insight::cv::parser::tagger::LabelScores;
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::Lexicon;
+use crate::cv::parser::employment_classifier::{self, EmployerMention, STAYS};
+use crate::cv::parser::tagger::LabelScores;
+use crate::text::Document;
+use crate::text::lexicon::Lexicon;
 
 /// Fill the name and time placeholders during training.
 const NAME: &str = "Quarnex";

@@ -5,13 +5,11 @@ use std::ops::Range;
 
 use super::label_alignment::EntrySpans;
 use super::perceptron::{FeatureIndex, NamedWeights, Perceptron, SeededRng, mean, sum, written};
-use crate::insight::cv::parser::entry_builder::{EntryCandidates, NamePick};
-use crate::insight::cv::parser::layout::CvPage;
-use crate::insight::cv::parser::name_candidates::NameSlot;
-use crate::insight::cv::parser::tagger::{
-    CvModels, CvSegment, LabelScores, PageScores, SegmentLabel,
-};
-use crate::insight::cv::parser::title_employer_pairing::pairs;
+use crate::cv::parser::entry_builder::{EntryCandidates, NamePick};
+use crate::cv::parser::layout::CvPage;
+use crate::cv::parser::name_candidates::NameSlot;
+use crate::cv::parser::tagger::{CvModels, CvSegment, LabelScores, PageScores, SegmentLabel};
+use crate::cv::parser::title_employer_pairing::pairs;
 
 const SEVERAL: u64 = 5;
 const ROUNDS: usize = 12;

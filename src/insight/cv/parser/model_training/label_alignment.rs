@@ -3,11 +3,11 @@
 use std::ops::Range;
 
 use super::EntryLabel;
-use crate::insight::cv::parser::layout::{CvDate, CvPage};
-use crate::insight::cv::parser::tagger::{ALL, CvSegment, SegmentLabel};
-use crate::insight::text::Document;
-use crate::insight::text::dates::{PeriodEnd, YearMonth};
-use crate::insight::text::lexicon::Lexicon;
+use crate::cv::parser::layout::{CvDate, CvPage};
+use crate::cv::parser::tagger::{ALL, CvSegment, SegmentLabel};
+use crate::text::Document;
+use crate::text::dates::{PeriodEnd, YearMonth};
+use crate::text::lexicon::Lexicon;
 
 /// The spans of each entry.
 pub(super) fn stages(page: &CvPage<'_>, lexicon: &Lexicon, told: &[EntryLabel]) -> Vec<EntrySpans> {
@@ -99,7 +99,7 @@ fn places(page: &CvPage<'_>, lexicon: &Lexicon, words: &str) -> Vec<Range<usize>
         |first: usize| (0..count).all(|n| page.document.fold_at(first + n) == wanted.fold_at(n));
     let starts =
         page.units.iter().enumerate().filter(|(_, unit)| count > 0 && same(unit.tokens.start));
-    let place = |(start, unit): (usize, &crate::insight::cv::parser::layout::CvUnit)| {
+    let place = |(start, unit): (usize, &crate::cv::parser::layout::CvUnit)| {
         let end = unit.tokens.start + count;
         start..page.units.partition_point(|unit| unit.tokens.end <= end).max(start + 1)
     };

@@ -3,9 +3,9 @@
 
 use std::collections::HashMap;
 
-use crate::insight::cv::parser::features::EmitFeature;
-use crate::insight::cv::parser::layout::{CvPage, CvUnit, Gap};
-use crate::insight::cv::parser::tagger::{
+use crate::cv::parser::features::EmitFeature;
+use crate::cv::parser::layout::{CvPage, CvUnit, Gap};
+use crate::cv::parser::tagger::{
     self, ALL, CvModels, CvSegment, LabelScores, OUTLINES, PageScores, key,
 };
 

@@ -6,9 +6,10 @@
 
 use std::collections::HashMap;
 
+use greenroom_domain::career::CareerStageKind;
+
 use super::perceptron::SeededRng;
 use super::{EntryLabel, LabelledCv};
-use crate::domain::career::CareerStageKind;
 
 /// Accuracy does not improve with more generated CVs than this.
 const CVS: usize = 6_000;

@@ -2,7 +2,7 @@
 
 use super::super::lines::{Line, Lines, Words};
 use super::RequirementWeight;
-use crate::insight::text::lexicon::WordList;
+use crate::text::lexicon::WordList;
 
 /// A part of an ad.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,8 +3,8 @@
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
-use crate::insight::Engine;
-use crate::insight::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
+use crate::Engine;
+use crate::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
 
 fn requirements(ad: &str) -> Vec<String> {
     Engine::built_in().job(ad).requirements.into_iter().map(|one| one.text).collect()
@@ -93,7 +93,7 @@ proptest! {
 fn a_heading_may_begin_with_the_job_title() {
     let ad = "***Welder***\n\nWelder Job Requirements\nMIG and TIG welding\n\
               Reading of technical drawings\nSend resume to the workshop\n";
-    let job = crate::insight::Engine::built_in().job(ad);
+    let job = crate::Engine::built_in().job(ad);
     assert_eq!(job.title.as_deref(), Some("Welder"));
     let found: Vec<&str> = job.requirements.iter().map(|one| one.text.as_str()).collect();
     assert_eq!(found, ["MIG and TIG welding", "Reading of technical drawings"]);

@@ -4,9 +4,9 @@ use std::ops::Range;
 
 use super::super::lines::{Line, Lines};
 use super::sections::{self, Heading, Section};
-use crate::insight::cv::job_titles::is_occupation;
-use crate::insight::text::Punctuation;
-use crate::insight::text::lexicon::{WordClass, WordList};
+use crate::cv::job_titles::is_occupation;
+use crate::text::Punctuation;
+use crate::text::lexicon::{WordClass, WordList};
 
 /// Maximum words in a title. Longer lines are sentences.
 const NAME_WORDS_MAX: usize = 8;

@@ -4,13 +4,13 @@
 //! element, and drift as contradictions per answer. The legacy system never counted its urgent
 //! hints, so they are zero here too.
 
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::{ConfidenceBand, LegacyMetrics, index};
-use crate::domain::fixed_point::Milli;
-use crate::insight::reports::progress::is_learned;
-use crate::insight::reports::report::Report;
+use crate::reports::progress::is_learned;
+use crate::reports::report::Report;
 
 /// The name by which clients request this index.
 pub const NAME: &str = "seed-v1";
@@ -112,7 +112,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
-    use crate::insight::reports::report::{ReportInput, build};
+    use crate::reports::report::{ReportInput, build};
 
     fn practice(score: i64, evidence: i64, ownership: i64, trade_off: i64) -> LegacyMetrics {
         let mut report = build(&ReportInput::default());

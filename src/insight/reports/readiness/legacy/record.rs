@@ -5,17 +5,17 @@
 
 use std::collections::BTreeMap;
 
+use greenroom_domain::analysis::CalibrationId;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::limit;
+use greenroom_domain::text_validation::in_one_line;
+use greenroom_domain::time::Time;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use sha2::{Digest, Sha256};
 
 use super::{LegacyMetrics, NAME};
-use crate::domain::analysis::CalibrationId;
-use crate::domain::fixed_point::Milli;
-use crate::domain::limit;
-use crate::domain::text_validation::in_one_line;
-use crate::domain::time::Time;
-use crate::insight::reports::report::{Report, ReportInput, TimelineEntry, build};
+use crate::reports::report::{Report, ReportInput, TimelineEntry, build};
 
 /// A finished legacy session.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -265,16 +265,12 @@ pub(super) fn session(report: &Report) -> Option<LegacyMetrics> {
     })
 }
 
-// Released paths.
-#[doc(hidden)]
-pub use self::LegacySession as Record;
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::insight::reports::readiness::legacy::{self, told};
+    use crate::reports::readiness::legacy::{self, told};
 
     fn record() -> Value {
         json!({

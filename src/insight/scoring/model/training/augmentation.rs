@@ -3,9 +3,10 @@
 
 use std::iter;
 
+use greenroom_domain::analysis::{QuestionType, StarPart};
+
 use super::data::{AugmentPhrases, LabelledAnswer};
 use super::{FOLDS, fold_of};
-use crate::domain::analysis::{QuestionType, StarPart};
 
 /// Every second answer gets a variant with courtesies, and the rest get a spoken one.
 const EVERY: usize = 2;
@@ -140,7 +141,7 @@ fn spoken(row: &LabelledAnswer) -> LabelledAnswer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::insight::scoring::model::training::TrainingData;
+    use crate::scoring::model::training::TrainingData;
 
     #[test]
     fn the_same_content_is_learned_from_in_other_forms() {

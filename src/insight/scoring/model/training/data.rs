@@ -1,8 +1,9 @@
 //! Parses training data: answers and their labels. The bundled data is model-written and
 //! model-labelled. `assets/reading/README.md` describes the format.
 
-use crate::domain::analysis::{QuestionType, StarPart};
-use crate::insight::scoring::model::{GRADE, SAID, STARS};
+use greenroom_domain::analysis::{QuestionType, StarPart};
+
+use crate::scoring::model::{GRADE, SAID, STARS};
 
 /// The training data for the scoring models.
 #[derive(Clone, Debug, Default)]

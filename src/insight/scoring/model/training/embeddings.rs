@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, HashMap};
 
 use super::ridge_regression::{SparseRow, lead_together};
 use super::{FOLDS, ParsedExample, write_line};
-use crate::insight::scoring::model::embeddings::{Embedding, EmbeddingTable, TopicModel, stems};
-use crate::insight::scoring::model::features::log2;
-use crate::insight::text::Document;
+use crate::scoring::model::embeddings::{Embedding, EmbeddingTable, TopicModel, stems};
+use crate::scoring::model::features::log2;
+use crate::text::Document;
 
 /// Words in fewer texts are noise.
 const SEEN_MIN: usize = 8;

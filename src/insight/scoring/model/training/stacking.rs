@@ -1,16 +1,17 @@
 //! Trains the second-stage models on the answer model's outputs.
 
+use greenroom_domain::analysis::QuestionType;
+
 use super::data::{AugmentPhrases, LabelledAnswer};
 use super::ridge_regression::{Hyperparameters, TrainingSet};
 use super::{ParsedExample, augmentation, unseen, write_line};
-use crate::domain::analysis::QuestionType;
-use crate::insight::scoring::model::embeddings::TopicModel;
-use crate::insight::scoring::model::features::Features;
-use crate::insight::scoring::model::grade::VerdictBonus;
-use crate::insight::scoring::model::linear::ModelOutputs;
-use crate::insight::scoring::model::{ANSWERED, GRADE, SAID, feature_extraction};
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::Lexicon;
+use crate::scoring::model::embeddings::TopicModel;
+use crate::scoring::model::features::Features;
+use crate::scoring::model::grade::VerdictBonus;
+use crate::scoring::model::linear::ModelOutputs;
+use crate::scoring::model::{ANSWERED, GRADE, SAID, feature_extraction};
+use crate::text::Document;
+use crate::text::lexicon::Lexicon;
 
 const VERDICT: Hyperparameters = Hyperparameters { price: 15.0, least: 50.0 };
 const LACKING: Hyperparameters = Hyperparameters { price: 5.0, least: 0.0 };

@@ -1,9 +1,10 @@
 //! Sets each prediction's threshold so that it reaches its target precision on held-out answers.
 
+use greenroom_domain::analysis::QuestionType;
+
 use super::{LABELS, ModelOutputs, ParsedExample, SAID, STARS, write_line};
-use crate::domain::analysis::QuestionType;
-use crate::insight::scoring::connectives::{RulesVersion, joins_reason};
-use crate::insight::scoring::model::{
+use crate::scoring::connectives::{RulesVersion, joins_reason};
+use crate::scoring::model::{
     ANSWERED, GRADE, NEXT_BEST, OPEN_END, VerdictBonus, alone, best_kind, best_label, nearer,
 };
 

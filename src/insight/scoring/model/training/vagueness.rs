@@ -2,10 +2,10 @@
 
 use super::ridge_regression::{Hyperparameters, TrainingSet};
 use super::{TrainingData, fold_of, unseen, write_line};
-use crate::insight::scoring::model::feature_extraction;
-use crate::insight::scoring::model::features::{FeatureTokens, Features};
-use crate::insight::text::Document;
-use crate::insight::text::lexicon::Lexicon;
+use crate::scoring::model::feature_extraction;
+use crate::scoring::model::features::{FeatureTokens, Features};
+use crate::text::Document;
+use crate::text::lexicon::Lexicon;
 
 const PLAN: Hyperparameters = Hyperparameters { price: 10.0, least: 20.0 };
 

@@ -6,12 +6,13 @@
 use std::collections::{BTreeMap, HashMap};
 use std::hash::BuildHasherDefault;
 
+use greenroom_domain::analysis::{Evidence, Signal};
+use greenroom_domain::fixed_point::Milli;
+
 use super::timing;
-use crate::domain::analysis::{Evidence, Signal};
-use crate::domain::fixed_point::Milli;
-use crate::insight::AnswerInput;
-use crate::insight::scoring::signals::{AnswerDocument, share, signal};
-use crate::insight::text::lexicon::{Fnv, WordClass};
+use crate::AnswerInput;
+use crate::scoring::signals::{AnswerDocument, share, signal};
+use crate::text::lexicon::{Fnv, WordClass};
 
 /// The window of the moving-average type-token ratio; shorter texts have no value. Fifty words are
 /// the usual choice, and as many as the shortest answers worth comparing have.
@@ -158,9 +159,10 @@ fn categorical_index(reading: &AnswerDocument, words: &[usize]) -> Option<Milli>
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::analysis::TimedWord;
+
     use super::*;
-    use crate::domain::analysis::TimedWord;
-    use crate::insight::Engine;
+    use crate::Engine;
 
     fn value(text: &str, words: Option<Vec<TimedWord>>, name: &str) -> Option<i64> {
         let answer = text.to_owned();

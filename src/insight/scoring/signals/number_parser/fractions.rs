@@ -1,8 +1,8 @@
 //! Parses shares and fractions in words: "halved", "a third less", "one in ten", "half an hour".
 
 use super::{Amount, AmountUnit, counted};
-use crate::insight::text::lexicon::{WordClass, WordList, small_number};
-use crate::insight::text::{Document, Punctuation};
+use crate::text::lexicon::{WordClass, WordList, small_number};
+use crate::text::{Document, Punctuation};
 
 /// Words after "a third" that make it a share, unlike "a third party".
 const SHARE: WordList =

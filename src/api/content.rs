@@ -1,0 +1,77 @@
+//! The result of checking an answer against its rubric.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::analysis::Analysis;
+use greenroom_domain::content_check::Content;
+use greenroom_domain::id::AnswerId;
+use greenroom_domain::interview::InterviewKind;
+use greenroom_domain::permission::{CardPermission, RoomPermission};
+use greenroom_domain::refusal::Refusal;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_room::attempts::QuestionAttempts;
+use greenroom_services::app::SharedApp;
+use greenroom_services::content::{llm, local_model};
+use greenroom_store::query;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::interview_context::scorecards::sheet;
+use crate::interview_context::{interview_id, room_for};
+
+/// The latest content check of an answer.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ContentCheckResponse {
+    #[serde(flatten)]
+    content: Content,
+    /// Whether a model is still checking the answer.
+    pending: bool,
+    /// The rescored analysis. Practice only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<Analysis>)]
+    analysis: Option<Option<Analysis>>,
+    /// An example answer from the kit. Practice only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    example: Option<Option<String>>,
+}
+
+/// The newest content result of an answer. A practice adds the rescored analysis and the example
+/// answer. A live interview has points only, once the scorecards are open, and never a score.
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path((id, answer)): Path<(String, String)>,
+) -> Result<Json<ContentCheckResponse>, ApiError> {
+    let (interview, viewer) = (interview_id(&id)?, caller.person()?);
+    let room = room_for(&app, interview, viewer, RoomPermission::See).await?;
+    let is_practice = room.plan.kind == InterviewKind::Practice;
+    if !is_practice {
+        sheet(&app, interview, viewer, CardPermission::Read).await?;
+    }
+    let absent = || Refusal::not_found("answer");
+    let answer: AnswerId = answer.parse().map_err(|_| absent())?;
+    let has_checker =
+        local_model::installed(&app).is_some() || (is_practice && llm(&app).is_some());
+    let (analyst, now) = (app.analyst.clone(), app.replica.now());
+    let read = move |db: &query::Connection| {
+        // First, so that a check that ends between the two reads is still reported as pending.
+        let pending = has_checker && query::content_check::is_pending(db, answer, now)?;
+        let mut answers = query::interview::answers(db, interview)?;
+        let active = analyst.calibrations.in_force(db)?;
+        QuestionAttempts::load(db, interview)?
+            .credit_follow_ups(&mut answers, active.calibration());
+        let Some(found) = answers.into_iter().find(|one| one.id == answer) else { return Ok(None) };
+        let question = analyst.rubrics.find(db, &room, found.question_id)?;
+        Ok(Some((found.analysis, question, pending)))
+    };
+    let (analysis, question, pending) = app.replica.read(read).await?.ok_or_else(absent)?;
+    let mut content = analysis.as_ref().and_then(|one| one.content.clone()).unwrap_or_default();
+    if !is_practice {
+        (content.score, content.red_flags) = (None, Vec::new());
+    }
+    let example = is_practice.then_some(question.example.or(question.reference));
+    let analysis = is_practice.then_some(analysis);
+    Ok(Json(ContentCheckResponse { content, pending, analysis, example }))
+}

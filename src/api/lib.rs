@@ -1,0 +1,37 @@
+//! The HTTP API: the route table and the handlers, grouped by area.
+//!
+//! **Invariant:** every route is listed in `routes::table` with the permission that it needs. The
+//! router and the OpenAPI document are generated from that table.
+
+mod admin;
+pub(crate) mod auth;
+mod calls;
+mod content;
+mod hiring;
+mod interview_context;
+mod interviews;
+mod job_ads;
+pub(crate) mod kits;
+mod me;
+pub(crate) mod models;
+mod people;
+mod people_list;
+pub mod practice;
+mod recording_import;
+mod services;
+mod transcript_import;
+pub(crate) mod ws;
+
+pub mod assets;
+mod docs;
+pub mod openapi;
+mod routes;
+pub mod speech;
+
+use greenroom_http::router::{self, Routes};
+use greenroom_services::app::SharedApp;
+
+/// Builds the router for the API and the web app.
+pub fn router(app: &SharedApp) -> Routes {
+    router::router(app, routes::table(), assets::serve)
+}

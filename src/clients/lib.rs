@@ -1,0 +1,11 @@
+//! Outbound clients for the services that the operator configures. Nothing else is contacted.
+
+pub mod diagnosis;
+pub mod http;
+pub mod jwks;
+pub mod llm;
+mod model_server;
+pub mod notifications;
+pub mod oidc;
+pub mod otlp;
+pub mod transcription;

@@ -1,0 +1,72 @@
+//! Raft replication: the openraft adapters, behind one handle, [`Replica`], for the layers above.
+//!
+//! **Invariant:** no openraft type leaves this module, because its API still changes between
+//! releases.
+//!
+//! **Invariant:** nothing is acknowledged before the journal's fsync on a majority.
+
+mod async_runtime;
+
+mod raft_types;
+
+mod log_growth;
+mod log_storage;
+mod startup_check;
+mod state_machine;
+
+pub mod certificate_authority;
+pub mod identity;
+
+mod clock;
+
+mod connect;
+mod network;
+mod peer_addresses;
+mod peer_connection;
+mod peer_server;
+mod timing;
+mod tls;
+mod wire_protocol;
+
+mod clock_monitor;
+mod erasure_cleanup;
+mod error;
+mod leader_location;
+mod liveness;
+mod log_compaction;
+mod members;
+mod membership_reconciler;
+mod membership_status;
+pub mod reinitialize;
+mod replica;
+mod state_reads;
+mod write_quota;
+
+mod schema_version;
+mod version_negotiation;
+
+mod model_store;
+mod model_sync;
+mod model_transfer_rpc;
+
+pub use clock::ClockAnomaly;
+pub use connect::PeerStream;
+pub use error::{StopReason, Unavailable};
+pub use leader_location::LeaderLocation;
+pub use members::{ClusterOverview, NodeAdmission, NodeRole, NodeView};
+pub use model_store::Installation;
+pub use model_store::Progress;
+pub use model_store::Transfer;
+pub use model_sync::NodeModels;
+pub use model_transfer_rpc::NoReport;
+pub use peer_server::{InboundPeer, PeerHttpHandler};
+pub use replica::{RaftStatus, Replica, ReplicaOptions, fresh};
+pub use schema_version::{UndoPreview, UpgradeObstacle, UpgradeStatus};
+pub use state_machine::OnApplied;
+pub use version_negotiation::{MemberBuild, NodeBuild};
+
+#[cfg(test)]
+mod simulation;
+
+#[cfg(test)]
+mod tests;

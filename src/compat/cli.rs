@@ -1,0 +1,15 @@
+//! The released paths of `greenroom::cli`.
+
+pub use greenroom_cli::{Cli, CliCommand, CliCommand as Command};
+
+pub use crate::compat::entry_points::{main, run};
+pub mod exit {
+    pub use greenroom_cli::exit::{CliError, CliError as Error, ExitKind as Exit, ExitKind};
+}
+pub mod serve {
+    pub use greenroom_cli::serve::{
+        ActivatedSockets, ActivatedSockets as Passed, RunningNode as Running, RunningNode, check,
+    };
+
+    pub use crate::compat::entry_points::{serve as run, start};
+}

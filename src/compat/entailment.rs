@@ -1,0 +1,8 @@
+//! The released paths of `greenroom::entailment`.
+
+pub use greenroom_inference::entailment::{EntailmentModel, ModelError};
+pub mod install {
+    pub use greenroom_inference::models::content::{
+        FOLDER, InstallError, InstalledContentModel, current, folder, install,
+    };
+}

@@ -1,0 +1,12 @@
+//! The released paths of `greenroom::kits`.
+
+pub use greenroom_formats::kits::built_in;
+pub mod file {
+    pub use greenroom_formats::kits::file::{
+        FILE_BYTES_MAX, KitFormat as Format, KitFormat, KitPreview, best_sheet, draft, preview,
+        read, sheet_text, write,
+    };
+}
+pub mod question_bank {
+    pub use greenroom_formats::kits::question_bank::bank;
+}

@@ -1,0 +1,76 @@
+//! The released paths of `greenroom::room`.
+
+pub use self::{
+    analysis_pool as desk, build_command as answer, disconnect as member, frame_rate_limit as gate,
+    send_queue as outbox, speech_channel as voice,
+};
+pub mod analysis_pool {
+    pub use greenroom_room::analysis_pool::{AnalysisPool, AnalysisPool as Desk};
+}
+pub mod attempts {
+    pub use greenroom_room::attempts::{POINT, QuestionAttempts, RETRY};
+}
+pub mod build_command {
+    pub use greenroom_room::build_command::{
+        AnswerAnalyser as Analyst, AnswerAnalyser, Draft, PrepareError, PrepareError as Unfit,
+        room_command, simple,
+    };
+}
+pub mod calibrations {
+    pub use greenroom_room::calibrations::{CalibrationChange, Calibrations, effective_mode};
+}
+pub mod disconnect {
+    pub use greenroom_room::disconnect::{closing, come_back_ms};
+}
+pub mod frame_rate_limit {
+    pub use greenroom_room::frame_rate_limit::{
+        FrameDecision, FrameDecision as Received, FrameLimiter, FrameLimiter as Gate,
+        PersonFrameRate, PersonFrameRate as SharedRate,
+    };
+}
+pub mod hub {
+    pub use greenroom_room::hub::{
+        Disconnect, Disconnect as Parting, Hub, OnFinished, RoomConnection, RoomConnection as Seat,
+        RoomSettings, RoomSettings as Rules,
+    };
+}
+pub mod protocol {
+    pub use greenroom_room::protocol::{
+        BadFrame, ClientFrame, ClientRequest, ClientRequest as Wish, CloseReason as Bye,
+        CloseReason, HeardFrame as Heard, HeardFrame, HelloFrame as Hello, HelloFrame,
+        ListenRequest as Listen, ListenRequest, SUBPROTOCOL, WelcomeFrame as Welcome, WelcomeFrame,
+        ack, bye, check_duration, check_words, close, heard, hearing, hello, hint, hushed, partial,
+        pong, read, refused, signal, welcome,
+    };
+
+    pub use self::tunnel_frames as peer;
+    pub mod tunnel_frames {
+        pub use greenroom_room::protocol::tunnel_frames::{
+            LeaderFrame, LeaderFrame as Passing, RehelloFrame as Rehello, RehelloFrame,
+            ReplayPolicy as Keeping, ReplayPolicy, SeatedFrame as Seated, SeatedFrame,
+            TunnelOpening as Opening, TunnelOpening, frame, keeping, opening, passing,
+        };
+    }
+}
+pub mod rubrics {
+    pub use greenroom_room::rubrics::Rubrics;
+}
+pub mod send_queue {
+    pub use greenroom_room::send_queue::{
+        EnqueueError, EnqueueError as NotTaken, FrameTopic, FrameTopic as Subject,
+        OutgoingFrame as Outgoing, OutgoingFrame, SendQueue as Outbox, SendQueue, SendQueueReader,
+        SendQueueReader as WayOut, outbox,
+    };
+}
+pub mod speech_channel {
+    pub use greenroom_room::speech_channel::{
+        InterimText, InterimText as Murmur, SpeakingPermit as Floor, SpeakingPermit, SpeechHandle,
+        SpeechHandle as Voice,
+    };
+}
+pub mod view {
+    pub use greenroom_room::view::{
+        InterviewView, MemberNames, MemberNames as Names, MemberView, QuestionView, interview,
+        names,
+    };
+}

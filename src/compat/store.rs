@@ -1,0 +1,324 @@
+//! The released paths of `greenroom::store`.
+
+pub use greenroom_store::{Fault, pin};
+
+pub use self::{
+    benchmark_control as plain, crash_recovery as mend, data_dir as directory, disk_space as space,
+    state_checksum as digest,
+};
+pub mod audit {
+    pub use greenroom_store::audit::{
+        AuditChain, AuditChain as Chain, AuditEntry, AuditEntry as Entry, entries, newest,
+    };
+}
+pub mod backup {
+    pub mod header {}
+    pub use greenroom_store::backup::{
+        AuditHead, BackupCheck, BackupCheck as Check, BackupError, BackupError as Unfit,
+        BackupManifest, BackupManifest as Manifest, BackupPayload, BackupPayload as Payload,
+        PendingBackup as Draft, PendingBackup, SchemaStep, Verification as Verdict, Verification,
+        check_sum, clean, create, empty_work, keep, make, make_folder, manifest, sync_folder,
+        unpack, verify, without,
+    };
+
+    pub use self::directory as shelf;
+    pub mod directory {
+        pub use greenroom_store::backup::directory::{
+            BackupDir, BackupDir as Shelf, BackupFile, BackupFile as Kept, BackupRetention,
+            BackupRetention as Policy,
+        };
+    }
+}
+pub mod benchmark_control {
+    pub use greenroom_store::benchmark_control::{SqliteBaseline as PlainRows, SqliteBaseline};
+}
+pub mod crash_recovery {
+    pub use greenroom_store::crash_recovery::{note_unsynced, remove_damaged};
+    pub use greenroom_store::state::open_or_recover as open;
+}
+pub mod data_dir {
+    pub use greenroom_store::data_dir::{
+        DataDir, DataDir as Directory, DirectoryError, check_folder, keeper, restrict, socket_path,
+    };
+}
+pub mod disk_space {
+    pub use greenroom_store::disk_space::{
+        DiskMonitor, DiskMonitor as Room, FreeSpace, FreeSpace as Space, file_bytes, folder_bytes,
+        free_bytes, read_from_disk, size_bytes,
+    };
+}
+pub mod journal {
+    pub use greenroom_store::journal::{
+        CommitTiming, CommitTiming as Written, Journal, OnWritten, PURGED, WriteCallback as Done,
+        WriteCallback, lower,
+    };
+}
+pub mod query {
+    pub use greenroom_store::query::{ALL, Connection, audit};
+
+    pub use self::{
+        access_policy as doors, guest_request as visit, idempotency as once,
+        legacy_import as imported, llm_review as reading, metrics_history as minute,
+        personal_data as takeout, schema_version as level, tokens_and_keys as keys,
+        uploaded_file as file,
+    };
+    pub mod access_policy {
+        pub use greenroom_store::query::access_policy::{
+            ExternalIdentity, ExternalIdentity as OutsideIdentity, identity, is_outdated, rules,
+            trace,
+        };
+    }
+    pub mod applicant_conflicts {
+        pub use greenroom_store::query::applicant_conflicts::{
+            barred_members, hidden_interviews, hidden_positions, is_hidden,
+        };
+    }
+    pub mod applicant_status {
+        pub use greenroom_store::query::applicant_status::{StoredStatus, is_abandoned, of};
+    }
+    pub mod appointment {
+        pub use greenroom_store::query::appointment::{
+            StoredAppointment as Appointed, StoredAppointment, StoredDelivery, ahead, calendar,
+            calendar_of, delivery_by_id, due, founders, letters, log, log_before, of, upcoming,
+        };
+        pub mod decision_email {
+            pub use greenroom_store::query::appointment::decision_email::{
+                StoredDecisionEmail, by_id, to_candidate,
+            };
+        }
+        pub mod double_booking {
+            pub use greenroom_store::query::appointment::double_booking::{Booking, during};
+        }
+        pub mod invitation {
+            pub use greenroom_store::query::appointment::invitation::{
+                Recipient, email_enabled, is_tracked, of, stale,
+            };
+            pub use greenroom_store::query::reminders::{interview_reminders, scorecard_reminders};
+        }
+    }
+    pub mod calibration {
+        pub use greenroom_store::query::calibration::{
+            Activation, StoredCalibration as Stored, StoredCalibration, activations, count, find,
+            in_force, list,
+        };
+    }
+    pub mod candidate_access {
+        pub use greenroom_store::query::candidate_access::{
+            Application, Candidacy, CandidateAccess, Viewer, candidacies, cv, may_correct, of,
+        };
+    }
+    pub mod candidate_profile {
+        pub use greenroom_store::query::candidate_profile::{
+            APPLICATION_CV, StoredChange, StoredComment, StoredCv, changes, comments, cv, details,
+            known,
+        };
+    }
+    pub mod candidate_retention {
+        pub use greenroom_store::query::candidate_retention::{
+            ProfilesDue, blocks_erasure, blocks_expiry, due, is_comment_held, is_unused,
+        };
+    }
+    pub mod cluster {
+        pub use greenroom_store::query::cluster::{
+            ClusterIdentity, ClusterIdentity as Identity, CredentialCounts,
+            CredentialCounts as GivenOut, SiteCaKey as Site, SiteCaKey, founded_at, given_out,
+            identity, newest_time,
+        };
+    }
+    pub mod content_check {
+        pub use greenroom_store::query::content_check::{
+            PendingCheck, has_results, is_pending, pending, stale_reports,
+        };
+    }
+    pub mod conversation {
+        pub use greenroom_store::query::conversation::{
+            Conversation, ConversationLine, ConversationLineKind, ConversationNote, of,
+        };
+    }
+    pub mod event {
+        pub use greenroom_store::query::event::{
+            AssembledAnswer, AssembledAnswer as Whole, StoredEvent, TranscriptPassage,
+            TranscriptPassage as Words, Utterance as Said, Utterance, after, begun, chosen, heard,
+            heard_until, said, speaker, words_after, words_of,
+        };
+    }
+    pub mod feedback {
+        pub use greenroom_store::query::feedback::{StoredFeedback, of_person};
+    }
+    pub mod guest_request {
+        pub use greenroom_store::query::guest_request::{
+            StoredContest as Contest, StoredContest, adjustments, all_demographics, contests,
+            demographics, no_delivery,
+        };
+    }
+    pub mod guest_session {
+        pub use greenroom_store::query::guest_session::{
+            consent_reversed, hides_demographics, link_generation,
+        };
+    }
+    pub mod hiring_todos {
+        pub use greenroom_store::query::hiring_todos::{
+            PendingInterview, UnderstaffedInterview, is_moot, owes_card, pending, understaffed,
+        };
+    }
+    pub mod idempotency {
+        pub use greenroom_store::query::idempotency::{count, count_of, find};
+    }
+    pub mod interview {
+        pub use greenroom_store::query::interview::{
+            AbandonedInterview, AbandonedInterview as Forgotten, InterviewSummary,
+            InterviewSummary as Summary, OwnAnswer, ScoredAnswer, ScoredAnswer as WholeAnswer,
+            StoredAnswer, StoredNote, analysis, answers, answers_before, forgotten, named, notes,
+            of_member, own_answers, reported_practices, unreported,
+        };
+    }
+    pub mod job_ad {
+        pub use greenroom_store::query::job_ad::{ad_text, find, of, practice, started};
+    }
+    pub mod kit {
+        pub use greenroom_store::query::kit::{
+            StoredDraft, bytes_by, count, created_by, creator, draft, drafts, is_seen_by, is_used,
+            list, newest, newest_version, version, versions,
+        };
+    }
+    pub mod kit_tag {
+        pub use greenroom_store::query::kit_tag::{check, of_content, of_draft, of_version};
+    }
+    pub mod legacy_import {
+        pub use greenroom_store::query::legacy_import::{
+            LegacyMatch, LegacyMatch as Who, UnownedRecord as Unowned, UnownedRecord, became, due,
+            has_place, is_known, may_open, unowned, unowned_one, who,
+        };
+    }
+    pub mod legal_hold {
+        pub use greenroom_store::query::legal_hold::{LegalHold, blocks_erasure, holds};
+    }
+    pub mod llm_review {
+        pub use greenroom_store::query::llm_review::of;
+    }
+    pub mod metrics_history {
+        pub use greenroom_store::query::metrics_history::all;
+    }
+    pub mod node {
+        pub use greenroom_store::query::node::{
+            StoredCa as Authority, StoredCa, StoredNode as Node, StoredNode, active, authority,
+            by_id, highest, kept_by_nodes,
+        };
+    }
+    pub mod outbox {
+        pub use greenroom_store::query::outbox::{StalledTarget, interview_of, labels, stalled};
+    }
+    pub mod person {
+        pub use greenroom_store::query::person::{
+            LAST_PLACEHOLDER, NOBODY, by_email, by_id, career, context, count, is_elsewhere,
+            is_last_admin, list, only_visited, session, sessions, staff, visit,
+        };
+    }
+    pub mod personal_data {
+        pub use greenroom_store::query::personal_data::{
+            ExportSection, ExportSection as Part, account, interview, interviews,
+        };
+    }
+    pub mod pipeline {
+        pub use greenroom_store::query::pipeline::{
+            Application, ApplicationInterview, application,
+        };
+    }
+    pub mod pipeline_index {
+        pub use greenroom_store::query::pipeline_index::{
+            PipelineFilter, PipelineSort, PipelineView, cards_missing,
+        };
+    }
+    pub mod position {
+        pub use greenroom_store::query::position::{
+            Applicant, RoundInterview, RoundInterview as Sitting, StoredPosition, applicant_count,
+            applicants, by_id, count, description, due, has_applicant, list, outcomes, rounds,
+            sittings, sittings_of, total,
+        };
+    }
+    pub mod privacy {
+        pub use greenroom_store::query::privacy::{
+            ConsentRecord as Consent, ConsentRecord, ErasureReceipt, ErasureReceipt as Receipt,
+            LegalHold as Hold, LegalHold, NOBODY, RetentionDue as Due, RetentionDue, consents,
+            declined, due, erased, holds, is_held, left_alone, newest_receipt, receipts, retention,
+        };
+    }
+    pub mod quota_checks {
+        pub use greenroom_store::query::quota_checks::{
+            of_batch, of_organisation, of_panel, of_position,
+        };
+    }
+    pub mod report {
+        pub use greenroom_store::query::report::{body, of_practices};
+    }
+    pub mod room {
+        pub use greenroom_store::query::room::{after_act, load};
+    }
+    pub mod schema_version {
+        pub use greenroom_store::query::node::kept_by_nodes;
+        pub use greenroom_store::query::schema_version::{
+            before, current, has_scorecards, keeps_nodes, losses,
+        };
+    }
+    pub mod scorecard {
+        pub use greenroom_store::query::hiring_todos::waiting;
+        pub use greenroom_store::query::scorecard::{
+            LOOKED, OpenInterviewTask, OpenInterviewTask as Waiting, StoredCard,
+            StoredDecision as Decided, StoredDecision, TimeRange as Period, TimeRange, all,
+            amendments, decisions, has_submitted, kit, known, of, rated, rated_by, standing,
+            was_manager_since_first_card, were_open, why_early,
+        };
+    }
+    pub mod search {
+        pub use greenroom_store::query::search::{
+            FoundPosition, account_page, accounts, candidates, positions,
+        };
+    }
+    pub mod share {
+        pub use greenroom_store::query::share::{StoredShare, by_token_hash, list};
+    }
+    pub mod speech {
+        pub use greenroom_store::query::speech::{has_source, is_transcribed, may_import};
+    }
+    pub mod stats {
+        pub use greenroom_store::query::stats::{
+            FeedbackCounts as Feedback, FeedbackCounts, UsageStats as Stats, UsageStats, stats,
+        };
+    }
+    pub mod tokens_and_keys {
+        pub use greenroom_store::query::tokens_and_keys::{
+            ApiToken, PreparedKey as NextKey, PreparedKey, StoredKeys as Keys, StoredKeys, keys,
+            token, tokens,
+        };
+    }
+    pub mod totp {
+        pub use greenroom_store::query::totp::{StoredTotp, StoredTotp as Totp, of};
+    }
+    pub mod uploaded_file {
+        pub use greenroom_store::query::uploaded_file::{
+            CV, StoredFile as File, StoredFile, content, of,
+        };
+    }
+}
+pub mod schema {
+    pub use greenroom_store::journal::lower as lower_journal;
+    pub use greenroom_store::schema::{
+        DowngradeLoss, DowngradeLoss as Loss, FIRST, NEWEST, UpgradeStep as Step, UpgradeStep,
+        steps_above,
+    };
+}
+pub mod snapshot {
+    pub use greenroom_store::snapshot::{
+        Snapshot, build, copy, current, exists, receive, remove, remove_damaged,
+    };
+}
+pub mod state {
+    pub use greenroom_store::state::{
+        Applied, RaftMarkers as Markers, RaftMarkers, StateDb as State, StateDb,
+        StateEntry as Entry, StateEntry, StatePayload as Payload, StatePayload, open_or_recover,
+        time_after,
+    };
+}
+pub mod state_checksum {
+    pub use greenroom_store::state_checksum::{digest, dump};
+}

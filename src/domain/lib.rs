@@ -1,0 +1,50 @@
+//! The domain model: ids, people, interviews, room rules, commands, events and limits.
+//!
+//! **Invariant:** nothing here uses a disk, socket, clock or random source. Times and ids are
+//! passed in, so the same journal produces the same state on every node.
+
+pub mod limit;
+
+pub mod fixed_point;
+pub mod id;
+pub mod time;
+
+pub mod csv;
+pub mod refusal;
+pub mod search;
+pub mod text_validation;
+
+pub mod analysis;
+pub mod candidate_profile;
+pub mod candidate_requests;
+pub mod career;
+pub mod content_check;
+pub mod file;
+pub mod job_ad;
+pub mod kit;
+pub mod llm_review;
+pub mod metrics_sample;
+pub mod person;
+pub mod privacy;
+pub mod rate_policy;
+
+pub mod error_excerpt;
+pub mod event;
+pub mod interview;
+pub mod room;
+pub mod room_rules;
+
+pub mod appointment;
+pub mod pipeline;
+pub mod position;
+pub mod scorecard;
+
+pub mod application;
+
+pub mod permission;
+
+pub mod command;
+pub mod legacy_import;
+pub mod schema_version;
+
+pub mod toml_depth;

@@ -1,0 +1,335 @@
+//! The text of a DOCX: a ZIP archive with the document as XML in it.
+
+mod styles;
+
+use std::borrow::Cow;
+use std::io::{BufReader, Cursor, Read};
+
+use quick_xml::Reader;
+use quick_xml::events::{BytesRef, BytesStart, Event};
+use styles::DocxStyles;
+use zip::ZipArchive;
+
+use super::{ExtractResult, ExtractedText, INSTEAD};
+
+/// Entries of an archive; a word processor writes some dozens.
+const ENTRIES_MAX: usize = 2_000;
+
+/// A part's uncompressed XML: a hundred times the text limit.
+pub(super) const XML_BYTES_MAX: u64 = 20 << 20;
+
+/// The XML nesting depth; nested tables reach 40.
+pub(super) const DEPTH_MAX: usize = 256;
+
+/// The relationships file, which names the main document part.
+const PARTS: &str = "_rels/.rels";
+const DOCUMENT: &str = "word/document.xml";
+const STYLES: &str = "word/styles.xml";
+
+/// Parts read before and after the body, with an optional number in their names. Footers go first
+/// too: they often hold contact details, which at the end would seem part of the last job.
+const ABOVE: [&str; 2] = ["word/header", "word/footer"];
+const BELOW: [&str; 2] = ["word/footnotes", "word/endnotes"];
+
+/// Parts read of each kind: a section has three headers, and a CV a few sections.
+const BESIDE_MAX: usize = 9;
+
+pub(super) fn read(bytes: &[u8]) -> ExtractResult {
+    let mut archive =
+        ZipArchive::new(Cursor::new(bytes)).map_err(|_| broken("is damaged or incomplete"))?;
+    if archive.len() > ENTRIES_MAX {
+        return Err(broken("has too many parts"));
+    }
+    let named = part(&mut archive, PARTS)?.and_then(|xml| main_part(&xml));
+    let document = named.as_deref().unwrap_or(DOCUMENT);
+    if archive.by_name(document).is_err() {
+        return Err(format!("this archive contains no Word document; {INSTEAD}"));
+    }
+    let styles = match part(&mut archive, STYLES)? {
+        Some(xml) => DocxStyles::read(&xml).map_err(|what| broken(&what))?,
+        None => DocxStyles::default(),
+    };
+    let mut texts: Vec<String> = Vec::new();
+    let numbered = |kind: &'static str| {
+        let numbers = (1..=BESIDE_MAX).map(move |number| format!("{kind}{number}.xml"));
+        [format!("{kind}.xml")].into_iter().chain(numbers)
+    };
+    let names = ABOVE.into_iter().flat_map(numbered).chain([document.to_owned()]);
+    for name in names.chain(BELOW.into_iter().flat_map(numbered)) {
+        let Some(xml) = part(&mut archive, &name)? else { continue };
+        let text = PartParser { styles: Some(&styles), ..PartParser::default() };
+        let text = text.read(&xml).map_err(|what| broken(&what))?;
+        // The header of the first page and that of the others are often the same.
+        if !texts.contains(&text) {
+            texts.push(text);
+        }
+    }
+    Ok(ExtractedText { text: texts.join("\n"), pages: None })
+}
+
+/// The name of the main document part; most programs use the default.
+fn main_part(xml: &[u8]) -> Option<String> {
+    let mut reader = Reader::from_reader(xml);
+    loop {
+        match reader.read_event().ok()? {
+            Event::Start(part) | Event::Empty(part)
+                if attribute(&part, "Type").is_some_and(|of| of.ends_with("/officeDocument")) =>
+            {
+                return Some(attribute(&part, "Target")?.trim_start_matches('/').to_owned());
+            }
+            Event::Eof => return None,
+            _ => {}
+        }
+    }
+}
+
+fn broken(what: &str) -> String {
+    format!("this DOCX file {what}; {INSTEAD}")
+}
+
+/// The XML of a part, if the archive has it.
+fn part(archive: &mut ZipArchive<Cursor<&[u8]>>, name: &str) -> Result<Option<Vec<u8>>, String> {
+    let Ok(entry) = archive.by_name(name) else { return Ok(None) };
+    if entry.size() > XML_BYTES_MAX {
+        return Err(broken("is too large when it is unpacked"));
+    }
+    let mut xml = Vec::new();
+    // The declared size cannot be trusted.
+    let read = entry.take(XML_BYTES_MAX + 1).read_to_end(&mut xml);
+    if read.is_err() {
+        return Err(broken("is damaged or incomplete"));
+    }
+    if xml.len() as u64 > XML_BYTES_MAX {
+        return Err(broken("is too large when it is unpacked"));
+    }
+    Ok(Some(xml))
+}
+
+/// An attribute of an element.
+pub(super) fn attribute<'a>(element: &'a BytesStart<'_>, name: &str) -> Option<Cow<'a, str>> {
+    let mut all = element.attributes().flatten();
+    all.find(|one| one.key.local_name().as_ref() == name).map(|one| one.value)
+}
+
+/// The character of a predefined entity or a character reference.
+pub(super) fn entity(name: &BytesRef<'_>) -> char {
+    match name.as_ref() {
+        "amp" => '&',
+        "lt" => '<',
+        "gt" => '>',
+        "quot" => '"',
+        "apos" => '\'',
+        _ => name.resolve_char_ref().ok().flatten().unwrap_or('\u{fffd}'),
+    }
+}
+
+/// Whether a toggle element is on.
+fn is_on(element: &BytesStart<'_>) -> bool {
+    !attribute(element, "val").is_some_and(|no| matches!(&*no, "0" | "false" | "off"))
+}
+
+/// The parser's state for one part.
+#[derive(Debug, Default)]
+struct PartParser<'a> {
+    styles: Option<&'a DocxStyles>,
+    /// The text so far of the part, and of each open cell and text box.
+    frames: Vec<String>,
+    /// The cells of each row that is open.
+    rows: Vec<Vec<String>>,
+    /// The number of open elements.
+    depth: usize,
+    /// The depth of the element whose content is being skipped.
+    skipped: Option<usize>,
+    /// Whether the parser is inside a text element.
+    letters: bool,
+    /// For each open field, whether the parser is in its result and not its instruction.
+    fields: Vec<bool>,
+    /// Whether text is hidden: by each open paragraph's style, by the run's style, and by direct
+    /// formatting, which takes precedence.
+    paragraphs: Vec<bool>,
+    styled: bool,
+    hidden: Option<bool>,
+    /// Whether the parser is inside paragraph properties, and whether the paragraph mark is a
+    /// tracked deletion, which joins the next paragraph to it.
+    manner: bool,
+    joined: bool,
+    /// The selected entry of a drop-down list, and the number of entries read.
+    chosen: Option<usize>,
+    entries: usize,
+}
+
+impl PartParser<'_> {
+    fn read(mut self, xml: &[u8]) -> Result<String, String> {
+        let mut reader = Reader::from_reader(BufReader::new(xml));
+        let mut buffer = Vec::new();
+        self.frames.push(String::new());
+        loop {
+            let event = reader.read_event_into(&mut buffer);
+            match event.map_err(|_| "is not well-formed XML".to_owned())? {
+                Event::Start(element) => {
+                    self.depth += 1;
+                    if self.depth > DEPTH_MAX {
+                        return Err("is nested too deeply".to_owned());
+                    }
+                    self.begin(&element);
+                }
+                Event::Empty(element) => self.mark(&element),
+                Event::End(element) => self.end(element.local_name().as_ref()),
+                Event::Text(piece) => self.say(piece.as_ref()),
+                Event::GeneralRef(name) => self.say(entity(&name).encode_utf8(&mut [0; 4])),
+                // Refuse DTDs, whose entities can expand a kilobyte into a gigabyte.
+                Event::DocType(_) => return Err("has a document type declaration".to_owned()),
+                Event::Eof => break,
+                _ => {}
+            }
+            buffer.clear();
+        }
+        if self.depth == 0 { Ok(self.frames.concat()) } else { Err("is incomplete".to_owned()) }
+    }
+
+    fn begin(&mut self, element: &BytesStart<'_>) {
+        match element.local_name().as_ref() {
+            _ if self.skipped.is_some() => {}
+            // Skip fallbacks for old programs, moved text, previous formatting, and ruby (Japanese
+            // reading aids).
+            "Fallback" | "moveFrom" | "rPrChange" | "pPrChange" | "rt" => {
+                self.skipped = Some(self.depth);
+            }
+            "t" => self.letters = true,
+            "p" => self.paragraphs.push(self.hides(None)),
+            "pPr" => self.manner = true,
+            "ddList" => (self.chosen, self.entries) = (None, 0),
+            "r" => (self.styled, self.hidden) = (false, None),
+            "tr" => self.rows.push(Vec::new()),
+            "tc" | "txbxContent" => self.frames.push(String::new()),
+            _ => self.mark(element),
+        }
+    }
+
+    fn end(&mut self, element: &str) {
+        let skipped = self.skipped.is_some();
+        self.skipped = self.skipped.filter(|depth| *depth != self.depth);
+        self.depth = self.depth.saturating_sub(1);
+        match element {
+            _ if skipped => {}
+            "t" => self.letters = false,
+            "pPr" => self.manner = false,
+            "p" => {
+                self.paragraphs.pop();
+                if !std::mem::take(&mut self.joined) {
+                    self.push("\n");
+                }
+            }
+            "tc" => {
+                let cell = self.close();
+                if let Some(row) = self.rows.last_mut() {
+                    row.push(cell);
+                }
+            }
+            "tr" => {
+                let row = self.rows.pop().unwrap_or_default();
+                self.push(&beside(&row));
+            }
+            // A text box is anchored in a paragraph, and is output before it.
+            "txbxContent" => {
+                let inner = self.close();
+                if let Some(outer) = self.frames.last_mut() {
+                    let line = outer.rfind('\n').map_or(0, |at| at + 1);
+                    outer.insert_str(line, &inner);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Handles an element that has no text of its own.
+    fn mark(&mut self, element: &BytesStart<'_>) {
+        let style = || self.hides(attribute(element, "val").as_deref());
+        match element.local_name().as_ref() {
+            _ if self.skipped.is_some() => {}
+            "br" | "cr" => self.push("\n"),
+            // In paragraph properties, `tab` defines a tab stop.
+            "tab" | "ptab" if !self.manner => self.push("\t"),
+            "noBreakHyphen" => self.push("-"),
+            // Outside paragraph properties, `del` deletes text or a table row.
+            "del" => self.joined |= self.manner,
+            "sym" => {
+                let code =
+                    attribute(element, "char").and_then(|code| u32::from_str_radix(&code, 16).ok());
+                let picture = code.and_then(|code| char::from_u32(code | 0xf000));
+                self.push(picture.unwrap_or(' ').encode_utf8(&mut [0; 4]));
+            }
+            // A drop-down list shows the entry at its result index, or else the first.
+            "result" => self.chosen = attribute(element, "val").and_then(|at| at.parse().ok()),
+            "listEntry" => {
+                if self.chosen.unwrap_or(0) == self.entries {
+                    self.push(&attribute(element, "val").unwrap_or_default());
+                }
+                self.entries += 1;
+            }
+            "fldChar" => match attribute(element, "fldCharType").as_deref() {
+                Some("begin") => self.fields.push(false),
+                Some("separate") => self.fields.last_mut().into_iter().for_each(|is| *is = true),
+                _ => drop(self.fields.pop()),
+            },
+            "vanish" => self.hidden = Some(is_on(element)),
+            "rStyle" => self.styled = style(),
+            "pStyle" => {
+                let hides = style();
+                if let Some(last) = self.paragraphs.last_mut() {
+                    *last = hides;
+                }
+            }
+            // A list item, whose bullet is not in the text.
+            "numPr" => self.push("• "),
+            _ => {}
+        }
+    }
+
+    /// Whether a style hides text; `None` is the default paragraph style.
+    fn hides(&self, style: Option<&str>) -> bool {
+        self.styles.is_some_and(|styles| styles.hide(style))
+    }
+
+    fn say(&mut self, words: &str) {
+        // Hiding is a toggle property: two styles that both hide text cancel out.
+        let styled = || {
+            let usual = self.styles.is_some_and(|styles| styles.all_hidden);
+            usual || self.styled != self.paragraphs.last().is_some_and(|hides| *hides)
+        };
+        let shown = self.fields.iter().all(|result| *result);
+        if self.letters && shown && self.skipped.is_none() && !self.hidden.unwrap_or_else(styled) {
+            self.push(words);
+        }
+    }
+
+    fn push(&mut self, words: &str) {
+        if let Some(frame) = self.frames.last_mut() {
+            frame.push_str(words);
+        }
+    }
+
+    /// Closes the innermost cell or text box and returns its text.
+    fn close(&mut self) -> String {
+        if self.frames.len() > 1 { self.frames.pop().unwrap_or_default() } else { String::new() }
+    }
+}
+
+/// Joins the cells of a row. If one cell has several lines, such as duties beside dates, its first
+/// line joins the other cells. If several have, they are columns and follow each other.
+pub(super) fn beside(row: &[String]) -> String {
+    let cells: Vec<&str> = row.iter().map(|cell| cell.trim_matches('\n')).collect();
+    if cells.iter().filter(|cell| cell.contains('\n')).count() > 1 {
+        return cells.join("\n") + "\n";
+    }
+    let split = |cell: &&str| -> (String, String) {
+        let (first, rest) = cell.split_once('\n').unwrap_or((cell, ""));
+        (first.to_owned(), rest.to_owned())
+    };
+    let (first, rest): (Vec<String>, Vec<String>) = cells.iter().map(split).unzip();
+    let mut text = first.join("\t") + "\n";
+    rest.iter()
+        .filter(|rest| !rest.is_empty())
+        .for_each(|rest| text.push_str(&(rest.clone() + "\n")));
+    text
+}

@@ -1,0 +1,94 @@
+//! Reads a kit from TOML, YAML, CSV or a workbook. The result is a [`ParsedKit`].
+
+use greenroom_domain::kit::Kit;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::wrong;
+use serde::{Deserialize, Serialize};
+
+use super::{UploadParser, json, unreadable, utf8};
+use crate::documents;
+use crate::kits::file::{self, FILE_BYTES_MAX, KitFormat, KitPreview};
+use crate::tables::{self, encoding};
+
+/// A kit as a file or as pasted text.
+#[derive(Serialize, Deserialize)]
+pub struct KitFile {
+    /// The file's name; `None` for pasted text.
+    pub name: Option<String>,
+    /// Detected by default.
+    pub format: Option<KitFormat>,
+    /// The sheet of a workbook. By default, the one with the most kit headings.
+    pub sheet: Option<String>,
+}
+
+/// What could be read of a kit.
+#[derive(Serialize, Deserialize)]
+pub struct ParsedKit {
+    /// `None` if the file cannot be parsed.
+    pub kit: Option<Kit>,
+    /// Errors that prevent an import.
+    pub wrong: Vec<FieldError>,
+    /// Problems that do not.
+    pub warnings: Vec<FieldError>,
+    /// The file's format.
+    pub format: KitFormat,
+    /// A file as text, unless it is too large for a kit. A sheet is converted to CSV.
+    pub text: Option<String>,
+    /// The sheets of a workbook, the one that was read first.
+    pub sheets: Vec<String>,
+}
+
+/// An uploaded file as text.
+#[derive(Default)]
+struct FileText {
+    text: String,
+    sheets: Vec<String>,
+    warning: Option<String>,
+}
+
+impl UploadParser for KitFile {
+    const KIND: &'static str = "kit";
+    const ADVICE: &'static str = "check that it is the right file";
+
+    fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
+        let FileText { text, sheets, warning } = match &self.name {
+            None => FileText { text: utf8(file)?.to_owned(), ..FileText::default() },
+            Some(_) if documents::is_spreadsheet(file) => sheet_text(file, self.sheet.as_deref())?,
+            Some(_) => decoded(file)?,
+        };
+        let detected = || KitFormat::detect(self.name.as_deref().unwrap_or_default(), &text);
+        let format =
+            if sheets.is_empty() { self.format.unwrap_or_else(detected) } else { KitFormat::Csv };
+        let KitPreview { kit, wrong: errors, mut warnings } = file::preview(format, &text);
+        warnings.extend(warning.map(|detail| wrong("the file", detail)));
+        let text = (self.name.is_some() && text.len() <= FILE_BYTES_MAX).then_some(text);
+        Ok(json(&ParsedKit { kit, wrong: errors, warnings, format, text, sheets }))
+    }
+}
+
+fn decoded(file: &[u8]) -> Result<FileText, Refusal> {
+    // UTF-16 takes twice the space.
+    if file.len() > 2 * FILE_BYTES_MAX {
+        return Err(unreadable("this is too large for a kit; check that it is the right file"));
+    }
+    let decoded = encoding::decode(file)
+        .map_err(|why| unreadable(format!("{why}; use TOML, YAML, CSV, XLSX or ODS")))?;
+    let warning = decoded.alternative.map(|other| {
+        let used = decoded.encoding;
+        format!("was read as {used} but could also be {other}; check the accented letters")
+    });
+    Ok(FileText { text: decoded.text, sheets: Vec::new(), warning })
+}
+
+fn sheet_text(file: &[u8], sheet: Option<&str>) -> Result<FileText, Refusal> {
+    let all = documents::sheets_of(file).map_err(unreadable)?;
+    let chosen = match sheet {
+        Some(name) => tables::sheet_named(&all, name).map_err(|why| wrong("sheet", why))?,
+        None => file::best_sheet(&all).ok_or_else(|| unreadable("it is empty"))?,
+    };
+    let others = all.iter().map(|sheet| &sheet.name).filter(|name| **name != chosen.name);
+    let sheets = [&chosen.name].into_iter().chain(others).cloned().collect();
+    let warning = format!("has several sheets; only “{}” was read", chosen.name);
+    let warning = (all.len() > 1).then_some(warning);
+    Ok(FileText { text: file::sheet_text(chosen), sheets, warning })
+}

@@ -1,0 +1,140 @@
+//! Reads a list of people from text or a workbook. The result is a [`PeopleList`] for a preview, or
+//! a [`CandidateList`] for an import.
+
+use greenroom_domain::candidate_profile::{self, ImportedProfile};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit::CANDIDATES_PER_UPLOAD_MAX;
+use greenroom_domain::refusal::Refusal;
+use serde::{Deserialize, Serialize};
+use serde_json::value::{RawValue, to_raw_value};
+
+use super::{UploadParser, json, unreadable, utf8};
+use crate::documents;
+use crate::tables::people::{ListOptions, ListReader, ListedPerson, PeopleList};
+
+/// A list of people as a file or as pasted text.
+#[derive(Serialize, Deserialize)]
+pub struct ListFile {
+    /// The sheet and the columns to read.
+    pub options: ListOptions,
+    /// False for pasted text.
+    pub is_file: bool,
+    /// For an import, the addresses and names that follow the list. `None` asks for a preview.
+    pub import: Option<Vec<(String, String)>>,
+}
+
+/// A list that is ready to be imported.
+#[derive(Serialize, Deserialize)]
+pub struct CandidateList {
+    /// One entry per row.
+    pub people: Vec<ListedCandidate>,
+    /// The line and the problem of each row that is skipped.
+    pub skipped: Vec<(usize, String)>,
+    /// Problems with the file as a whole.
+    pub warnings: Vec<String>,
+}
+
+/// A row to import.
+#[derive(Serialize, Deserialize)]
+pub struct ListedCandidate {
+    /// Their name.
+    pub name: String,
+    /// Their email address.
+    pub email: String,
+    /// The other columns stay encoded: as strings, short cells would take twenty times the memory.
+    pub details: Option<EncodedDetails>,
+}
+
+/// A row's phone number, source and other columns, as JSON.
+#[derive(Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct EncodedDetails(Box<RawValue>);
+
+impl UploadParser for ListFile {
+    const KIND: &'static str = "list";
+    const ADVICE: &'static str = "copy the rows and columns that you need into a new file";
+
+    fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
+        let reader = ListReader { options: &self.options, people_max: CANDIDATES_PER_UPLOAD_MAX };
+        let mut list = if !self.is_file {
+            reader.text(utf8(file)?).map_err(|why| Refusal::field("csv", why))?
+        } else if documents::is_spreadsheet(file) {
+            documents::sheets_of(file).and_then(|all| reader.sheets(&all)).map_err(unreadable)?
+        } else {
+            reader.bytes(file).map_err(unreadable)?
+        };
+        let field = if self.is_file { "file" } else { "csv" };
+        let Some(more) = self.import else {
+            check_count(field, list.rows.len())?;
+            list.reject_duplicates();
+            return Ok(json(&list));
+        };
+        Ok(json(&CandidateList::of(list, more, field)?))
+    }
+}
+
+impl CandidateList {
+    /// Appends `more` addresses and names to a list. Refuses one that is ambiguous, empty or too
+    /// long, as an error of `field`.
+    pub fn of(
+        mut list: PeopleList,
+        more: Vec<(String, String)>,
+        field: &str,
+    ) -> Result<CandidateList, Refusal> {
+        if !list.questions.is_empty() {
+            return Err(Refusal::fields(list.questions));
+        }
+        check_count(field, list.rows.len() + more.len())?;
+        for (line, (email, name)) in (1..).zip(more) {
+            list.rows.push(ListedPerson::new(line, &email, &name, &email));
+        }
+        list.reject_duplicates();
+        let (mut people, mut skipped) = (Vec::new(), Vec::new());
+        for row in list.rows {
+            match row.problem {
+                Some(problem) => skipped.push((row.line, problem)),
+                None => people.push(ListedCandidate {
+                    name: row.display_name().to_owned(),
+                    details: EncodedDetails::of(&row)?,
+                    email: row.email,
+                }),
+            }
+        }
+        Ok(CandidateList { people, skipped, warnings: list.warnings })
+    }
+}
+
+impl EncodedDetails {
+    fn of(row: &ListedPerson) -> Result<Option<EncodedDetails>, Refusal> {
+        if row.phone.is_none() && row.source.is_none() && row.other.is_empty() {
+            return Ok(None);
+        }
+        let is_location = |(label, _): &(String, String)| candidate_profile::is_location(label);
+        let fields = row.other.len() - usize::from(row.other.iter().any(is_location));
+        candidate_profile::check_field_count(fields)?;
+        let encoded = to_raw_value(&(&row.phone, &row.source, &row.other));
+        Ok(Some(EncodedDetails(encoded.expect("invariant: strings can be encoded"))))
+    }
+
+    /// Their size, which is about what they add to a log entry.
+    pub fn bytes(&self) -> usize {
+        self.0.get().len()
+    }
+
+    /// The details as those of a person.
+    pub fn decode(&self, person: PersonId) -> Result<ImportedProfile, serde_json::Error> {
+        let (phone, source, other) = serde_json::from_str(self.0.get())?;
+        Ok(ImportedProfile { person, phone, source, other })
+    }
+}
+
+/// Refuses an empty list, and one that is longer than a position can be.
+fn check_count(field: &str, rows: usize) -> Result<(), Refusal> {
+    let most = CANDIDATES_PER_UPLOAD_MAX;
+    let detail = match rows {
+        0 => "nobody is listed; write lines such as Noor Haddad, noor@example.org".to_owned(),
+        n if n > most => format!("{n} rows are too many for one import; send at most {most}"),
+        _ => return Ok(()),
+    };
+    Err(Refusal::field(field, detail))
+}

@@ -1,0 +1,49 @@
+//! Reads a list of people from text or from a workbook.
+//!
+//! A table is read by its header, or by content if it has none. Other text is read line by line.
+
+mod addresses;
+mod columns;
+mod external_ids;
+mod headings;
+mod lines;
+mod list;
+mod person;
+mod reader;
+
+pub use addresses::deliverable;
+pub use external_ids::with_ids;
+use greenroom_domain::limit::PEOPLE_MAX;
+pub use headings::ColumnField;
+pub use list::{ListColumn, ListLine, ListOptions, PeopleList};
+pub use person::ListedPerson;
+pub(crate) use reader::ListReader;
+
+use super::Sheet;
+
+/// Reads a text file.
+///
+/// # Errors
+///
+/// A message for the user, if the file is no list or exceeds a limit.
+pub fn from_bytes(bytes: &[u8], options: &ListOptions) -> Result<PeopleList, String> {
+    ListReader { options, people_max: PEOPLE_MAX }.bytes(bytes)
+}
+
+/// Reads pasted or decoded text.
+///
+/// # Errors
+///
+/// A message for the user, if the text is no list or exceeds a limit.
+pub fn from_text(text: &str, options: &ListOptions) -> Result<PeopleList, String> {
+    ListReader { options, people_max: PEOPLE_MAX }.text(text)
+}
+
+/// Reads the sheet that has addresses.
+///
+/// # Errors
+///
+/// A message for the user, if the sheet does not exist or exceeds a limit.
+pub fn from_sheets(sheets: &[Sheet], options: &ListOptions) -> Result<PeopleList, String> {
+    ListReader { options, people_max: PEOPLE_MAX }.sheets(sheets)
+}

@@ -1,0 +1,170 @@
+//! Finds email addresses in cells and in lists that were copied from a mail program.
+
+use greenroom_domain::text_validation::Email;
+use mail_parser::parsers::MessageStream;
+
+/// Punctuation that surrounds an address in prose.
+const WRAPPERS: [char; 17] =
+    ['<', '>', '(', ')', '[', ']', '"', '\'', '‘', '’', '“', '”', '«', '»', ',', ';', ':'];
+
+/// A name and an address, either of which may be empty.
+#[derive(Debug, Default)]
+pub(super) struct Mailbox {
+    pub(super) name: String,
+    pub(super) address: String,
+}
+
+/// Removes what copying adds to an address, and checks that a mail server could accept the rest.
+///
+/// # Errors
+///
+/// The reason, for the user.
+pub fn deliverable(text: &str) -> Result<Email, String> {
+    let invalid = || {
+        format!(
+            "“{}” is not an email address; expected something like ada@example.org",
+            text.trim()
+        )
+    };
+    let email = Email::parse("email", &unwrapped(text)).map_err(|_| invalid())?;
+    let (local, host) = email.as_str().split_once('@').ok_or_else(invalid)?;
+    let is_label = |label: &str| {
+        let allowed = |c: char| c.is_alphanumeric() || !c.is_ascii() || matches!(c, '-' | '_');
+        !label.is_empty() && label.chars().all(allowed) && label.trim_matches('-') == label
+    };
+    let is_atom = |atom: &str| !atom.is_empty() && !atom.contains(|c| "<>()[],;:\\\"".contains(c));
+    let is_intact = !email.as_str().contains(['\u{fffd}', '…']);
+    let is_valid = is_intact && local.split('.').all(is_atom) && host.split('.').all(is_label);
+    if is_valid { Ok(email) } else { Err(invalid()) }
+}
+
+fn unwrapped(text: &str) -> String {
+    let text = Email::normalize(text);
+    let text = text.trim_start_matches(WRAPPERS);
+    let text = match text.strip_prefix("mailto:") {
+        Some(link) => link.split('?').next().unwrap_or(link),
+        None => text.strip_prefix("smtp:").unwrap_or(text),
+    };
+    text.trim_end_matches(|c| c == '.' || WRAPPERS.contains(&c)).to_owned()
+}
+
+/// Whether a word is meant as an address. Handles such as `@ada` and profile links are not.
+fn is_address(word: &str) -> bool {
+    !word.contains("://") && word.trim_start_matches(WRAPPERS).find('@').is_some_and(|at| at > 0)
+}
+
+/// The words of a text, also split at list punctuation.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let splits = |c: char| c.is_whitespace() || ",;|<>()[]".contains(c);
+    text.split(splits).filter(|word| !word.is_empty())
+}
+
+/// Whether a text has an address in it.
+pub(super) fn has_address(text: &str) -> bool {
+    text.contains('@') && words(text).any(is_address)
+}
+
+/// Whether a cell is one address and nothing else.
+pub(super) fn is_bare_address(cell: &str) -> bool {
+    has_address(cell) && words(cell).count() == 1
+}
+
+/// Whether a text has the form `Name <address>` in it.
+pub(super) fn has_brackets(text: &str) -> bool {
+    text.split('<').skip(1).any(|rest| rest.split('>').next().is_some_and(has_address))
+}
+
+/// The mailboxes of a text. Words that belong to no address become a mailbox without one.
+pub(super) fn mailboxes(text: &str) -> Vec<Mailbox> {
+    if !has_brackets(text) {
+        return loose(text);
+    }
+    let mut is_quoted = false;
+    let ends_entry = |c: char| {
+        is_quoted ^= c == '"';
+        !is_quoted && matches!(c, ';' | '\t' | '\r' | '\n')
+    };
+    let text = without_links(text);
+    let entries = text.split(ends_entry);
+    let parse = |entry: &str| if has_brackets(entry) { bracketed(entry) } else { loose(entry) };
+    entries.flat_map(parse).collect()
+}
+
+/// Outlook repeats each address in plain text: `ada@example.org<mailto:ada@example.org>`.
+fn without_links(text: &str) -> String {
+    let mut parts = text.split("<mailto:");
+    let mut kept = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match part.split_once('>') {
+            Some((address, rest)) if kept.ends_with(address) => kept += rest,
+            _ => kept += &format!("<{part}"),
+        }
+    }
+    kept
+}
+
+/// Parses an RFC 5322 address list.
+fn bracketed(text: &str) -> Vec<Mailbox> {
+    let header = format!("{text}\n");
+    let parsed = MessageStream::new(header.as_bytes()).parse_address();
+    let mut found: Vec<Mailbox> = Vec::new();
+    for entry in parsed.as_address().into_iter().flat_map(|list| list.iter()) {
+        let mut name = display_name(entry.name().unwrap_or_default());
+        let address = entry.address().unwrap_or_default().trim().to_owned();
+        // Outlook does not quote "Last, First".
+        let is_last_name = |last: &mut Mailbox| {
+            let both_are_full = last.name.contains(' ') && name.contains(' ');
+            let is_word = last.name.starts_with(char::is_alphabetic);
+            last.address.is_empty() && is_word && !name.is_empty() && !both_are_full
+        };
+        if !address.is_empty()
+            && let Some(last) = found.pop_if(is_last_name)
+        {
+            name = format!("{}, {name}", last.name);
+        }
+        found.push(Mailbox { name, address });
+    }
+    // After an unbalanced quote or bracket, the parser may take addresses for a name.
+    let at_signs = |text: &str| text.matches('@').count();
+    let is_complete = found.iter().any(|one| !one.address.is_empty())
+        && found.iter().all(|one| at_signs(&one.name) <= 1 && at_signs(&one.address) <= 1);
+    if is_complete { found } else { loose(text) }
+}
+
+/// Reads forms without angle brackets, such as `Ada Byron (ada@example.org)`. An address takes the
+/// words before it as its name, or else the words after it.
+fn loose(text: &str) -> Vec<Mailbox> {
+    let mut found: Vec<Mailbox> = Vec::new();
+    let mut name: Vec<&str> = Vec::new();
+    for word in words(text) {
+        if !is_address(word) {
+            name.push(word);
+            continue;
+        }
+        let before = display_name(&std::mem::take(&mut name).join(" "));
+        let is_repeated = |last: &Mailbox| unwrapped(&last.address) == unwrapped(word);
+        if !found.last().is_some_and(is_repeated) {
+            found.push(Mailbox { name: before, address: word.to_owned() });
+        }
+    }
+    let rest = display_name(&name.join(" "));
+    match found.as_mut_slice() {
+        _ if rest.is_empty() => {}
+        [only] if only.name.is_empty() => only.name = rest,
+        _ => found.push(Mailbox { name: rest, address: String::new() }),
+    }
+    found
+}
+
+/// A name without a header label such as `To:`, quotes around it, or the dash before an address.
+fn display_name(text: &str) -> String {
+    let is_label = |label: &str| {
+        ["to", "cc", "bcc", "from", "an", "von", "name", "email", "e-mail"]
+            .contains(&label.trim().to_lowercase().as_str())
+    };
+    let text = text.split_once(':').filter(|(label, _)| is_label(label)).map_or(text, |(_, t)| t);
+    let text = text.trim_matches(|c: char| c.is_whitespace() || "-–—:/&".contains(c));
+    let mut quotes = [('\'', '\''), ('"', '"'), ('“', '”'), ('‘', '’')].into_iter();
+    let inner = quotes.find_map(|(open, close)| text.strip_prefix(open)?.strip_suffix(close));
+    inner.unwrap_or(text).to_owned()
+}

@@ -1,0 +1,85 @@
+//! A list of people as it was read, and the options for reading it.
+
+use std::collections::HashMap;
+
+use greenroom_domain::refusal::FieldError;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::headings::ColumnField;
+use super::person::ListedPerson;
+
+/// Corrections to how a list is read. Whatever is omitted is detected.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct ListOptions {
+    /// The field of each column, from left to right. Further columns are `other`.
+    pub columns: Option<Vec<ColumnField>>,
+    /// The line of the header, or 0 if there is none.
+    pub header: Option<usize>,
+    /// The sheet of a workbook.
+    pub sheet: Option<String>,
+    /// The encoding of a text file, such as `windows-1250`.
+    pub encoding: Option<String>,
+}
+
+/// A list of people, and how it was read.
+#[derive(Clone, Debug, Default, Serialize, ToSchema)]
+pub struct PeopleList {
+    /// Every row that is not blank, a title or the header.
+    pub rows: Vec<ListedPerson>,
+    /// Empty if the text is no table.
+    pub columns: Vec<ListColumn>,
+    /// The header row.
+    #[schema(required)]
+    pub header: Option<ListLine>,
+    /// The rows above the header.
+    pub titles: Vec<ListLine>,
+    /// The sheets of a workbook.
+    pub sheets: Vec<String>,
+    /// The sheet that was read.
+    #[schema(required)]
+    pub sheet: Option<String>,
+    /// The encoding of a text file, if it was guessed or given.
+    #[schema(required)]
+    pub encoding: Option<String>,
+    /// Guesses that the user should check.
+    pub warnings: Vec<String>,
+    /// The options that must be given before the list can be imported.
+    pub questions: Vec<FieldError>,
+}
+
+/// A column of a table.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct ListColumn {
+    /// Its heading, or "Column 3".
+    pub heading: String,
+    /// What it is read as.
+    pub field: ColumnField,
+    /// Its first value. Null if the column is empty.
+    #[schema(required)]
+    pub example: Option<String>,
+}
+
+/// A row that is no person.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct ListLine {
+    /// Its line.
+    pub line: usize,
+    /// Its cells as text.
+    pub text: String,
+}
+
+impl PeopleList {
+    /// Rejects each row whose address an earlier row has.
+    pub fn reject_duplicates(&mut self) {
+        let mut first_lines = HashMap::new();
+        for person in self.rows.iter_mut().filter(|person| person.problem.is_none()) {
+            if let Some(line) = first_lines.get(&person.email) {
+                let email = &person.email;
+                person.problem = Some(format!("{email} is listed twice, first on line {line}"));
+            } else {
+                first_lines.insert(person.email.clone(), person.line);
+            }
+        }
+    }
+}

@@ -1,0 +1,297 @@
+//! Turns text, a text file or a workbook into a list of people.
+
+use greenroom_domain::text_validation::wrong;
+
+use super::columns::{self, row_has_address};
+use super::headings::ColumnField;
+use super::list::{ListColumn, ListLine, ListOptions, PeopleList};
+use super::person::{self, ListedPerson};
+use super::{addresses, lines};
+use crate::tables::{
+    COLUMNS_MAX, FILE_BYTES_MAX, Row, Sheet, delimited, encoding, quoted_list, sheet_named,
+};
+
+/// Warnings about single lines. The preview shows every row anyway.
+const LINE_WARNINGS_MAX: usize = 5;
+
+/// The starts of text files that have addresses in them but are no table.
+const OTHER_FORMATS: [(&str, &str); 10] = [
+    ("begin:vcard", "a vCard file"),
+    ("%pdf-", "a PDF file"),
+    ("{\\rtf", "an RTF document"),
+    ("<!doctype", "a web page"),
+    ("<html", "a web page"),
+    ("<table", "a web page"),
+    ("<?xml", "an XML file"),
+    ("{\"", "a JSON file"),
+    ("[{", "a JSON file"),
+    ("mime-version:", "a web archive"),
+];
+
+/// Reads a list, and stops with an error at the first person beyond `people_max`.
+#[derive(Clone, Copy)]
+pub(crate) struct ListReader<'a> {
+    pub(crate) options: &'a ListOptions,
+    pub(crate) people_max: usize,
+}
+
+impl ListReader<'_> {
+    /// Reads a text file.
+    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<PeopleList, String> {
+        let options = self.options;
+        let decoded = match &options.encoding {
+            Some(name) => encoding::decode_as(bytes, name)?,
+            None => {
+                encoding::decode(bytes).map_err(|why| format!("{why}; use CSV, XLSX or ODS"))?
+            }
+        };
+        let mut list = self.text(&decoded.text)?;
+        if decoded.is_guessed || options.encoding.is_some() {
+            list.encoding = Some(decoded.encoding.to_owned());
+        }
+        if let Some(alternative) = decoded.alternative {
+            let used = decoded.encoding;
+            let detail = format!("the file could be {used} or {alternative}; choose its encoding");
+            list.questions.push(wrong("encoding", detail));
+        }
+        Ok(list)
+    }
+
+    /// Reads pasted or decoded text.
+    pub(crate) fn text(self, text: &str) -> Result<PeopleList, String> {
+        let options = self.options;
+        let text = text.trim_start_matches('\u{feff}');
+        let start = text.chars().filter(|c| !c.is_whitespace()).take(20).collect::<String>();
+        let start = start.to_lowercase();
+        let is_format = |(mark, _): &&(&str, &str)| start.starts_with(mark);
+        if let Some((_, format)) = OTHER_FORMATS.iter().find(is_format) {
+            return Err(format!("this is {format}; export or save the list as CSV, XLSX or ODS"));
+        }
+        let parse = |text| {
+            let parsed =
+                delimited::read_within(text, self.people_max, |rows| rating(rows, options));
+            parsed.map(|parsed| parsed.rows).map_err(|why| format!("the list {why}"))
+        };
+        let rows = parse(text)?;
+        // A spreadsheet that opened a CSV with the wrong separator saves each line as one cell.
+        let is_quoted = text.starts_with('"') && rows.iter().all(|row| row.width() == 1);
+        let unquoted = is_quoted.then(|| delimited::text_of(&rows, single_cell));
+        let (text, rows) = match &unquoted {
+            Some(text) => (text.as_str(), parse(text)?),
+            None => (text, rows),
+        };
+        let declaration = usize::from(delimited::declared(text).is_some());
+        let lines = (1..).zip(delimited::lines(text)).skip(declaration);
+        self.read(rows, lines.map(|(line, text)| (line, text.to_owned())))
+    }
+
+    /// Reads the sheet that has addresses.
+    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<PeopleList, String> {
+        let options = self.options;
+        let has_people = |sheet: &&Sheet| sheet.rows.iter().any(row_has_address);
+        let mut lists: Vec<&Sheet> = sheets.iter().filter(has_people).collect();
+        // A cover sheet may have a contact address, but no header.
+        let has_header = |sheet: &&Sheet| columns::find_header(&sheet.rows).is_some();
+        if lists.iter().any(has_header) {
+            let addresses =
+                |sheet: &Sheet| sheet.rows.iter().filter(|r| row_has_address(r)).count();
+            lists.retain(|sheet| has_header(sheet) || addresses(sheet) > 1);
+        }
+        let sheet = match &options.sheet {
+            Some(name) => sheet_named(sheets, name)?,
+            None => lists.first().copied().or(sheets.first()).ok_or("the workbook is empty")?,
+        };
+        let mut list = match sheet.rows.iter().all(|row| row.filled().count() == 1) {
+            true => self.text(&delimited::text_of(&sheet.rows, single_cell))?,
+            false => self.read(sheet.rows.clone(), sheet.rows.iter().map(tabbed))?,
+        };
+        list.sheets = sheets.iter().map(|sheet| sheet.name.clone()).collect();
+        list.sheet = Some(sheet.name.clone());
+        if options.sheet.is_none() && lists.len() > 1 {
+            let names = quoted_list(lists.iter().map(|sheet| sheet.name.as_str()));
+            list.questions
+                .push(wrong("sheet", format!("{names} have addresses; choose one sheet")));
+        }
+        Ok(list)
+    }
+
+    /// Reads `rows` as a table, or `lines` one by one if they form none.
+    fn read(
+        self,
+        mut rows: Vec<Row>,
+        lines: impl Iterator<Item = (usize, String)>,
+    ) -> Result<PeopleList, String> {
+        let options = self.options;
+        // Rules such as `-----` count as blank.
+        let is_content = |text: &str| text.contains(|c: char| c.is_alphanumeric() || c == '@');
+        rows.retain(|row| row.filled().any(is_content));
+        let header = header_index(&rows, options);
+        if let Some(line) = options.header.filter(|line| *line > 0 && header.is_none()) {
+            return Err(format!("line {line} is empty, so it cannot be the header"));
+        }
+        let is_bulleted = |row: &Row| lines::without_bullet(row.cell(0)) != row.cell(0);
+        let is_table = columns::is_regular(&rows) && !rows.iter().any(is_bulleted);
+        let mut list = PeopleList::default();
+        if header.is_some() || is_table || options.columns.is_some() {
+            list.read_table(&rows, header, self)?;
+        } else {
+            for (line, text) in lines::unfolded(lines).filter(|(_, text)| is_content(text)) {
+                list.read_line(line, &text, self)?;
+            }
+        }
+        list.warn_of_damage();
+        Ok(list)
+    }
+
+    fn check_count(self, people: usize) -> Result<(), String> {
+        let most = self.people_max;
+        if people > most {
+            return Err(format!("the list has more than {most} rows; split it into smaller files"));
+        }
+        Ok(())
+    }
+}
+
+fn single_cell(row: &Row) -> String {
+    row.filled().collect::<String>().replace(['\r', '\n'], " ")
+}
+
+fn tabbed(row: &Row) -> (usize, String) {
+    (row.line, row.cells.join("\t").replace(['\r', '\n'], " "))
+}
+
+/// Rates a separator by the header that it yields, or else by the addresses that it isolates.
+fn rating(rows: &[Row], options: &ListOptions) -> (usize, usize, usize) {
+    let header = header_index(rows, options);
+    let fields = columns::find_header(rows).map_or(0, |(_, fields)| fields);
+    let isolates = |row: &&Row| row.cells.len() > 1 && row.filled().any(addresses::is_bare_address);
+    (fields, header.map_or(0, |at| rows[at].cells.len()), rows.iter().filter(isolates).count())
+}
+
+fn header_index(rows: &[Row], options: &ListOptions) -> Option<usize> {
+    match options.header {
+        Some(line) => rows.iter().position(|row| row.line == line),
+        None => columns::find_header(rows).map(|(index, _)| index),
+    }
+}
+
+impl PeopleList {
+    fn read_line(&mut self, line: usize, text: &str, reader: ListReader<'_>) -> Result<(), String> {
+        // One line can list any number of people.
+        // Outlook repeats each address, so this is only a bound.
+        reader.check_count(text.matches('@').count() / delimited::ROWS_PER_RECORD)?;
+        let (people, warning) = lines::read(line, text);
+        self.rows.extend(people);
+        match self.warnings.len() {
+            0..LINE_WARNINGS_MAX => self.warnings.extend(warning),
+            LINE_WARNINGS_MAX => {
+                self.warnings.extend(warning.map(|_| "check the names on later lines too".into()));
+            }
+            _ => {}
+        }
+        reader.check_count(self.rows.len())
+    }
+
+    fn read_table(
+        &mut self,
+        rows: &[Row],
+        header: Option<usize>,
+        reader: ListReader<'_>,
+    ) -> Result<(), String> {
+        let options = reader.options;
+        if let Some(row) = rows.iter().find(|row| row.width() > COLUMNS_MAX) {
+            return Err(format!("line {} has more than {COLUMNS_MAX} columns", row.line));
+        }
+        let (above, body) = header.map_or((&[][..], rows), |at| (&rows[..at], &rows[at + 1..]));
+        let header = header.map(|at| &rows[at]);
+        let as_line = |row: &Row| ListLine { line: row.line, text: delimited::row_text(row) };
+        self.header = header.map(as_line);
+        for row in above {
+            if row_has_address(row) {
+                let person = ListedPerson::new(row.line, &delimited::row_text(row), "", "");
+                self.rows.push(person.rejected("the row is above the header; move it below"));
+            } else {
+                self.titles.push(as_line(row));
+            }
+        }
+        let fields = self.map_columns(header, body, options);
+        let labels: Vec<String> = self.columns.iter().map(|one| one.heading.clone()).collect();
+        // Below a plain "Name, Email", people also type lines in other layouts.
+        let is_plain =
+            header.is_some_and(|header| header.width() <= 2) && options.columns.is_none();
+        let mut bytes = 0;
+        for row in body.iter().filter(|row| header.is_none_or(|header| header.cells != row.cells)) {
+            let person = person::from_row(row, &fields, &labels);
+            // Each value is stored with its heading, and all of them in one log entry.
+            bytes +=
+                person.other.iter().map(|(label, text)| label.len() + text.len()).sum::<usize>();
+            if bytes > FILE_BYTES_MAX {
+                return Err("the list has too many details; remove some columns or rows".to_owned());
+            }
+            let is_list = row.filled().count() == 1 && !addresses::is_bare_address(row.cell(0));
+            if is_plain && row_has_address(row) && (is_list || !person.email.contains('@')) {
+                self.read_line(row.line, &tabbed(row).1, reader)?;
+            } else if header.is_some_and(|header| is_shifted(row, header, &fields)) {
+                self.rows.push(person.rejected(
+                    "the row has more cells than there are headings; put quotes around the name",
+                ));
+            } else {
+                self.rows.push(person);
+            }
+            reader.check_count(self.rows.len())?;
+        }
+        Ok(())
+    }
+
+    fn map_columns(
+        &mut self,
+        header: Option<&Row>,
+        body: &[Row],
+        options: &ListOptions,
+    ) -> Vec<ColumnField> {
+        let mut mapping = columns::map(header, body);
+        if let Some(given) = &options.columns {
+            let fields = given.iter().copied().chain(std::iter::repeat(ColumnField::Other));
+            let fields = fields.take(mapping.fields.len()).collect();
+            mapping = columns::Mapping { fields, ..columns::Mapping::default() };
+        }
+        self.warnings.extend(mapping.warning);
+        self.questions.extend(mapping.question.map(|question| wrong("columns", question)));
+        let column = |(n, field): (usize, &ColumnField)| {
+            let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
+            let heading = columns::label(header, n);
+            ListColumn { heading, field: *field, example: example.map(str::to_owned) }
+        };
+        self.columns = mapping.fields.iter().enumerate().map(column).collect();
+        mapping.fields
+    }
+
+    /// Warns of the first name that an earlier program damaged, and the first incomplete address.
+    fn warn_of_damage(&mut self) {
+        let is_damaged = |name: &str| {
+            name.chars().zip(name.chars().skip(1)).any(|(a, b)| {
+                a == '?' && b.is_alphabetic() || "ÃÅ".contains(a) && ('\u{80}'..'À').contains(&b)
+            })
+        };
+        let valid = || self.rows.iter().filter(|person| person.problem.is_none());
+        let name = valid().find(|person| is_damaged(&person.name)).map(|person| {
+            let ListedPerson { name, line, .. } = person;
+            format!("the name “{name}” on line {line} looks damaged; save the list as XLSX")
+        });
+        let lacks_dot = |email: &str| email.rsplit('@').next().is_some_and(|h| !h.contains('.'));
+        let address = valid().find(|person| lacks_dot(&person.email)).map(|person| {
+            format!("the address “{}” on line {} looks incomplete", person.email, person.line)
+        });
+        self.warnings.extend(name.into_iter().chain(address));
+    }
+}
+
+/// Whether an unquoted separator may have split a name. Before the address, that moves the address
+/// out of its column, which is reported anyway.
+fn is_shifted(row: &Row, header: &Row, fields: &[ColumnField]) -> bool {
+    let mut after_email = fields.iter().skip_while(|field| **field != ColumnField::Email);
+    let is_unlabelled = |column: usize| fields.get(column) == Some(&ColumnField::Other);
+    row.cells.len() > header.cells.len()
+        && (header.cells.len()..row.width()).any(is_unlabelled)
+        && after_email.any(|field| *field <= ColumnField::LastName)
+}

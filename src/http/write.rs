@@ -1,0 +1,320 @@
+//! Extractor for write requests: parses a strict, size-limited JSON body and applies the write at
+//! most once per idempotency key.
+
+mod command_batch;
+mod idempotency_key;
+mod json_or_file;
+mod propose;
+mod transcript_form;
+mod upload;
+
+use std::time::{Duration, Instant};
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Request};
+use axum::http::{StatusCode, header};
+use axum::response::{IntoResponse, Response};
+use command_batch::StagedCommands;
+use futures_util::FutureExt;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
+use greenroom_services::app::SharedApp;
+use greenroom_services::app::idempotency::{CachedResult, InFlightGuard};
+use idempotency_key::{FingerprintInput, ScopedKey, mismatch, read_key};
+use propose::{Pending, Writer, kept};
+use serde::de::{DeserializeOwned, IgnoredAny};
+use serde_json::Value;
+
+use crate::audit::AuditOrigin;
+use crate::auth::caller::{Caller, scope_of};
+use crate::auth::credentials::says_json;
+use crate::connection::client_ip;
+use crate::connection::request_info::RequestId;
+use crate::error::ApiError;
+use crate::extract::body_reader::unread;
+
+/// A write request: its body, caller and idempotency key.
+pub struct WriteRequest<T> {
+    /// The parsed body.
+    pub body: T,
+    /// Who sent the request.
+    pub caller: Caller,
+    /// Commands that [`WriteRequest::run`] applies together with the main one, or not at all.
+    pub staged: StagedCommands,
+    request_id: String,
+    /// The client's network.
+    from: Option<String>,
+    /// The `Idempotency-Key` header, before its owner is known.
+    given: Option<UnscopedKey>,
+    key: Option<ScopedKey>,
+    flight: Option<InFlightGuard>,
+}
+
+/// An idempotency key with the input of the request's fingerprint.
+struct UnscopedKey {
+    key: String,
+    material: FingerprintInput,
+}
+
+/// The outcome of a write, new or replayed.
+pub struct WriteOutcome {
+    /// The result of the command.
+    pub outcome: CommandOutcome,
+    replayed: bool,
+}
+
+/// A body without fields.
+#[derive(Debug, Default, serde::Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct EmptyBody {}
+
+pub use json_or_file::JsonOrFile;
+pub use transcript_form::TranscriptForm;
+pub use upload::Upload;
+pub use upload::form_of;
+
+impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<T> {
+    type Rejection = ApiError;
+
+    async fn from_request(request: Request, app: &SharedApp) -> Result<WriteRequest<T>, ApiError> {
+        let WriteRequest { body, caller, staged, request_id, from, given, key, flight } =
+            unparsed(request, app).boxed().await?;
+        Ok(WriteRequest {
+            body: parse(&body)?,
+            caller,
+            staged,
+            request_id,
+            from,
+            given,
+            key,
+            flight,
+        })
+    }
+}
+
+/// The part of the extractor that does not depend on the body's type, so it is compiled once.
+async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Bytes>, ApiError> {
+    let (mut parts, body) = request.into_parts();
+    let caller = Caller::from_request_parts(&mut parts, app).await?;
+    let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
+    let from = client_ip::network(&parts.extensions);
+    let key = read_key(&parts.headers)?;
+    let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
+    let json = says_json(&parts.headers).unwrap_or(true);
+    // The guard has already buffered the body.
+    let body = Bytes::from_request(Request::from_parts(parts, body), app).await;
+    let body = body.map_err(|_| unread(false, limit::BODY_BYTES_MAX))?;
+    if !json && !body.is_empty() {
+        return Err(Refusal::new(
+            RefusalCode::InputUnsupportedType,
+            "the body must be JSON; send Content-Type: application/json",
+        )
+        .into());
+    }
+    let given = keyed
+        .map(|(key, target)| UnscopedKey { key, material: FingerprintInput::of(&target, &body) });
+    let (key, flight) = enter(app, &caller, given.as_ref())?;
+    let request_id = request_id.unwrap_or_default();
+    Ok(WriteRequest {
+        body,
+        caller,
+        staged: StagedCommands::default(),
+        request_id,
+        from,
+        given,
+        key,
+        flight,
+    })
+}
+
+/// Scopes the key to the caller and marks it in flight. Handlers do that for anonymous callers.
+fn enter(
+    app: &SharedApp,
+    caller: &Caller,
+    given: Option<&UnscopedKey>,
+) -> Result<(Option<ScopedKey>, Option<InFlightGuard>), Refusal> {
+    let (Some(scope), Some(given)) = (caller.scope(), given) else { return Ok((None, None)) };
+    let key = ScopedKey::new(scope, &given.key, given.material.clone());
+    let flight = app.keys.enter(key.name())?;
+    Ok((Some(key), Some(flight)))
+}
+
+impl<T> WriteRequest<T> {
+    /// Drops the idempotency key, for requests that must authenticate again when repeated.
+    pub fn without_key(self) -> WriteRequest<T> {
+        WriteRequest { given: None, key: None, flight: None, ..self }
+    }
+
+    /// Scopes the key to a person identified by a token in the body instead of a session.
+    pub fn of(self, app: &SharedApp, person: PersonId) -> Result<WriteRequest<T>, Refusal> {
+        self.under(app, scope_of(person))
+    }
+
+    /// Scopes the key to an arbitrary name.
+    pub fn under(mut self, app: &SharedApp, scope: String) -> Result<WriteRequest<T>, Refusal> {
+        let Some(given) = &self.given else { return Ok(self) };
+        // Release the in-flight guard first, because the new key may be the same.
+        (self.key, self.flight) = (None, None);
+        let key = ScopedKey::new(scope, &given.key, given.material.clone());
+        self.flight = Some(app.keys.enter(key.name())?);
+        self.key = Some(key);
+        Ok(self)
+    }
+
+    /// The request id and the client's network, for the audit log.
+    pub fn origin(&self) -> AuditOrigin {
+        AuditOrigin { request_id: Some(self.request_id.clone()), from: self.from.clone() }
+    }
+
+    /// Whether the request has an idempotency key.
+    pub fn has_key(&self) -> bool {
+        self.given.is_some()
+    }
+
+    /// Takes the in-flight guard, for work that outlives the request.
+    pub fn take_flight(&mut self) -> Option<InFlightGuard> {
+        self.flight.take()
+    }
+
+    /// Builds and proposes the command. A repeated request gets its first outcome instead, and
+    /// `command` is not called.
+    pub async fn run(
+        &self,
+        app: &SharedApp,
+        command: impl AsyncFnOnce() -> Result<Command, ApiError>,
+    ) -> Result<WriteOutcome, ApiError> {
+        let writer = self.writer();
+        if let Some(done) = writer.replay(app).await? {
+            return Ok(done);
+        }
+        writer.propose(app, command().await?).await
+    }
+
+    /// Runs work that is not a command. This node keeps the result in memory for `lasts` and
+    /// replays it for a repeated request.
+    pub async fn pass(
+        &self,
+        app: &SharedApp,
+        lasts: Duration,
+        work: impl AsyncFnOnce() -> Result<Value, ApiError>,
+    ) -> Result<(Value, bool), ApiError> {
+        let Some(key) = &self.key else { return Ok((work().await?, false)) };
+        let fingerprint = key.fingerprint(app).await?;
+        if let Some(kept) = app.keys.find(key.name(), Instant::now()) {
+            return match kept.fingerprint == fingerprint {
+                true => Ok((kept.body, true)),
+                false => Err(mismatch().into()),
+            };
+        }
+        // Results in the state always come from a command, so this is a different request.
+        if kept(app, key).await?.is_some() {
+            return Err(mismatch().into());
+        }
+        let place = app.keys.place(Instant::now())?;
+        let body = work().await?;
+        let kept = CachedResult { fingerprint, body: body.clone() };
+        app.keys.keep(key.name().clone(), place, kept, (Instant::now(), lasts));
+        Ok((body, false))
+    }
+
+    /// A digest of the idempotency key and its owner, if there is a key.
+    pub fn key_name(&self) -> Option<String> {
+        self.key.as_ref().map(ScopedKey::digest)
+    }
+
+    /// Proposes a preparatory command without an idempotency key. A new account is staged instead,
+    /// so that a refused request cannot leave one behind.
+    pub fn prepare<'a>(
+        &'a self,
+        app: &'a SharedApp,
+        command: Command,
+    ) -> Pending<'a, CommandOutcome> {
+        self.writer().prepare(app, command)
+    }
+
+    /// Proposes a preparatory command on behalf of a person who alone may do it but no longer can.
+    pub fn prepare_as<'a>(
+        &'a self,
+        app: &'a SharedApp,
+        by: PersonId,
+        command: Command,
+    ) -> Pending<'a, ()> {
+        self.writer().prepare_as(app, by, command)
+    }
+
+    fn writer(&self) -> Writer<'_> {
+        let WriteRequest { caller, staged, request_id, from, key, .. } = self;
+        Writer { caller, staged, request_id, from: from.as_deref(), key: key.as_ref() }
+    }
+}
+
+impl WriteOutcome {
+    /// Whether the outcome was replayed.
+    pub fn is_replayed(&self) -> bool {
+        self.replayed
+    }
+}
+
+/// Builds a response, with `Idempotency-Replayed` if it is a replay.
+pub(crate) fn answer(status: StatusCode, body: impl IntoResponse, replayed: bool) -> Response {
+    let mut response = (status, body).into_response();
+    if replayed {
+        let name = header::HeaderName::from_static("idempotency-replayed");
+        response.headers_mut().insert(name, header::HeaderValue::from_static("true"));
+    }
+    response
+}
+
+/// Parses a strict JSON body. An empty body counts as an empty object.
+fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, ApiError> {
+    let bytes = if bytes.is_empty() { b"{}" } else { bytes };
+    // PHP and Lua write an empty object as an empty list.
+    if bytes.trim_ascii() == b"[]"
+        && let Ok(empty) = parse(b"{}")
+    {
+        return Ok(empty);
+    }
+    // Serde would accept an array as a struct's fields in order.
+    if bytes.trim_ascii_start().first() != Some(&b'{') {
+        return Err(Refusal::field("body", "must be one JSON object").into());
+    }
+    let mut deserializer = serde_json::Deserializer::from_slice(bytes);
+    let value = serde_path_to_error::deserialize(&mut deserializer);
+    let value = value.map_err(|error| rejected(bytes, error))?;
+    deserializer.end().map_err(|error| unreadable(".", &error))?;
+    Ok(value)
+}
+
+/// Explains why a body does not match its type.
+fn rejected(bytes: &[u8], error: serde_path_to_error::Error<serde_json::Error>) -> Refusal {
+    let field = error.path().to_string();
+    let error = error.into_inner();
+    // serde_json reports a number in place of an enum variant as a syntax error.
+    if error.is_syntax()
+        && serde_json::from_slice::<IgnoredAny>(bytes).is_ok()
+        && error.to_string().starts_with("expected value")
+    {
+        return Refusal::field(&field, "must be one of the allowed strings; see /api/openapi.json");
+    }
+    unreadable(&field, &error)
+}
+
+/// Turns a parse error into a refusal that names the invalid or missing field by its path.
+fn unreadable(path: &str, error: &serde_json::Error) -> Refusal {
+    let detail = error.to_string();
+    let missing = detail.strip_prefix("missing field `").and_then(|rest| rest.split('`').next());
+    let field = match (path, missing) {
+        (".", missing) => missing.unwrap_or("body").to_owned(),
+        (path, Some(missing)) => format!("{path}.{missing}"),
+        (path, None) => path.to_owned(),
+    };
+    let code = if detail.starts_with("unknown field") {
+        RefusalCode::InputUnknownField
+    } else {
+        RefusalCode::InputInvalid
+    };
+    let fields = vec![FieldError { field, detail: detail.clone() }];
+    Refusal { code, detail, fields }
+}

@@ -1,0 +1,93 @@
+//! Extractor for routes that take either a JSON body, or a multipart form with a `file` and the
+//! same JSON in the optional field `options`.
+
+use axum::body::Bytes;
+use axum::extract::multipart::MultipartError;
+use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use axum::http::header;
+use futures_util::FutureExt;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_services::app::SharedApp;
+use serde::de::DeserializeOwned;
+
+use super::command_batch::StagedCommands;
+use super::idempotency_key::{FingerprintInput, read_key};
+use super::{UnscopedKey, Upload, WriteRequest, enter, parse, unparsed};
+use crate::auth::caller::Caller;
+use crate::connection::client_ip;
+use crate::connection::request_info::RequestId;
+use crate::error::ApiError;
+use crate::extract::body_reader::unread;
+
+/// The fields of a request, and its file if it is a form. The route limits the file's size.
+pub struct JsonOrFile<T> {
+    /// The JSON body, or the fields beside the file.
+    pub fields: T,
+    /// The file, if one was sent.
+    pub file: Option<Upload>,
+}
+
+impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<JsonOrFile<T>> {
+    type Rejection = ApiError;
+
+    async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
+        let (write, file) = json_and_file(request, app).boxed().await?;
+        let WriteRequest { body, caller, staged, request_id, from, given, key, flight } = write;
+        let body = JsonOrFile { fields: parse(&body)?, file };
+        Ok(WriteRequest { body, caller, staged, request_id, from, given, key, flight })
+    }
+}
+
+async fn json_and_file(
+    request: Request,
+    app: &SharedApp,
+) -> Result<(WriteRequest<Bytes>, Option<Upload>), ApiError> {
+    let media_type = request.headers().get(header::CONTENT_TYPE).and_then(|v| v.to_str().ok());
+    if !media_type.is_some_and(|media| media.to_lowercase().starts_with("multipart/form-data")) {
+        let write = unparsed(request, app).await?;
+        return match write.body.len() > limit::BODY_BYTES_MAX {
+            true => Err(unread(true, limit::BODY_BYTES_MAX)),
+            false => Ok((write, None)),
+        };
+    }
+    let (mut parts, body) = request.into_parts();
+    let caller = Caller::from_request_parts(&mut parts, app).await?;
+    let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone()).unwrap_or_default();
+    let from = client_ip::network(&parts.extensions);
+    let target = format!("{} {}", parts.method, parts.uri.path());
+    let key = read_key(&parts.headers)?;
+    let (body, file) = form(Request::from_parts(parts, body)).await?;
+    let given = key.map(|key| {
+        let parts = [target.as_bytes(), file.name.as_bytes(), &body, &file.bytes];
+        UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
+    });
+    let (key, flight) = enter(app, &caller, given.as_ref())?;
+    let staged = StagedCommands::default();
+    Ok((WriteRequest { body, caller, staged, request_id, from, given, key, flight }, Some(file)))
+}
+
+/// The options and the file of a form.
+async fn form(request: Request) -> Result<(Bytes, Upload), Refusal> {
+    let malformed =
+        |why: String| Refusal::field("file", format!("the multipart form is malformed: {why}"));
+    let broken = |error: MultipartError| malformed(error.body_text());
+    let form = Multipart::from_request(request, &()).await;
+    let mut form = form.map_err(|rejection| malformed(rejection.body_text()))?;
+    let (mut options, mut file) = (None, None);
+    while let Some(field) = form.next_field().await.map_err(broken)? {
+        let is_options = field.name() == Some("options");
+        let name = field.file_name().unwrap_or_default().to_owned();
+        let media_type = field.content_type().unwrap_or_default().to_ascii_lowercase();
+        let bytes = field.bytes().await.map_err(broken)?;
+        let is_repeated = match is_options {
+            true => options.replace(bytes).is_some(),
+            false => file.replace(Upload { name, media_type, bytes }).is_some(),
+        };
+        if is_repeated {
+            return Err(Refusal::field("file", "the form may contain one file and `options`"));
+        }
+    }
+    let file = file.ok_or_else(|| Refusal::field("file", "the form contains no file"))?;
+    Ok((options.unwrap_or_default(), file))
+}

@@ -1,0 +1,191 @@
+//! Proposes the commands of a [`super::WriteRequest`]. Nothing here is generic and the futures are
+//! boxed, so this code is compiled once instead of once per handler.
+
+use std::time::Instant;
+
+use futures_util::FutureExt;
+use futures_util::future::BoxFuture;
+use greenroom_domain::command::{
+    Batch, Command, CommandOutcome, ENVELOPE_VERSION, Envelope, IdempotencyKey,
+};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::schema_version;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
+
+use super::WriteOutcome;
+use super::command_batch::StagedCommands;
+use super::idempotency_key::{ScopedKey, mismatch};
+use crate::auth::caller::Caller;
+use crate::error::ApiError;
+
+/// A step of a write that has yet to be awaited.
+pub(super) type Pending<'a, T> = BoxFuture<'a, Result<T, ApiError>>;
+
+/// A write without its body.
+#[derive(Clone, Copy)]
+pub(super) struct Writer<'a> {
+    pub(super) caller: &'a Caller,
+    pub(super) staged: &'a StagedCommands,
+    pub(super) request_id: &'a str,
+    pub(super) from: Option<&'a str>,
+    pub(super) key: Option<&'a ScopedKey>,
+}
+
+impl<'a> Writer<'a> {
+    /// The first outcome, if this request was done before. A new key is counted against its limit.
+    pub(super) fn replay(self, app: &'a SharedApp) -> Pending<'a, Option<WriteOutcome>> {
+        Box::pin(async move {
+            let Some(key) = self.key else { return Ok(None) };
+            if let Some((fingerprint, outcome)) = kept(app, key).await? {
+                return match key.fingerprint(app).await? == fingerprint {
+                    true => Ok(Some(WriteOutcome { outcome, replayed: true })),
+                    false => Err(mismatch().into()),
+                };
+            }
+            // Results in memory never come from a command, so this is a different request.
+            if app.keys.find(key.name(), Instant::now()).is_some() {
+                return Err(mismatch().into());
+            }
+            self.count(app, key).await.map(|()| None)
+        })
+    }
+
+    /// Proposes the main command under the request's key, with the staged commands.
+    pub(super) fn propose(self, app: &'a SharedApp, command: Command) -> Pending<'a, WriteOutcome> {
+        Box::pin(async move { self.propose_staged(app, command).await })
+    }
+
+    /// See [`super::WriteRequest::prepare`].
+    pub(super) fn prepare(
+        self,
+        app: &'a SharedApp,
+        command: Command,
+    ) -> Pending<'a, CommandOutcome> {
+        Box::pin(async move {
+            if let Command::AddPerson { person } = command {
+                let person = Box::new(self.staged.account(*person, app.replica.now()));
+                return Ok(CommandOutcome::Person { person });
+            }
+            self.send(app, self.envelope(app, None, command)).await
+        })
+    }
+
+    /// See [`super::WriteRequest::prepare_as`].
+    pub(super) fn prepare_as(
+        self,
+        app: &'a SharedApp,
+        by: PersonId,
+        command: Command,
+    ) -> Pending<'a, ()> {
+        Box::pin(async move {
+            let envelope = Envelope { by: Some(by), ..self.envelope(app, None, command) };
+            self.send(app, envelope).await.map(|_| ())
+        })
+    }
+
+    /// Proposes a caller's command. All routes pass through here, so this is where API tokens are
+    /// refused for commands that need a signed-in person.
+    async fn send(&self, app: &SharedApp, envelope: Envelope) -> Result<CommandOutcome, ApiError> {
+        if envelope.command.is_personal() {
+            self.caller.in_person()?;
+        }
+        match app.replica.propose(envelope).await? {
+            CommandOutcome::Refused { refusal } => Err(refusal.into()),
+            outcome => Ok(outcome),
+        }
+    }
+
+    fn envelope(
+        &self,
+        app: &SharedApp,
+        once: Option<IdempotencyKey>,
+        command: Command,
+    ) -> Envelope {
+        Envelope {
+            v: ENVELOPE_VERSION,
+            at: app.replica.now(),
+            by: self.caller.person_id(),
+            request_id: Some(self.request_id.to_owned()),
+            from: self.from.map(str::to_owned),
+            once,
+            command,
+        }
+    }
+
+    async fn propose_staged(
+        &self,
+        app: &SharedApp,
+        command: Command,
+    ) -> Result<WriteOutcome, ApiError> {
+        let once = match self.key {
+            Some(key) => Some(key.once(app).await?),
+            None => None,
+        };
+        let outcome = match self.staged.around(command) {
+            Command::Batch(batch)
+                if app.replica.read(query::schema_version::current).await?
+                    < schema_version::BATCHES =>
+            {
+                self.send_one_by_one(app, once, *batch).boxed().await?
+            }
+            command => self.send(app, self.envelope(app, once, command)).await?,
+        };
+        match outcome {
+            CommandOutcome::Replayed { first } => {
+                Ok(WriteOutcome { outcome: *first, replayed: true })
+            }
+            outcome => Ok(WriteOutcome { outcome, replayed: false }),
+        }
+    }
+
+    /// Sends a batch to a cluster whose schema version does not support batches. Foreseeable
+    /// refusals come before the first write; only a concurrent request can cause one after it.
+    async fn send_one_by_one(
+        &self,
+        app: &SharedApp,
+        once: Option<IdempotencyKey>,
+        batch: Batch,
+    ) -> Result<CommandOutcome, ApiError> {
+        let check =
+            move |db: &query::Connection| Ok((query::quota_checks::of_batch(db, &batch)?, batch));
+        let (refusal, Batch { before, main, after }) = app.replica.read(check).await?;
+        refusal.map_or(Ok(()), Err)?;
+        for command in before {
+            self.send(app, self.envelope(app, None, command)).await?;
+        }
+        let outcome = self.send(app, self.envelope(app, once, main)).await?;
+        if !matches!(outcome, CommandOutcome::Replayed { .. }) {
+            for command in after {
+                self.send(app, self.envelope(app, None, command)).await?;
+            }
+        }
+        Ok(outcome)
+    }
+
+    /// Refuses a new key if its owner has too many stored results.
+    async fn count(&self, app: &SharedApp, key: &ScopedKey) -> Result<(), ApiError> {
+        let (scope, now) = (&key.name().0, Instant::now());
+        if let Some(verdict) = app.keys.count(scope, now) {
+            return Ok(verdict?);
+        }
+        let (owner, at, all) = (scope.clone(), app.replica.now(), !app.keys.knows_all(now));
+        let read = move |db: &query::Connection| {
+            let own = query::idempotency::count_of(db, &owner, at)?;
+            Ok((own, all.then(|| query::idempotency::count(db, at)).transpose()?))
+        };
+        let (own, all) = app.replica.read(read).await?;
+        app.keys.counted(scope, own, all, now);
+        Ok(app.keys.count(scope, now).unwrap_or(Ok(()))?)
+    }
+}
+
+/// The fingerprint and outcome stored under a key.
+pub(super) async fn kept(
+    app: &SharedApp,
+    key: &ScopedKey,
+) -> Result<Option<(String, CommandOutcome)>, Fault> {
+    let (name, at) = (key.name().clone(), app.replica.now());
+    let read = move |db: &query::Connection| query::idempotency::find(db, &name.0, &name.1, at);
+    app.replica.read(read).await
+}

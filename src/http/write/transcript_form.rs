@@ -1,0 +1,72 @@
+//! Extractor for the multipart form of a transcript import, as an idempotent write.
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, FromRequestParts, Multipart, Request};
+use greenroom_domain::refusal::Refusal;
+use greenroom_services::app::SharedApp;
+
+use super::command_batch::StagedCommands;
+use super::idempotency_key::{FingerprintInput, read_key};
+use super::upload::{broken, no_form};
+use super::{UnscopedKey, WriteRequest, enter};
+use crate::auth::caller::Caller;
+use crate::connection::client_ip;
+use crate::connection::request_info::RequestId;
+use crate::error::ApiError;
+use crate::extract::body_reader::unread;
+
+/// A transcript file with its speakers.
+pub struct TranscriptForm {
+    /// The transcript file.
+    pub file: Bytes,
+    /// JSON; empty if the field is missing.
+    pub speakers: Bytes,
+}
+
+impl TranscriptForm {
+    /// The largest file. Two hours of WebVTT have 0.4 MB, and Teams adds photos to a document.
+    pub const FILE_BYTES_MAX: usize = greenroom_domain::limit::CV_FILE_BYTES_MAX;
+
+    async fn read(request: Request) -> Result<TranscriptForm, ApiError> {
+        let mut form = Multipart::from_request(request, &()).await.map_err(|_| no_form())?;
+        let broken = |error| broken(&error, Self::FILE_BYTES_MAX);
+        let (mut file, mut speakers) = (None, None);
+        while let Some(field) = form.next_field().await.map_err(broken)? {
+            let slot = match field.name() {
+                Some("file") if file.is_none() => &mut file,
+                Some("speakers") if speakers.is_none() => &mut speakers,
+                _ => {
+                    let detail = "the form must have one `file` and one `speakers` field";
+                    return Err(Refusal::field("body", detail).into());
+                }
+            };
+            *slot = Some(field.bytes().await.map_err(broken)?);
+        }
+        let file = file.ok_or_else(|| Refusal::field("file", "the form contains no file"))?;
+        if file.len() > Self::FILE_BYTES_MAX {
+            return Err(unread(true, Self::FILE_BYTES_MAX));
+        }
+        Ok(TranscriptForm { file, speakers: speakers.unwrap_or_default() })
+    }
+}
+
+impl FromRequest<SharedApp> for WriteRequest<TranscriptForm> {
+    type Rejection = ApiError;
+
+    async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
+        let (mut parts, body) = request.into_parts();
+        let caller = Caller::from_request_parts(&mut parts, app).await?;
+        let request_id = parts.extensions.get::<RequestId>().map(|id| id.0.clone());
+        let from = client_ip::network(&parts.extensions);
+        let target = format!("{} {}", parts.method, parts.uri.path());
+        let key = read_key(&parts.headers)?;
+        let body = TranscriptForm::read(Request::from_parts(parts, body)).await?;
+        let given = key.map(|key| {
+            let parts = [target.as_bytes(), &body.speakers, b"", &body.file];
+            UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
+        });
+        let (key, flight) = enter(app, &caller, given.as_ref())?;
+        let (request_id, staged) = (request_id.unwrap_or_default(), StagedCommands::default());
+        Ok(WriteRequest { body, caller, staged, request_id, from, given, key, flight })
+    }
+}

@@ -1,0 +1,7 @@
+//! The local neural models: speech recognition, the content model, and their installation.
+
+pub mod entailment;
+pub mod models;
+pub mod scheduler;
+pub mod speech;
+mod tensor;

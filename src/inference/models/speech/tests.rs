@@ -1,0 +1,108 @@
+//! Tests of successful installations, and that failed ones change nothing.
+
+use super::*;
+
+#[path = "../../../../tests/it/speech/made_up.rs"]
+#[allow(dead_code, reason = "all speech tests share this model, and each uses only a part")]
+pub(crate) mod made_up;
+
+/// The same model with one bit of a weight flipped.
+pub(crate) fn another() -> Vec<u8> {
+    let mut bytes = made_up::model();
+    let last = bytes.len() - 2;
+    bytes[last] ^= 1;
+    bytes
+}
+
+fn names(folder: &Path) -> Vec<String> {
+    let entries = std::fs::read_dir(folder).unwrap();
+    let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+    let mut names: Vec<String> = names.collect();
+    names.sort();
+    names
+}
+
+#[test]
+fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
+    let dir = tempfile::tempdir().unwrap();
+    let folder = folder(dir.path());
+    assert_eq!(current(&folder).unwrap(), None);
+    let first = install(&folder, &made_up::model()[..], None, "first.bin").unwrap();
+    assert_eq!(current(&folder).unwrap().as_ref(), Some(&first));
+    assert_eq!((first.from.as_str(), first.bytes), ("first.bin", made_up::model().len() as u64));
+
+    let sum = Sha256::digest(another());
+    let sum: String = sum.iter().map(|byte| format!("{byte:02X}")).collect();
+    let second = install(&folder, &another()[..], Some(&format!(" {sum}\n")), "second").unwrap();
+    assert_ne!(second.sha256, first.sha256);
+    assert_eq!(current(&folder).unwrap().as_ref(), Some(&second));
+    let model = format!("{:.16}.bin", second.sha256);
+    let mut wanted = [model.as_str(), "lock", "model.json"];
+    wanted.sort_unstable();
+    assert_eq!(names(&folder), wanted);
+    for path in [folder.clone(), second.path(&folder), folder.join(NOTE)] {
+        assert_eq!(std::fs::metadata(&path).unwrap().mode() & 0o077, 0, "{}", path.display());
+    }
+}
+
+#[test]
+fn whatever_is_no_whole_model_changes_nothing() {
+    let dir = tempfile::tempdir().unwrap();
+    let folder = folder(dir.path());
+    let used = install(&folder, &made_up::model()[..], None, "used").unwrap();
+    let before = names(&folder);
+    let (good, page) = (another(), b"<!DOCTYPE html><title>Sign in</title>".to_vec());
+    let cut = good[..good.len() / 2].to_vec();
+    let other = "0".repeat(64);
+    for (what, bytes, sum) in [
+        ("another sum", &good, Some(other.as_str())),
+        ("no sum", &good, Some("12ab")),
+        ("half of it", &cut, None),
+        ("a page", &page, None),
+        ("a page with a sum", &page, Some(other.as_str())),
+        ("nothing", &Vec::new(), None),
+    ] {
+        let why = install(&folder, &bytes[..], sum, what).unwrap_err();
+        let fits = match what {
+            "another sum" => matches!(why, ModelInstallError::OtherSum { .. }),
+            "no sum" => matches!(why, ModelInstallError::BadSum(_)),
+            _ => matches!(why, ModelInstallError::Unreadable(_)),
+        };
+        assert!(fits, "{what}: {why}");
+        assert_eq!(current(&folder).unwrap().as_ref(), Some(&used), "{what}");
+        assert_eq!(names(&folder), before, "{what}");
+    }
+}
+
+#[test]
+fn a_source_that_breaks_off_and_a_second_installation_are_told() {
+    struct Broken;
+    impl Read for Broken {
+        fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+            Err(io::Error::other("the line is dead"))
+        }
+    }
+    let dir = tempfile::tempdir().unwrap();
+    let folder = folder(dir.path());
+    let model = made_up::model();
+    let why = install(&folder, model[..1_000].chain(Broken), None, "a line").unwrap_err();
+    assert!(why.to_string().contains("the line is dead"), "{why}");
+
+    let lock = enter(&folder).unwrap();
+    let why = install(&folder, &model[..], None, "x").unwrap_err();
+    assert!(matches!(why, ModelInstallError::Busy), "{why}");
+    drop(lock);
+    install(&folder, &model[..], None, "x").unwrap();
+}
+
+#[test]
+fn what_somebody_has_changed_by_hand_is_named() {
+    let dir = tempfile::tempdir().unwrap();
+    let folder = folder(dir.path());
+    let installed = install(&folder, &made_up::model()[..], None, "x").unwrap();
+    let file = OpenOptions::new().write(true).open(installed.path(&folder)).unwrap();
+    file.set_len(installed.bytes - 1).unwrap();
+    assert!(matches!(current(&folder), Err(InstalledModelError::Lost(_))));
+    std::fs::write(folder.join(NOTE), "{}").unwrap();
+    assert!(matches!(current(&folder), Err(InstalledModelError::Unclear { .. })));
+}

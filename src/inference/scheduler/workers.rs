@@ -1,0 +1,200 @@
+//! Worker pool for transcription. Workers run at nice 19. An unprivileged thread cannot raise its
+//! priority again, so they cannot be Tokio's threads.
+//!
+//! **Invariant:** every job holds a pool slot, so the pool limits the number of busy threads and no
+//! job waits for a thread.
+
+use std::collections::VecDeque;
+use std::sync::atomic::Ordering;
+use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError, Weak};
+use std::thread;
+use std::time::Duration;
+
+use greenroom_insight::StopSignal;
+use greenroom_runtime::pool::PoolPermit;
+use rustix::process::setpriority_process;
+use rustix::time::{ClockId, clock_gettime};
+use tokio::sync::oneshot;
+
+use super::model_cache::ModelCache;
+use super::{SpeechMetrics, TranscriptionError};
+
+type WorkerJob = Box<dyn FnOnce(&ModelCache) + Send>;
+
+/// Handle to the workers. Clones share the same threads.
+#[derive(Clone)]
+pub(super) struct SpeechWorkers(Arc<WorkerShared>);
+
+struct WorkerShared {
+    bench: Mutex<WorkerQueue>,
+    wake: Condvar,
+    /// How long an idle worker waits before it exits.
+    rest: Duration,
+    figures: Arc<SpeechMetrics>,
+}
+
+#[derive(Default)]
+struct WorkerQueue {
+    /// Jobs handed to idle workers.
+    jobs: VecDeque<WorkerJob>,
+    idle: usize,
+    /// The model cache that the workers share.
+    shelf: Weak<ModelCache>,
+}
+
+/// Cancels the job when the caller's future is dropped.
+struct StopOnDrop(StopSignal);
+
+/// The lowest priority on Linux: about 1% of a contended CPU.
+const PRIORITY: i32 = 19;
+
+impl Drop for StopOnDrop {
+    fn drop(&mut self) {
+        self.0.tell();
+    }
+}
+
+impl SpeechWorkers {
+    /// Creates the pool. Threads start on demand.
+    pub(super) fn new(rest: Duration, figures: Arc<SpeechMetrics>) -> SpeechWorkers {
+        let (bench, wake) = (Mutex::default(), Condvar::new());
+        SpeechWorkers(Arc::new(WorkerShared { bench, wake, rest, figures }))
+    }
+
+    /// Runs `work` in the given slot. Dropping the future signals it to stop.
+    pub(super) async fn run<T: Send + 'static>(
+        &self,
+        place: PoolPermit,
+        work: impl FnOnce(&ModelCache, &StopSignal) -> T + Send + 'static,
+    ) -> Result<T, TranscriptionError> {
+        let stop = StopSignal::default();
+        let _caller = StopOnDrop(stop.clone());
+        let (tell, told) = oneshot::channel();
+        let figures = self.0.figures.clone();
+        let job = move |shelf: &ModelCache| {
+            let before = processor_time();
+            let done = work(shelf, &stop);
+            let spent = processor_time().saturating_sub(before);
+            figures.processor_us.fetch_add(spent.as_micros() as u64, Ordering::Relaxed);
+            // Release the slot first: the caller may submit its next job at once.
+            drop(place);
+            // The caller may have stopped waiting.
+            let _ = tell.send(done);
+        };
+        self.hand_out(Box::new(job)).map_err(|error| {
+            TranscriptionError::Broken(format!("cannot start a transcription thread: {error}"))
+        })?;
+        told.await.map_err(|_| {
+            TranscriptionError::Broken("the transcription thread stopped unexpectedly".to_owned())
+        })
+    }
+
+    fn hand_out(&self, job: WorkerJob) -> std::io::Result<()> {
+        let mut bench = self.0.open();
+        if bench.idle > bench.jobs.len() {
+            bench.jobs.push_back(job);
+            self.0.wake.notify_one();
+            return Ok(());
+        }
+        let shelf = bench.shelf.upgrade().unwrap_or_default();
+        bench.shelf = Arc::downgrade(&shelf);
+        let threads = self.0.clone();
+        let thread = thread::Builder::new().name("speech".to_owned());
+        thread.spawn(move || threads.work(job, &shelf)).map(drop)
+    }
+}
+
+impl WorkerShared {
+    /// A worker's main loop.
+    fn work(&self, first: WorkerJob, shelf: &ModelCache) {
+        // On Linux this affects only the calling thread.
+        if let Err(error) = setpriority_process(None, PRIORITY) {
+            tracing::warn!(%error, "cannot lower the priority of transcription; it may slow other \
+                work");
+        }
+        let mut next = Some(first);
+        while let Some(job) = next {
+            job(shelf);
+            next = self.next();
+        }
+    }
+
+    /// The next job, or `None` after the idle timeout.
+    fn next(&self) -> Option<WorkerJob> {
+        let mut bench = self.open();
+        bench.idle += 1;
+        let rested = self.wake.wait_timeout_while(bench, self.rest, |bench| bench.jobs.is_empty());
+        let (mut bench, _) = rested.unwrap_or_else(PoisonError::into_inner);
+        bench.idle -= 1;
+        bench.jobs.pop_front()
+    }
+
+    fn open(&self) -> MutexGuard<'_, WorkerQueue> {
+        // No code panics under this lock with a change half made.
+        self.bench.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// CPU time used by the current thread.
+fn processor_time() -> Duration {
+    Duration::try_from(clock_gettime(ClockId::ThreadCPUTime)).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use greenroom_domain::limit::pools;
+    use greenroom_runtime::pool::{Pool, Requester};
+    use rustix::process::getpriority_process;
+
+    use super::*;
+
+    fn crew(rest: Duration) -> (SpeechWorkers, Pool) {
+        (SpeechWorkers::new(rest, Arc::default()), Pool::new(pools::SPEECH))
+    }
+
+    #[tokio::test]
+    async fn only_the_threads_that_read_step_back() {
+        let (crew, pool) = crew(Duration::from_secs(60));
+        let own = getpriority_process(None).unwrap();
+        for _ in 0..2 {
+            let place = pool.take(Requester::NODE, 1).unwrap();
+            let priority = crew.run(place, |_, _| getpriority_process(None).unwrap());
+            assert_eq!(priority.await, Ok(PRIORITY));
+        }
+        assert_eq!(getpriority_process(None).unwrap(), own);
+        assert_eq!(pool.taken(), 0);
+    }
+
+    #[tokio::test]
+    async fn work_ends_when_nobody_waits_for_it() {
+        let (crew, pool) = crew(Duration::from_secs(60));
+        let place = pool.take(Requester::NODE, 1).unwrap();
+        let (tell, begun) = oneshot::channel();
+        let reading = tokio::spawn(async move {
+            let work = move |_: &ModelCache, stop: &StopSignal| {
+                tell.send(()).unwrap();
+                while !stop.is_told() {
+                    thread::yield_now();
+                }
+            };
+            crew.run(place, work).await
+        });
+        begun.await.unwrap();
+        assert!(pool.take(Requester::NODE, 1).is_err());
+        reading.abort();
+        // Hangs unless the slot was released.
+        pool.place_for(Requester::NODE).await.unwrap();
+    }
+
+    #[tokio::test]
+    async fn what_the_threads_have_at_hand_goes_with_the_last_of_them() {
+        let (crew, pool) = crew(Duration::ZERO);
+        let place = pool.take(Requester::NODE, 1).unwrap();
+        crew.run(place, |_, _| ()).await.unwrap();
+        while crew.0.open().shelf.upgrade().is_some() {
+            tokio::task::yield_now().await;
+        }
+        let place = pool.take(Requester::NODE, 1).unwrap();
+        assert_eq!(crew.run(place, |_, _| 7).await, Ok(7));
+    }
+}

@@ -1,0 +1,174 @@
+//! Decodes an uploaded compressed recording in a child process with limits on memory and CPU time.
+//! The file is untrusted, and a panic in a codec would abort the node.
+//!
+//! The child reads the file from standard input (a pipe, or the file of an import). It writes the
+//! length in seconds as an `f64` and then 16-bit samples at `RATE` to standard output, or a refusal
+//! as JSON to standard error. The pipe holds it back, so decoded audio does not pile up.
+
+use std::fs::File;
+use std::io::{self, BufWriter, Read, Write};
+use std::os::fd::AsFd;
+use std::process::Stdio;
+
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_runtime::child_process;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::process::Child;
+
+use super::recording::Recording;
+use super::vad::SpeechSegmenter;
+use super::{Passage, RATE};
+
+/// A child's CPU time. The longest recording takes a few seconds.
+const CPU_SECONDS: u64 = 60;
+
+/// The same for an import, which may be twelve times as long.
+const IMPORT_CPU_SECONDS: u64 = 12 * CPU_SECONDS;
+
+/// The most that is read of a child's error output.
+const ERROR_BYTES_MAX: u64 = 4_096;
+
+/// A running child and the audio that it has delivered.
+pub struct DecoderProcess {
+    child: Child,
+    segmenter: SpeechSegmenter,
+    length_s: f64,
+    has_ended: bool,
+}
+
+/// Why a recording was not decoded.
+#[derive(Debug)]
+pub enum DecoderError {
+    /// Something is wrong with the file.
+    Refused(Refusal),
+    /// The child cannot be run.
+    Process(io::Error),
+}
+
+impl From<io::Error> for DecoderError {
+    fn from(error: io::Error) -> DecoderError {
+        DecoderError::Process(error)
+    }
+}
+
+impl DecoderProcess {
+    /// Starts a child for this file. Dropping the result kills it.
+    pub async fn start(file: &[u8]) -> Result<DecoderProcess, DecoderError> {
+        let mut child = spawn(Stdio::piped())?;
+        if let Some(mut stdin) = child.stdin.take() {
+            // If the child stops reading, its exit status says why.
+            let _ = stdin.write_all(file).await;
+        }
+        DecoderProcess::of(child).await
+    }
+
+    /// The same for a long recording on disk.
+    pub async fn start_on_file(file: File) -> Result<DecoderProcess, DecoderError> {
+        DecoderProcess::of(spawn(file.into())?).await
+    }
+
+    async fn of(mut child: Child) -> Result<DecoderProcess, DecoderError> {
+        // A child that fails writes nothing, and `next_passage` reports why.
+        let length_s = match &mut child.stdout {
+            Some(stdout) => stdout.read_f64_le().await.unwrap_or(0.0),
+            None => 0.0,
+        };
+        let segmenter = SpeechSegmenter::new(RATE, 0.0).map_err(io::Error::other)?;
+        Ok(DecoderProcess { child, segmenter, length_s, has_ended: false })
+    }
+
+    /// The length of the whole recording according to its container.
+    pub fn length_s(&self) -> f64 {
+        self.length_s
+    }
+
+    /// The seconds of audio so far.
+    pub fn seconds(&self) -> f64 {
+        self.segmenter.heard_s()
+    }
+
+    /// The next passage of speech; `None` at the end.
+    pub async fn next_passage(&mut self) -> Result<Option<Passage>, DecoderError> {
+        loop {
+            let passage = self.segmenter.finished();
+            if passage.is_some() || self.has_ended {
+                return Ok(passage);
+            }
+            let mut second = Vec::new();
+            if let Some(stdout) = &mut self.child.stdout {
+                stdout.take(2 * u64::from(RATE)).read_to_end(&mut second).await?;
+            }
+            let samples = second.chunks_exact(2).map(|two| i16::from_le_bytes([two[0], two[1]]));
+            self.segmenter.hear(&samples.collect::<Vec<i16>>());
+            if second.is_empty() {
+                self.check_exit().await?;
+                self.segmenter.end();
+                self.has_ended = true;
+            }
+        }
+    }
+
+    async fn check_exit(&mut self) -> Result<(), DecoderError> {
+        let mut said = Vec::new();
+        if let Some(stderr) = self.child.stderr.take() {
+            stderr.take(ERROR_BYTES_MAX).read_to_end(&mut said).await?;
+        }
+        let status = self.child.wait().await?;
+        match (serde_json::from_slice(&said), status.code()) {
+            (Ok(refusal), _) => Err(DecoderError::Refused(refusal)),
+            (_, Some(0)) => Ok(()),
+            (_, Some(_)) => {
+                Err(io::Error::other(String::from_utf8_lossy(&said).into_owned()).into())
+            }
+            // It crashed or hit a limit.
+            (_, None) => {
+                let detail = "this recording is damaged; export it again, or convert it to WAV";
+                Err(DecoderError::Refused(Refusal::new(RefusalCode::InputUnreadable, detail)))
+            }
+        }
+    }
+}
+
+fn spawn(input: Stdio) -> io::Result<Child> {
+    child_process::command(&["speech", "decode"])?
+        .stdin(input)
+        .stdout(Stdio::piped())
+        .stderr(Stdio::piped())
+        .spawn()
+}
+
+/// The child's entry point.
+///
+/// # Errors
+///
+/// If the limits cannot be set, in which case nothing is decoded, or if the parent is gone.
+pub fn run_child() -> io::Result<()> {
+    let input = File::from(io::stdin().as_fd().try_clone_to_owned()?);
+    let is_import = input.metadata()?.is_file();
+    child_process::limit_parser(if is_import { IMPORT_CPU_SECONDS } else { CPU_SECONDS })?;
+    let recording = if is_import {
+        Recording::of_file(input)
+    } else {
+        let mut file = Vec::new();
+        input.take(limit::RECORDING_BYTES_MAX as u64).read_to_end(&mut file)?;
+        Recording::of_compressed(file.into(), limit::RECORDING_SECONDS_MAX)
+    };
+    let mut out = BufWriter::new(io::stdout().lock());
+    if let Ok(recording) = &recording {
+        out.write_all(&recording.seconds().to_le_bytes())?;
+    }
+    let error = match recording {
+        Ok(mut recording) => loop {
+            match recording.next_samples() {
+                Ok(Some(samples)) => samples.iter().try_for_each(|sample| {
+                    out.write_all(&((sample * 32_768.0).round() as i16).to_le_bytes())
+                })?,
+                Ok(None) => return out.flush(),
+                Err(error) => break error,
+            }
+        },
+        Err(error) => error,
+    };
+    Ok(serde_json::to_writer(io::stderr(), &super::refusal(&error))?)
+}

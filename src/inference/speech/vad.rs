@@ -1,0 +1,265 @@
+//! Voice activity detection. Finds speech in an audio stream and splits it into passages at pauses.
+//!
+//! **Invariant:** the same audio gives the same passages, however it is chunked.
+//!
+//! **Invariant:** memory holds only the current passage (about 2 MB) and the finished ones not yet
+//! taken. A caller with more than a few minutes of those must stop reading input until they are
+//! taken.
+
+mod audio_warnings;
+mod detector;
+mod high_pass;
+mod pause;
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::VecDeque;
+
+use audio_warnings::AudioMonitor;
+pub use audio_warnings::AudioProblem;
+use detector::{AudioFrame, FRAME_SAMPLES, LATE_FRAMES, VoiceDetector, frames};
+use high_pass::HighPass;
+
+use super::audio::{AudioError, Resampler};
+use super::{PASSAGE_SECONDS_MAX, Passage, RATE};
+
+/// No stream lasts longer than a day, so a later offset is an error.
+const LISTENING_SECONDS_MAX: f64 = 86_400.0;
+
+/// A pause this long ends a passage. Pauses within a sentence are shorter.
+const PAUSE_FRAMES: usize = frames(0.8);
+
+/// The pause that ends a half-full passage: its text is overdue, and a cut is needed soon.
+const PAUSE_AFTER_MUCH_FRAMES: usize = frames(0.5);
+
+/// The pause that ends a passage of a few words: more often follow, and short passages are
+/// transcribed less accurately.
+const PAUSE_AFTER_LITTLE_FRAMES: usize = frames(1.5);
+
+/// Less speech than this counts as a few words.
+const LITTLE_FRAMES: usize = frames(1.0);
+
+/// Half the maximum length of a passage.
+const MUCH_FRAMES: usize = PASSAGE_FRAMES_MAX / 2;
+
+/// Silence kept before a passage: it holds soft consonants, and the models expect some.
+const BEFORE_FRAMES: usize = frames(0.3);
+
+/// Silence kept after a passage.
+const AFTER_FRAMES: usize = frames(0.3);
+
+/// A passage of this length is cut at the best available point.
+const PASSAGE_FRAMES_MAX: usize = frames(PASSAGE_SECONDS_MAX);
+
+/// Splits the audio of one microphone into passages.
+pub struct SpeechSegmenter {
+    from_s: f64,
+    resampler: Resampler,
+    /// Resampled audio that does not yet fill a frame.
+    rest: Vec<f32>,
+    high_pass: HighPass,
+    voice: VoiceDetector,
+    /// The current passage, or the most recent silence.
+    frames: Vec<AudioFrame>,
+    /// The number of frames before `frames`.
+    before: usize,
+    /// Whether `frames` contains speech.
+    is_open: bool,
+    /// Frames since the last voiced one.
+    quiet: usize,
+    done: VecDeque<Passage>,
+    watch: AudioMonitor,
+    has_ended: bool,
+}
+
+impl SpeechSegmenter {
+    /// Starts a stream at this sample rate. All times are offset by `from_s`, which is above 0 when
+    /// a stream resumes after a lost connection.
+    pub fn new(sample_rate: u32, from_s: f64) -> Result<SpeechSegmenter, AudioError> {
+        if !(0.0..=LISTENING_SECONDS_MAX).contains(&from_s) {
+            return Err(AudioError::Begin);
+        }
+        Ok(SpeechSegmenter {
+            from_s,
+            resampler: Resampler::new(sample_rate)?,
+            rest: Vec::new(),
+            high_pass: HighPass::new(),
+            voice: VoiceDetector::new(),
+            frames: Vec::new(),
+            before: 0,
+            is_open: false,
+            quiet: 0,
+            done: VecDeque::new(),
+            watch: AudioMonitor::new(sample_rate),
+            has_ended: false,
+        })
+    }
+
+    /// Adds a chunk of any size. Input after `end` is ignored.
+    pub fn hear(&mut self, pcm: &[i16]) {
+        if !self.has_ended {
+            self.watch.samples(pcm);
+            let sound: Vec<f32> = pcm.iter().map(|sample| f32::from(*sample) / 32_768.0).collect();
+            self.take(&sound);
+        }
+    }
+
+    /// Ends the stream. The remaining speech becomes the last passage.
+    pub fn end(&mut self) {
+        if self.has_ended {
+            return;
+        }
+        self.has_ended = true;
+        self.resampler.end(&mut self.rest);
+        // Pad the last frame, and add enough frames to cover the detector's delay.
+        let whole = self.rest.len().next_multiple_of(FRAME_SAMPLES);
+        self.rest.resize(whole + LATE_FRAMES * FRAME_SAMPLES, 0.0);
+        self.listen();
+        if let Some(last) = pause::spans(&self.frames).last() {
+            self.finish(last.end + AFTER_FRAMES);
+        }
+        self.frames.clear();
+    }
+
+    /// Takes the next passage that ended at a pause or at the length limit.
+    pub fn finished(&mut self) -> Option<Passage> {
+        self.done.pop_front()
+    }
+
+    /// A copy of the current passage, if it contains speech.
+    pub fn unfinished(&self) -> Option<Passage> {
+        let last = pause::spans(&self.frames).pop()?;
+        Some(self.passage(last.end + AFTER_FRAMES))
+    }
+
+    /// Audio received, in seconds since the stream began.
+    pub fn heard_s(&self) -> f64 {
+        self.from_s + self.resampler.taken_s()
+    }
+
+    /// The time up to which all audio was silence or was returned by `finished`.
+    pub fn settled_s(&self) -> f64 {
+        match self.done.front() {
+            Some(passage) => passage.from_s,
+            None if self.has_ended => self.heard_s(),
+            None => self.seconds(self.before),
+        }
+    }
+
+    /// The current problem with the audio, if any.
+    pub fn trouble(&self) -> Option<AudioProblem> {
+        self.watch.trouble()
+    }
+
+    /// Adds samples from -1 to 1.
+    pub(super) fn take(&mut self, sound: &[f32]) {
+        self.resampler.push(sound, &mut self.rest);
+        self.listen();
+    }
+
+    /// Processes all complete frames.
+    fn listen(&mut self) {
+        let mut rest = std::mem::take(&mut self.rest);
+        let mut whole = rest.chunks_exact(FRAME_SAMPLES);
+        for samples in whole.by_ref() {
+            self.frame(samples);
+        }
+        let used = rest.len() - whole.remainder().len();
+        rest.drain(..used);
+        self.rest = rest;
+    }
+
+    fn frame(&mut self, samples: &[f32]) {
+        let filtered = std::array::from_fn(|n| self.high_pass.apply(samples[n]));
+        let frame = AudioFrame::new(samples, &filtered);
+        let speaks = self.voice.speaks(&filtered, frame.level);
+        self.frames.push(frame);
+        let about = self.frames.len().saturating_sub(1 + LATE_FRAMES);
+        self.frames[about].has_voice = speaks;
+        self.watch.frame(&self.frames[about]);
+        self.is_open |= speaks;
+        self.quiet = if speaks { 0 } else { self.quiet + 1 };
+        if self.is_open {
+            self.settle();
+        } else {
+            // Keep a lead-in: speech is detected a few frames after it starts.
+            let old = self.frames.len().saturating_sub(BEFORE_FRAMES + LATE_FRAMES);
+            self.forget(old);
+        }
+    }
+
+    /// Finishes the passage if it is complete.
+    fn settle(&mut self) {
+        let is_full = self.frames.len() >= PASSAGE_FRAMES_MAX;
+        if self.quiet < pause::JOINED_FRAMES && !is_full {
+            return;
+        }
+        let spans = pause::spans(&self.frames);
+        let Some(last) = spans.last() else {
+            // Too short for speech, such as a cough.
+            self.is_open = false;
+            return;
+        };
+        let spoken: usize = spans.iter().map(ExactSizeIterator::len).sum();
+        let wanted = match spoken {
+            ..LITTLE_FRAMES => PAUSE_AFTER_LITTLE_FRAMES,
+            MUCH_FRAMES.. => PAUSE_AFTER_MUCH_FRAMES,
+            _ => PAUSE_FRAMES,
+        };
+        if self.frames.len() - last.end >= wanted {
+            self.finish(last.end + AFTER_FRAMES);
+        } else if is_full {
+            self.finish(pause::cut(&self.frames[..self.frames.len() - LATE_FRAMES]));
+        }
+    }
+
+    /// Turns the first `frames` frames into a passage and keeps the rest.
+    fn finish(&mut self, frames: usize) {
+        let passage = self.passage(frames);
+        if !passage.voiced.is_empty() {
+            self.done.push_back(passage);
+        }
+        self.forget(frames.min(self.frames.len()));
+        self.is_open = self.frames.iter().any(|frame| frame.has_voice);
+    }
+
+    fn forget(&mut self, frames: usize) {
+        self.frames.drain(..frames);
+        self.before += frames;
+    }
+
+    /// Builds a passage from the first `frames` frames.
+    fn passage(&self, frames: usize) -> Passage {
+        let frames = &self.frames[..frames.min(self.frames.len())];
+        let mut samples: Vec<f32> = frames.iter().flat_map(|frame| frame.samples).collect();
+        // Drop the padding of the last frame.
+        let heard = self.resampler.given() as usize;
+        samples.truncate(heard.saturating_sub(self.before * FRAME_SAMPLES));
+        let mut passage = Passage { samples, from_s: self.seconds(self.before), voiced: vec![] };
+        let end = passage.seconds();
+        let spans = pause::spans(frames).into_iter().map(pause::with_margins);
+        let spans = spans.map(|span| (length_s(span.start), length_s(span.end).min(end)));
+        passage.voiced = spans.collect();
+        passage
+    }
+
+    fn seconds(&self, frames: usize) -> f64 {
+        self.from_s + length_s(frames)
+    }
+}
+
+/// Splits a whole recording at `RATE` into passages, by the same rules as a stream.
+pub fn passages(samples: &[f32]) -> Vec<Passage> {
+    let mut ear = SpeechSegmenter::new(RATE, 0.0).expect("invariant: RATE and offset 0 are valid");
+    // In chunks, to avoid a second copy of the recording.
+    for second in samples.chunks(RATE as usize) {
+        ear.take(second);
+    }
+    ear.end();
+    ear.done.into()
+}
+
+fn length_s(frames: usize) -> f64 {
+    (frames * FRAME_SAMPLES) as f64 / f64::from(RATE)
+}

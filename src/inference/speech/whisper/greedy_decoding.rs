@@ -1,0 +1,288 @@
+//! Greedy decoding with timestamps.
+//!
+//! The models were trained to emit the start and end time of each sentence. Each costs a token, but
+//! keeps the model from stopping early or repeating itself.
+
+use greenroom_insight::StopSignal;
+
+use super::decoder::{Decoder, DecoderState};
+use super::dimensions::{AUDIO_LENGTH, HeadIndex, POSITIONS_PER_SECOND};
+use super::tokens::WhisperTokens;
+use super::vector;
+use crate::speech::is_due;
+
+/// Maximum tokens generated: half the text context, as in training.
+const TOKENS_MAX: usize = 224;
+
+/// Maximum tokens per second of speech. Fast English has six, and languages that the vocabulary
+/// covers less well have twice as many.
+const TOKENS_PER_SECOND_MAX: f64 = 12.0;
+
+/// Tokens allowed for even the shortest audio.
+const TOKENS_MIN: f64 = 16.0;
+
+/// No-speech probability at which a passage is skipped. Noise, music and clatter get 0.75 or more;
+/// speech in noise gets less than 0.4.
+const SILENCE_MIN: f32 = 0.6;
+
+/// The first timestamp is within the first second, since passages begin just before the speech.
+const START_STEPS_MAX: usize = POSITIONS_PER_SECOND;
+
+/// This much speech after a sentence must be another sentence. The models round the timestamps of
+/// short texts to whole seconds.
+const SENTENCE_SECONDS: f64 = 1.5;
+
+/// Less speech than this is not a sentence.
+const SENTENCE_SECONDS_MIN: f64 = 0.3;
+
+/// This many consecutive repetitions mean that decoding is stuck in a loop.
+const ROUNDS_MAX: usize = 3;
+
+/// Shorter repetitions are allowed: people do say "no, no, no".
+const LOOP_TOKENS_MIN: usize = 18;
+
+/// The most tokens of a syllable or word that a speaker may repeat in a stammer.
+const STAMMER_TOKENS_MAX: usize = 4;
+
+/// A speaker may well repeat a shorter sentence word for word.
+const ECHO_TOKENS_MIN: usize = 6;
+
+/// The most prompt tokens. With [`TOKENS_MAX`] they leave room in the context for timestamps.
+const PROMPT_TOKENS_MAX: usize = 160;
+
+/// The result of decoding a passage.
+#[derive(Debug, Default)]
+pub(super) struct DecodedText {
+    /// Text tokens, with an end timestamp after each sentence.
+    pub(super) tokens: Vec<usize>,
+    /// Cross-attention per token, one row per watched head.
+    pub(super) looks: Vec<f32>,
+    /// The number of audio positions.
+    pub(super) length: usize,
+    /// Mean log probability of the text tokens.
+    pub(super) sure: f32,
+    /// The no-speech probability.
+    pub(super) silence: f32,
+    /// Decoding repeated itself or did not terminate.
+    pub(super) is_loop: bool,
+    /// The token of the spoken language, for a multilingual model.
+    pub(super) language: Option<usize>,
+}
+
+/// The model and settings for decoding one passage.
+pub(super) struct GreedyDecoder<'a> {
+    pub(super) decoder: &'a Decoder,
+    pub(super) tokens: &'a WhisperTokens,
+    pub(super) is_multilingual: bool,
+    /// The token of the expected language, if any.
+    pub(super) language: Option<usize>,
+    /// Heads whose cross-attention is recorded.
+    pub(super) watched: Vec<HeadIndex>,
+    /// Spans of speech, in seconds.
+    pub(super) voiced: &'a [(f64, f64)],
+    /// Text tokens that precede the transcript.
+    pub(super) prompt: Vec<usize>,
+    /// Whether to decode past a stammer instead of reporting a loop.
+    pub(super) passes_stammers: bool,
+}
+
+/// Which tokens may come next.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum AllowedToken {
+    /// A sentence's start timestamp.
+    Begin,
+    /// A start timestamp, or the end of the text.
+    BeginOrEnd,
+    /// A sentence's first token.
+    Text,
+    /// More text, an end timestamp, or the end of the text.
+    Any,
+}
+
+impl DecodedText {
+    fn push(&mut self, token: usize, looks: &[f32]) {
+        self.tokens.push(token);
+        self.looks.extend(looks);
+    }
+
+    /// Removes a last sentence that repeats the text before it. Models do this for noise.
+    fn drop_echo(&mut self, end: usize) {
+        let Some(last) = self.tokens.iter().rposition(|token| *token < end) else { return };
+        let from =
+            self.tokens[..last].iter().rposition(|token| *token > end).map_or(0, |at| at + 1);
+        let before: Vec<usize> = self.tokens[..from].iter().copied().filter(|t| *t < end).collect();
+        let sentence = &self.tokens[from..=last];
+        if sentence.len() >= ECHO_TOKENS_MIN && before.ends_with(sentence) {
+            self.looks.truncate(self.looks.len() / self.tokens.len() * from);
+            self.tokens.truncate(from);
+        }
+    }
+}
+
+impl GreedyDecoder<'_> {
+    /// Decodes the encoder's output. Returns `None` after a stop.
+    pub(super) fn write(&self, heard: &[f32], stop: &StopSignal) -> Option<DecodedText> {
+        let mut text = self.decoder.begin(heard, &self.watched);
+        let mut written = DecodedText { length: text.heard_length(), ..DecodedText::default() };
+        let mut looks = Vec::new();
+        let mut fits = self.start(&mut text, &mut written, &mut looks);
+        let (end, times, most) = (self.tokens.end(), self.tokens.times(), self.tokens_max());
+        let (mut next, mut begin, mut sure, mut said) =
+            (AllowedToken::Begin, times, 0.0, Vec::new());
+        while !fits.is_empty() {
+            self.forbid(next, begin, &mut fits);
+            // The model cannot count repetitions, so it is made to go on with another word.
+            self.stammer(&said).iter().for_each(|token| fits[*token] = f32::NEG_INFINITY);
+            let token = best(&fits);
+            if !fits[token].is_finite() {
+                // A damaged model gives non-finite logits and would never terminate.
+                written.is_loop = true;
+                break;
+            }
+            let mut more = vec![token];
+            if token == end {
+                break;
+            } else if token < end {
+                sure += fits[token] - vector::log_sum(&fits[..=end]);
+                said.push(token);
+                written.push(token, &looks);
+                let repeats = is_loop(&said) && self.stammer(&said).is_empty();
+                written.is_loop = said.len() >= most || text.is_full() || repeats;
+                next = AllowedToken::Any;
+            } else if next != AllowedToken::Any {
+                begin = token;
+                next = AllowedToken::Text;
+            } else {
+                written.push(token, &looks);
+                let (step, seconds) = self.voice_after(token - times);
+                if seconds < SENTENCE_SECONDS_MIN {
+                    break;
+                }
+                begin = token;
+                next = AllowedToken::BeginOrEnd;
+                if seconds > SENTENCE_SECONDS {
+                    begin = times + step;
+                    more.push(begin);
+                    next = AllowedToken::Text;
+                }
+            }
+            if stop.is_told() {
+                return None;
+            }
+            if written.is_loop {
+                break;
+            }
+            looks.clear();
+            fits = text.go_on(&more, &mut looks);
+        }
+        written.drop_echo(end);
+        written.sure = sure / said.len().max(1) as f32;
+        Some(written)
+    }
+
+    /// Feeds the start tokens. Returns the first logits, or an empty list if there is no speech.
+    fn start(
+        &self,
+        text: &mut DecoderState<'_>,
+        written: &mut DecodedText,
+        looks: &mut Vec<f32>,
+    ) -> Vec<f32> {
+        let mut first = Vec::new();
+        if !self.prompt.is_empty() {
+            first.push(self.tokens.previous());
+            first.extend(self.prompt.iter().take(PROMPT_TOKENS_MAX));
+        }
+        first.push(self.tokens.start());
+        let fits = text.go_on(&first, looks);
+        written.silence = (fits[self.tokens.silence()] - vector::log_sum(&fits)).exp();
+        if written.silence >= SILENCE_MIN {
+            return Vec::new();
+        }
+        if !self.is_multilingual {
+            return fits;
+        }
+        looks.clear();
+        let languages = self.tokens.languages();
+        let due = self.language.map(|token| token - languages.start);
+        let language = languages.start + spoken(&fits[languages], due, self.voiced_s());
+        written.language = Some(language);
+        text.go_on(&[language, self.tokens.transcribe()], looks)
+    }
+
+    /// The tokens of the stammer that the text ends in, if stammers are passed.
+    fn stammer<'t>(&self, said: &'t [usize]) -> &'t [usize] {
+        let from = said.len().checked_sub(LOOP_TOKENS_MIN).filter(|_| self.passes_stammers);
+        let Some(tail) = from.map(|from| &said[from..]) else { return &[] };
+        let repeats = |length: &usize| tail[*length..] == tail[..tail.len() - length];
+        (1..=STAMMER_TOKENS_MAX).find(repeats).map_or(&[], |length| &tail[..length])
+    }
+
+    /// Masks the tokens that cannot come next.
+    fn forbid(&self, next: AllowedToken, begin: usize, fits: &mut [f32]) {
+        let (end, times) = (self.tokens.end(), self.tokens.times());
+        for never in self.tokens.never() {
+            fits[*never] = f32::NEG_INFINITY;
+        }
+        fits[end + 1..times].fill(f32::NEG_INFINITY);
+        match next {
+            AllowedToken::Begin => {
+                fits[..times].fill(f32::NEG_INFINITY);
+                fits[times + START_STEPS_MAX + 1..].fill(f32::NEG_INFINITY);
+            }
+            AllowedToken::BeginOrEnd => {
+                fits[..end].fill(f32::NEG_INFINITY);
+                fits[times..begin].fill(f32::NEG_INFINITY);
+            }
+            AllowedToken::Text => fits[end..].fill(f32::NEG_INFINITY),
+            AllowedToken::Any => {
+                fits[times..=begin].fill(f32::NEG_INFINITY);
+                // Timestamps split the probability of ending, so compare their sum with the best
+                // text.
+                let text = fits[..times].iter().copied().fold(f32::NEG_INFINITY, f32::max);
+                if vector::log_sum(&fits[times..]) > text {
+                    fits[..times].fill(f32::NEG_INFINITY);
+                }
+            }
+        }
+    }
+
+    /// The step at which speech resumes after `step`, and the seconds of speech remaining.
+    fn voice_after(&self, step: usize) -> (usize, f64) {
+        let from_s = step as f64 / POSITIONS_PER_SECOND as f64;
+        let later = self.voiced.iter().map(|(from, to)| (from.max(from_s), *to));
+        let later: Vec<_> = later.filter(|(from, to)| from < to).collect();
+        let begin = later.first().map_or(from_s, |(from, _)| *from);
+        let step = ((begin * POSITIONS_PER_SECOND as f64) as usize).min(AUDIO_LENGTH);
+        (step, later.iter().map(|(from, to)| to - from).sum())
+    }
+
+    /// The token limit for this much speech.
+    fn tokens_max(&self) -> usize {
+        ((self.voiced_s() * TOKENS_PER_SECOND_MAX + TOKENS_MIN) as usize).min(TOKENS_MAX)
+    }
+
+    fn voiced_s(&self) -> f64 {
+        self.voiced.iter().map(|(from, to)| to - from).sum()
+    }
+}
+
+fn best(fits: &[f32]) -> usize {
+    (0..fits.len()).max_by(|a, b| fits[*a].total_cmp(&fits[*b])).unwrap_or(0)
+}
+
+/// Picks the spoken language: the expected one, unless the speech is clearly in another.
+pub(super) fn spoken(fits: &[f32], due: Option<usize>, seconds: f64) -> usize {
+    let chance = |language: usize| (fits[language] - vector::log_sum(fits)).exp();
+    due.filter(|due| is_due(chance(*due), seconds)).unwrap_or_else(|| best(fits))
+}
+
+/// Whether the tokens end in a repeating sequence.
+pub(super) fn is_loop(said: &[usize]) -> bool {
+    (1..=said.len() / ROUNDS_MAX).any(|length| {
+        let tail = (length * ROUNDS_MAX).max(LOOP_TOKENS_MIN);
+        said.len() >= tail && {
+            let tail = &said[said.len() - tail..];
+            tail[length..] == tail[..tail.len() - length]
+        }
+    })
+}

@@ -1,0 +1,265 @@
+//! Tests with a synthetic one-sentence model, damaged files and known values for each component.
+
+use std::io::Write;
+
+use super::int8_weights::QuantisedMatrix;
+use super::mel_spectrogram::MelSpectrogram;
+use super::quantization::GgmlType;
+use super::token_timestamps::align;
+use super::tokens::WhisperTokens;
+use super::{
+    ModelFileError, Passage, StopSignal, TranscriptionOptions, WhisperModel, greedy_decoding, look,
+    vector,
+};
+use crate::models::speech::tests::made_up::{self, SAYS};
+
+fn file(bytes: &[u8]) -> tempfile::NamedTempFile {
+    let mut file = tempfile::NamedTempFile::new().unwrap();
+    file.write_all(bytes).unwrap();
+    file
+}
+
+fn passage() -> Passage {
+    Passage { samples: vec![0.0; 48_000], from_s: 7.0, voiced: vec![(0.21, 1.3), (1.9, 2.75)] }
+}
+
+fn near(found: f32, expected: f32) {
+    assert!((found - expected).abs() < 1e-4, "{found} instead of {expected}");
+}
+
+#[test]
+fn a_sentence_is_read_with_its_times() {
+    let file = file(&made_up::model());
+    let about = look(file.path()).unwrap();
+    assert_eq!((about.name.as_str(), about.multilingual), ("unnamed.en", false));
+    let model = WhisperModel::open(file.path()).unwrap();
+    let heard = model.read(&passage(), &TranscriptionOptions::default(), &StopSignal::default());
+    assert_eq!(heard.text, SAYS);
+    assert_eq!((heard.language.as_deref(), heard.unclear), (Some("en"), false));
+    let words: Vec<&str> = heard.words.iter().map(|word| word.text.as_str()).collect();
+    assert_eq!(words.join(" "), SAYS);
+    let mut before = 7.0;
+    for word in &heard.words {
+        let is_in = |(from, to): &(f64, f64)| word.from_s >= 7.0 + from && word.to_s <= 7.0 + to;
+        assert!(passage().voiced.iter().any(is_in), "{word:?} is said in a pause");
+        assert!(word.from_s >= before && word.to_s > word.from_s, "{word:?} after {before}");
+        before = word.to_s;
+    }
+
+    let quick = TranscriptionOptions { quick: true, ..TranscriptionOptions::default() };
+    let heard = model.read(&passage(), &quick, &StopSignal::default());
+    assert_eq!((heard.text.as_str(), heard.words.len()), (SAYS, 0));
+    let silence = Passage { voiced: Vec::new(), ..passage() };
+    assert_eq!(
+        model.read(&silence, &TranscriptionOptions::default(), &StopSignal::default()).text,
+        ""
+    );
+    let stop = StopSignal::default();
+    stop.tell();
+    assert_eq!(model.read(&passage(), &TranscriptionOptions::default(), &stop).text, "");
+}
+
+#[test]
+fn a_file_that_is_cut_or_changed_is_refused() {
+    let whole = made_up::model();
+    for length in [4, 15, 16, 40, 60, 70_000, 300_000, whole.len() / 2, whole.len() - 1] {
+        let found = WhisperModel::open(file(&whole[..length]).path()).err();
+        let is_short = matches!(found, Some(ModelFileError::Short(_) | ModelFileError::Foreign(_)));
+        assert!(is_short, "{length}: {found:?}");
+    }
+    // The width, the number of heads, and the length of the first token.
+    let words = 56 + 80 * 201 * 4 + 4;
+    for (at, size) in [(12, 31), (12, u32::MAX), (16, 0), (words, u32::MAX), (words, 9)] {
+        let mut changed = whole.clone();
+        changed[at..at + 4].copy_from_slice(&size.to_le_bytes());
+        assert!(WhisperModel::open(file(&changed).path()).is_err(), "{size} at {at}");
+    }
+    // Width and heads of both encoder and decoder.
+    let heads = |count: u32| {
+        let mut changed = whole.clone();
+        for at in [12, 16, 28, 32] {
+            changed[at..at + 4].copy_from_slice(&count.to_le_bytes());
+        }
+        look(file(&changed).path()).is_ok()
+    };
+    assert_eq!((heads(32), heads(33)), (true, false));
+}
+
+#[test]
+fn a_model_that_computes_no_numbers_says_nothing() {
+    let (mut damaged, name) = (made_up::model(), b"decoder.ln.weight");
+    let at = damaged.windows(name.len()).rposition(|bytes| bytes == name).unwrap() + name.len();
+    damaged[at..at + 32 * 4].copy_from_slice(&f32::INFINITY.to_le_bytes().repeat(32));
+    let model = WhisperModel::open(file(&damaged).path()).unwrap();
+    assert_eq!(
+        model.read(&passage(), &TranscriptionOptions::default(), &StopSignal::default()).text,
+        ""
+    );
+}
+
+#[test]
+fn another_kind_of_file_is_named() {
+    let rows: [(&[u8], &str); 6] = [
+        (b"", "an empty file"),
+        (b"GGUF\x03\0\0\0\0\0\0\0\0\0\0\0\0\0", "a GGUF file"),
+        (b"\n<!DOCTYPE html><html><body>", "a web page"),
+        (b"\xd8\x36\0\0\0\0\0\0{\"__metadata__\":{", "a safetensors file"),
+        (b"version https://git-lfs.github.com/spec/v1", "Git LFS"),
+        (b"lmgg\x0a\0\0\0silero-16k and more numbers than it needs to be read", "ggml model"),
+    ];
+    for (bytes, name) in rows {
+        let error = look(file(bytes).path()).unwrap_err().to_string();
+        assert!(error.contains(name), "{error}");
+    }
+}
+
+#[test]
+fn numbers_are_read_in_every_way_that_they_are_stored() {
+    // The scale is 0.5 and the minimum -2; all values are 3, with the fifth bit set.
+    let (scale, lowest) = ([0x00, 0x38], [0x00, 0xc0]);
+    let rows: [(u32, Vec<u8>, f32); 5] = [
+        (2, [&scale[..], &[0x33; 16]].concat(), -2.5),
+        (3, [&scale[..], &lowest, &[0x33; 16]].concat(), -0.5),
+        (6, [&scale[..], &[0xff; 4], &[0x33; 16]].concat(), 1.5),
+        (7, [&scale[..], &lowest, &[0xff; 4], &[0x33; 16]].concat(), 7.5),
+        (8, [&scale[..], &[0xfd; 32]].concat(), -1.5),
+    ];
+    for (number, bytes, expected) in rows {
+        let kind = GgmlType::of(number).unwrap();
+        assert_eq!(kind.bytes(32), Some(bytes.len()));
+        assert_eq!(kind.bytes(33), None);
+        let mut numbers = [0.0; 32];
+        kind.read(&bytes, &mut numbers);
+        assert_eq!(numbers, [expected; 32], "{number}");
+    }
+    let mut numbers = [0.0; 3];
+    GgmlType::F16.read(&[0x01, 0x00, 0x00, 0xbc, 0xff, 0x7b], &mut numbers);
+    assert_eq!(numbers, [2.0_f32.powi(-24), -1.0, 65_504.0]);
+    assert_eq!(GgmlType::of(14), None);
+}
+
+#[test]
+fn a_matrix_keeps_its_numbers_and_its_products() {
+    let numbers: Vec<f32> = (0..70 * 3).map(|n| ((n * 37 % 101) as f32 - 50.0) / 50.0).collect();
+    let with: Vec<f32> = (0..70).map(|n| (n as f32 * 0.7).sin()).collect();
+    let matrix = QuantisedMatrix::of(70, &numbers);
+    let mut products = [0.0; 3];
+    matrix.all().dot(&with, &mut products);
+    for (row, product) in numbers.chunks_exact(70).zip(products) {
+        let expected: f32 = row.iter().zip(&with).map(|(a, b)| a * b).sum();
+        assert!((product - expected).abs() < 0.05, "{product} instead of {expected}");
+    }
+    for (kept, number) in matrix.all().numbers().iter().zip(&numbers) {
+        assert!((kept - number).abs() <= 0.5 / 127.0 + 1e-6, "{kept} instead of {number}");
+    }
+}
+
+#[test]
+fn loops_compute_what_the_models_were_trained_with() {
+    let mut numbers = [0.0, 1.0, -1.0, 3.0, -40.0];
+    vector::bend(&mut numbers);
+    for (found, expected) in numbers.into_iter().zip([0.0, 0.841_345, -0.158_655, 2.995_95, 0.0]) {
+        near(found, expected);
+    }
+    let mut numbers = [1.0, 3.0, f32::NEG_INFINITY, 2.0];
+    near(vector::log_sum(&numbers), 3.407_606);
+    vector::weigh(&mut numbers);
+    for (found, expected) in numbers.into_iter().zip([0.090_031, 0.665_241, 0.0, 0.244_728]) {
+        near(found, expected);
+    }
+    let normed = vector::norm(&[1.0, 2.0, 3.0], &[1.0, 1.0, 2.0], &[0.0, 5.0, 0.0]);
+    for (found, expected) in normed.into_iter().zip([-1.224_74, 5.0, 2.449_47]) {
+        near(found, expected);
+    }
+}
+
+#[test]
+fn a_tone_is_heard_at_its_frequency() {
+    // Three bands: the tone's frequency, its neighbour, and one far away.
+    let mut filters = vec![0.0; 3 * 201];
+    for (band, frequency) in [11, 12, 100].into_iter().enumerate() {
+        filters[band * 201 + frequency] = 1.0;
+    }
+    let turn = std::f32::consts::TAU * 440.0 / 16_000.0;
+    let tone: Vec<f32> = (0..16_000).map(|n| 0.5 * (turn * n as f32).sin()).collect();
+    let bands = MelSpectrogram::new(filters).listen(&tone, 200);
+    assert_eq!(bands.len(), 202 * 3);
+    // With a Hann window, a tone of amplitude 0.5 has a power of (0.5 · 400 / 4)², and its
+    // neighbour a quarter of that. Values are clamped eight powers of ten lower.
+    let silence = (2500.0_f32.log10() - 4.0) / 4.0;
+    let expected = [(2500.0_f32.log10() + 4.0) / 4.0, (625.0_f32.log10() + 4.0) / 4.0, silence];
+    for (found, expected) in bands[51 * 3..52 * 3].iter().zip(expected) {
+        assert!((found - expected).abs() < 1e-3, "{found} instead of {expected}");
+    }
+    near(bands[151 * 3], silence);
+}
+
+#[test]
+fn tokens_lie_where_the_model_looked() {
+    // Two heads: the first attends to three spans, the second is uniform.
+    let mut looks = Vec::new();
+    for stretch in [0..10, 10..40, 40..60] {
+        looks.extend((0..60).map(|at| if stretch.contains(&at) { 0.1 } else { 0.001 }));
+        looks.extend([1.0 / 60.0; 60]);
+    }
+    let heard: Vec<usize> = (0..60).collect();
+    assert_eq!(align(&looks, 3, 60, &heard), [0..10, 10..40, 40..60]);
+    let pause: Vec<usize> = (0..20).chain(40..60).collect();
+    assert_eq!(align(&looks, 3, 60, &pause), [0..10, 10..20, 20..40]);
+    assert_eq!(align(&[1.0; 3 * 60], 3, 60, &heard), [0..20, 20..40, 40..60]);
+    assert_eq!(align(&looks, 3, 60, &[5, 6]), [0..0, 0..1, 1..2]);
+}
+
+#[test]
+fn speech_is_in_the_language_that_is_due_unless_it_is_surely_in_another() {
+    // Logits for probabilities of 88%, 11% and 1%.
+    let fits = [4.477_337, 2.397_895, 0.0];
+    for (due, seconds, expected) in
+        [(Some(0), 5.0, 0), (Some(1), 5.0, 1), (Some(2), 5.0, 0), (Some(2), 1.0, 2), (None, 1.0, 0)]
+    {
+        assert_eq!(
+            greedy_decoding::spoken(&fits, due, seconds),
+            expected,
+            "{due:?} for {seconds} s"
+        );
+    }
+}
+
+#[test]
+fn the_same_again_and_again_is_a_loop() {
+    let sentence: Vec<usize> = (0..7).collect();
+    let two = [vec![90, 91], sentence.repeat(2)].concat();
+    assert!(!greedy_decoding::is_loop(&two));
+    assert!(greedy_decoding::is_loop(&[two, sentence].concat()));
+    assert!(!greedy_decoding::is_loop(&[5; 12]), "people do say a word several times");
+    assert!(greedy_decoding::is_loop(&[5; 18]));
+    assert!(!greedy_decoding::is_loop(&[]));
+}
+
+#[test]
+fn orders_stand_behind_the_text() {
+    // The published ids of the end, transcribe, no-speech and first timestamp tokens.
+    let rows = [
+        (51_864, [50_256, 50_358, 50_361, 50_363]),
+        (51_865, [50_257, 50_359, 50_362, 50_364]),
+        (51_866, [50_257, 50_360, 50_363, 50_365]),
+    ];
+    for (count, expected) in rows {
+        let mut words = vec![Box::from(&b" so"[..]); 50_257];
+        for (at, word) in ["[", " (", "'s", " -", "-", "\u{266a}", " C"].into_iter().enumerate() {
+            words[at] = word.as_bytes().into();
+        }
+        let tokens = WhisperTokens::new(words, count).unwrap();
+        let found = [tokens.end(), tokens.transcribe(), tokens.silence(), tokens.times()];
+        assert_eq!(found, expected);
+        assert_eq!(tokens.times() + 1501, count);
+        assert_eq!(tokens.never(), [0, 1, 3, 5]);
+        let german = tokens.of_language("de").unwrap();
+        assert_eq!((german - tokens.start(), tokens.language(german)), (3, "de"));
+        // A language without a token is never requested, so it is never reported as spoken.
+        assert_eq!(tokens.of_language("yue").is_some(), count == 51_866);
+        assert_eq!(tokens.of_language("ga"), None);
+        assert_eq!(tokens.text(&[6, 4, 7, tokens.times()]), "C- so");
+    }
+    assert!(WhisperTokens::new(Vec::new(), 51_864).is_err());
+}

@@ -1,7 +1,0 @@
-//! Emails and webhooks: their templates, and the worker that sends them from the outbox.
-
-mod cancellations;
-pub(crate) mod emails;
-pub mod outbox;
-pub mod reminders;
-pub(crate) mod templates;

@@ -1,0 +1,61 @@
+//! Runs this program again as a child process, for work on untrusted bytes.
+//!
+//! A panic aborts a process, and neither a stack overflow nor exhausted memory can be caught. In a
+//! child they end only that child.
+
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
+use tokio::process::Command;
+
+/// A parser's writable memory. Two at this limit still fit beside a node in 1 GiB.
+const PARSER_MEMORY_BYTES: u64 = 384 << 20;
+
+static IS_ENABLED: AtomicBool = AtomicBool::new(false);
+
+/// Declares that this executable handles the children's commands.
+pub fn enable() {
+    IS_ENABLED.store(true, Ordering::Relaxed);
+}
+
+/// False if another program embeds this crate, in which case the work has to run on a thread.
+pub fn is_enabled() -> bool {
+    IS_ENABLED.load(Ordering::Relaxed)
+}
+
+/// A command for a child without this process's environment. Dropping the child kills it.
+pub fn command(arguments: &[&str]) -> io::Result<Command> {
+    let mut command = Command::new(program()?);
+    // In a group of its own, it gets no Ctrl-C and so does not seem to crash while the node stops.
+    command.arg0("greenroom").args(arguments).env_clear().process_group(0).kill_on_drop(true);
+    Ok(command)
+}
+
+/// The running executable, even if an upgrade has replaced its file.
+fn program() -> io::Result<PathBuf> {
+    let running = Path::new("/proc/self/exe");
+    if running.exists() { Ok(running.to_owned()) } else { std::env::current_exe() }
+}
+
+/// Limits a child's memory, and has the kernel kill it before the node when memory runs out.
+pub fn limit_memory(bytes: u64) -> io::Result<()> {
+    // Without `/proc` the limit below still applies.
+    let _ = std::fs::write("/proc/self/oom_score_adj", "1000");
+    lower(Resource::Data, bytes)?;
+    lower(Resource::Core, 0)
+}
+
+/// Limits a child that parses one file: its memory, its CPU time, and no writes to files.
+pub fn limit_parser(cpu_seconds: u64) -> io::Result<()> {
+    limit_memory(PARSER_MEMORY_BYTES)?;
+    lower(Resource::Cpu, cpu_seconds)?;
+    lower(Resource::Fsize, 0)
+}
+
+/// Sets a limit, unless the operator's is already lower.
+fn lower(resource: Resource, wanted: u64) -> io::Result<()> {
+    let most = Some(getrlimit(resource).current.map_or(wanted, |current| current.min(wanted)));
+    Ok(setrlimit(resource, Rlimit { current: most, maximum: most })?)
+}

@@ -1,0 +1,8 @@
+//! What every part of a node needs: logs and metrics, fair limits, child processes and faults.
+
+pub mod child_process;
+mod fault;
+pub mod pool;
+pub mod telemetry;
+
+pub use fault::Fault;

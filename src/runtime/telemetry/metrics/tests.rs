@@ -1,0 +1,186 @@
+//! Checks the exported metrics against their documentation and the dashboard.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::requests::ROUTES_MAX;
+use super::*;
+
+const PROMISED: &str = include_str!("../../../../docs/reference/metrics.md");
+const DASHBOARD: &str = include_str!("../../../../packaging/grafana/greenroom.json");
+
+/// A metric's type and labels.
+type MetricShape = (String, BTreeSet<String>);
+
+/// Metrics in which every family has at least one series.
+fn touched() -> Arc<Metrics> {
+    let metrics = Metrics::new();
+    metrics.request("GET", Some("/kits"), 200, 0.003);
+    metrics.frame(FrameDirection::In, "say");
+    metrics.event("question.asked");
+    metrics.refusal(RefusalCode::RoomFull);
+    metrics
+}
+
+/// The metrics in an exposition, by their query names.
+fn shown(page: &str) -> BTreeMap<String, MetricShape> {
+    let mut all = BTreeMap::new();
+    let (mut name, mut kind) = (String::new(), String::new());
+    for line in page.lines() {
+        if let Some((told, is)) = line.strip_prefix("# TYPE ").and_then(|rest| rest.split_once(' '))
+        {
+            let end = if is == "counter" { "_total" } else { "" };
+            (name, kind) = (format!("{told}{end}"), is.to_owned());
+            all.insert(name.clone(), (kind.clone(), BTreeSet::new()));
+        } else if !line.starts_with('#') {
+            let labels = line.split_once('{').and_then(|(_, rest)| rest.split_once("} "));
+            let labels = labels.map_or("", |(labels, _)| labels).split("\",");
+            let names = labels.filter_map(|label| label.split_once('=')).map(|(name, _)| name);
+            let told = all.get_mut(&name).expect("a sample stands below its type");
+            told.1.extend(names.filter(|name| *name != "le").map(str::to_owned));
+        }
+    }
+    assert!(!kind.is_empty());
+    all
+}
+
+/// The rows of the documentation: name, type, unit, labels, meaning, what to do.
+fn promised() -> BTreeMap<String, (MetricShape, String)> {
+    let rows = PROMISED.lines().filter(|line| line.starts_with("| `greenroom_"));
+    let mut all = BTreeMap::new();
+    for row in rows {
+        let cells: Vec<&str> = row.trim_matches('|').split(" | ").map(str::trim).collect();
+        let [name, kind, unit, labels, meaning, high] = cells[..] else {
+            panic!("six cells: {row}");
+        };
+        assert!(!meaning.is_empty() && !high.is_empty(), "{row}");
+        let labels = labels.split(',').map(|label| label.trim().trim_matches('`'));
+        let labels = labels.filter(|label| !label.is_empty() && *label != "none");
+        let told = (kind.to_owned(), labels.map(str::to_owned).collect());
+        let twice = all.insert(name.trim_matches('`').to_owned(), (told, unit.to_owned()));
+        assert!(twice.is_none(), "{name} is promised twice");
+    }
+    all
+}
+
+#[test]
+fn the_page_has_what_the_documentation_promises_and_nothing_else() {
+    let (shown, promised) = (shown(&touched().encode()), promised());
+    let missing: Vec<_> = promised.keys().filter(|name| !shown.contains_key(*name)).collect();
+    assert!(missing.is_empty(), "promised and not there: {missing:?}");
+    for (name, told) in &shown {
+        let (wanted, unit) = promised.get(name).unwrap_or_else(|| panic!("{name} is not promised"));
+        assert_eq!(told, wanted, "{name}: what is there, and what is promised");
+        for in_name in ["seconds", "bytes"] {
+            let stem = name.trim_end_matches("_total");
+            assert_eq!(stem.ends_with(in_name), unit == in_name, "{name}: {unit}");
+        }
+    }
+}
+
+#[test]
+fn the_dashboard_asks_for_metrics_that_exist() {
+    let dashboard: serde_json::Value = serde_json::from_str(DASHBOARD).unwrap();
+    let mut asked = Vec::new();
+    let mut rest = vec![&dashboard];
+    while let Some(value) = rest.pop() {
+        match value {
+            serde_json::Value::Object(fields) => {
+                asked.extend(fields.get("expr").and_then(|expr| expr.as_str()));
+                asked.extend(fields.get("query").and_then(|query| query.as_str()));
+                rest.extend(fields.values());
+            }
+            serde_json::Value::Array(items) => rest.extend(items),
+            _ => {}
+        }
+    }
+    let promised = promised();
+    let mut names = 0;
+    for query in asked {
+        let words = query.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+        for word in words.filter(|word| word.starts_with("greenroom_")) {
+            let parts = ["_bucket", "_sum", "_count"];
+            let stem = parts.iter().find_map(|part| word.strip_suffix(part));
+            let is_part = stem.and_then(|stem| promised.get(stem));
+            let known = match is_part {
+                Some(((kind, _), _)) => kind == "histogram",
+                None => promised.get(word).is_some_and(|((kind, _), _)| kind != "histogram"),
+            };
+            assert!(known, "{word} in {query}");
+            names += 1;
+        }
+    }
+    assert!(names > 20, "{names}");
+}
+
+#[test]
+fn what_is_counted_is_on_the_page() {
+    let metrics = touched();
+    metrics.login(LoginResult::Wrong);
+    metrics.resume(ResumeSource::Ring);
+    metrics.sockets.set(3);
+    let here = GaugeGuard::among(&metrics.speakers);
+    drop(GaugeGuard::among(&metrics.speakers));
+    metrics.backup(BackupResult::Verified);
+    metrics.socket_closed(Closed::by_code(1012));
+    metrics.apply.observe(0.003);
+    let (sound_seconds, processor_seconds) = (12.5, 1.75);
+    metrics.speech(SpeechTotals { passages: 3, sound_seconds, processor_seconds, refused: 1 });
+    let page = metrics.encode();
+    let version = env!("CARGO_PKG_VERSION");
+    for line in [
+        "greenroom_http_request_seconds_count{method=\"GET\",route=\"/kits\",status=\"200\"} 1",
+        "greenroom_frames_total{direction=\"in\",type=\"say\"} 1",
+        "greenroom_events_total{kind=\"question.asked\"} 1",
+        "greenroom_refusals_total{code=\"room.full\"} 1",
+        "greenroom_logins_total{result=\"wrong\"} 1",
+        "greenroom_logins_total{result=\"busy\"} 0",
+        "greenroom_resumes_total{source=\"ring\"} 1",
+        "greenroom_sockets 3",
+        "greenroom_speakers 1",
+        "greenroom_sockets_closed_total{reason=\"moved\"} 1",
+        "greenroom_apply_seconds_sum 0.003",
+        "greenroom_apply_seconds_bucket{le=\"0.0025\"} 0",
+        "greenroom_apply_seconds_bucket{le=\"0.005\"} 1",
+        "greenroom_apply_seconds_bucket{le=\"+Inf\"} 1",
+        "greenroom_quorum_seconds_count 0",
+        "greenroom_backup_newest_timestamp_seconds 0",
+        "greenroom_backup_runs_total{result=\"verified\"} 1",
+        "greenroom_speech_passages_total 3",
+        "greenroom_speech_sound_seconds_total 12.5",
+        "greenroom_speech_processor_seconds_total 1.75",
+        "greenroom_speech_looks_refused_total 1",
+        &format!("greenroom_build_info{{version=\"{version}\"}} 1"),
+    ] {
+        assert!(page.lines().any(|found| found == line), "{line}: {page}");
+    }
+    assert!(page.ends_with("# EOF\n"));
+    drop(here);
+}
+
+#[test]
+fn labels_stay_bounded_whatever_comes() {
+    let metrics = Metrics::new();
+    for n in 0..ROUTES_MAX + 50 {
+        metrics.request(&format!("M{n}"), Some(&format!("/{n}")), 404, 0.0);
+    }
+    metrics.request("GET", None, 404, 0.0);
+    metrics.request("GET", Some("/7"), 404, 0.0);
+    let page = metrics.encode();
+    let series = |part: &str| {
+        let counts = page.lines().filter(|line| line.contains("request_seconds_count"));
+        counts.filter(|line| line.contains(part)).count()
+    };
+    // Routes up to the limit, `other`, `none`, and one known route with another method.
+    assert_eq!(series("request_seconds_count{"), ROUTES_MAX + 3);
+    assert_eq!(series("method=\"other\",route=\"other\""), 1);
+    assert_eq!(series("method=\"GET\",route=\"none\""), 1);
+    assert_eq!(series("method=\"GET\",route=\"/7\""), 1);
+}
+
+#[test]
+fn a_new_node_has_few_time_series() {
+    let page = Metrics::new().encode();
+    let series = page.lines().filter(|line| !line.starts_with('#')).count();
+    let said = PROMISED.split("a new node has ").nth(1).and_then(|rest| rest.split(' ').next());
+    assert_eq!(said, Some(series.to_string().as_str()), "as the documentation says");
+}

@@ -1,0 +1,386 @@
+//! Application state shared by all handlers and workers.
+
+pub mod config_warnings;
+pub mod idempotency;
+pub mod recording_imports;
+pub mod sign_in_problems;
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
+use std::time::{Duration, Instant};
+
+use config_warnings::ProxyNotices;
+use greenroom_auth::cluster_secrets::Secrets;
+use greenroom_auth::failed_sign_in_audit::FailedSignIns;
+use greenroom_auth::password::Passwords;
+use greenroom_auth::rate_limiter::Limiter;
+use greenroom_auth::socket_ticket::TicketStore;
+use greenroom_clients::jwks::ExternalIssuers;
+use greenroom_clients::llm::LlmClient;
+use greenroom_clients::notifications::Notifier;
+use greenroom_clients::oidc::OidcClient;
+use greenroom_clients::otlp::SpanExporter;
+use greenroom_cluster::Replica;
+use greenroom_config::cidr::IpNetwork;
+use greenroom_domain::kit::Kit;
+use greenroom_domain::limit::{self, pools};
+use greenroom_export::personal_data::DataExporter;
+use greenroom_inference::scheduler::TranscriptionScheduler;
+use greenroom_insight::Engine;
+use greenroom_insight::coach::BankQuestion;
+use greenroom_media::MediaServer;
+use greenroom_room::analysis_pool::AnalysisPool;
+use greenroom_room::build_command::AnswerAnalyser;
+use greenroom_room::calibrations::Calibrations;
+use greenroom_room::hub::{Hub, RoomSettings};
+use greenroom_room::rubrics::Rubrics;
+use greenroom_runtime::pool::Pool;
+use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::Fault;
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::query;
+use greenroom_store::query::tokens_and_keys::StoredKeys;
+use http::HeaderValue;
+use idempotency::IdempotencyKeys;
+use serde_json::Value;
+use tokio::sync::{Semaphore, watch};
+
+use crate::jobs::backup::Backups;
+use crate::jobs::token_usage::TokenUsage;
+
+/// The node's services and settings, shared by all requests.
+pub struct App {
+    /// The replicated state.
+    pub replica: Replica,
+    /// The registry of live rooms.
+    pub hub: Hub,
+    /// Forwards calls, once `serve` has started it.
+    pub media: OnceLock<MediaServer>,
+    /// Analyses answers submitted over HTTP.
+    pub analyst: AnswerAnalyser,
+    /// WebSocket tickets.
+    pub tickets: TicketStore,
+    /// Password hashing with limited concurrency.
+    pub passwords: Passwords,
+    /// The cluster's secret keys.
+    pub secrets: Secrets,
+    /// The value of [`Replica::key_changes`] that `secrets` reflects.
+    key_changes_seen: tokio::sync::Mutex<Option<u64>>,
+    /// The `iss` claim of our access tokens.
+    pub issuer: String,
+    /// Counters and histograms.
+    pub metrics: Arc<Metrics>,
+    /// The scoring engine.
+    pub engine: Arc<Engine>,
+    /// The built-in kits.
+    pub kits: Vec<Kit>,
+    /// Practice questions that belong to no kit.
+    pub bank: Arc<Vec<BankQuestion>>,
+    /// The LLM client, if configured.
+    pub chat: Option<LlmClient>,
+    /// The transcription scheduler.
+    pub speech: TranscriptionScheduler,
+    /// Sends emails and webhooks.
+    pub post: Notifier,
+    /// The `public_url` setting.
+    pub public_url: Option<String>,
+    /// This node's own URL, the fallback for links.
+    pub own_url: String,
+    /// Host names configured for this node.
+    pub names: Vec<String>,
+    /// Detected proxy misconfigurations.
+    pub notices: ProxyNotices,
+    /// Recent problems with external sign-in.
+    pub sign_in_problems: sign_in_problems::SignInProblems,
+    /// How long an unused session lasts.
+    pub login_seconds: i64,
+    /// The OpenAPI document.
+    pub document: Value,
+    /// The `Strict-Transport-Security` header, if HTTPS is enforced.
+    pub hsts: Option<HeaderValue>,
+    /// Additional origins that may open WebSockets.
+    pub allowed_origins: Vec<String>,
+    /// The token for scraping `/metrics` from another host.
+    pub metrics_token: Option<String>,
+    /// The trace exporter, if a collector is configured.
+    pub spans: Option<SpanExporter>,
+    /// The URL of that collector.
+    pub otlp_url: Option<String>,
+    /// The data directory, which holds the setup token until setup.
+    pub directory: Arc<DataDir>,
+    /// The backup manager.
+    pub backups: Arc<Backups>,
+    /// Builds personal data exports.
+    pub takeout: DataExporter,
+    /// The consent text shown to candidates in a live interview.
+    pub consent_text: String,
+    /// The setup token; `None` after setup.
+    pub setup_token: Mutex<Option<String>>,
+    /// The rate limiter.
+    pub limiter: Limiter,
+    /// External token issuers.
+    pub outside: ExternalIssuers,
+    /// OIDC providers.
+    pub sign_ins: Vec<OidcClient>,
+    /// Proxies whose forwarding headers are trusted.
+    pub trusted_proxies: Vec<IpNetwork>,
+    /// When this node last reloaded the rate limit policies set by admins.
+    pub limits_looked_at: Mutex<Option<Instant>>,
+    /// One permit per WebSocket on this node.
+    pub sockets: Arc<Semaphore>,
+    /// One permit per authenticated WebSocket.
+    pub seats: Pool,
+    /// One permit per tunnel that is connecting.
+    pub tunnel_dials: Semaphore,
+    /// API tokens recently used on this node.
+    pub uses: Arc<TokenUsage>,
+    /// Failed sign-ins on this node.
+    pub failures: FailedSignIns,
+    /// The memory budget for request bodies.
+    pub bodies: Pool,
+    /// The budget for audio uploads, which take long to process.
+    pub recordings: Pool,
+    /// Recordings that are being imported.
+    pub recording_imports: recording_imports::RecordingImports,
+    /// This node's in-memory idempotency state.
+    pub keys: Arc<IdempotencyKeys>,
+    set_up: AtomicBool,
+    stopping: watch::Sender<bool>,
+}
+
+/// A shared handle to the [`App`].
+pub type SharedApp = Arc<App>;
+
+/// The inputs of [`App::new`].
+pub struct AppParts {
+    /// The replicated state of an initialised cluster.
+    pub replica: Replica,
+    /// The scoring engine.
+    pub engine: Arc<Engine>,
+    /// Counters and histograms.
+    pub metrics: Arc<Metrics>,
+    /// The built-in kits.
+    pub kits: Vec<Kit>,
+    /// The bank of practice questions.
+    pub bank: Vec<BankQuestion>,
+    /// The LLM client, if configured.
+    pub chat: Option<LlmClient>,
+    /// The transcription scheduler.
+    pub speech: TranscriptionScheduler,
+    /// Sends emails and webhooks.
+    pub post: Notifier,
+    /// The `public_url` setting.
+    pub public_url: Option<String>,
+    /// This node's own URL.
+    pub own_url: String,
+    /// Host names configured for this node.
+    pub names: Vec<String>,
+    /// How long an unused session lasts.
+    pub login_seconds: i64,
+    /// The OpenAPI document.
+    pub document: Value,
+    /// The HSTS `max-age`; `None` if HTTPS is not enforced.
+    pub hsts_seconds: Option<u64>,
+    /// Additional origins that may open WebSockets.
+    pub allowed_origins: Vec<String>,
+    /// The token for `/metrics`.
+    pub metrics_token: Option<String>,
+    /// The URL of the trace collector.
+    pub otlp_url: Option<String>,
+    /// The rate limiter.
+    pub limiter: Limiter,
+    /// External token issuers.
+    pub outside: ExternalIssuers,
+    /// OIDC providers.
+    pub sign_ins: Vec<OidcClient>,
+    /// Proxies whose forwarding headers are trusted.
+    pub trusted_proxies: Vec<IpNetwork>,
+    /// The data directory.
+    pub directory: Arc<DataDir>,
+    /// The backup manager.
+    pub backups: Arc<Backups>,
+    /// Overrides the default consent text for live interviews.
+    pub consent_text: Option<String>,
+    /// Room settings.
+    pub rules: RoomSettings,
+    /// The setup token, if setup is still to be done.
+    pub setup_token: Option<String>,
+}
+
+/// The default consent text.
+const CONSENT_TEXT: &str = "I agree that what I say and write in this interview is kept as text \
+    and analysed on this organisation's own machine, so that the interviewers can assess my \
+    answers. If I decline, only the interviewers' notes are kept. I can change my mind any time.";
+
+/// The working directory for exports. The backup manager empties it at startup.
+const WORK: &str = "backup-work";
+
+impl App {
+    /// Builds the application state.
+    pub async fn new(parts: AppParts) -> Result<SharedApp, Fault> {
+        let identity = parts.replica.read(query::cluster::identity).await?;
+        let identity = identity.ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
+        let secrets =
+            Secrets::of(&identity).map_err(|e| Fault::new("cannot read the cluster's keys", e))?;
+        let analyst = AnswerAnalyser {
+            replica: parts.replica.clone(),
+            desk: AnalysisPool::new(parts.replica.clone()),
+            calibrations: Calibrations::new(Engine::clone(&parts.engine)),
+            rubrics: Rubrics::new(&parts.kits, &parts.bank),
+            metrics: parts.metrics.clone(),
+        };
+        let (node, metrics) = (parts.replica.node(), parts.metrics.clone());
+        let spans = parts.otlp_url.as_ref().map(|url| SpanExporter::to(url, node, metrics));
+        let chat = parts.chat.map(|chat| chat.counted_in(parts.metrics.clone()));
+        Ok(Arc::new(App {
+            hub: Hub::new(analyst.clone(), parts.rules),
+            takeout: DataExporter::new(analyst.desk.clone(), parts.directory.root().join(WORK)),
+            analyst,
+            media: OnceLock::new(),
+            consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
+            replica: parts.replica,
+            tickets: TicketStore::new(),
+            passwords: Passwords::new(),
+            secrets,
+            key_changes_seen: tokio::sync::Mutex::default(),
+            issuer: format!("greenroom:{}", identity.cluster_id),
+            metrics: parts.metrics,
+            engine: parts.engine,
+            kits: parts.kits,
+            bank: Arc::new(parts.bank),
+            chat,
+            speech: parts.speech,
+            post: parts.post,
+            public_url: parts.public_url,
+            own_url: parts.own_url,
+            names: parts.names,
+            notices: ProxyNotices::default(),
+            sign_in_problems: Default::default(),
+            login_seconds: parts.login_seconds,
+            document: parts.document,
+            hsts: parts.hsts_seconds.and_then(hsts),
+            allowed_origins: parts.allowed_origins,
+            metrics_token: parts.metrics_token,
+            spans,
+            otlp_url: parts.otlp_url,
+            limiter: parts.limiter,
+            outside: parts.outside,
+            sign_ins: parts.sign_ins,
+            trusted_proxies: parts.trusted_proxies,
+            limits_looked_at: Mutex::default(),
+            directory: parts.directory,
+            backups: parts.backups,
+            setup_token: Mutex::new(parts.setup_token),
+            sockets: Arc::new(Semaphore::new(limit::SOCKETS_MAX)),
+            seats: Pool::new(pools::SEATS),
+            tunnel_dials: Semaphore::new(limit::TUNNEL_DIALS_MAX),
+            uses: Arc::default(),
+            failures: FailedSignIns::default(),
+            bodies: Pool::new(pools::BODIES),
+            recordings: Pool::new(pools::RECORDINGS),
+            recording_imports: Default::default(),
+            keys: Arc::default(),
+            set_up: AtomicBool::new(identity.organisation.is_some()),
+            stopping: watch::Sender::new(false),
+        }))
+    }
+
+    /// The folder for temporary files, which is emptied when the node starts.
+    pub fn work_folder(&self) -> std::path::PathBuf {
+        self.directory.root().join(WORK)
+    }
+
+    /// Whether setup was done.
+    pub fn is_set_up(&self) -> bool {
+        self.set_up.load(Ordering::Acquire)
+    }
+
+    /// Like [`App::is_set_up`], but reads the state first, because another node may have run setup.
+    pub async fn look_whether_set_up(&self) -> Result<bool, Fault> {
+        if self.is_set_up() {
+            return Ok(true);
+        }
+        let identity = self.replica.read(query::cluster::identity).await?;
+        if identity.is_some_and(|identity| identity.organisation.is_some()) {
+            self.note_set_up();
+        }
+        Ok(self.is_set_up())
+    }
+
+    /// Records that setup is complete and discards the setup token.
+    pub fn note_set_up(&self) {
+        self.set_up.store(true, Ordering::Release);
+        self.setup_token.lock().unwrap_or_else(PoisonError::into_inner).take();
+        if let Err(error) = std::fs::remove_file(self.directory.setup_token())
+            && error.kind() != std::io::ErrorKind::NotFound
+        {
+            tracing::warn!(%error, "cannot delete the used setup token file");
+        }
+    }
+
+    /// Whether the stored data have at least this schema version.
+    pub async fn has_schema(&self, version: u32) -> Result<bool, Fault> {
+        Ok(self.replica.read(query::schema_version::current).await? >= version)
+    }
+
+    /// The scoring engine with the active calibration.
+    pub async fn engine_in_force(&self) -> Result<Engine, Fault> {
+        let calibrations = self.analyst.calibrations.clone();
+        self.replica.read(move |db| calibrations.in_force(db)).await
+    }
+
+    /// Reloads the signing keys if the state has changed them, as another node may have asked.
+    pub async fn renew_keys(&self) -> Result<(), Fault> {
+        if *self.key_changes_seen.lock().await != Some(self.replica.key_changes()) {
+            self.reload_keys().await?;
+        }
+        Ok(())
+    }
+
+    /// Reloads the signing keys and returns them. The lock keeps an older read from coming last.
+    pub async fn reload_keys(&self) -> Result<Option<StoredKeys>, Fault> {
+        let mut seen = self.key_changes_seen.lock().await;
+        let changes = self.replica.key_changes();
+        let keys = self.replica.read(query::tokens_and_keys::keys).await?;
+        keys.as_ref().map(|keys| self.take_over(keys)).transpose()?;
+        *seen = Some(changes);
+        Ok(keys)
+    }
+
+    /// Installs signing keys that were read from the state.
+    fn take_over(&self, keys: &StoredKeys) -> Result<(), Fault> {
+        let next = keys.next.as_ref().map(|next| next.public_key.as_str());
+        let turned = self.secrets.turn(&keys.signing_key, &keys.former, next);
+        turned.map_err(|e| Fault::new("cannot read the cluster's keys", e))
+    }
+
+    /// Whether the node is shutting down.
+    pub fn is_stopping(&self) -> bool {
+        *self.stopping.borrow()
+    }
+
+    /// Starts the shutdown, which `/readyz` reports from now on.
+    pub fn begin_stop(&self) {
+        self.stopping.send_replace(true);
+    }
+
+    /// Waits until the shutdown starts.
+    pub async fn stopping(&self) {
+        // Cannot fail, because `self` holds the sender.
+        let _ = self.stopping.subscribe().wait_for(|stopping| *stopping).await;
+    }
+
+    /// Waits until all WebSockets are closed or the drain timeout expires.
+    pub async fn sockets_closed(&self) {
+        let all = u32::try_from(limit::SOCKETS_MAX).unwrap_or(u32::MAX);
+        let patience = Duration::from_secs(limit::DRAIN_SECONDS);
+        if tokio::time::timeout(patience, self.sockets.acquire_many(all)).await.is_err() {
+            tracing::warn!("dropping WebSockets that did not close in time");
+        }
+    }
+}
+
+/// The HSTS header (RFC 6797). It omits `includeSubDomains`, as subdomains may belong to others.
+fn hsts(seconds: u64) -> Option<HeaderValue> {
+    HeaderValue::from_str(&format!("max-age={seconds}")).ok()
+}

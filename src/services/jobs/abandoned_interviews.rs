@@ -1,0 +1,95 @@
+//! Ends abandoned interviews. A running one with no event for too long (a day by default) is
+//! finished, so that it gets its report; one that never started is cancelled.
+//!
+//! The leader checks periodically. The command is validated again when it is applied, so any event
+//! in between stops it.
+
+use std::time::Duration;
+
+use greenroom_cluster::{LeaderLocation, Replica};
+use greenroom_config::settings::Settings;
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::refusal::RefusalCode;
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::{limit, schema_version};
+use greenroom_store::Fault;
+use greenroom_store::query;
+use greenroom_store::query::interview::AbandonedInterview;
+
+/// The timeouts after which an interview counts as abandoned.
+#[derive(Clone, Copy, Debug)]
+pub struct AbandonTimeouts {
+    /// For a running interview without an event.
+    pub quiet: Duration,
+    /// For an interview that was never started.
+    pub wait: Duration,
+}
+
+impl AbandonTimeouts {
+    /// Reads them from the settings.
+    pub fn of(settings: &Settings) -> AbandonTimeouts {
+        AbandonTimeouts {
+            quiet: Duration::from_secs(settings.rooms_quiet_seconds),
+            wait: Duration::from_secs(settings.rooms_wait_seconds),
+        }
+    }
+}
+
+/// The longest interval between checks; a shorter timeout is used as the interval.
+const LOOK: Duration = Duration::from_secs(60);
+
+/// Ends abandoned interviews until the node stops.
+pub async fn run(replica: Replica, patience: AbandonTimeouts) {
+    let mut look = tokio::time::interval(LOOK.min(patience.quiet).min(patience.wait));
+    look.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let seat = replica.watch_seat();
+    loop {
+        look.tick().await;
+        if seat.has_changed().is_err() {
+            return;
+        }
+        if *seat.borrow() == LeaderLocation::Here
+            && let Err(fault) = end_all(&replica, patience).await
+        {
+            tracing::error!(%fault, "cannot end abandoned interviews");
+        }
+    }
+}
+
+async fn end_all(replica: &Replica, patience: AbandonTimeouts) -> Result<(), Fault> {
+    let now = replica.now();
+    let quiet_since = now.plus_ms(-(patience.quiet.as_millis() as i64));
+    let made_before = now.plus_ms(-(patience.wait.as_millis() as i64));
+    let read = move |db: &query::Connection| {
+        if query::schema_version::current(db)? < schema_version::TURNS {
+            return Ok(Vec::new());
+        }
+        query::interview::forgotten(db, quiet_since, made_before, limit::PAGE_ITEMS_MAX)
+    };
+    for forgotten in replica.read(read).await? {
+        let interview = forgotten.interview;
+        let envelope = Envelope::own(replica.now(), lapse(forgotten));
+        match replica.propose(envelope).await {
+            Ok(CommandOutcome::Refused { refusal })
+                if !matches!(
+                    refusal.code,
+                    RefusalCode::ConflictState | RefusalCode::RoomClosed
+                ) =>
+            {
+                tracing::error!(%interview, %refusal, "cannot end an abandoned interview");
+            }
+            Ok(_) => {}
+            // The next check finds it again.
+            Err(unavailable) => {
+                tracing::warn!(%unavailable, "ending abandoned interviews is postponed");
+                return Ok(());
+            }
+        }
+    }
+    Ok(())
+}
+
+fn lapse(forgotten: AbandonedInterview) -> Command {
+    let AbandonedInterview { interview, seen } = forgotten;
+    Command::Act { interview, act: Box::new(RoomCommand::Lapse { seen }) }
+}

@@ -1,0 +1,369 @@
+//! The backup job: scheduled backups on the leader, on-demand backups, and downloads.
+//!
+//! The history is read from the backup directory each time, so it survives restarts and failovers.
+//!
+//! **Invariant:** one backup runs at a time, so that the check for disk space holds.
+
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, PoisonError};
+use std::time::{Duration, Instant};
+
+use greenroom_cluster::Replica;
+use greenroom_config::settings::Settings;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use greenroom_runtime::telemetry::metrics::{BackupResult, Metrics};
+use greenroom_store::backup::directory::{BackupDir, BackupFile, BackupRetention};
+use greenroom_store::backup::{self, BackupError, PendingBackup};
+use greenroom_store::data_dir::DataDir;
+use greenroom_store::{Fault, disk_space, query};
+use tokio::sync::{Mutex, OwnedMutexGuard};
+
+/// The backups of a node.
+pub struct Backups {
+    replica: Replica,
+    metrics: Arc<Metrics>,
+    state: PathBuf,
+    /// The directory for temporary copies and test restores; emptied at each start.
+    work: PathBuf,
+    shelf: BackupDir,
+    /// Hours between scheduled backups; 0 disables them.
+    every_hours: u64,
+    /// Which backups are kept.
+    policy: BackupRetention,
+    turn: Arc<Mutex<()>>,
+    /// The error of the last backup, if it failed.
+    failure: std::sync::Mutex<Option<String>>,
+}
+
+/// The status of a node's backups.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct BackupStatus {
+    /// The time of the newest backup.
+    pub newest_at: Option<Time>,
+    /// The time of the newest verified backup.
+    pub verified_at: Option<Time>,
+    /// When the next one is due; `None` if the schedule is disabled.
+    pub next_at: Option<Time>,
+    /// Hours between scheduled backups.
+    pub every_hours: u64,
+    /// The error of the last backup since startup, if it failed or was not verified.
+    pub failure: Option<String>,
+}
+
+/// Why no verified backup was made.
+#[derive(Debug, thiserror::Error)]
+pub enum MakeBackupError {
+    /// Recently erased data is still being scrubbed from the files.
+    #[error("erased data is still being removed from the files; try again in a minute")]
+    Scrubbing,
+    /// Another one is being made.
+    #[error("a backup is already running; try again when it is done")]
+    Busy,
+    /// The disk is too full.
+    #[error(
+        "{folder} has {free} bytes left, and a backup needs {needed}; free some space, or choose \
+         another folder with backup.dir"
+    )]
+    NoRoom {
+        /// The directory.
+        folder: String,
+        /// The free bytes.
+        free: u64,
+        /// The required bytes.
+        needed: u64,
+    },
+    /// It was written but failed verification.
+    #[error("the backup {file} failed verification: {why}")]
+    Unverified {
+        /// The file, which is kept.
+        file: String,
+        /// The checks that failed.
+        why: String,
+    },
+    /// An internal error.
+    #[error("{0}")]
+    Fault(#[from] Fault),
+}
+
+/// The interval between checks of the schedule.
+const LOOK: Duration = Duration::from_secs(60);
+
+/// The polling interval until setup is complete; the first backup follows at once.
+const FIRST_LOOK: Duration = Duration::from_secs(1);
+
+/// The polling interval while waiting for a scrub.
+const SCRUB_LOOK: Duration = Duration::from_millis(100);
+
+const HOUR_MS: i64 = 60 * 60 * 1_000;
+
+impl Backups {
+    /// The backups of the node on this directory.
+    pub fn open(
+        replica: Replica,
+        directory: &DataDir,
+        settings: &Settings,
+        metrics: Arc<Metrics>,
+    ) -> Result<Arc<Backups>, Fault> {
+        let work = directory.root().join("backup-work");
+        backup::empty_work(&work)?;
+        let folder = settings.backup_dir.clone();
+        let folder = folder.unwrap_or_else(|| directory.root().join("backups"));
+        let shelf = BackupDir::new(folder, work.clone());
+        let policy = BackupRetention {
+            last: settings.backup_keep_last as usize,
+            weekly: settings.backup_keep_weekly as usize,
+        };
+        let every_hours = settings.backup_every_hours;
+        if every_hours > 0
+            && let Err(fault) = shelf.check()
+        {
+            tracing::error!(
+                folder = %shelf.folder().display(),
+                %fault,
+                "the backup folder is not writable, so no backups will be made; give this user \
+                 write access, or choose another folder with backup.dir"
+            );
+        }
+        let (state, turn, failure) = (directory.state(), Arc::default(), Default::default());
+        Ok(Arc::new(Backups {
+            replica,
+            metrics,
+            state,
+            work,
+            shelf,
+            every_hours,
+            policy,
+            turn,
+            failure,
+        }))
+    }
+
+    /// The backup directory.
+    pub fn folder(&self) -> &Path {
+        self.shelf.folder()
+    }
+
+    /// Lists the backups, newest first.
+    pub async fn list(&self) -> Result<Vec<BackupFile>, Fault> {
+        let shelf = self.shelf.clone();
+        let all = blocking(move || shelf.list()).await??;
+        let newest = newest(&all, self.replica.now());
+        self.metrics.backup_newest.set(newest.map_or(0, |kept| kept.created_at.0 / 1_000));
+        Ok(all)
+    }
+
+    /// The current status.
+    pub async fn standing(&self) -> Result<BackupStatus, Fault> {
+        let (all, now) = (self.list().await?, self.replica.now());
+        let verified_at = newest(&all, now).map(|kept| kept.created_at);
+        let hours = i64::try_from(self.every_hours).unwrap_or(i64::MAX);
+        // The first one is made at once.
+        let next = verified_at.map_or(now, |last| last.plus_ms(hours.saturating_mul(HOUR_MS)));
+        Ok(BackupStatus {
+            newest_at: all.iter().find(|kept| !kept.is_of_later(now)).map(|kept| kept.created_at),
+            verified_at,
+            next_at: (hours > 0).then_some(next),
+            every_hours: self.every_hours,
+            failure: self.failure.lock().unwrap_or_else(PoisonError::into_inner).clone(),
+        })
+    }
+
+    /// Makes a backup for download.
+    pub async fn draft(self: &Arc<Self>) -> Result<PendingBackup, MakeBackupError> {
+        self.after_scrub().await?;
+        let turn = self.turn().await?;
+        let (own, at) = (self.clone(), self.replica.now());
+        blocking(move || {
+            let _turn = turn;
+            own.check_room(&[&own.work])?;
+            Ok(backup::make(&own.state, &own.work, at)?)
+        })
+        .await?
+    }
+
+    /// Writes and verifies a backup, then prunes old ones. `asked` is the digest of the request's
+    /// idempotency key.
+    pub async fn make(
+        self: &Arc<Self>,
+        asked: Option<String>,
+    ) -> Result<BackupFile, MakeBackupError> {
+        self.after_scrub().await?;
+        let turn = self.turn().await?;
+        self.make_in(turn, asked).await
+    }
+
+    async fn make_in(
+        self: &Arc<Self>,
+        turn: OwnedMutexGuard<()>,
+        asked: Option<String>,
+    ) -> Result<BackupFile, MakeBackupError> {
+        let (own, at, node) = (self.clone(), self.replica.now(), self.replica.status().node);
+        let began = Instant::now();
+        // In its own task, so that a client's disconnect does not abort it.
+        let made = blocking(move || {
+            let _turn = turn;
+            own.make_and_prune(at, node, asked.as_deref())
+        })
+        .await?;
+        self.metrics.backup(match &made {
+            Ok(_) => BackupResult::Verified,
+            Err(MakeBackupError::Unverified { .. }) => BackupResult::Unverified,
+            Err(_) => BackupResult::Failed,
+        });
+        if made.is_ok() {
+            self.metrics.backup_time.observe(began.elapsed().as_secs_f64());
+        }
+        let failure = made.as_ref().err().map(ToString::to_string);
+        *self.failure.lock().unwrap_or_else(PoisonError::into_inner) = failure;
+        self.list().await?;
+        made
+    }
+
+    /// The backup made under this idempotency key digest, unless the key has expired.
+    pub async fn asked_before(&self, asked: &str) -> Result<Option<BackupFile>, Fault> {
+        let (shelf, asked) = (self.shelf.clone(), asked.to_owned());
+        let found = blocking(move || shelf.asked_for(&asked)).await??;
+        let now = self.replica.now();
+        Ok(found.filter(|kept| kept.created_at.plus_ms(limit::IDEMPOTENCY_MS) > now))
+    }
+
+    /// Erases people from the stored backups, and returns how many were rewritten.
+    pub async fn erase(self: &Arc<Self>, people: Vec<PersonId>) -> Result<usize, Fault> {
+        let turn = self.turn.clone().lock_owned().await;
+        let (own, node) = (self.clone(), self.replica.status().node);
+        let rewritten = blocking(move || {
+            let _turn = turn;
+            own.shelf.erase(&people, node)
+        })
+        .await??;
+        Ok(rewritten)
+    }
+
+    /// Waits until erased data is scrubbed from the pages that would be copied.
+    async fn after_scrub(&self) -> Result<(), MakeBackupError> {
+        let deadline = Instant::now() + Duration::from_secs(limit::SCRUB_WAIT_SECONDS);
+        while self.replica.scrub_due().await?.is_some() {
+            if Instant::now() >= deadline {
+                return Err(MakeBackupError::Scrubbing);
+            }
+            tokio::time::sleep(SCRUB_LOOK).await;
+        }
+        Ok(())
+    }
+
+    /// Waits for a running backup to finish, up to a timeout.
+    async fn turn(&self) -> Result<OwnedMutexGuard<()>, MakeBackupError> {
+        let patience = Duration::from_secs(limit::BACKUP_TURN_SECONDS);
+        let turn = tokio::time::timeout(patience, self.turn.clone().lock_owned()).await;
+        turn.map_err(|_| MakeBackupError::Busy)
+    }
+
+    fn make_and_prune(
+        &self,
+        at: Time,
+        node: u64,
+        asked: Option<&str>,
+    ) -> Result<BackupFile, MakeBackupError> {
+        // The directory may be on another disk, and may not exist yet.
+        let there = self.shelf.folder().ancestors().find(|folder| folder.exists());
+        self.check_room(&[&self.work, there.unwrap_or(Path::new("."))])?;
+        let draft = backup::make(&self.state, &self.work, at)?;
+        let (kept, verdict) = self.shelf.add(draft, node, asked).map_err(|unfit| match unfit {
+            BackupError::Refused(why) => {
+                Fault::plain(format!("the written backup cannot be read: {why}"))
+            }
+            BackupError::Fault(fault) => fault,
+        })?;
+        for gone in self.shelf.prune(self.policy, at)? {
+            tracing::info!(file = %gone.path.display(), "a backup was removed by the policy");
+        }
+        if !verdict.ok() {
+            let file = kept.path.display().to_string();
+            return Err(MakeBackupError::Unverified { file, why: verdict.failures() });
+        }
+        tracing::info!(file = %kept.path.display(), bytes = kept.bytes, "a backup was made");
+        Ok(kept)
+    }
+
+    fn check_room(&self, folders: &[&Path]) -> Result<(), MakeBackupError> {
+        let needed = needed_bytes(&self.state)?;
+        for folder in folders {
+            let free = disk_space::free_bytes(folder)?;
+            if free < needed {
+                let folder = folder.display().to_string();
+                return Err(MakeBackupError::NoRoom { folder, free, needed });
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a scheduled backup is due.
+    async fn is_due(&self) -> Result<bool, Fault> {
+        let next = self.standing().await?.next_at;
+        Ok(next.is_some_and(|next| next <= self.replica.now()))
+    }
+
+    /// Waits until setup is complete, because there is nothing to back up before.
+    async fn set_up(&self) {
+        loop {
+            let found = self.replica.read(query::cluster::identity).await;
+            if found.is_ok_and(|found| found.is_some_and(|found| found.organisation.is_some())) {
+                return;
+            }
+            tokio::time::sleep(FIRST_LOOK).await;
+        }
+    }
+}
+
+/// Makes scheduled backups while this node leads, until it stops.
+pub async fn run(backups: Arc<Backups>) {
+    backups.set_up().await;
+    let mut looks = tokio::time::interval(LOOK);
+    let mut not_before = Instant::now();
+    loop {
+        looks.tick().await;
+        // Wait before taking the lock, because scrubbing needs it too.
+        if let Err(why) = backups.after_scrub().await {
+            tracing::warn!(%why, "the scheduled backup is postponed");
+            continue;
+        }
+        // A backup that is already running makes the scheduled one unnecessary.
+        let Ok(turn) = backups.turn.clone().try_lock_owned() else { continue };
+        let due = match backups.is_due().await {
+            Ok(due) => due && backups.replica.status().leader && Instant::now() >= not_before,
+            Err(fault) => {
+                tracing::error!(%fault, "cannot list the backups");
+                continue;
+            }
+        };
+        if !due {
+            continue;
+        }
+        if let Err(why) = backups.make_in(turn, None).await {
+            tracing::error!(%why, "the scheduled backup failed; retrying in an hour");
+            not_before = Instant::now() + Duration::from_secs(limit::BACKUP_RETRY_SECONDS);
+        }
+    }
+}
+
+/// Bytes that a backup of this state needs on each disk that it uses.
+pub fn needed_bytes(state: &Path) -> Result<u64, Fault> {
+    let log = state.with_extension("db-wal");
+    Ok(limit::BACKUP_SPACE_FACTOR
+        * (disk_space::file_bytes(state)? + disk_space::file_bytes(&log)?))
+}
+
+/// The newest verified backup that is not dated in the future.
+fn newest(all: &[BackupFile], now: Time) -> Option<&BackupFile> {
+    all.iter().find(|kept| kept.verified && !kept.is_of_later(now))
+}
+
+async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> T + Send + 'static,
+) -> Result<T, Fault> {
+    tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|e| Fault::new("the backup task was aborted", e))
+}

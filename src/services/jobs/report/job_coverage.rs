@@ -1,0 +1,45 @@
+//! Coverage in a practice for a job ad: a requirement is judged by the answer to its question.
+//!
+//! **Invariant:** a requirement is met only if a content check confirmed that answer. Matching
+//! words in other answers make it mentioned at most.
+
+use greenroom_domain::job_ad::{JobPractice, Reason};
+use greenroom_domain::room::Room;
+use greenroom_insight::Engine;
+use greenroom_insight::cv::profile::RequirementWeight;
+use greenroom_insight::reports::competency_coverage::{
+    CoverageRow, CoverageStatus, CoverageTarget,
+};
+use greenroom_insight::reports::report::AnsweredItem;
+
+/// Revises the coverage that matching words gave. Lines of the ad that had a question come first.
+pub(super) fn revise(
+    engine: &Engine,
+    coverage: &mut Vec<CoverageRow>,
+    practice: &JobPractice,
+    room: &Room,
+    answers: &[AnsweredItem],
+) {
+    for row in coverage.iter_mut().filter(|row| row.status == CoverageStatus::Met) {
+        row.status = CoverageStatus::Thin;
+    }
+    for asked in practice.questions.iter().rev().filter(|one| one.reason.is_in_ad()) {
+        // A retry has the same text.
+        let attempts = room.questions.iter().filter(|one| one.text == asked.question.text);
+        let questions = attempts.map(|one| one.id.to_string()).collect();
+        let wanted = [CoverageTarget::Competency { name: asked.quote.clone(), questions }];
+        let Some(by_answer) = engine.coverage(&wanted, answers).pop() else { continue };
+        let by_words = coverage.iter().position(|row| row.name == asked.quote);
+        let row = match by_words.map(|at| coverage.remove(at)) {
+            Some(by_words) if by_answer.status == CoverageStatus::None => by_words,
+            _ => {
+                let weight = match asked.reason {
+                    Reason::Preferred => RequirementWeight::Nice,
+                    _ => RequirementWeight::Must,
+                };
+                CoverageRow { of: "job".to_owned(), weight: Some(weight), ..by_answer }
+            }
+        };
+        coverage.insert(0, row);
+    }
+}

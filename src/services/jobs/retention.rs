@@ -1,0 +1,70 @@
+//! The retention job: the leader deletes data whose retention period has ended, with a receipt.
+//!
+//! What is due is checked here and again when the command is applied, so that a legal hold placed
+//! in between is respected.
+
+use std::time::Duration;
+
+use greenroom_cluster::{LeaderLocation, Replica, fresh};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::{limit, privacy};
+use greenroom_store::query::privacy::RetentionDue;
+use greenroom_store::{Fault, query};
+
+/// Deletes expired data when the node becomes leader, and then periodically.
+pub async fn run(replica: Replica) {
+    let mut look = tokio::time::interval(Duration::from_secs(limit::RETENTION_LOOK_SECONDS));
+    look.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut seat = replica.watch_seat();
+    loop {
+        tokio::select! {
+            _ = look.tick() => {}
+            changed = seat.changed() => match changed {
+                Ok(()) => look.reset_immediately(),
+                Err(_) => return,
+            },
+        }
+        if *seat.borrow_and_update() == LeaderLocation::Here
+            && replica.is_time_settled()
+            && let Err(fault) = expire(&replica).await
+        {
+            tracing::error!(%fault, "the retention sweep failed");
+        }
+    }
+}
+
+/// Deletes all expired data in bounded batches, and returns the number of batches.
+pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
+    let mut pieces = 0;
+    loop {
+        let now = replica.now();
+        let read = move |db: &query::Connection| {
+            let due = query::privacy::due(db, now, limit::EXPIRED_PER_COMMAND_MAX)?;
+            Ok((due, query::candidate_retention::orphans(db, now)?))
+        };
+        let (due, orphans) = replica.read(read).await?;
+        let RetentionDue { interviews, contexts, mut positions, imported, job_ads, profiles } = due;
+        // Every command also deletes expired legacy records; they may need one of their own.
+        let others = contexts.is_empty() && positions.is_empty() && imported.is_empty();
+        let no_profiles = profiles.is_empty() && orphans.is_empty();
+        if interviews.is_empty() && job_ads.is_empty() && no_profiles && others {
+            return Ok(pieces);
+        }
+        // One position per command, because it can have many candidates.
+        positions.truncate(1);
+        let expired = privacy::ExpiredData { receipt: fresh(), interviews, contexts, positions };
+        let command = Command::Expire(expired);
+        match replica.propose(Envelope::own(now, command)).await {
+            Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
+                tracing::info!(%receipt, ?counts, "deleted data past its retention period");
+                pieces += 1;
+            }
+            // A hold was placed in between; the next sweep excludes it.
+            Ok(_) => return Ok(pieces),
+            Err(unavailable) => {
+                tracing::warn!(%unavailable, "the retention sweep is postponed");
+                return Ok(pieces);
+            }
+        }
+    }
+}

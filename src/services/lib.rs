@@ -1,0 +1,10 @@
+//! A node's shared state ([`app::App`]) and the workers that run beside the requests. Nothing here
+//! depends on the HTTP server.
+
+pub mod app;
+pub mod content;
+pub mod guest_links;
+pub mod jobs;
+pub mod models;
+pub mod notify;
+pub mod transcription;

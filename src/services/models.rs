@@ -1,0 +1,3 @@
+//! Installs models on this node.
+
+pub mod download;

@@ -1,0 +1,279 @@
+//! Renders a queued email from the current state and sends it, unless it is out of date.
+//!
+//! **Invariant:** a placeholder address never appears in a header.
+
+use greenroom_clients::notifications::{DeliveryError, OutgoingEmail};
+use greenroom_cluster::fresh;
+use greenroom_domain::application::PositionRole;
+use greenroom_domain::appointment::invitation::EmailKind;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::person::Person;
+use greenroom_store::Fault;
+use greenroom_store::query::appointment::{StoredDelivery, decision_email, invitation};
+use greenroom_store::query::{self, Connection};
+
+use super::templates::{self, InvitationData, Purpose, has_address, notices, occasion};
+use crate::app::{App, SharedApp};
+use crate::guest_links::LinkAudience;
+
+/// An email that is ready to send.
+pub struct PreparedEmail {
+    organisation: String,
+    to: Person,
+    reply_to: Option<Person>,
+    subject: String,
+    text: String,
+    /// Empty if it has no calendar file.
+    calendar: String,
+}
+
+/// An email, or the reason why it will not be sent.
+type Rendered = Result<PreparedEmail, &'static str>;
+
+/// Sends one delivery's email.
+pub(super) async fn send(
+    app: &SharedApp,
+    to: PersonId,
+    delivery: &StoredDelivery,
+) -> Result<Result<(), DeliveryError>, Fault> {
+    let (shared, queued) = (app.clone(), delivery.clone());
+    Ok(match app.replica.read(move |db| render(db, &shared, to, &queued)).await? {
+        Ok(email) => email.send(app, delivery.id).await,
+        Err(why) => Err(DeliveryError::lasting(why)),
+    })
+}
+
+fn render(
+    db: &Connection,
+    app: &App,
+    to: PersonId,
+    delivery: &StoredDelivery,
+) -> Result<Rendered, Fault> {
+    let Some(to) = query::person::by_id(db, to)? else { return Ok(Err("this person was erased")) };
+    if to.disabled {
+        return Ok(Err("this account is disabled"));
+    }
+    if !has_address(&to) {
+        return Ok(Err("this account has no email address; an admin can add one"));
+    }
+    // A former member of a restricted position's panel is still told what was cancelled.
+    let position = query::position_access::position_of(db, delivery.interview)?;
+    let is_hidden = query::position_access::role(db, to.id, position)? == PositionRole::Applicant
+        && query::position_access::hides_interview(db, delivery.interview, to.id)?;
+    match EmailKind::parse(&delivery.event).unwrap_or(EmailKind::Invitation) {
+        EmailKind::Decision => decision(db, to, delivery),
+        EmailKind::Cancellation => cancellation(db, app, to, delivery, is_hidden),
+        _ if is_hidden => Ok(Err("this person has a conflict of interest in the position")),
+        EmailKind::ScorecardReminder => scorecard_reminder(db, app, to, delivery),
+        EmailKind::InterviewReminder => upcoming(db, app, to, delivery, Purpose::Reminder),
+        EmailKind::Invitation | EmailKind::Update => {
+            let history = calendar_emails(db, to.id, delivery)?;
+            if is_replaced(&history, delivery) {
+                return Ok(Err(REPLACED));
+            }
+            let purpose = if was_invited(&history) { Purpose::Update } else { Purpose::Invitation };
+            upcoming(db, app, to, delivery, purpose)
+        }
+    }
+}
+
+const REPLACED: &str = "replaced by a newer email";
+const TOO_LATE: &str = "the interview time passed before the email could be sent";
+
+/// The invitations, updates and cancellations to a person about this interview, newest first.
+fn calendar_emails(
+    db: &Connection,
+    to: PersonId,
+    delivery: &StoredDelivery,
+) -> Result<Vec<StoredDelivery>, Fault> {
+    let mut all = query::appointment::letters(db, delivery.interview)?;
+    all.retain(|one| one.person == Some(to));
+    Ok(all)
+}
+
+/// Emails are rendered from the current state, so only the newest is worth sending.
+fn is_replaced(history: &[StoredDelivery], delivery: &StoredDelivery) -> bool {
+    history.first().is_some_and(|newest| newest.id != delivery.id)
+}
+
+/// Whether an earlier version of the invitation reached the mail server for the current address.
+fn was_invited(history: &[StoredDelivery]) -> bool {
+    for one in history {
+        let kind = EmailKind::parse(&one.event);
+        if one.again_at.is_none() && one.error.is_none() {
+            return kind != Some(EmailKind::Cancellation);
+        }
+        if kind != Some(EmailKind::Update) {
+            break;
+        }
+    }
+    false
+}
+
+fn site(app: &App) -> &str {
+    app.public_url.as_ref().unwrap_or(&app.own_url)
+}
+
+fn upcoming(
+    db: &Connection,
+    app: &App,
+    to: Person,
+    delivery: &StoredDelivery,
+    purpose: Purpose,
+) -> Result<Rendered, Fault> {
+    let Some(data) = occasion(db, delivery.interview)? else {
+        return Ok(Err("this interview is not scheduled"));
+    };
+    if data.room.state.is_over() {
+        return Ok(Err("the interview ended or was cancelled before the email could be sent"));
+    }
+    let now = app.replica.now();
+    let has_begun =
+        data.room.state == InterviewState::Live || data.appointed.appointment.starts_at <= now;
+    if data.is_past(now) || (purpose == Purpose::Reminder && has_begun) {
+        return Ok(Err(TOO_LATE));
+    }
+    Ok(to_member(app, &data, to, purpose))
+}
+
+fn to_member(app: &App, data: &InvitationData, to: Person, purpose: Purpose) -> Rendered {
+    let email = data.email(app, site(app), (to.id, LinkAudience::Private), purpose);
+    let email = email.ok_or("this person is no longer in the interview")?;
+    Ok(PreparedEmail {
+        organisation: data.organisation.clone(),
+        reply_to: data.host().filter(|host| host.id != to.id).cloned(),
+        subject: email.subject,
+        text: email.text,
+        calendar: match purpose {
+            Purpose::Reminder => String::new(),
+            Purpose::Invitation | Purpose::Update => data.calendar(app, site(app), to.id),
+        },
+        to,
+    })
+}
+
+fn cancellation(
+    db: &Connection,
+    app: &App,
+    to: Person,
+    delivery: &StoredDelivery,
+    is_hidden: bool,
+) -> Result<Rendered, Fault> {
+    if is_replaced(&calendar_emails(db, to.id, delivery)?, delivery) {
+        return Ok(Err(REPLACED));
+    }
+    let (now, data) = (app.replica.now(), occasion(db, delivery.interview)?);
+    let is_member = |data: &&InvitationData| data.room.part(to.id).is_some() && !is_hidden;
+    if let Some(data) = data.as_ref().filter(|data| data.is_off()).filter(is_member) {
+        return Ok(match data.is_past(now) {
+            true => Err(TOO_LATE),
+            false => to_member(app, data, to, Purpose::Update),
+        });
+    }
+    // The person was removed, or the interview erased. Only what they were told is left.
+    let told = invitation::of(db, delivery.interview)?.remove(&to.id);
+    let Some(told) = told.filter(|told| told.is_cancelled() && told.is_timely(now)) else {
+        return Ok(Err(TOO_LATE));
+    };
+    let organisation = templates::organisation(db)?;
+    let goes_on = data.as_ref().is_some_and(|data| !data.is_off());
+    let organiser = (organisation.as_str(), app.post.sender().unwrap_or_default());
+    let (email, calendar) = notices::farewell(delivery.interview, (&to, &told), organiser, goes_on);
+    let reply_to = data.as_ref().and_then(InvitationData::host).cloned();
+    let (subject, text) = (email.subject, email.text);
+    Ok(Ok(PreparedEmail { organisation, to, reply_to, subject, text, calendar }))
+}
+
+fn scorecard_reminder(
+    db: &Connection,
+    app: &App,
+    to: Person,
+    delivery: &StoredDelivery,
+) -> Result<Rendered, Fault> {
+    let interview = delivery.interview;
+    if !query::hiring_todos::owes_card(db, interview, to.id)? {
+        return Ok(Err("the scorecard is no longer outstanding"));
+    }
+    let url = format!("{}/scorecards/{interview}", site(app));
+    let email = notices::overdue_scorecard(&to, &query::interview::named(db, interview)?, &url);
+    Ok(Ok(plain(db, to, None, (email.subject, email.text))?))
+}
+
+fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Rendered, Fault> {
+    let Some(email) = decision_email::by_id(db, delivery.id)? else {
+        return Ok(Err("the text of this email was deleted"));
+    };
+    let author = email.by.map(|by| query::person::by_id(db, by)).transpose()?.flatten();
+    let reply_to = author.filter(|author| !author.disabled && has_address(author));
+    Ok(Ok(plain(db, to, reply_to, (email.subject, email.text))?))
+}
+
+/// An email without a calendar file.
+fn plain(
+    db: &Connection,
+    to: Person,
+    reply_to: Option<Person>,
+    (subject, text): (String, String),
+) -> Result<PreparedEmail, Fault> {
+    let organisation = templates::organisation(db)?;
+    Ok(PreparedEmail { organisation, to, reply_to, subject, text, calendar: String::new() })
+}
+
+/// The cancellations for a candidate who is about to be erased. Their address cannot be kept in the
+/// outbox, so these emails exist only in memory, for [`send_once`].
+pub async fn before_erasure(
+    app: &SharedApp,
+    person: PersonId,
+) -> Result<Vec<PreparedEmail>, Fault> {
+    let Some(sender) = app.post.sender().map(str::to_owned) else { return Ok(Vec::new()) };
+    let now = app.replica.now();
+    let read = move |db: &Connection| {
+        let to = query::person::by_id(db, person)?.filter(|to| !to.disabled && has_address(to));
+        let Some(to) = to else { return Ok(Vec::new()) };
+        let organisation = templates::organisation(db)?;
+        let mut emails = Vec::new();
+        for (stored, _, part) in query::appointment::ahead(db, person, now, query::ALL)? {
+            let interview = stored.appointment.interview;
+            let told = invitation::of(db, interview)?.remove(&person);
+            let told = told.filter(|_| part == MemberRole::Candidate);
+            let Some(told) = told.and_then(|told| told.cancellation(now)) else { continue };
+            let organiser = (organisation.as_str(), sender.as_str());
+            let (email, calendar) = notices::farewell(interview, (&to, &told), organiser, false);
+            let email = plain(db, to.clone(), None, (email.subject, email.text))?;
+            emails.push(PreparedEmail { calendar, ..email });
+        }
+        Ok(emails)
+    };
+    app.replica.read(read).await
+}
+
+/// Tries each email once, in the background.
+pub fn send_once(app: &SharedApp, emails: Vec<PreparedEmail>) {
+    let app = app.clone();
+    tokio::spawn(async move {
+        for email in emails {
+            if let Err(error) = email.send(&app, fresh()).await {
+                tracing::warn!(why = error.why, "cannot send a cancellation to an erased person");
+            }
+        }
+    });
+}
+
+impl PreparedEmail {
+    async fn send(&self, app: &App, id: uuid::Uuid) -> Result<(), DeliveryError> {
+        fn mailbox(person: &Person) -> (&str, &str) {
+            (&person.display_name, person.email.as_str())
+        }
+        let email = OutgoingEmail {
+            id,
+            by: &self.organisation,
+            to: mailbox(&self.to),
+            answers: self.reply_to.as_ref().map(mailbox),
+            subject: &self.subject,
+            text: &self.text,
+            calendar: &self.calendar,
+        };
+        app.post.send(&email).await
+    }
+}

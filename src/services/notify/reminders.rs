@@ -1,0 +1,93 @@
+//! Reminder worker. The leader queues a reminder for each upcoming interview and overdue scorecard,
+//! completes cancellations that waited, and records whether it has a mail server.
+//!
+//! **Invariant:** the state records each reminder together with its delivery, so a restart or a new
+//! leader neither repeats nor loses one.
+
+use std::time::Duration;
+
+use greenroom_cluster::LeaderLocation;
+use greenroom_config::reminders::Reminders;
+use greenroom_domain::command::{Envelope, ScheduleCommand};
+use greenroom_store::Fault;
+use greenroom_store::query::appointment::invitation;
+use greenroom_store::query::{Connection, reminders};
+
+use crate::app::{App, SharedApp};
+
+const HOUR_MS: i64 = 60 * 60 * 1_000;
+
+/// The polling interval. Each poll is three indexed reads.
+const POLL: Duration = Duration::from_secs(3);
+
+/// Reminders of each kind in one poll, which keeps the command small. The rest follow in the next.
+const PER_POLL_MAX: usize = 100;
+
+/// How late a scorecard reminder may be: it survives a weekend's outage, and turning on email does
+/// not remind anyone of old interviews.
+const LATE_MS_MAX: i64 = 72 * HOUR_MS;
+
+/// Runs until shutdown.
+pub async fn run(app: SharedApp, settings: Reminders) {
+    let mut poll = tokio::time::interval(POLL);
+    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut seat = app.replica.watch_seat();
+    loop {
+        tokio::select! {
+            () = app.stopping() => return,
+            _ = poll.tick() => {}
+            changed = seat.changed() => if changed.is_err() {
+                return;
+            },
+        }
+        if *seat.borrow_and_update() != LeaderLocation::Here {
+            continue;
+        }
+        if let Err(fault) = super::cancellations::complete(&app).await {
+            tracing::error!(%fault, "cannot read due cancellations");
+        }
+        if let Err(fault) = remind(&app, settings).await {
+            tracing::error!(%fault, "cannot read due reminders");
+        }
+    }
+}
+
+/// Tells the state machine whether this leader has a mail server. Returns whether the state machine
+/// queues invitations; at older schema versions the caller has to.
+pub async fn sync_email_setting(app: &App) -> Result<bool, Fault> {
+    let Some(stored) = app.replica.read(invitation::email_enabled).await? else { return Ok(false) };
+    let enabled = app.post.sends_mail();
+    if stored != enabled {
+        propose(app, ScheduleCommand::EnableEmail { enabled }).await;
+    }
+    Ok(true)
+}
+
+async fn remind(app: &App, settings: Reminders) -> Result<(), Fault> {
+    let is_on = sync_email_setting(app).await? && app.post.sends_mail() && settings.enabled;
+    if !is_on || !app.replica.is_time_settled() {
+        return Ok(());
+    }
+    let now = app.replica.now();
+    let notice_ms = i64::from(settings.interview_hours) * HOUR_MS;
+    let overdue = now.plus_ms(-i64::from(settings.scorecard_hours) * HOUR_MS);
+    let finished = (overdue.plus_ms(-LATE_MS_MAX), overdue);
+    let read = move |db: &Connection| {
+        let interviews = reminders::interview_reminders(db, now, notice_ms, PER_POLL_MAX)?;
+        Ok((interviews, reminders::scorecard_reminders(db, finished, PER_POLL_MAX)?))
+    };
+    let (interviews, scorecards) = app.replica.read(read).await?;
+    if !interviews.is_empty() || !scorecards.is_empty() {
+        let starts_by = now.plus_ms(notice_ms);
+        propose(app, ScheduleCommand::Remind { starts_by, interviews, scorecards }).await;
+    }
+    Ok(())
+}
+
+/// Proposes a command that the next poll repeats if it fails.
+async fn propose(app: &App, step: ScheduleCommand) {
+    let envelope = Envelope::own(app.replica.now(), step.into());
+    if let Err(unavailable) = app.replica.propose(envelope).await {
+        tracing::warn!(%unavailable, "cannot queue emails yet");
+    }
+}

@@ -1,0 +1,58 @@
+//! Short emails that do not describe an interview's current state.
+
+use greenroom_domain::appointment::invitation::Invitation;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::person::Person;
+use greenroom_domain::text_validation::in_one_line;
+use greenroom_export::icalendar::{self, CalendarInvite};
+
+/// The subject and body of an email.
+pub(crate) struct Notice {
+    pub(crate) subject: String,
+    pub(crate) text: String,
+}
+
+/// The cancellation, with its calendar file, for a person who was removed from an interview that
+/// `goes_on`, or whose interview was erased. It names no other person, and not the interview.
+pub(crate) fn farewell(
+    interview: InterviewId,
+    (to, told): (&Person, &Invitation),
+    (organisation, sender): (&str, &str),
+    goes_on: bool,
+) -> (Notice, String) {
+    let details = &told.details;
+    let when = icalendar::in_zone(details.starts_at, &details.time_zone);
+    let news = match goes_on {
+        true => format!("You are no longer taking part in the interview on {when}."),
+        false => format!("The interview on {when} has been cancelled."),
+    };
+    let event = CalendarInvite {
+        uid: &icalendar::uid(interview),
+        sequence: told.sequence,
+        stamp: told.changed_at,
+        starts: details.starts_at,
+        minutes: details.minutes,
+        zone: &details.time_zone,
+        title: "Interview",
+        description: &news,
+        location: None,
+        organiser: Some((organisation.to_owned(), sender.to_owned())),
+        attendees: vec![(to.display_name.clone(), to.email.as_str().to_owned())],
+        cancelled: true,
+    };
+    let file = if goes_on { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
+    let subject = format!("Cancelled: Interview on {when}");
+    (Notice { subject, text: format!("Hello {},\n\n{news}\n", to.display_name) }, file)
+}
+
+/// The reminder of an overdue scorecard.
+pub(crate) fn overdue_scorecard(to: &Person, interview: &str, url: &str) -> Notice {
+    let (name, interview) = (&to.display_name, in_one_line(interview));
+    Notice {
+        subject: format!("Reminder: Your scorecard for {interview}"),
+        text: format!(
+            "Hello {name},\n\nYour scorecard for “{interview}” is outstanding. Please complete \
+             it while the interview is fresh in your mind:\n{url}\n"
+        ),
+    }
+}

@@ -1,0 +1,179 @@
+//! Tests that each recipient gets their own email and calendar file, without others' secrets.
+
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::interview::{InterviewKind, InterviewPlan};
+use greenroom_domain::person::Role;
+use greenroom_domain::text_validation::Email;
+
+use super::*;
+
+const ADA: u128 = 1;
+const BEN: u128 = 2;
+const SAM: u128 = 3;
+const OLA: u128 = 4;
+
+fn person(id: u128, name: &str) -> Person {
+    Person {
+        id: PersonId(Uuid::from_u128(id)),
+        email: Email::parse("email", &format!("{name}@example.org")).unwrap(),
+        display_name: name.to_owned(),
+        role: Role::Interviewer,
+        disabled: false,
+        joined: true,
+        created_at: Time(0),
+        invite_expires_at: None,
+        invite_generation: 0,
+    }
+}
+
+/// Ada organises, Ben also interviews, Sam is the candidate and Ola observes.
+fn scene() -> InvitationData {
+    let interview = InterviewId(Uuid::from_u128(9));
+    let people = vec![
+        (person(ADA, "Ada"), MemberRole::Interviewer),
+        (person(BEN, "Ben"), MemberRole::Interviewer),
+        (person(SAM, "Sam"), MemberRole::Candidate),
+        (person(OLA, "Ola"), MemberRole::Observer),
+    ];
+    let plan = InterviewPlan {
+        id: interview,
+        owner: people[0].0.id,
+        kind: InterviewKind::Live,
+        title: "Depot lead".to_owned(),
+        role: None,
+        mode: None,
+        kit_id: None,
+        auto_ask: false,
+        created_at: Time(0),
+        scheduled_at: Time::parse("2027-01-14T09:00:00Z"),
+    };
+    let members: BTreeMap<_, _> = people.iter().map(|(one, part)| (one.id, *part)).collect();
+    let appointment = Appointment {
+        interview,
+        starts_at: plan.scheduled_at.unwrap(),
+        minutes: 45,
+        time_zone: "Europe/Berlin".to_owned(),
+        place: Some("https://meet.example.org/depot".to_owned()),
+        position: None,
+        round: None,
+    };
+    InvitationData {
+        room: Room::new(plan, members, Vec::new()),
+        appointed: StoredAppointment { appointment, sequence: 0, changed_at: Time(0) },
+        people,
+        organisation: "Lighthouse".to_owned(),
+        link_generations: BTreeMap::new(),
+        told: BTreeMap::new(),
+    }
+}
+
+fn door(is_key: bool) -> JoinLink {
+    let end = if is_key { "invite#sesame" } else { "rooms/9" };
+    JoinLink { url: format!("https://hire.example.org/{end}"), is_key }
+}
+
+/// The subject, body and calendar file that this person receives.
+fn sent(occasion: &InvitationData, id: u128) -> (String, String, String) {
+    let id = PersonId(Uuid::from_u128(id));
+    let (person, part) = occasion.people.iter().find(|(one, _)| one.id == id).unwrap();
+    let door = door(*part == MemberRole::Candidate);
+    let letter = occasion.write(person, *part, &door, occasion.last_purpose(id));
+    let file = occasion.file(Some((person, *part)), &door, None).replace("\r\n ", "");
+    (letter.subject, letter.text, file)
+}
+
+#[test]
+fn a_candidate_is_invited_by_a_link_that_is_theirs() {
+    let (subject, text, _) = sent(&scene(), SAM);
+    assert_eq!(subject, "Interview with Lighthouse: Depot lead");
+    assert_eq!(
+        text,
+        "Hello Sam,\n\nLighthouse has invited you to an interview.\n\nWhen: Thursday, 14 January \
+         2027, 10:00 (Europe/Berlin, UTC+1)\nDuration: 45 minutes\nInterviewers: Ada, \
+         Ben\nWhere: https://meet.example.org/depot\n\nJoin with your personal link. You do not \
+         need an account. Please do not share \
+         it:\nhttps://hire.example.org/invite#sesame\n\nPlease open the link before the \
+         interview. It explains what information is kept, and lets you request extra time or \
+         other adjustments. If this time does not work for you, please reply to this email.\n"
+    );
+}
+
+#[test]
+fn whoever_works_here_reads_what_they_do_and_whom_they_meet() {
+    let with = "Interview with Sam: Depot lead";
+    for (reader, words) in [
+        (ADA, "You are scheduled to interview Sam.\n"),
+        (ADA, "\nOther interviewers: Ben\n"),
+        (OLA, "You are invited to observe the interview with Sam.\n"),
+        (OLA, "\nInterviewers: Ada, Ben\n"),
+        (BEN, "\nJoin the interview here:\nhttps://hire.example.org/rooms/9\n"),
+    ] {
+        let (subject, text, _) = sent(&scene(), reader);
+        assert!(subject == with && text.contains(words), "{subject}\n{text}");
+        assert!(!text.contains("reply to this email"), "{text}");
+    }
+}
+
+#[test]
+fn a_file_asks_one_person_and_tells_nobody_elses_address() {
+    for (reader, method, addresses) in [
+        (SAM, "REQUEST", vec!["ada", "sam"]),
+        (BEN, "REQUEST", vec!["ada", "ben"]),
+        (OLA, "REQUEST", vec!["ada", "ola"]),
+        (ADA, "REQUEST", vec!["ada"]),
+    ] {
+        let (_, text, file) = sent(&scene(), reader);
+        assert!(file.contains(&format!("\r\nMETHOD:{method}\r\n")), "{file}");
+        for name in ["ada", "ben", "sam", "ola"] {
+            let address = format!("{name}@example.org");
+            assert_eq!(file.contains(&address), addresses.contains(&name), "{reader} {name}");
+            assert!(!text.contains(&address), "{text}");
+        }
+        assert_eq!(file.contains("invite#sesame"), reader == SAM, "{file}");
+        assert_eq!(file.contains("rooms/9"), reader != SAM, "{file}");
+    }
+    // A manager who is not a member downloads the file.
+    let file = scene().file(None, &door(false), None);
+    assert!(file.contains("METHOD:PUBLISH") && !file.contains("ATTENDEE"), "{file}");
+}
+
+#[test]
+fn a_title_of_some_lines_is_one_where_it_is_a_subject() {
+    let mut occasion = scene();
+    occasion.room.plan.title = " Depot\r\n\u{202E}lead\n".to_owned();
+    let (subject, _, file) = sent(&occasion, SAM);
+    assert_eq!(subject, "Interview with Lighthouse: Depot lead");
+    assert!(file.contains("SUMMARY:Interview with Lighthouse: Depot lead\r\n"), "{file}");
+}
+
+#[test]
+fn a_change_and_an_end_are_called_so() {
+    let mut occasion = scene();
+    occasion.appointed.sequence = 2;
+    let (subject, text, file) = sent(&occasion, SAM);
+    assert_eq!(subject, "Updated: Interview with Lighthouse: Depot lead");
+    assert!(
+        text.contains("replace any earlier invitation") && file.contains("SEQUENCE:2\r\n"),
+        "{text}"
+    );
+    occasion.room.state = InterviewState::Cancelled;
+    let (subject, text, file) = sent(&occasion, SAM);
+    assert_eq!(subject, "Cancelled: Interview with Lighthouse: Depot lead");
+    assert_eq!(
+        text,
+        "Hello Sam,\n\nThe interview on Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1) \
+         has been cancelled.\n\nIf you have any questions, please reply to this email.\n"
+    );
+    assert!(file.contains("METHOD:CANCEL\r\n") && file.contains("SEQUENCE:3\r\n"), "{file}");
+}
+
+#[test]
+fn a_farewell_has_one_id_for_each_interview_and_person() {
+    let of = |interview, person| {
+        farewell(InterviewId(Uuid::from_u128(interview)), PersonId(Uuid::from_u128(person)))
+    };
+    assert_eq!(of(9, SAM), of(9, SAM));
+    assert_ne!(of(9, SAM), of(9, BEN));
+    assert_ne!(of(9, SAM), of(12, SAM));
+    assert_eq!(of(9, SAM).get_version_num(), 8);
+}

@@ -1,0 +1,283 @@
+//! Transcribes a passage and stores its text through the log.
+
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use greenroom_cluster::Unavailable;
+use greenroom_domain::analysis::TimedWord;
+use greenroom_domain::command::{Command, CommandOutcome, ENVELOPE_VERSION, Envelope};
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{ConnectionId, InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation;
+use greenroom_inference::scheduler::TranscriptionError;
+use greenroom_inference::speech::{
+    GAP_TEXT, Passage, TranscribedWord, Transcription, TranscriptionOptions,
+};
+use greenroom_room::protocol;
+use greenroom_runtime::pool::{Requester, RequesterId};
+
+use super::audio_stream::{StreamPassage, StreamRange};
+use super::crosstalk::RoomMicrophones;
+use crate::app::SharedApp;
+use crate::transcription;
+
+/// The speaker, with their interview and connection.
+#[derive(Clone, Copy)]
+pub(super) struct Speaker {
+    pub(super) interview: InterviewId,
+    pub(super) person: PersonId,
+    pub(super) connection: ConnectionId,
+}
+
+/// What helps to transcribe a passage and to attribute it.
+pub(super) struct PassageContext {
+    /// The end of the speaker's previous text.
+    pub(super) before: String,
+    /// The prompt for the speech model.
+    pub(super) terms: String,
+    pub(super) microphones: Arc<RoomMicrophones>,
+}
+
+/// The durable transcript of a passage.
+pub(super) struct SavedPassage {
+    /// Empty if there was no speech.
+    pub(super) text: String,
+    pub(super) words: Option<Vec<TimedWord>>,
+    /// There was speech, but it could not be understood.
+    pub(super) unclear: bool,
+    /// The speech was not in the configured language.
+    pub(super) foreign: bool,
+}
+
+/// Why a passage was not stored.
+pub(super) enum PassageError {
+    /// Transcription or storage was refused.
+    Refused(Refusal),
+    /// The outcome is unknown, so the client must reconnect and resend.
+    Unknown,
+}
+
+/// Exponential backoff over consecutive failures.
+#[derive(Default)]
+struct SpeechBackoff {
+    since: Option<Instant>,
+    pause: Duration,
+}
+
+/// How long to retry while the transcriber or the log is unavailable.
+const PATIENCE: Duration = Duration::from_secs(limit::SPEECH_RETRY_SECONDS);
+
+/// A shorter limit for the local model, which rarely recovers by itself.
+const PATIENCE_WITH_OURS: Duration = Duration::from_secs(3);
+
+/// Makes an interim transcript. Returns `None` if the transcriber has more urgent work.
+pub(super) async fn look(
+    app: &SharedApp,
+    speaker: Speaker,
+    passage: Passage,
+    before: String,
+) -> Option<String> {
+    let wish = TranscriptionOptions { language: None, quick: true, before };
+    let heard = app.speech.read(speaker.asker(), passage, wish).await.ok()?;
+    fit(heard.text)
+}
+
+/// Transcribes a passage and stores its text.
+pub(super) async fn write(
+    app: &SharedApp,
+    speaker: Speaker,
+    piece: StreamPassage,
+    context: PassageContext,
+) -> Result<SavedPassage, PassageError> {
+    let StreamPassage { place, passage } = piece;
+    let mut heard = read(app, speaker, &passage, &context).await.map_err(PassageError::Refused)?;
+    let spoken_here = app.speech.language();
+    let foreign = heard.language.as_deref().zip(spoken_here).is_some_and(|(is, due)| is != due);
+    let (from_s, to_s) = passage.speech_span();
+    // The local model tells unclear speech from noise; a server just returns no text.
+    let is_gap = heard.unclear || app.speech.is_outside() && heard.is_gap(&passage);
+    // Unintelligible sound while another person speaks is their voice from afar.
+    let unclear = is_gap && !context.microphones.is_drowned_out(&place, (from_s, to_s));
+    context.microphones.remove_crosstalk(&place, (from_s, to_s), &mut heard).await;
+    if unclear && !foreign {
+        heard.text = GAP_TEXT.to_owned();
+        heard.words = vec![TranscribedWord { text: GAP_TEXT.to_owned(), from_s, to_s }];
+    }
+    let words = timed(&heard.words);
+    let Some(text) = fit(heard.text) else {
+        let text = String::new();
+        return Ok(SavedPassage { text, words: None, unclear, foreign });
+    };
+    propose(app, speaker, &place, &text, words.as_deref()).await?;
+    Ok(SavedPassage { text, words, unclear, foreign })
+}
+
+impl Speaker {
+    fn asker(self) -> Requester {
+        Requester::of(RequesterId::Person(self.person))
+    }
+}
+
+impl SpeechBackoff {
+    /// Records a failure and returns the delay before the next attempt, or `None` after `patience`.
+    fn again(&mut self, now: Instant, patience: Duration) -> Option<Duration> {
+        let since = *self.since.get_or_insert(now);
+        let (first, longest) = (limit::SPEECH_RETRY_MS, limit::SPEECH_RETRY_MS_MAX);
+        let [first, longest] = [first, longest].map(Duration::from_millis);
+        self.pause = (self.pause * 2).clamp(first, longest);
+        (now + self.pause <= since + patience).then_some(self.pause)
+    }
+}
+
+/// Transcribes a passage. Queueing has no timeout, but retries after a failure do.
+async fn read(
+    app: &SharedApp,
+    speaker: Speaker,
+    passage: &Passage,
+    context: &PassageContext,
+) -> Result<Transcription, Refusal> {
+    let PassageContext { before, terms, .. } = context;
+    let wish = TranscriptionOptions { language: None, quick: false, before: before.clone() };
+    let mut tries = SpeechBackoff::default();
+    loop {
+        let read =
+            app.speech.read_with_terms(speaker.asker(), passage.clone(), wish.clone(), terms);
+        let unread = match read.await {
+            Ok(heard) => return Ok(heard),
+            Err(unread) => unread,
+        };
+        let patience = match unread {
+            TranscriptionError::Missing => Duration::ZERO,
+            TranscriptionError::Broken(_) if !app.speech.is_outside() => PATIENCE_WITH_OURS,
+            TranscriptionError::Busy | TranscriptionError::Broken(_) => PATIENCE,
+        };
+        let is_first = tries.since.is_none();
+        let Some(pause) = tries.again(Instant::now(), patience) else {
+            return Err(transcription::refusal(unread));
+        };
+        match &unread {
+            // Warn at the first failure, so that the log explains the speaker's wait.
+            TranscriptionError::Broken(why) if is_first => {
+                tracing::warn!(why, "transcription failed; retrying")
+            }
+            _ => tracing::debug!(%unread, ?pause, "a passage was not transcribed"),
+        }
+        tokio::time::sleep(pause).await;
+    }
+}
+
+/// Proposes the same command as for typed text.
+async fn propose(
+    app: &SharedApp,
+    speaker: Speaker,
+    place: &StreamRange,
+    text: &str,
+    words: Option<&[TimedWord]>,
+) -> Result<(), PassageError> {
+    let spoken = AudioSpan {
+        listen: place.talk.id.clone(),
+        from_ms: place.from_ms,
+        to_ms: place.to_ms,
+        at: place.at(),
+    };
+    let act = RoomCommand::Say {
+        question_id: place.talk.question_id,
+        text: text.to_owned(),
+        words: words.map(<[TimedWord]>::to_vec),
+        spoken: Some(spoken),
+    };
+    let command = Command::Act { interview: speaker.interview, act: Box::new(act) };
+    let mut tries = SpeechBackoff::default();
+    loop {
+        let envelope = Envelope {
+            v: ENVELOPE_VERSION,
+            at: app.replica.now(),
+            by: Some(speaker.person),
+            request_id: Some(speaker.connection.to_string()),
+            from: None,
+            // The passage's range in the stream already detects duplicates.
+            once: None,
+            command: command.clone(),
+        };
+        match app.replica.propose(envelope).await {
+            Ok(CommandOutcome::Refused { refusal })
+                if refusal.code == RefusalCode::IdempotencyMismatch =>
+            {
+                return Err(PassageError::Unknown);
+            }
+            Ok(CommandOutcome::Refused { refusal }) => return Err(PassageError::Refused(refusal)),
+            Ok(_) => return Ok(()),
+            // Nothing was proposed.
+            Err(later @ (Unavailable::Busy | Unavailable::Full)) => {
+                let Some(pause) = tries.again(Instant::now(), PATIENCE) else {
+                    let refusal = Refusal::new(RefusalCode::RateLimited, later.to_string());
+                    return Err(PassageError::Refused(refusal));
+                };
+                tokio::time::sleep(pause).await;
+            }
+            Err(unknown) => {
+                let interview = speaker.interview;
+                tracing::warn!(%unknown, %interview, "a transcript write was not confirmed");
+                return Err(PassageError::Unknown);
+            }
+        }
+    }
+}
+
+/// Validates text for the log, because a remote transcriber can return anything.
+fn fit(text: String) -> Option<String> {
+    text_validation::prose("text", text.trim(), limit::ANSWER_BYTES_MAX).ok()
+}
+
+/// The word timings, if there are any and they are valid.
+fn timed(words: &[TranscribedWord]) -> Option<Vec<TimedWord>> {
+    let milli = |seconds: f64| Milli((seconds * 1_000.0).round() as i64);
+    let word =
+        |word: &TranscribedWord| TimedWord(word.text.clone(), milli(word.from_s), milli(word.to_s));
+    let words: Vec<TimedWord> = words.iter().map(word).collect();
+    protocol::check_words(Some(words)).ok().flatten().filter(|words| !words.is_empty())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn word(text: &str, from_s: f64, to_s: f64) -> TranscribedWord {
+        TranscribedWord { text: text.to_owned(), from_s, to_s }
+    }
+
+    #[test]
+    fn a_reader_that_is_started_anew_is_waited_for_and_not_for_ever() {
+        let began = Instant::now();
+        let (mut tries, mut now, mut pauses) = (SpeechBackoff::default(), began, Vec::new());
+        while let Some(pause) = tries.again(now, PATIENCE) {
+            pauses.push(pause.as_millis());
+            now += pause;
+        }
+        assert_eq!(pauses[..6], [500, 1_000, 2_000, 4_000, 8_000, 8_000]);
+        let waited = now - began;
+        assert!(waited > PATIENCE / 2 && waited <= PATIENCE, "{waited:?}");
+        assert_eq!(SpeechBackoff::default().again(began, Duration::ZERO), None);
+    }
+
+    #[test]
+    fn only_times_that_can_be_true_are_kept() {
+        let wanted = [TimedWord("So.".to_owned(), Milli(1_250), Milli(1_500))];
+        assert_eq!(timed(&[word("So.", 1.25, 1.500_04)]).as_deref(), Some(wanted.as_slice()));
+        for words in [vec![], vec![word("a", 2.0, 1.0)], vec![word("a", -1.0, 1.0)]] {
+            assert_eq!(timed(&words), None, "{words:?}");
+        }
+    }
+
+    #[test]
+    fn words_are_prose_like_typed_ones() {
+        assert_eq!(fit(" I measured. ".to_owned()).as_deref(), Some("I measured."));
+        assert_eq!(fit(" \n".to_owned()), None);
+        assert_eq!(fit("a\0b".to_owned()), None);
+        assert_eq!(fit("x".repeat(limit::ANSWER_BYTES_MAX + 1)), None);
+    }
+}

@@ -1,0 +1,173 @@
+//! The task behind one import. Waits for the upload, transcribes it, and keeps the result until it
+//! is imported or expires.
+
+use std::sync::{Arc, PoisonError};
+use std::time::Duration;
+
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_formats::documents::uploads::transcript;
+use greenroom_inference::speech::decoder_process::{DecoderError, DecoderProcess};
+use greenroom_inference::speech::diarization::{self, VoiceAnalyser};
+use greenroom_inference::speech::{Passage, Transcription, TranscriptionOptions, sentences};
+use greenroom_runtime::pool::Requester;
+use greenroom_store::{Fault, query};
+use sha2::Digest;
+use tokio::time::{sleep, timeout};
+
+use crate::app::SharedApp;
+use crate::app::recording_imports::{
+    DraftTranscript, ImportKey, ImportPhase, PartialUpload, RecordingImport,
+};
+use crate::transcription;
+use crate::transcription::speaker_terms;
+
+/// How often consent and membership are checked again.
+const CHECK_EVERY: Duration = Duration::from_secs(10);
+
+/// Runs an import until it is removed, expires or is no longer allowed.
+pub async fn run(
+    app: SharedApp,
+    key: ImportKey,
+    import: Arc<RecordingImport>,
+    requester: Requester,
+) {
+    let work = async {
+        let Some(upload) = uploaded(&import).await else { return };
+        import.phase.send_replace(match transcribe(&app, key, &import, upload, requester).await {
+            Ok(draft) => ImportPhase::Ready(Arc::new(draft)),
+            Err(refusal) => ImportPhase::Failed(refusal),
+        });
+        sleep(Duration::from_secs(limit::RECORDING_DRAFT_SECONDS)).await;
+    };
+    let forbidden = async {
+        loop {
+            match check(&app, key, &import.speakers).await {
+                Ok(Ok(())) => {}
+                Ok(Err(_)) => return,
+                Err(fault) => tracing::error!(%fault, "cannot check the consent for a recording"),
+            }
+            sleep(CHECK_EVERY).await;
+        }
+    };
+    let mut removed = import.removed.subscribe();
+    tokio::select! {
+        () = work => {}
+        () = forbidden => {}
+        _ = removed.wait_for(|removed| *removed) => {}
+        () = app.stopping() => {}
+    }
+    app.recording_imports.remove(key, &import);
+}
+
+/// Whether these people's speech may be transcribed for an interview.
+pub async fn check(
+    app: &SharedApp,
+    (interview, _): ImportKey,
+    speakers: &[PersonId],
+) -> Result<Result<(), Refusal>, Fault> {
+    let speakers = speakers.to_vec();
+    let read = move |db: &query::Connection| {
+        let Some(room) = query::room::load(db, interview)? else {
+            return Ok(Err(Refusal::not_found("interview")));
+        };
+        if speakers.iter().any(|speaker| room.part(*speaker).is_none()) {
+            let detail = "a participant was removed after the upload, so it was discarded";
+            return Ok(Err(Refusal::new(RefusalCode::NotFound, detail)));
+        }
+        query::speech::may_import(db, &room)
+    };
+    app.replica.read(read).await
+}
+
+/// The complete file, or `None` if the upload stalled.
+async fn uploaded(import: &RecordingImport) -> Option<PartialUpload> {
+    let mut phase = import.phase.subscribe();
+    let idle = Duration::from_secs(limit::RECORDING_UPLOAD_IDLE_SECONDS);
+    while matches!(*phase.borrow_and_update(), ImportPhase::Uploading { .. }) {
+        timeout(idle, phase.changed()).await.ok()?.ok()?;
+    }
+    import.upload.lock().unwrap_or_else(PoisonError::into_inner).take()
+}
+
+async fn transcribe(
+    app: &SharedApp,
+    (interview, uploader): ImportKey,
+    import: &RecordingImport,
+    upload: PartialUpload,
+    requester: Requester,
+) -> Result<DraftTranscript, Refusal> {
+    let source = transcription::import_source(&upload.digest.finalize());
+    let imported = source.clone();
+    let read = move |db: &query::Connection| {
+        let terms = speaker_terms::of(db, interview, uploader)?;
+        Ok((query::speech::has_source(db, interview, &imported)?, terms))
+    };
+    let (is_repeated, terms) = app.replica.read(read).await.map_err(failed)?;
+    if is_repeated {
+        return Err(Refusal::conflict("this file was already imported into this interview"));
+    }
+    let mut decoder = DecoderProcess::start_on_file(upload.file).await.map_err(undecoded)?;
+    let (analyser, mut options) =
+        (Arc::<VoiceAnalyser>::default(), TranscriptionOptions::default());
+    let (mut all, mut voices, mut bytes) = (Vec::new(), Vec::new(), 0);
+    while let Some(passage) = decoder.next_passage().await.map_err(undecoded)? {
+        let (done_s, audio_s) = (passage.from_s, decoder.length_s());
+        import.phase.send_replace(ImportPhase::Transcribing { done_s, audio_s });
+        let heard = read_patiently(app, requester, &passage, &options, &terms).await?;
+        options.follow(&heard.text);
+        let found = sentences::split(&passage, &heard);
+        let spans: Vec<_> = found.iter().map(|one| (one.from_s, one.to_s)).collect();
+        let analyser = analyser.clone();
+        let analyse = tokio::task::spawn_blocking(move || analyser.statistics(&passage, &spans));
+        voices.extend(analyse.await.map_err(failed)?);
+        all.extend(found);
+        bytes += heard.text.len();
+        transcript::check_length(all.len(), bytes)?;
+    }
+    if all.iter().all(|sentence| sentence.text == greenroom_inference::speech::GAP_TEXT) {
+        let detail = "no speech was understood in this recording; check that it has sound, and \
+            that the speech model is set up for its language";
+        return Err(Refusal::new(RefusalCode::InputUnreadable, detail));
+    }
+    let counts = 1..=limit::RECORDING_SPEAKERS_MAX;
+    let group = move || counts.map(|speakers| diarization::assign(&voices, speakers)).collect();
+    let groupings = tokio::task::spawn_blocking(group).await.map_err(failed)?;
+    Ok(DraftTranscript { source, sentences: all, groupings })
+}
+
+/// Transcribes a passage, with retries, so that a short outage does not lose an hour of work.
+async fn read_patiently(
+    app: &SharedApp,
+    requester: Requester,
+    passage: &Passage,
+    options: &TranscriptionOptions,
+    terms: &str,
+) -> Result<Transcription, Refusal> {
+    let (mut pause_ms, mut waited_ms) = (limit::SPEECH_RETRY_MS, 0);
+    loop {
+        match app.speech.read_with_terms(requester, passage.clone(), options.clone(), terms).await {
+            Err(_) if waited_ms < limit::SPEECH_RETRY_SECONDS * 1_000 => {
+                sleep(Duration::from_millis(pause_ms)).await;
+                waited_ms += pause_ms;
+                pause_ms = (2 * pause_ms).min(limit::SPEECH_RETRY_MS_MAX);
+            }
+            result => return result.map_err(transcription::refusal),
+        }
+    }
+}
+
+fn undecoded(error: DecoderError) -> Refusal {
+    match error {
+        DecoderError::Refused(refusal) => refusal,
+        DecoderError::Process(error) => failed(error),
+    }
+}
+
+fn failed(error: impl std::fmt::Display) -> Refusal {
+    tracing::error!(%error, "cannot import a recording");
+    let detail = "the server could not process this recording; try again, or ask an admin to check \
+        the log";
+    Refusal::new(RefusalCode::SpeechUnavailable, detail)
+}

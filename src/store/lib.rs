@@ -1,0 +1,26 @@
+//! Storage: the journal (the Raft log), the state (domain data in SQLite), snapshots and backups.
+//!
+//! `DESIGN.md` beside this file gives the reasons. Raft's own data is stored as opaque bytes.
+
+pub mod audit;
+
+pub mod data_dir;
+pub mod schema;
+
+pub mod benchmark_control;
+pub mod journal;
+
+mod apply;
+pub mod backup;
+mod chunked_write;
+pub mod query;
+pub mod state_checksum;
+
+pub mod disk_space;
+pub mod snapshot;
+pub mod state;
+
+pub mod crash_recovery;
+
+pub use greenroom_runtime::Fault;
+pub use snapshot::pin::pin;
