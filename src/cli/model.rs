@@ -2,10 +2,9 @@
 
 use std::path::{Path, PathBuf};
 
-use greenroom_config::models::{self as recommended, RecommendedModel};
+use greenroom_config::models::{self as recommended, Installation, ModelKind, RecommendedModel};
 use greenroom_config::settings::Settings;
-use greenroom_inference::models::content::{self, InstallError};
-use greenroom_inference::models::speech as speech_model;
+use greenroom_inference::models::{InstallError, ModelInstaller};
 use greenroom_store::data_dir::DataDir;
 use serde::Serialize;
 use serde_json::json;
@@ -100,17 +99,16 @@ async fn install(
              tokenizer.json and model.safetensors",
         ));
     };
-    let folder = content::folder(&settings.data_dir);
-    let target = folder.clone();
+    let installer = ModelInstaller::new(&settings.data_dir);
     let installed = source.install(context.ca.clone(), move |origin, open| {
-        content::install(&target, origin, open).map_err(|error| match error {
+        installer.install(ModelKind::Content, origin, open).map_err(|error| match error {
             InstallError::Transfer(why) => refusal(why),
             InstallError::Model(why) => {
                 CliError::refused("the model was not installed").why(why.to_string())
             }
         })
     });
-    let item = ListedModel::content(installed.await?, &folder);
+    let item = ListedModel::new(ModelKind::Content, installed.await?);
     output::text(&output::facts(&[
         ("model", item.name),
         ("size", output::size(item.bytes)),
@@ -127,16 +125,12 @@ fn list(data_dir: &Path, json: bool) -> Result<(), CliError> {
             .why(why)
             .next(format!("greenroom model install {kind}"))
     };
-    let (content_folder, speech_folder) =
-        (content::folder(data_dir), speech_model::folder(data_dir));
-    let found = [
-        content::current(&content_folder)
-            .map(|found| found.map(|model| ListedModel::content(model, &content_folder)))
-            .map_err(|why| unusable("content", why.to_string())),
-        speech_model::current(&speech_folder)
-            .map(|found| found.map(|model| ListedModel::speech(model, &speech_folder)))
-            .map_err(|why| unusable("speech", why.to_string())),
-    ];
+    let found = ModelKind::ALL.map(|kind| {
+        let current = ModelInstaller::new(data_dir).current(kind);
+        Ok(current
+            .map_err(|why| unusable(kind.as_str(), why))?
+            .map(|model| ListedModel::new(kind, model)))
+    });
     let items: Vec<&ListedModel> = found.iter().flatten().flatten().collect();
     if json {
         output::json(&json!({"items": items}))?;
@@ -154,19 +148,9 @@ fn list(data_dir: &Path, json: bool) -> Result<(), CliError> {
 }
 
 impl ListedModel {
-    fn content(model: content::InstalledContentModel, folder: &Path) -> ListedModel {
-        let path = absolute(model.path(folder));
-        let content::InstalledContentModel { name, sha256, bytes, from, .. } = model;
-        ListedModel { kind: "content", name, sha256, path, bytes, from }
+    fn new(kind: ModelKind, (model, path): (Installation, PathBuf)) -> ListedModel {
+        let Installation { name, stamp, bytes, from, .. } = model;
+        let path = std::path::absolute(&path).unwrap_or(path);
+        ListedModel { kind: kind.as_str(), name, sha256: stamp.sha256, path, bytes, from }
     }
-
-    fn speech(model: speech_model::InstalledSpeechModel, folder: &Path) -> ListedModel {
-        let path = absolute(model.path(folder));
-        let speech_model::InstalledSpeechModel { name, sha256, bytes, from, .. } = model;
-        ListedModel { kind: "speech", name, sha256, path, bytes, from }
-    }
-}
-
-fn absolute(path: PathBuf) -> PathBuf {
-    std::path::absolute(&path).unwrap_or(path)
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use greenroom_config::models::{HUB, ModelOrigin, RecommendedModel, WEIGHTS, hub};
-use greenroom_inference::models::speech::{self, ChunkReader, ModelInstallError};
+use greenroom_inference::models::{ChunkReader, ModelInstallError, parse_sha256};
 use tokio::runtime::Handle;
 
 use crate::client::fetch;
@@ -26,14 +26,14 @@ pub(super) struct ModelSource {
 pub(super) type OpenModelFile<'a> = &'a mut dyn FnMut(&'static str) -> io::Result<Box<dyn Read>>;
 
 /// Reports download progress periodically.
-pub(super) struct DownloadProgress {
+struct DownloadProgress {
     bytes: Option<u64>,
     done: u64,
     told: u64,
 }
 
 /// The last error of a transfer. It names the URL and the next step, which an `io::Error` cannot.
-type TransferFailure = Rc<RefCell<Option<CliError>>>;
+pub(super) type TransferFailure = Rc<RefCell<Option<CliError>>>;
 
 /// The reporting interval when the file's length is unknown.
 const STEP_BYTES: u64 = 50_000_000;
@@ -48,7 +48,7 @@ impl ModelSource {
         let Some(mut source) = ModelSource::locate(text, recommended, &hub()) else {
             return Ok(None);
         };
-        let expected = sha256.map(speech::sum).transpose().map_err(refusal)?;
+        let expected = sha256.map(parse_sha256).transpose().map_err(refusal)?;
         source.origin.checksums.extend(expected.map(|sum| (WEIGHTS, sum)));
         Ok(Some(source))
     }
@@ -130,30 +130,39 @@ impl ModelSource {
             })?;
             return Ok(Box::new(file));
         }
-        let mut file = Handle::current().block_on(fetch::open(&location, trusted))?;
-        let size = file.bytes.map_or_else(|| "of unknown size".to_owned(), output::size);
-        output::note(&format!("fetching {location} ({size})"));
-        let mut progress = (name == WEIGHTS).then(|| DownloadProgress::new(file.bytes));
-        let failure = failure.clone();
-        Ok(Box::new(ChunkReader::new(move || {
-            let chunk = Handle::current().block_on(file.piece());
-            let Some(chunk) = chunk.map_err(|error| fail(&failure, error))? else {
-                return Ok(None);
-            };
-            if let Some(line) = progress.as_mut().and_then(|p| p.add(chunk.len() as u64)) {
-                output::note(&line);
-            }
-            Ok(Some(chunk))
-        })))
+        let file = Handle::current().block_on(fetch::open(&location, trusted))?;
+        Ok(Box::new(download(file, &location, name == WEIGHTS, failure.clone())))
     }
 }
 
+/// Reads a download from a blocking thread, with progress on stderr if `is_large`.
+pub(super) fn download(
+    mut file: fetch::RemoteFile,
+    url: &str,
+    is_large: bool,
+    failure: TransferFailure,
+) -> impl Read + use<> {
+    let size = file.bytes.map_or_else(|| "of unknown size".to_owned(), output::size);
+    output::note(&format!("fetching {url} ({size})"));
+    let mut progress = is_large.then(|| DownloadProgress::new(file.bytes));
+    ChunkReader::new(move || {
+        let chunk = Handle::current().block_on(file.piece());
+        let Some(chunk) = chunk.map_err(|error| fail(&failure, error))? else {
+            return Ok(None);
+        };
+        if let Some(line) = progress.as_mut().and_then(|p| p.add(chunk.len() as u64)) {
+            output::note(&line);
+        }
+        Ok(Some(chunk))
+    })
+}
+
 impl DownloadProgress {
-    pub(super) fn new(bytes: Option<u64>) -> DownloadProgress {
+    fn new(bytes: Option<u64>) -> DownloadProgress {
         DownloadProgress { bytes, done: 0, told: 0 }
     }
 
-    pub(super) fn add(&mut self, bytes: u64) -> Option<String> {
+    fn add(&mut self, bytes: u64) -> Option<String> {
         self.done += bytes;
         let step = self.bytes.map_or(STEP_BYTES, |all| all.div_ceil(10).max(1));
         if self.done / step == self.told {

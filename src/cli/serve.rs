@@ -30,6 +30,7 @@ use greenroom_services::jobs::backup::{self, Backups};
 use greenroom_services::jobs::{
     erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage,
 };
+use greenroom_services::models::SharedModels;
 use greenroom_services::notify::outbox;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::{DataDir, DirectoryError};
@@ -265,7 +266,8 @@ async fn open_replica(
         http: cluster.http,
         election: Duration::from_millis(limit::ELECTION_MS),
     };
-    Ok(Replica::open(options).await?)
+    let models = Arc::new(SharedModels::new(directory.root()));
+    Ok(Replica::open_with_models(options, Some(models)).await?)
 }
 
 /// The dependencies of the report job.

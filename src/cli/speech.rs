@@ -283,7 +283,7 @@ fn remarks(settings: &Settings, installed: &InstalledSpeechModel) -> Vec<&'stati
 #[cfg(test)]
 mod tests {
     use greenroom_domain::time::Time;
-    use greenroom_inference::models::speech::ModelInstallError;
+    use greenroom_inference::models::ModelInstallError;
 
     use super::*;
     use crate::exit::ExitKind;

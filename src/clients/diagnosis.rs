@@ -24,7 +24,7 @@ pub struct TestFailure {
     /// The next step.
     pub fix: &'static str,
     /// Whether a model may only need more time to load.
-    pub(crate) is_loading: bool,
+    pub is_loading: bool,
 }
 
 const LOADING: &str = "The model may still be loading. A test on the Integrations page lets it \

@@ -46,7 +46,7 @@ impl DeliveryError {
     }
 
     /// A temporary failure, which is retried.
-    pub(crate) fn passing(why: impl Into<String>) -> DeliveryError {
+    pub fn passing(why: impl Into<String>) -> DeliveryError {
         DeliveryError { passes: true, ..DeliveryError::lasting(why) }
     }
 

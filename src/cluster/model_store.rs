@@ -5,20 +5,52 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{self, Read};
-use std::path::PathBuf;
+use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use greenroom_config::models::{ModelKind, ModelOrigin, WEIGHTS};
-use greenroom_inference::models::content::{self, InstallError};
-use greenroom_inference::models::speech::{self, ModelInstallError, Stamp};
+use greenroom_config::models::{Installation, ModelKind, OpenFile, Stamp};
 use greenroom_store::data_dir::DataDir;
 use serde::{Deserialize, Serialize};
+
+/// What copying between nodes needs from the model installer. Every method blocks.
+pub trait ModelFiles: Send + Sync {
+    /// The installed model, or why it cannot be used.
+    fn current(&self, kind: ModelKind) -> Result<Option<Installation>, String>;
+
+    /// The stamp of the installed model, even if that is damaged.
+    fn stamp(&self, kind: ModelKind) -> Option<Stamp>;
+
+    /// Opens a file of the installed model, if that still has this stamp.
+    fn open(&self, kind: ModelKind, stamp: &Stamp, file: &str) -> io::Result<File>;
+
+    /// Installs a copy of another node's model.
+    fn install_copy(
+        &self,
+        kind: ModelKind,
+        original: &Installation,
+        open: OpenFile<'_>,
+    ) -> Result<(), CopyError>;
+}
+
+/// Why a model was not copied.
+pub enum CopyError {
+    /// Another installation is in progress.
+    Busy,
+    /// The copy failed.
+    Failed {
+        /// For the log.
+        cause: String,
+        /// For the admin, with the next step.
+        advice: String,
+    },
+}
 
 /// The models in this node's data directory; clones share everything.
 #[derive(Clone)]
 pub struct ModelStore {
     directory: Arc<DataDir>,
+    /// Without them the node neither reports nor copies models.
+    files: Option<Arc<dyn ModelFiles>>,
     activity: Arc<Mutex<BTreeMap<ModelKind, Activity>>>,
     /// The contents of [`HISTORY`].
     history: Arc<Mutex<BTreeMap<ModelKind, Stamp>>>,
@@ -35,19 +67,6 @@ pub struct ModelReport {
     pub transfer: Option<Progress>,
     /// Why the last transfer failed.
     pub failure: Option<String>,
-}
-
-/// An installed model, with all that another node needs to copy it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Installation {
-    pub name: String,
-    pub stamp: Stamp,
-    /// The size of its weights.
-    pub bytes: u64,
-    /// The folder or URL that an operator installed it from.
-    pub from: String,
-    /// The SHA-256 of each file, by name.
-    checksums: BTreeMap<String, String>,
 }
 
 /// How far a transfer is.
@@ -67,9 +86,6 @@ pub struct Transfer {
     kind: ModelKind,
 }
 
-/// Opens one of a model's files by name.
-pub(crate) type OpenFile<'a> = &'a mut dyn FnMut(&'static str) -> io::Result<Box<dyn Read + 'a>>;
-
 #[derive(Default)]
 struct Activity {
     transfer: Option<Progress>,
@@ -81,7 +97,7 @@ struct Activity {
 const HISTORY: &str = "models.json";
 
 impl ModelStore {
-    pub(super) fn new(directory: Arc<DataDir>) -> ModelStore {
+    pub(super) fn new(directory: Arc<DataDir>, files: Option<Arc<dyn ModelFiles>>) -> ModelStore {
         let file = directory.root().join(HISTORY);
         let history = std::fs::read(&file).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
         let history = history.unwrap_or_else(|error| {
@@ -95,7 +111,7 @@ impl ModelStore {
             BTreeMap::new()
         });
         let history = Arc::new(Mutex::new(history));
-        ModelStore { directory, activity: Arc::default(), history }
+        ModelStore { directory, files, activity: Arc::default(), history }
     }
 
     /// Starts a transfer, or returns the one that is running.
@@ -112,33 +128,27 @@ impl ModelStore {
     /// The state of one kind of model.
     pub(super) async fn report(&self, kind: ModelKind) -> io::Result<ModelReport> {
         let store = self.clone();
-        Ok(tokio::task::spawn_blocking(move || store.read_report(kind)).await?)
+        tokio::task::spawn_blocking(move || store.read_report(kind)).await?
     }
 
     /// Opens a file of the installed model, if that still has this stamp. Blocks.
     pub(super) fn open(&self, kind: ModelKind, stamp: &Stamp, file: &str) -> io::Result<File> {
-        match self.current(kind).map_err(io::Error::other)? {
-            Some((model, path)) if model.stamp == *stamp => match kind {
-                ModelKind::Speech => File::open(path),
-                ModelKind::Content if content::FILES.contains(&file) => File::open(path.join(file)),
-                ModelKind::Content => Err(io::Error::other("a model has no such file")),
-            },
-            _ => Err(io::Error::other("the model was replaced or removed")),
-        }
+        self.files()?.open(kind, stamp, file)
     }
 
-    fn read_report(&self, kind: ModelKind) -> ModelReport {
+    fn read_report(&self, kind: ModelKind) -> io::Result<ModelReport> {
+        let files = self.files()?;
         // Before the disk, so that a transfer that ends in between is never reported as neither.
         let (transfer, failure) = lock(&self.activity)
             .get(&kind)
             .map_or((None, None), |activity| (activity.transfer, activity.failure.clone()));
-        let (installed, damage) = match self.current(kind) {
-            Ok(found) => (found.map(|(model, _)| model), None),
+        let (installed, damage) = match files.current(kind) {
+            Ok(found) => (found, None),
             Err(why) => (None, Some(why)),
         };
-        let stamp = Stamp::read(&self.folder(kind));
+        let stamp = files.stamp(kind);
         let failure = failure.filter(|(then, _)| *then == stamp).map(|(_, why)| why);
-        ModelReport { installed, damage, newest: self.record(kind, stamp), transfer, failure }
+        Ok(ModelReport { installed, damage, newest: self.record(kind, stamp), transfer, failure })
     }
 
     /// Adds an installation to the history, and returns the newest one there.
@@ -155,42 +165,8 @@ impl ModelStore {
         history.get(&kind).cloned()
     }
 
-    /// The installed model with its file or folder, or why it cannot be used.
-    fn current(&self, kind: ModelKind) -> Result<Option<(Installation, PathBuf)>, String> {
-        let folder = self.folder(kind);
-        Ok(match kind {
-            ModelKind::Content => {
-                content::current(&folder).map_err(|why| why.to_string())?.map(|model| {
-                    let path = model.path(&folder);
-                    let content::InstalledContentModel {
-                        name,
-                        sha256,
-                        bytes,
-                        from,
-                        at,
-                        checksums,
-                        ..
-                    } = model;
-                    let stamp = Stamp { at, sha256 };
-                    (Installation { name, stamp, bytes, from, checksums }, path)
-                })
-            }
-            ModelKind::Speech => {
-                speech::current(&folder).map_err(|why| why.to_string())?.map(|model| {
-                    let path = model.path(&folder);
-                    let speech::InstalledSpeechModel { name, sha256, bytes, from, at, .. } = model;
-                    let (stamp, checksums) = (Stamp { at, sha256 }, BTreeMap::new());
-                    (Installation { name, stamp, bytes, from, checksums }, path)
-                })
-            }
-        })
-    }
-
-    fn folder(&self, kind: ModelKind) -> PathBuf {
-        match kind {
-            ModelKind::Content => content::folder(self.directory.root()),
-            ModelKind::Speech => speech::folder(self.directory.root()),
-        }
+    fn files(&self) -> io::Result<&dyn ModelFiles> {
+        self.files.as_deref().ok_or_else(|| io::Error::other("this node has no model installer"))
     }
 }
 
@@ -206,18 +182,8 @@ impl Transfer {
 
     /// Ends the transfer with an error that the admin's page shows. Blocks.
     pub fn fail(self, why: String) {
-        let stamp = Stamp::read(&self.store.folder(self.kind));
+        let stamp = self.store.files().ok().and_then(|files| files.stamp(self.kind));
         lock(&self.store.activity).entry(self.kind).or_default().failure = Some((stamp, why));
-    }
-
-    /// Installs a model from its publisher's files. Blocks.
-    pub fn install(&self, origin: &ModelOrigin, open: OpenFile<'_>) -> Result<(), InstallError> {
-        let folder = self.store.folder(self.kind);
-        match self.kind {
-            ModelKind::Content => drop(content::install(&folder, origin, open)?),
-            ModelKind::Speech => drop(speech::install_published(&folder, origin, open)?),
-        }
-        Ok(())
     }
 
     /// Installs a copy of another node's model. Blocks.
@@ -225,23 +191,10 @@ impl Transfer {
         &self,
         original: &Installation,
         open: OpenFile<'_>,
-    ) -> Result<(), InstallError> {
-        let Installation { name, stamp, from, checksums, .. } = original;
-        let folder = self.store.folder(self.kind);
-        match self.kind {
-            ModelKind::Content => {
-                let sum = |file: &&'static str| Some((*file, checksums.get(*file)?.clone()));
-                let checksums = content::FILES.iter().filter_map(sum);
-                let checksums = checksums.chain([(WEIGHTS, stamp.sha256.clone())]).collect();
-                let origin = ModelOrigin { name: name.clone(), from: from.clone(), checksums };
-                content::install_as(&folder, &origin, Some(stamp), open)?;
-            }
-            ModelKind::Speech => {
-                let source = open(WEIGHTS).map_err(ModelInstallError::BrokeOff)?;
-                speech::install_copy(&folder, source, stamp, from)?;
-            }
-        }
-        Ok(())
+    ) -> Result<(), CopyError> {
+        // A node without an installer has no report, so it never decides to copy.
+        let Some(files) = &self.store.files else { return Ok(()) };
+        files.install_copy(self.kind, original, open)
     }
 }
 

@@ -7,15 +7,13 @@ use std::io::{self, Read};
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
-use greenroom_config::models::{ModelKind, WEIGHTS};
-use greenroom_inference::models::content::InstallError;
-use greenroom_inference::models::speech::{ModelInstallError, Stamp};
+use greenroom_config::models::{Installation, ModelKind, Stamp, WEIGHTS};
 use tokio::io::{AsyncReadExt, Take};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
 use super::connect::{Dialer, PeerStream};
-use super::model_store::{Installation, ModelReport, ModelStore, Progress, Transfer};
+use super::model_store::{CopyError, ModelReport, ModelStore, Progress, Transfer};
 use super::model_transfer_rpc::{self, FileRequest, NoReport};
 use super::network::CHUNK_TIME;
 use super::peer_connection::in_time;
@@ -167,29 +165,21 @@ async fn copy(
             Ok(()) => {
                 tracing::info!(kind, node, model.name, "a model was copied from another node")
             }
-            Err(InstallError::Transfer(ModelInstallError::Busy)) => {}
-            Err(error) => {
-                tracing::warn!(kind, node, %error, "a model was not copied from another node");
-                transfer.fail(format!("copying from node {node} failed: {}", explain(&error)));
+            Err(CopyError::Busy) => {}
+            Err(CopyError::Failed { cause, advice }) => {
+                tracing::warn!(
+                    kind,
+                    node,
+                    error = cause,
+                    "a model was not copied from another node"
+                );
+                transfer.fail(format!("copying from node {node} failed: {advice}"));
                 return false;
             }
         }
         true
     };
     tokio::task::spawn_blocking(work).await.unwrap_or(false)
-}
-
-/// The cause of a failed copy, with the next step.
-fn explain(error: &InstallError) -> String {
-    match error {
-        InstallError::Transfer(ModelInstallError::BrokeOff(why)) => {
-            format!("{why}; it is tried again automatically")
-        }
-        InstallError::Transfer(ModelInstallError::NoRoom(_) | ModelInstallError::Disk { .. }) => {
-            error.to_string()
-        }
-        _ => "the files there are damaged or changed; install the model again".to_owned(),
-    }
 }
 
 impl Bridge {

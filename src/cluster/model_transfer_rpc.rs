@@ -5,8 +5,7 @@
 
 use std::io;
 
-use greenroom_config::models::ModelKind;
-use greenroom_inference::models::speech::Stamp;
+use greenroom_config::models::{ModelKind, Stamp};
 use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, Take};
 

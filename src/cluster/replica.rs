@@ -29,7 +29,7 @@ use super::error::{StopReason, Unavailable};
 use super::identity::NodeIdentity;
 use super::leader_location::{self, LeaderContact, LeaderLocation};
 use super::log_storage::LogAdapter;
-use super::model_store::ModelStore;
+use super::model_store::{ModelFiles, ModelStore};
 use super::network::RaftClients;
 use super::peer_addresses::PeerAddresses;
 use super::peer_server::PeerHttpHandler;
@@ -117,6 +117,14 @@ impl Replica {
     /// Opens the data directory, initialising a single-node cluster if it is empty, and waits until
     /// the state is as current as before the last stop.
     pub async fn open(options: ReplicaOptions) -> Result<Replica, Fault> {
+        Replica::open_with_models(options, None).await
+    }
+
+    /// Like [`Replica::open`], for a node that shares its models with the others.
+    pub async fn open_with_models(
+        options: ReplicaOptions,
+        models: Option<Arc<dyn ModelFiles>>,
+    ) -> Result<Replica, Fault> {
         let ReplicaOptions { directory, metrics, listener, address, http, election } = options;
         let (state, journal) = startup_check::open(&directory, &metrics)?;
         let state = Arc::new(state);
@@ -164,7 +172,7 @@ impl Replica {
             heard,
             raft,
             state,
-            models: ModelStore::new(directory.clone()),
+            models: ModelStore::new(directory.clone(), models),
             directory,
             node,
             on_applied,

@@ -2,7 +2,8 @@
 
 pub use greenroom_inference::entailment::{EntailmentModel, ModelError};
 pub mod install {
+    pub use greenroom_inference::models::InstallError;
     pub use greenroom_inference::models::content::{
-        FOLDER, InstallError, InstalledContentModel, current, folder, install,
+        FOLDER, InstalledContentModel, current, folder, install,
     };
 }

@@ -27,9 +27,10 @@ pub mod diarization {
 pub mod install {
     pub use greenroom_inference::models::speech::{
         FOLDER, InstalledModelError, InstalledModelError as Unusable,
-        InstalledSpeechModel as Installed, InstalledSpeechModel, ModelInstallError,
-        ModelInstallError as NotInstalled, current, folder, install, install_published,
+        InstalledSpeechModel as Installed, InstalledSpeechModel, current, folder, install,
+        install_published,
     };
+    pub use greenroom_inference::models::{ModelInstallError, ModelInstallError as NotInstalled};
 }
 pub mod recording {
     pub use greenroom_inference::speech::recording::{COMPRESSED_SECONDS_MAX, Recording};

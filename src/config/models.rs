@@ -1,8 +1,10 @@
 //! The recommended models, pinned by revision and checksum, and where a model comes from.
 
-use std::io::Read;
+use std::collections::BTreeMap;
+use std::io::{self, Read};
 
 use greenroom_domain::limit;
+use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 
 /// What a model is for.
@@ -40,6 +42,33 @@ pub struct ModelOrigin {
     /// The SHA-256 that files must have, by file name.
     pub checksums: Vec<(&'static str, String)>,
 }
+
+/// Identifies and orders installations. A copy on another node has the stamp of its original.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Stamp {
+    /// When an operator installed the model.
+    pub at: Time,
+    /// The SHA-256 of its weights.
+    pub sha256: String,
+}
+
+/// An installed model, with all that another node needs to copy it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Installation {
+    /// Its name on Hugging Face, or that of its source.
+    pub name: String,
+    /// When it was installed, and the checksum of its weights.
+    pub stamp: Stamp,
+    /// The size of its weights.
+    pub bytes: u64,
+    /// The folder or URL that an operator installed it from.
+    pub from: String,
+    /// The SHA-256 of each file, by name.
+    pub checksums: BTreeMap<String, String>,
+}
+
+/// Opens one of a model's files by name.
+pub type OpenFile<'a> = &'a mut dyn FnMut(&'static str) -> io::Result<Box<dyn Read + 'a>>;
 
 /// The file with a model's weights.
 pub const WEIGHTS: &str = "model.safetensors";
@@ -121,12 +150,12 @@ impl ModelOrigin {
 }
 
 /// Reads a model's `config.json` or `tokenizer.json`, up to the size limit.
-pub fn read_json(source: impl Read) -> std::io::Result<Vec<u8>> {
+pub fn read_json(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(limit::MODEL_JSON_BYTES_MAX + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > limit::MODEL_JSON_BYTES_MAX {
         let most = limit::MODEL_JSON_BYTES_MAX >> 20;
-        return Err(std::io::Error::other(format!("it is larger than {most} MiB")));
+        return Err(io::Error::other(format!("it is larger than {most} MiB")));
     }
     Ok(bytes)
 }

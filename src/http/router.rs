@@ -38,7 +38,7 @@ pub struct Route {
     /// Whether the credentials are in the body, so that cookies are ignored.
     pub(crate) proves_itself: bool,
     /// The rate limit class; `None` if it is unlimited.
-    pub(crate) class: Option<RateClass>,
+    pub class: Option<RateClass>,
     /// Whether each node handles it locally instead of forwarding it to the leader.
     pub(crate) here: bool,
     /// One line for the OpenAPI document.

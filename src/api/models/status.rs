@@ -1,7 +1,7 @@
 //! The responses of the model routes.
 
-use greenroom_cluster::{Installation, NoReport, NodeModels};
-use greenroom_config::models::{self, ModelKind, WEIGHTS, hub};
+use greenroom_cluster::{NoReport, NodeModels};
+use greenroom_config::models::{self, Installation, ModelKind, WEIGHTS, hub};
 use greenroom_domain::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -11,14 +11,16 @@ use std::io::{self, ErrorKind, Read};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
-use greenroom_config::models::{ModelOrigin, read_json};
+use greenroom_config::models::{ModelOrigin, Stamp, read_json};
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
 
+use super::disk::{self, MANIFEST};
+use super::error::{InstallError, ModelInstallError};
+use super::lock::Lock;
 use crate::entailment::config::{self, DebertaConfig};
 use crate::entailment::tokenizer::{self, Tokenizer};
 use crate::entailment::{EntailmentModel, ModelError, weights};
-use crate::models::speech::{self as disk, Lock, ModelInstallError, Stamp};
 use crate::tensor::safetensors::SafetensorsHeader;
 
 /// The installed model.
@@ -36,20 +38,9 @@ pub struct InstalledContentModel {
     pub at: Time,
     /// The SHA-256 of its JSON files, by name, so that a copy can be verified.
     #[serde(default)]
-    pub checksums: BTreeMap<String, String>,
+    pub(super) checksums: BTreeMap<String, String>,
     /// The name of its folder.
     folder: String,
-}
-
-/// Why a model was not installed.
-#[derive(Debug, thiserror::Error)]
-pub enum InstallError {
-    /// It is not a usable model.
-    #[error(transparent)]
-    Model(#[from] ModelError),
-    /// Reading the source, verifying the checksum or writing to disk failed.
-    #[error(transparent)]
-    Transfer(#[from] ModelInstallError),
 }
 
 /// A folder that is removed unless it was renamed.
@@ -59,10 +50,7 @@ struct StagingFolder(PathBuf);
 pub const FOLDER: &str = "content";
 
 /// The files of a content model.
-pub const FILES: [&str; 3] = [config::FILE, tokenizer::FILE, weights::FILE];
-
-/// Names the installed model; the speech model's folder has one too.
-const MANIFEST: &str = "model.json";
+pub(super) const FILES: [&str; 3] = [config::FILE, tokenizer::FILE, weights::FILE];
 
 /// Where a data directory keeps its content model.
 pub fn folder(data_dir: &Path) -> PathBuf {
@@ -80,7 +68,7 @@ pub fn install<R: Read>(
 }
 
 /// The same, or with `copy_of` a copy of another node's installation.
-pub fn install_as<R: Read>(
+pub(super) fn install_as<R: Read>(
     folder: &Path,
     origin: &ModelOrigin,
     copy_of: Option<&Stamp>,
@@ -98,12 +86,7 @@ pub fn install_as<R: Read>(
     let staging = StagingFolder::create(folder).map_err(failed)?;
     let store = |name: &str, source: &mut dyn Read| {
         let (bytes, found) = disk::receive(source, &staging.0.join(name), folder)?;
-        match origin.sha256_of(name).filter(|expected| *expected != found) {
-            Some(expected) => {
-                Err(ModelInstallError::OtherSum { expected: expected.to_owned(), found })
-            }
-            None => Ok((bytes, found)),
-        }
+        disk::verify(origin.sha256_of(name), &found).map(|()| (bytes, found))
     };
     let mut checksums = BTreeMap::new();
     for (name, bytes) in [(config::FILE, &config), (tokenizer::FILE, &tokens)] {
@@ -119,10 +102,10 @@ pub fn install_as<R: Read>(
     let installed = InstalledContentModel { name, sha256, bytes, from, at, checksums, folder: own };
     // A copy keeps its name, and an attempt that was killed may have left that folder behind.
     let _ = std::fs::remove_dir_all(installed.path(folder));
-    let committed = disk::sync_names(&staging.0)
+    let committed = disk::sync_folder(&staging.0)
         .and_then(|()| std::fs::rename(&staging.0, installed.path(folder)))
-        .and_then(|()| disk::sync_names(folder))
-        .and_then(|()| disk::note(folder, &installed));
+        .and_then(|()| disk::sync_folder(folder))
+        .and_then(|()| disk::write_manifest(folder, &installed));
     committed.map_err(failed)?;
     remove_others(folder, &installed);
     Ok(installed)
@@ -161,7 +144,7 @@ impl StagingFolder {
         // An installation that was killed leaves one behind.
         let _ = std::fs::remove_dir_all(&path);
         DirBuilder::new().mode(0o700).create(&path)?;
-        disk::hand_over(&path, folder)?;
+        disk::chown_to_parent(&path, folder)?;
         Ok(StagingFolder(path))
     }
 }

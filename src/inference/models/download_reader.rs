@@ -28,3 +28,19 @@ impl<F: FnMut() -> io::Result<Option<Bytes>>> Read for ChunkReader<F> {
         Ok(length)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn chunks_are_read_in_order_and_a_failure_is_not_the_end_of_the_file() {
+        let chunks = ["abc", "", "de"].map(|chunk| Ok(Bytes::from(chunk)));
+        let mut chunks = chunks.into_iter().chain([Err(io::Error::other("gone"))]);
+        let mut reader = ChunkReader::new(|| chunks.next().transpose());
+        let mut read = Vec::new();
+        assert!(reader.read_to_end(&mut read).is_err());
+        assert_eq!(read, b"abcde");
+        assert_eq!(reader.read(&mut [0; 4]).unwrap(), 0);
+    }
+}

@@ -6,20 +6,12 @@ use std::fs::{DirBuilder, File, TryLockError};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::Path;
 
+use greenroom_config::models::Stamp;
 use greenroom_domain::time::Time;
 use jiff::Timestamp;
-use serde::{Deserialize, Serialize};
 
-use crate::models::speech::{ModelInstallError, NOTE, enter};
-
-/// Identifies and orders installations. A copy on another node has the stamp of its original.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Stamp {
-    /// When an operator installed the model.
-    pub at: Time,
-    /// The SHA-256 of its weights.
-    pub sha256: String,
-}
+use super::disk::{MANIFEST, lock_file};
+use super::error::ModelInstallError;
 
 /// Keeps other installations out of a folder until it is dropped.
 pub(crate) struct Lock {
@@ -30,11 +22,9 @@ pub(crate) struct Lock {
     at: Time,
 }
 
-impl Stamp {
-    /// The stamp in a folder's manifest, even if the model itself is damaged.
-    pub fn read(folder: &Path) -> Option<Stamp> {
-        serde_json::from_slice(&std::fs::read(folder.join(NOTE)).ok()?).ok()
-    }
+/// The stamp in a folder's manifest, even if the model itself is damaged.
+pub(super) fn read_stamp(folder: &Path) -> Option<Stamp> {
+    serde_json::from_slice(&std::fs::read(folder.join(MANIFEST)).ok()?).ok()
 }
 
 impl Lock {
@@ -46,17 +36,17 @@ impl Lock {
         let Some(original) = copy_of else {
             // The wait ends with the copy, which has a timeout.
             outer.lock_shared().map_err(failed)?;
-            let file = enter(folder)?;
-            let at = Stamp::read(folder).map_or(Time(0), |current| current.at.plus_ms(1));
+            let file = lock_file(folder)?;
+            let at = read_stamp(folder).map_or(Time(0), |current| current.at.plus_ms(1));
             return Ok(Lock { _file: file, folder: None, at });
         };
         outer.try_lock().map_err(|error| match error {
             TryLockError::WouldBlock => ModelInstallError::Busy,
             TryLockError::Error(error) => failed(error),
         })?;
-        let lock = Lock { _file: enter(folder)?, folder: Some(outer), at: original.at };
+        let lock = Lock { _file: lock_file(folder)?, folder: Some(outer), at: original.at };
         // An operator may have installed a model since the copy was decided.
-        match Stamp::read(folder).is_some_and(|current| current >= *original) {
+        match read_stamp(folder).is_some_and(|current| current >= *original) {
             true => Err(ModelInstallError::Busy),
             false => Ok(lock),
         }

@@ -6,8 +6,7 @@ use std::io;
 use greenroom_clients::http::{Download, DownloadError};
 use greenroom_cluster::Transfer;
 use greenroom_config::models::{ModelKind, hub};
-use greenroom_inference::models::content::InstallError;
-use greenroom_inference::models::speech::{ChunkReader, ModelInstallError};
+use greenroom_inference::models::{ChunkReader, InstallError, ModelInstallError, ModelInstaller};
 use tokio::runtime::Handle;
 
 use crate::app::{App, SharedApp};
@@ -37,17 +36,17 @@ fn install(app: &App, kind: ModelKind, transfer: &Transfer) -> Result<(), String
     let recommended = kind.recommended();
     let origin = recommended.origin(&hub());
     let downloader = &Downloader { app, failure: RefCell::default() };
-    let installed = transfer.install(&origin, &mut |file| {
+    let installed = ModelInstaller::new(app.directory.root()).install(kind, &origin, |file| {
         let url = format!("{}/{file}", origin.from);
         let mut download =
             downloader.wait(Download::open(&url, None, recommended.bytes, |_, _| ()))?;
-        Ok(Box::new(ChunkReader::new(move || {
+        Ok(ChunkReader::new(move || {
             let chunk = downloader.wait(download.chunk())?;
             transfer.advance(chunk.as_ref().map_or(0, |chunk| chunk.len() as u64));
             Ok(chunk)
-        })))
+        }))
     });
-    installed.map_err(|error| explain(kind, downloader.failure.take(), &error))
+    installed.map(drop).map_err(|error| explain(kind, downloader.failure.take(), &error))
 }
 
 impl Downloader<'_> {

@@ -39,10 +39,7 @@ pub fn install_published<R: Read>(
 
 fn verify(origin: &ModelOrigin, file: &str, digest: &[u8]) -> Result<(), ModelInstallError> {
     let found: String = digest.iter().map(|byte| format!("{byte:02x}")).collect();
-    match origin.sha256_of(file).filter(|expected| *expected != found) {
-        Some(expected) => Err(ModelInstallError::OtherSum { expected: expected.to_owned(), found }),
-        None => Ok(()),
-    }
+    super::verify(origin.sha256_of(file), &found)
 }
 
 impl<R: Read> Read for HashingReader<'_, R> {

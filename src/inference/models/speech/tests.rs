@@ -1,6 +1,12 @@
 //! Tests of successful installations, and that failed ones change nothing.
 
+use std::fs::OpenOptions;
+use std::os::unix::fs::MetadataExt;
+
+use sha2::{Digest, Sha256};
+
 use super::*;
+use crate::models::disk::lock_file;
 
 #[path = "../../../../tests/it/speech/made_up.rs"]
 #[allow(dead_code, reason = "all speech tests share this model, and each uses only a part")]
@@ -40,7 +46,7 @@ fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
     let mut wanted = [model.as_str(), "lock", "model.json"];
     wanted.sort_unstable();
     assert_eq!(names(&folder), wanted);
-    for path in [folder.clone(), second.path(&folder), folder.join(NOTE)] {
+    for path in [folder.clone(), second.path(&folder), folder.join(MANIFEST)] {
         assert_eq!(std::fs::metadata(&path).unwrap().mode() & 0o077, 0, "{}", path.display());
     }
 }
@@ -88,7 +94,7 @@ fn a_source_that_breaks_off_and_a_second_installation_are_told() {
     let why = install(&folder, model[..1_000].chain(Broken), None, "a line").unwrap_err();
     assert!(why.to_string().contains("the line is dead"), "{why}");
 
-    let lock = enter(&folder).unwrap();
+    let lock = lock_file(&folder).unwrap();
     let why = install(&folder, &model[..], None, "x").unwrap_err();
     assert!(matches!(why, ModelInstallError::Busy), "{why}");
     drop(lock);
@@ -103,6 +109,6 @@ fn what_somebody_has_changed_by_hand_is_named() {
     let file = OpenOptions::new().write(true).open(installed.path(&folder)).unwrap();
     file.set_len(installed.bytes - 1).unwrap();
     assert!(matches!(current(&folder), Err(InstalledModelError::Lost(_))));
-    std::fs::write(folder.join(NOTE), "{}").unwrap();
+    std::fs::write(folder.join(MANIFEST), "{}").unwrap();
     assert!(matches!(current(&folder), Err(InstalledModelError::Unclear { .. })));
 }

@@ -1,0 +1,119 @@
+//! The operations on an installed model of either kind. All of them block.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use greenroom_config::models::{Installation, ModelKind, ModelOrigin, OpenFile, Stamp, WEIGHTS};
+
+use super::content::{self, InstalledContentModel};
+use super::error::{InstallError, ModelInstallError};
+use super::lock::read_stamp;
+use super::speech::{self, InstalledSpeechModel};
+
+/// The models in one data directory.
+#[derive(Clone)]
+pub struct ModelInstaller {
+    data_dir: PathBuf,
+}
+
+impl ModelInstaller {
+    /// Does not touch the disk.
+    pub fn new(data_dir: &Path) -> ModelInstaller {
+        ModelInstaller { data_dir: data_dir.to_owned() }
+    }
+
+    /// The installed model with its file or folder, or why it cannot be used.
+    pub fn current(&self, kind: ModelKind) -> Result<Option<(Installation, PathBuf)>, String> {
+        let folder = self.folder(kind);
+        Ok(match kind {
+            ModelKind::Content => content::current(&folder)
+                .map_err(|why| why.to_string())?
+                .map(|model| describe_content(model, &folder)),
+            ModelKind::Speech => speech::current(&folder)
+                .map_err(|why| why.to_string())?
+                .map(|model| describe_speech(model, &folder)),
+        })
+    }
+
+    /// The stamp of the installed model, even if that is damaged.
+    pub fn stamp(&self, kind: ModelKind) -> Option<Stamp> {
+        read_stamp(&self.folder(kind))
+    }
+
+    /// Opens a file of the installed model, if that still has this stamp.
+    pub fn open(&self, kind: ModelKind, stamp: &Stamp, file: &str) -> io::Result<File> {
+        match self.current(kind).map_err(io::Error::other)? {
+            Some((model, path)) if model.stamp == *stamp => match kind {
+                ModelKind::Speech => File::open(path),
+                ModelKind::Content if content::FILES.contains(&file) => File::open(path.join(file)),
+                ModelKind::Content => Err(io::Error::other("a model has no such file")),
+            },
+            _ => Err(io::Error::other("the model was replaced or removed")),
+        }
+    }
+
+    /// Installs a model from its publisher's files. Returns it with its file or folder.
+    pub fn install<R: Read>(
+        &self,
+        kind: ModelKind,
+        origin: &ModelOrigin,
+        open: impl FnMut(&'static str) -> io::Result<R>,
+    ) -> Result<(Installation, PathBuf), InstallError> {
+        let folder = self.folder(kind);
+        Ok(match kind {
+            ModelKind::Content => {
+                describe_content(content::install(&folder, origin, open)?, &folder)
+            }
+            ModelKind::Speech => {
+                describe_speech(speech::install_published(&folder, origin, open)?, &folder)
+            }
+        })
+    }
+
+    /// Installs a copy of another node's model.
+    pub fn install_copy(
+        &self,
+        kind: ModelKind,
+        original: &Installation,
+        open: OpenFile<'_>,
+    ) -> Result<(), InstallError> {
+        let Installation { name, stamp, from, checksums, .. } = original;
+        let folder = self.folder(kind);
+        match kind {
+            ModelKind::Content => {
+                let known = |file: &&'static str| Some((*file, checksums.get(*file)?.clone()));
+                let checksums = content::FILES.iter().filter_map(known);
+                let checksums = checksums.chain([(WEIGHTS, stamp.sha256.clone())]).collect();
+                let origin = ModelOrigin { name: name.clone(), from: from.clone(), checksums };
+                content::install_as(&folder, &origin, Some(stamp), open)?;
+            }
+            ModelKind::Speech => {
+                let source = open(WEIGHTS).map_err(ModelInstallError::BrokeOff)?;
+                speech::install_copy(&folder, source, stamp, from)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn folder(&self, kind: ModelKind) -> PathBuf {
+        match kind {
+            ModelKind::Content => content::folder(&self.data_dir),
+            ModelKind::Speech => speech::folder(&self.data_dir),
+        }
+    }
+}
+
+fn describe_content(model: InstalledContentModel, folder: &Path) -> (Installation, PathBuf) {
+    let path = model.path(folder);
+    let InstalledContentModel { name, sha256, bytes, from, at, checksums, .. } = model;
+    (Installation { name, stamp: Stamp { at, sha256 }, bytes, from, checksums }, path)
+}
+
+fn describe_speech(model: InstalledSpeechModel, folder: &Path) -> (Installation, PathBuf) {
+    let path = model.path(folder);
+    let InstalledSpeechModel { name, sha256, bytes, from, at, .. } = model;
+    let checksums = BTreeMap::new();
+    (Installation { name, stamp: Stamp { at, sha256 }, bytes, from, checksums }, path)
+}
