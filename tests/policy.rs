@@ -69,18 +69,18 @@ const HELD_OUT_SETS: [&str; 4] =
 const TRAINED_SETS: [&str; 5] = ["a", "b", "d", "e", "f"];
 
 /// How far a score may move when nothing of substance is added.
-const STILL: Milli = Milli::whole(2);
+const TOLERANCE: Milli = Milli::whole(2);
 
 static ENGINE: LazyLock<Engine> = LazyLock::new(Engine::built_in);
 
 static TEXTS: LazyLock<Vec<Text>> = LazyLock::new(|| {
-    let mut texts = of_the_repository();
+    let mut texts = repository_texts();
     texts.extend(rows_of(&root().join("tests"), &HELD_OUT_SETS));
     let trained = rows_of(&root().join("tests/eval/data/truth"), &TRAINED_SETS);
     texts.extend(trained.into_iter().map(|text| Text { trained: true, ..text }));
     assert!(texts.len() >= 1_100, "{} texts of the repository", texts.len());
     if let Some(folder) = std::env::var_os("GREENROOM_EVAL_DATA") {
-        texts.extend(of_the_public_sets(Path::new(&folder)));
+        texts.extend(public_texts(Path::new(&folder)));
     }
     eprintln!("{} texts", texts.len());
     texts
@@ -105,7 +105,7 @@ fn text(id: &Value, question: &Value, answer: &Value) -> Option<Text> {
 }
 
 /// The answers of the calibration drift check and of the demo.
-fn of_the_repository() -> Vec<Text> {
+fn repository_texts() -> Vec<Text> {
     let golden = lines(&root().join("assets/calibration/golden.ndjson"));
     let mut texts: Vec<Text> = golden
         .iter()
@@ -126,7 +126,7 @@ fn rows_of(folder: &Path, names: &[&str]) -> Vec<Text> {
     rows.filter_map(|row| text(&row["id"], &row["question"], &row["answer"])).collect()
 }
 
-fn of_the_public_sets(folder: &Path) -> Vec<Text> {
+fn public_texts(folder: &Path) -> Vec<Text> {
     let mut texts = rows_of(folder, &["qevasion", "qevasion_extra", "btr_tests"]);
     for row in lines(&folder.join("mit.ndjson")) {
         let answers = row["answers"].as_array().unwrap();
@@ -136,10 +136,10 @@ fn of_the_public_sets(folder: &Path) -> Vec<Text> {
         }));
     }
     for row in lines(&folder.join("btr_bases.ndjson")) {
-        let said = row["turns"].as_array().unwrap().iter();
-        let said = said.filter(|turn| turn["role"] == "applicant");
-        let said: Vec<&str> = said.filter_map(|turn| turn["message"].as_str()).collect();
-        texts.extend(text(&row["id"], &Value::Null, &Value::String(said.join("\n"))));
+        let turns = row["turns"].as_array().unwrap().iter();
+        let turns = turns.filter(|turn| turn["role"] == "applicant");
+        let turns: Vec<&str> = turns.filter_map(|turn| turn["message"].as_str()).collect();
+        texts.extend(text(&row["id"], &Value::Null, &Value::String(turns.join("\n"))));
     }
     texts
 }
@@ -194,27 +194,29 @@ fn every_number_is_explained_in_every_mode() {
                 }
             }
             assert!(analysis.sentences.iter().all(|s| inside(s.from, s.to)), "{id}");
-            let places = analysis.hints.iter().filter_map(|hint| Some((hint.from?, hint.to?)));
-            assert!(places.into_iter().all(|(from, to)| inside(from, to)), "{id}");
+            let spans = analysis.hints.iter().filter_map(|hint| Some((hint.from?, hint.to?)));
+            assert!(spans.into_iter().all(|(from, to)| inside(from, to)), "{id}");
         }
     }
 }
 
 #[test]
 fn the_same_text_gets_the_same_bytes_in_any_order_on_any_thread() {
-    let told = |engine: &Engine, text: &Text| {
+    let serialise = |engine: &Engine, text: &Text| {
         let (question, answer) = (text.question.clone(), text.answer.clone());
         let input = AnswerInput { question, answer, ..AnswerInput::default() };
         serde_json::to_string(&engine.analyse(&input)).unwrap()
     };
-    let first: Vec<String> = TEXTS.iter().map(|text| told(&ENGINE, text)).collect();
+    let first: Vec<String> = TEXTS.iter().map(|text| serialise(&ENGINE, text)).collect();
     let fresh = Engine::built_in();
     let again: Vec<String> = std::thread::scope(|scope| {
         // In reverse order, on two threads, with a fresh engine.
         let middle = TEXTS.len() / 2;
         let read = |part: &'static [Text]| {
             let fresh = &fresh;
-            scope.spawn(move || part.iter().rev().map(|text| told(fresh, text)).collect::<Vec<_>>())
+            scope.spawn(move || {
+                part.iter().rev().map(|text| serialise(fresh, text)).collect::<Vec<_>>()
+            })
         };
         let (left, right) = (read(&TEXTS[..middle]), read(&TEXTS[middle..]));
         let (mut right, mut left) = (right.join().unwrap(), left.join().unwrap());
@@ -228,7 +230,7 @@ fn the_same_text_gets_the_same_bytes_in_any_order_on_any_thread() {
 }
 
 #[test]
-fn a_full_result_more_lowers_neither_structure_nor_evidence() {
+fn adding_a_complete_result_lowers_neither_structure_nor_evidence() {
     let (mut scored, mut raised) = (0, 0);
     for (n, text) in TEXTS.iter().enumerate() {
         let result = RESULTS[n % RESULTS.len()];
@@ -265,25 +267,25 @@ fn the_whole_answer_counts_however_long() {
 }
 
 #[test]
-fn said_again_it_is_worth_nothing() {
+fn repetition_does_not_raise_the_score() {
     for text in TEXTS.iter() {
         let Some(score) = analyse(text, None).score else { continue };
         let after = analyse(&with(text, &text.answer), None).score.unwrap();
-        assert!(distance(score, after) <= STILL, "{}: {score:?} -> {after:?}", text.id);
+        assert!(distance(score, after) <= TOLERANCE, "{}: {score:?} -> {after:?}", text.id);
     }
 }
 
 /// The models cannot always tell small talk from an answer. It may move a score, but hardly ever
 /// outside the range estimated from model-labelled grades. Self-praise gains nothing.
 #[test]
-fn what_carries_no_evidence_gains_little() {
+fn text_without_evidence_barely_raises_the_score() {
     let (mut praised, mut gained, mut talked, mut apart) = (0, 0, 0, 0);
     for (n, text) in TEXTS.iter().enumerate() {
         let before = analyse(text, None);
         let (Some(score), Some([low, high])) = (before.score, before.between) else { continue };
         let after = |more: &str| analyse(&with(text, more), None).score.unwrap();
         praised += 1;
-        gained += usize::from(after(BOASTS[n % BOASTS.len()]) > score + STILL);
+        gained += usize::from(after(BOASTS[n % BOASTS.len()]) > score + TOLERANCE);
         let moved = after(IRRELEVANT[n % IRRELEVANT.len()]);
         talked += 1;
         apart += usize::from(moved < low || moved > high);

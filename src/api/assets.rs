@@ -52,11 +52,11 @@ fn pick(name: &str, headers: &HeaderMap) -> Option<(Cow<'static, [u8]>, Option<&
         .and_then(|value| value.to_str().ok())
         .unwrap_or_default();
     for (token, suffix) in [("br", ".br"), ("gzip", ".gz")] {
-        let wanted = accepted.split(',').any(|part| {
+        let is_accepted = accepted.split(',').any(|part| {
             let mut part = part.trim().split(';');
             part.next() == Some(token) && part.next().is_none_or(|q| q.trim() != "q=0")
         });
-        if wanted && let Some(file) = file(&format!("{name}{suffix}")) {
+        if is_accepted && let Some(file) = file(&format!("{name}{suffix}")) {
             return Some((file, Some(token)));
         }
     }
@@ -106,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn paths_lead_to_the_app_or_to_a_page_of_the_handbook() {
+    fn paths_resolve_to_the_app_or_a_handbook_page() {
         for (path, file) in [
             ("", "index.html"),
             ("people", "index.html"),

@@ -16,8 +16,8 @@ use greenroom_domain::person::Session;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
 use greenroom_http::auth::caller::{Caller, login};
-use greenroom_http::auth::session_expiry::login_ends;
-use greenroom_http::connection::local_addresses::reaching;
+use greenroom_http::auth::session_expiry::session_expires;
+use greenroom_http::connection::local_addresses::reachable_addresses;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_media::limits::SEATS;
@@ -111,14 +111,14 @@ pub(crate) async fn show(
         Some(media) => media.participants(interview).await,
         None => Vec::new(),
     };
-    let shown = |Identity { person_id, display_name, part }| CallParticipant {
+    let participant = |Identity { person_id, display_name, part }| CallParticipant {
         person_id,
         display_name,
         part,
     };
     Ok(Json(CallResponse {
-        available: media.is_some() && has_call(&room).is_ok(),
-        participants: participants.into_iter().map(shown).collect(),
+        available: media.is_some() && check_has_call(&room).is_ok(),
+        participants: participants.into_iter().map(participant).collect(),
         participants_max: SEATS,
         place: appointment.and_then(|stored| stored.appointment.place),
     }))
@@ -133,15 +133,15 @@ pub(crate) async fn join(
     let (interview, caller) = (interview_id(&id)?, &write.caller);
     let person = caller.person()?;
     let room = room_for(&app, interview, person, RoomPermission::Enter).await?;
-    has_call(&room)?;
+    check_has_call(&room)?;
     let JoinCallBody { offer, device, resume, microphone, camera, screen } = write.body;
     if device.len() > DEVICE_BYTES_MAX {
         let detail = format!("must have at most {DEVICE_BYTES_MAX} bytes");
         return Err(Refusal::field("device", detail).into());
     }
     let media = app.media.get().ok_or_else(|| refusal(JoinError::Unavailable))?;
-    let addresses = announced(media);
-    let shown = addresses.iter().map(ToString::to_string).collect();
+    let addresses = advertised_addresses(media);
+    let advertised = addresses.iter().map(ToString::to_string).collect();
     let identity = Identity {
         person_id: person.id,
         display_name: person.display_name.clone(),
@@ -157,20 +157,20 @@ pub(crate) async fn join(
         match admit(&app, holder, request).await {
             Ok((seat, answer, access)) => {
                 let _ = reply.send(Ok(answer));
-                attend(&app, seat, access).await;
+                run_call_session(&app, seat, access).await;
             }
             Err(error) => drop(reply.send(Err(error))),
         }
     });
     let answer = answer.await.map_err(|_| Unavailable::NoLeader)??;
-    Ok(Json(JoinCallResponse { answer, addresses: shown }))
+    Ok(Json(JoinCallResponse { answer, addresses: advertised }))
 }
 
 fn holder(caller: &Caller, person: PersonId, interview: InterviewId) -> TicketHolder {
     TicketHolder { person, session: caller.session(), until: caller.ends_at(), interview }
 }
 
-fn has_call(room: &Room) -> Result<(), Refusal> {
+fn check_has_call(room: &Room) -> Result<(), Refusal> {
     if room.plan.kind != InterviewKind::Live {
         return Err(Refusal::conflict("only a live interview has a call"));
     }
@@ -182,9 +182,9 @@ fn has_call(room: &Room) -> Result<(), Refusal> {
 
 /// The addresses at which browsers may reach the media port. They are looked up for each
 /// participant, because a machine's addresses can change.
-fn announced(media: &MediaServer) -> Vec<SocketAddr> {
+fn advertised_addresses(media: &MediaServer) -> Vec<SocketAddr> {
     let public = media.public_address();
-    let own = media.address().map(reaching).unwrap_or_default();
+    let own = media.address().map(reachable_addresses).unwrap_or_default();
     public.into_iter().chain(own.into_iter().filter(|address| Some(*address) != public)).collect()
 }
 
@@ -225,12 +225,12 @@ async fn admit(
 }
 
 /// Keeps a participant in the call for as long as they have access to the room.
-async fn attend(app: &SharedApp, mut seat: CallSeat, access: RoomAccess) {
+async fn run_call_session(app: &SharedApp, mut seat: CallSeat, access: RoomAccess) {
     let RoomAccess { connection, mut frames, holder, session } = access;
     let reason = tokio::select! {
         () = seat.vacated() => LeaveReason::Disconnected,
-        reason = closed(&mut frames) => reason,
-        () = login_ends(app, session, holder.until) => LeaveReason::Revoked,
+        reason = leave_reason(&mut frames) => reason,
+        () = session_expires(app, session, holder.until) => LeaveReason::Revoked,
         () = app.stopping() => LeaveReason::Moved,
     };
     seat.end(reason);
@@ -238,7 +238,7 @@ async fn attend(app: &SharedApp, mut seat: CallSeat, access: RoomAccess) {
 }
 
 /// Discards the room's frames until it closes the connection.
-async fn closed(frames: &mut SendQueueReader) -> LeaveReason {
+async fn leave_reason(frames: &mut SendQueueReader) -> LeaveReason {
     const FINISHED: u16 = CloseReason::RoomFinished.close_code();
     const REVOKED: u16 = CloseReason::Removed.close_code();
     let mut batch = Vec::new();

@@ -17,7 +17,7 @@ use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::sheet;
+use crate::interview_context::scorecards::card_access;
 use crate::interview_context::{interview_id, room_for};
 
 /// The latest content check of an answer.
@@ -48,26 +48,28 @@ pub(crate) async fn show(
     let room = room_for(&app, interview, viewer, RoomPermission::See).await?;
     let is_practice = room.plan.kind == InterviewKind::Practice;
     if !is_practice {
-        sheet(&app, interview, viewer, CardPermission::Read).await?;
+        card_access(&app, interview, viewer, CardPermission::Read).await?;
     }
-    let absent = || Refusal::not_found("answer");
-    let answer: AnswerId = answer.parse().map_err(|_| absent())?;
+    let not_found = || Refusal::not_found("answer");
+    let answer: AnswerId = answer.parse().map_err(|_| not_found())?;
     let has_checker =
         local_model::installed(&app).is_some() || (is_practice && llm(&app).is_some());
-    let (analyst, now) = (app.analyst.clone(), app.replica.now());
+    let (analyser, now) = (app.analyst.clone(), app.replica.now());
     let read = move |db: &query::Connection| {
         // First, so that a check that ends between the two reads is still reported as pending.
         let pending = has_checker && query::content_check::is_pending(db, answer, now)?;
         let mut answers = query::interview::answers(db, interview)?;
-        let active = analyst.calibrations.in_force(db)?;
+        let active = analyser.calibrations.in_force(db)?;
         QuestionAttempts::load(db, interview)?
             .credit_follow_ups(&mut answers, active.calibration());
-        let Some(found) = answers.into_iter().find(|one| one.id == answer) else { return Ok(None) };
-        let question = analyst.rubrics.find(db, &room, found.question_id)?;
+        let Some(found) = answers.into_iter().find(|item| item.id == answer) else {
+            return Ok(None);
+        };
+        let question = analyser.rubrics.find(db, &room, found.question_id)?;
         Ok(Some((found.analysis, question, pending)))
     };
-    let (analysis, question, pending) = app.replica.read(read).await?.ok_or_else(absent)?;
-    let mut content = analysis.as_ref().and_then(|one| one.content.clone()).unwrap_or_default();
+    let (analysis, question, pending) = app.replica.read(read).await?.ok_or_else(not_found)?;
+    let mut content = analysis.as_ref().and_then(|item| item.content.clone()).unwrap_or_default();
     if !is_practice {
         (content.score, content.red_flags) = (None, Vec::new());
     }

@@ -81,7 +81,7 @@ pub(crate) async fn list(
         items: ads.into_iter().map(SavedJobAd::from).collect(),
         ads_max: ADS_MAX,
         bytes_max: AD_BYTES_MAX,
-        llm: app.chat.as_ref().map(|chat| chat.model.clone()),
+        llm: app.chat.as_ref().map(|llm| llm.model.clone()),
     }))
 }
 

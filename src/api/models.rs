@@ -11,7 +11,7 @@ use greenroom_cluster::Progress;
 use greenroom_config::models::ModelKind;
 use greenroom_domain::command::AuditedAction;
 use greenroom_domain::refusal::Refusal;
-use greenroom_http::audit::witness;
+use greenroom_http::audit::record_audit;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{EmptyBody, WriteRequest};
@@ -38,7 +38,7 @@ pub(crate) async fn install(
     match app.replica.models().begin(kind, progress) {
         Ok(transfer) => {
             let subject = recommended.name.to_owned();
-            witness(&app, &write.caller, write.origin(), AuditedAction::ModelInstall, subject)
+            record_audit(&app, &write.caller, write.origin(), AuditedAction::ModelInstall, subject)
                 .await?;
             download::start(app.clone(), kind, transfer);
         }

@@ -307,7 +307,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_said_of_a_route_is_said_of_one_that_exists() {
+    fn operation_details_refer_only_to_existing_routes() {
         let document = document().to_string();
         let shapes = include_str!("openapi/operation_details.rs");
         let paths: Vec<&str> = shapes
@@ -344,7 +344,7 @@ mod tests {
     }
 
     #[test]
-    fn every_body_has_its_schema_and_every_id_is_its_own() {
+    fn every_body_has_a_schema_and_operation_ids_are_unique() {
         let document = document();
         let schemas = &document["components"]["schemas"];
         let mut ids = std::collections::BTreeSet::new();

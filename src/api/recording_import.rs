@@ -86,9 +86,9 @@ pub(crate) async fn show(
     Query(query): Query<RecordingQuery>,
 ) -> Result<Json<RecordingResponse>, ApiError> {
     let key = key_of(&app, &caller, &id).await?;
-    let most = limit::RECORDING_SPEAKERS_MAX;
-    if query.speakers.is_some_and(|speakers| !(1..=most).contains(&speakers)) {
-        return Err(Refusal::field("speakers", format!("must be from 1 to {most}")).into());
+    let speakers_max = limit::RECORDING_SPEAKERS_MAX;
+    if query.speakers.is_some_and(|speakers| !(1..=speakers_max).contains(&speakers)) {
+        return Err(Refusal::field("speakers", format!("must be from 1 to {speakers_max}")).into());
     }
     if let Some(import) = app.recording_imports.get(key) {
         if recording_import::check(&app, key, &import.speakers).await?.is_ok() {
@@ -96,7 +96,7 @@ pub(crate) async fn show(
         }
         app.recording_imports.remove(key, &import);
     }
-    Ok(Json(RecordingResponse { speakers_max: most, ..RecordingResponse::default() }))
+    Ok(Json(RecordingResponse { speakers_max, ..RecordingResponse::default() }))
 }
 
 pub(crate) async fn discard(

@@ -69,48 +69,56 @@ pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
 
 fn public() -> Vec<Route> {
     vec![
-        get("/livez", Public, health::livez, "Check liveness").early().here(),
-        get("/readyz", Public, health::readyz, "Check readiness").early().here(),
-        get("/metrics", Public, health::metrics, "Get Prometheus metrics").early().here(),
+        get("/livez", Public, health::livez, "Check liveness").allow_before_setup().node_local(),
+        get("/readyz", Public, health::readyz, "Check readiness").allow_before_setup().node_local(),
+        get("/metrics", Public, health::metrics, "Get Prometheus metrics")
+            .allow_before_setup()
+            .node_local(),
         get("/.well-known/jwks.json", Public, health::jwks, "Get the public signing keys")
-            .early()
-            .here(),
-        get("/api/openapi.json", Public, docs::show, "Get the OpenAPI document").early().here(),
-        get("/api/docs", Public, docs::viewer, "View the API reference").early().here(),
+            .allow_before_setup()
+            .node_local(),
+        get("/api/openapi.json", Public, docs::show, "Get the OpenAPI document")
+            .allow_before_setup()
+            .node_local(),
+        get("/api/docs", Public, docs::viewer, "View the API reference")
+            .allow_before_setup()
+            .node_local(),
         get("/api/docs/viewer.js", Public, docs::viewer_js, "Get the API viewer's script")
-            .early()
-            .here(),
+            .allow_before_setup()
+            .node_local(),
         get("/api/docs/viewer.css", Public, docs::viewer_css, "Get the API viewer's stylesheet")
-            .early()
-            .here(),
-        get("/api/v1/setup", Public, setup::show, "Check whether setup is needed").early(),
+            .allow_before_setup()
+            .node_local(),
+        get("/api/v1/setup", Public, setup::show, "Check whether setup is needed")
+            .allow_before_setup(),
         post("/api/v1/setup", Public, setup::create, "Create the organisation and first admin")
-            .early()
+            .allow_before_setup()
             .takes("SetupBody")
-            .proves_itself(),
+            .has_own_credentials(),
         post("/api/v1/auth/login", Public, sign_in::login, "Sign in")
             .takes("LoginBody")
             .unkeyed("signing in proves itself each time")
-            .proves_itself(),
+            .has_own_credentials(),
         post("/api/v1/auth/refresh", Public, sign_in::refresh, "Refresh an access token")
             .takes("RefreshBody")
-            .proves_itself(),
+            .has_own_credentials(),
         post("/api/v1/auth/logout", Public, sign_in::logout, "Sign out").takes("LogoutBody"),
         post("/api/v1/auth/invite", Public, invite::show, "Look up an invitation")
             .takes("InviteBody")
             .unkeyed("it only reads")
-            .proves_itself(),
+            .has_own_credentials(),
         post("/api/v1/auth/accept", Public, invite::accept, "Accept an invitation or reset link")
             .takes("AcceptBody")
-            .proves_itself(),
+            .has_own_credentials(),
         get("/api/v1/auth/oidc", Public, oidc::list, "List single sign-on providers"),
         get("/api/v1/auth/oidc/{name}/start", Public, oidc::start, "Start single sign-on"),
         get("/api/v1/auth/oidc/{name}/callback", Public, oidc::callback, "Complete single sign-on"),
         get("/api/v1/shared/{token}", Public, share_links::shared, "Get a shared report"),
-        get("/api/v1/way/{token}", Public, doctor::way, "Get connection diagnostics"),
+        get("/api/v1/way/{token}", Public, doctor::connection_info, "Get connection diagnostics"),
         // The handler reaches the leader itself, because a WebSocket cannot be forwarded as a
         // request.
-        get("/api/v1/rooms/{id}/socket", Public, ws::open, "Open an interview's WebSocket").here(),
+        get("/api/v1/rooms/{id}/socket", Public, ws::open, "Open an interview's WebSocket")
+            .node_local(),
     ]
 }
 
@@ -132,7 +140,7 @@ fn account_routes() -> Vec<Route> {
             parsed_cv::profile,
             "Get your parsed CV and job description",
         ),
-        put("/api/v1/me/profile", Person, parsed_cv::tell, "Correct your parsed CV")
+        put("/api/v1/me/profile", Person, parsed_cv::correct, "Correct your parsed CV")
             .takes("CareerBody"),
         get("/api/v1/me/ledger", Person, progress::ledger, "List your inconsistent statements"),
         get("/api/v1/me/feedback", Person, progress::feedback, "List your feedback on reports"),
@@ -246,7 +254,7 @@ fn interview_routes() -> Vec<Route> {
             room_commands::ticket,
             "Create a WebSocket ticket",
         )
-        .kept_here("A retry with the same key within 30 seconds returns the same ticket."),
+        .idempotent_on_node("A retry with the same key within 30 seconds returns the same ticket."),
         post("/api/v1/interviews/{id}/members", Visit, members::add, "Add a participant")
             .takes("MemberBody"),
         delete(
@@ -350,7 +358,7 @@ fn speech_routes() -> Vec<Route> {
         get("/api/v1/speech", Visit, speech::show, "Get the speech-to-text status"),
         // Not forwarded, because each node has its own model and CPUs.
         post("/api/v1/speech", Person, speech::read, "Transcribe a recording")
-            .here()
+            .node_local()
             .takes_file(limit::RECORDING_BYTES_MAX)
             .unkeyed("it writes nothing"),
     ]
@@ -364,7 +372,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_route_of_the_api_is_counted_and_nothing_else_is() {
+    fn only_api_v1_routes_have_a_rate_limit_class() {
         let table = table();
         for route in &table {
             assert_eq!(route.class.is_some(), route.path.starts_with("/api/v1/"), "{}", route.path);

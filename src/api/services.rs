@@ -78,10 +78,10 @@ pub(crate) async fn list(
     if let Some(address) = app.post.mail_server() {
         add(ServiceKind::Mail, None, &address, stalled(None));
     }
-    if let Some(chat) = &app.chat {
-        let failure = chat.last_error().map(|error| diagnosis::llm_failure(&error));
+    if let Some(llm) = &app.chat {
+        let failure = llm.last_error().map(|error| diagnosis::llm_failure(&error));
         let failure = failure.map(|failure| (failure.what, failure.fix));
-        add(ServiceKind::Llm, Some(&chat.model), &chat.url, failure);
+        add(ServiceKind::Llm, Some(&llm.model), &llm.url, failure);
     }
     if let Some(remote) = app.speech.remote() {
         let failure = remote.last_error().map(|why| (why, TRANSCRIPTION_ADVICE));
@@ -99,11 +99,11 @@ pub(crate) async fn list(
 /// One notice for the mail server and one for the webhooks, while failed deliveries are queued.
 pub(crate) async fn notices(app: &App) -> Result<Vec<ProxyNotice>, ApiError> {
     // Nothing is retried then, so no fix would end the notice.
-    if app.post.is_silent() {
+    if app.post.has_no_targets() {
         return Ok(Vec::new());
     }
     let stalled = app.replica.read(query::outbox::stalled).await?;
-    let (mail, hooks): (Vec<_>, Vec<_>) = stalled.iter().partition(|one| one.hook.is_none());
+    let (mail, hooks): (Vec<_>, Vec<_>) = stalled.iter().partition(|target| target.hook.is_none());
     let notice = |(code, targets): (&'static str, Vec<&StalledTarget>)| {
         let fix = format!("{} Then retry on the Integrations page.", advice(targets.first()?));
         let what = targets.into_iter().map(summary).collect::<Vec<_>>().join(" ");

@@ -72,12 +72,12 @@ pub(crate) struct TranscriptionGap {
 const DECODER_BYTES: usize = 4 << 20;
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Json<SpeechStatusResponse> {
-    let told = match app.speech.state() {
+    let public_state = match app.speech.state() {
         // Hide the original reason, because it names a file on the server.
         Reader::Broken(_) => Reader::Broken(broken().detail),
         state => state,
     };
-    Json(status(&told))
+    Json(status(&public_state))
 }
 
 pub(crate) async fn read(
@@ -91,41 +91,42 @@ pub(crate) async fn read(
     }
     // Check this before validating the recording: without a model, no recording would work.
     check_available(&app)?;
-    let (began, asker, bytes) = (Instant::now(), Requester::current(), write.body.bytes.clone());
+    let (started_at, requester, bytes) =
+        (Instant::now(), Requester::current(), write.body.bytes.clone());
     if audio::is_compressed(&bytes) {
         let counted = bytes.len().max(DECODER_BYTES);
-        let _place = app.recordings.take(asker, counted).map_err(|_| too_many())?;
-        let (parts, audio_s) = read_compressed(&app, asker, &bytes).await?;
-        return Ok(Json(transcription(&parts, audio_s, began.elapsed().as_secs_f64())));
+        let _permit = app.recordings.take(requester, counted).map_err(|_| too_many())?;
+        let (parts, audio_s) = read_compressed(&app, requester, &bytes).await?;
+        return Ok(Json(transcription(&parts, audio_s, started_at.elapsed().as_secs_f64())));
     }
-    let _place = app.recordings.take(asker, bytes.len()).map_err(|_| too_many())?;
+    let _permit = app.recordings.take(requester, bytes.len()).map_err(|_| too_many())?;
     let samples = wav::samples(&uploads::run(&wav::WavFile, &bytes).await??);
     let audio_s = samples.len() as f64 / f64::from(RATE);
     let parts = app
         .speech
-        .read_all(asker, samples, TranscriptionOptions::default())
+        .read_all(requester, samples, TranscriptionOptions::default())
         .await
         .map_err(refusal)?;
-    Ok(Json(transcription(&parts, audio_s, began.elapsed().as_secs_f64())))
+    Ok(Json(transcription(&parts, audio_s, started_at.elapsed().as_secs_f64())))
 }
 
 /// Transcribes a recording while it is decoded. Returns its passages and its length.
 async fn read_compressed(
     app: &App,
-    asker: Requester,
+    requester: Requester,
     file: &[u8],
 ) -> Result<(Vec<(Passage, Transcription)>, f64), ApiError> {
-    let undecoded = |error| match error {
+    let decode_error = |error| match error {
         DecoderError::Refused(refusal) => ApiError::from(refusal),
         DecoderError::Process(error) => Fault::new("cannot run the audio decoder", error).into(),
     };
-    let mut decoder = DecoderProcess::start(file).await.map_err(undecoded)?;
+    let mut decoder = DecoderProcess::start(file).await.map_err(decode_error)?;
     let (mut parts, mut options) = (Vec::new(), TranscriptionOptions::default());
-    while let Some(passage) = decoder.next_passage().await.map_err(undecoded)? {
+    while let Some(passage) = decoder.next_passage().await.map_err(decode_error)? {
         let times = passage.without_samples();
-        let heard = app.speech.read(asker, passage, options.clone()).await.map_err(refusal)?;
-        options.follow(&heard.text);
-        parts.push((times, heard));
+        let result = app.speech.read(requester, passage, options.clone()).await.map_err(refusal)?;
+        options.follow(&result.text);
+        parts.push((times, result));
     }
     Ok((parts, decoder.seconds()))
 }
@@ -159,25 +160,25 @@ fn transcription(
     audio_s: f64,
     took_s: f64,
 ) -> TranscriptionResponse {
-    let spoken = || parts.iter().filter(|(_, heard)| !heard.text.is_empty());
+    let spoken = || parts.iter().filter(|(_, result)| !result.text.is_empty());
     let segments = spoken()
-        .map(|(passage, heard)| {
+        .map(|(passage, result)| {
             let [from_s, to_s] = <[f64; 2]>::from(passage.speech_span()).map(rounded);
-            TranscriptionSegment { from_s, to_s, text: heard.text.clone() }
+            TranscriptionSegment { from_s, to_s, text: result.text.clone() }
         })
         .collect();
-    let gaps = parts.iter().filter(|(passage, heard)| heard.is_gap(passage));
+    let gaps = parts.iter().filter(|(passage, result)| result.is_gap(passage));
     let gaps = gaps.map(|(passage, _)| passage.speech_span());
     let gaps = gaps.map(|(from, to)| TranscriptionGap { from_s: rounded(from), to_s: rounded(to) });
-    let words = spoken().flat_map(|(_, heard)| &heard.words);
+    let words = spoken().flat_map(|(_, result)| &result.words);
     let words =
         words.map(|word| (word.text.clone(), rounded(word.from_s), rounded(word.to_s))).collect();
-    let texts: Vec<&str> = spoken().map(|(_, heard)| heard.text.as_str()).collect();
+    let texts: Vec<&str> = spoken().map(|(_, result)| result.text.as_str()).collect();
     // Report the language of the longest passage. If nothing was transcribed because the language
     // was wrong, this still names it.
-    let known = parts.iter().filter(|(_, heard)| heard.language.is_some());
-    let longest = known.max_by_key(|(_, heard)| heard.text.len());
-    let language = longest.and_then(|(_, heard)| heard.language.clone());
+    let known = parts.iter().filter(|(_, result)| result.language.is_some());
+    let longest = known.max_by_key(|(_, result)| result.text.len());
+    let language = longest.and_then(|(_, result)| result.language.clone());
     TranscriptionResponse {
         text: texts.join(" "),
         language,
@@ -212,17 +213,17 @@ mod tests {
             to_s: from_s + 1.000_4,
         };
         let voiced = vec![(0.25, 1.0), (2.0, 3.5)];
-        let heard = Transcription {
+        let result = Transcription {
             text: text.to_owned(),
             words: if text.is_empty() { Vec::new() } else { vec![word] },
             language: Some(language.to_owned()),
             unclear: text.is_empty(),
         };
-        (Passage { samples: Vec::new(), from_s, voiced }, heard)
+        (Passage { samples: Vec::new(), from_s, voiced }, result)
     }
 
     #[test]
-    fn a_transcript_has_what_was_understood_and_when_it_was_said() {
+    fn transcript_has_text_timestamps_and_gaps() {
         let parts =
             [part(0.0, "Hm.", "de"), part(5.0, "", "en"), part(10.0, "Good morning.", "en")];
         assert_eq!(

@@ -14,7 +14,7 @@ use axum::extract::{Path, State};
 use axum::http::{Extensions, HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
-use close_reason::{note_refusal, reason, turn_away};
+use close_reason::{reason, record_refusal, reject};
 use futures_util::StreamExt;
 use futures_util::stream::SplitStream;
 use greenroom_auth::socket_ticket::TicketHolder;
@@ -24,15 +24,15 @@ use greenroom_domain::person::Session;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::login;
-use greenroom_http::auth::session_expiry::login_ends;
+use greenroom_http::auth::session_expiry::session_expires;
 use greenroom_http::connection::info::ConnectionInfo;
 use greenroom_http::connection::request_info::{RequestId, ThroughPeer};
 use greenroom_http::error::{ApiError, Problem};
-use greenroom_http::proxy::forward::{introduce, up_to_date};
+use greenroom_http::proxy::forward::{add_forwarding_headers, ensure_current_leader};
 use greenroom_http::proxy::websocket_tunnel::{self, TunnelRequest};
 use greenroom_http::server::connection_limit::SharedPermit;
 use greenroom_http::websocket::{SocketSink, close_code, end, is_gone, send};
-use greenroom_room::disconnect::{closing, come_back_ms};
+use greenroom_room::disconnect::{close_frame, reconnect_delay_ms};
 use greenroom_room::frame_rate_limit::FrameDecision;
 use greenroom_room::hub::{Disconnect, RoomConnection};
 use greenroom_room::protocol::tunnel_frames::{self, RehelloFrame, SeatedFrame, TunnelOpening};
@@ -70,8 +70,8 @@ pub(crate) async fn open(
     upgrade: Result<WebSocketUpgrade, axum::extract::ws::rejection::WebSocketUpgradeRejection>,
 ) -> Result<Response, ApiError> {
     let interview = interview_id(&id)?;
-    let by_tunnel = extensions.get::<ThroughPeer>().is_some();
-    if !by_tunnel {
+    let via_tunnel = extensions.get::<ThroughPeer>().is_some();
+    if !via_tunnel {
         // For a tunnel, the node that the client connected to has already checked the origin.
         check_origin(&app, &headers, extensions.get::<ConnectionInfo>(), &uri, interview)?;
     }
@@ -82,32 +82,32 @@ pub(crate) async fn open(
         let detail = format!("request the subprotocol {SUBPROTOCOL}");
         return Err(Refusal::field("Sec-WebSocket-Protocol", detail).into());
     }
-    let Ok(place) = app.sockets.clone().try_acquire_owned() else {
+    let Ok(permit) = app.sockets.clone().try_acquire_owned() else {
         let detail = "this node has reached its WebSocket limit; try again later";
         return Ok(
             Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "room.full", detail).into_response()
         );
     };
-    let mut introduction = HeaderMap::new();
-    introduce(&mut introduction, &extensions);
+    let mut forwarded_headers = HeaderMap::new();
+    add_forwarding_headers(&mut forwarded_headers, &extensions);
     let request_id = extensions.get::<RequestId>().map(|id| id.0.clone());
-    let entry = SocketContext { interview, by_tunnel, introduction, request_id };
-    let held = extensions.get::<SharedPermit>().cloned();
+    let context = SocketContext { interview, via_tunnel, forwarded_headers, request_id };
+    let connection_permit = extensions.get::<SharedPermit>().cloned();
     Ok(upgrade
         .max_message_size(READ_BYTES_MAX)
         .max_frame_size(READ_BYTES_MAX)
         .read_buffer_size(READ_BUFFER_BYTES)
         .write_buffer_size(WRITE_BUFFER_BYTES)
         .on_upgrade(move |socket| async move {
-            let present = GaugeGuard::among(&app.metrics.sockets);
-            let why = carry(&app, entry, socket).await;
+            let gauge = GaugeGuard::among(&app.metrics.sockets);
+            let why = serve_socket(&app, context, socket).await;
             app.metrics.socket_closed(why);
-            drop((place, held, present));
+            drop((permit, connection_permit, gauge));
         }))
 }
 
 /// The router that a tunnel uses to reach this node's own rooms.
-fn of_this_node(app: &SharedApp) -> Router {
+fn local_router(app: &SharedApp) -> Router {
     Router::new().route("/api/v1/rooms/{id}/socket", get(open)).with_state(app.clone())
 }
 
@@ -115,104 +115,110 @@ fn of_this_node(app: &SharedApp) -> Router {
 struct SocketContext {
     interview: InterviewId,
     /// Whether the client is connected through another node.
-    by_tunnel: bool,
-    introduction: HeaderMap,
+    via_tunnel: bool,
+    forwarded_headers: HeaderMap,
     /// The id of the upgrade request.
     request_id: Option<String>,
 }
 
 /// A client that has joined a room.
 struct JoinedClient {
-    seat: RoomConnection,
-    out: SendQueueReader,
-    login: Option<Session>,
+    connection: RoomConnection,
+    outgoing: SendQueueReader,
+    session: Option<Session>,
     /// When the credential expires, for a client without a session.
     until: Option<Time>,
     /// Counts against this person's socket limit.
-    _place: PoolPermit,
+    _permit: PoolPermit,
 }
 
 /// Serves a socket until it closes, and returns the reason.
-async fn carry(app: &SharedApp, entry: SocketContext, socket: WebSocket) -> Closed {
+async fn serve_socket(app: &SharedApp, context: SocketContext, socket: WebSocket) -> Closed {
     let (mut sink, mut stream) = socket.split();
-    let (first, opening) = match listen(&entry, &mut sink, &mut stream).await {
-        Ok(heard) => heard,
+    let (first, opening) = match read_opening(&context, &mut sink, &mut stream).await {
+        Ok(opened) => opened,
         Err(why) => return why,
     };
-    let leads = up_to_date(app).await.is_ok();
+    let is_leader = ensure_current_leader(app).await.is_ok();
     let hello = match opening {
-        TunnelOpening::Hello(hello) if !leads && !entry.by_tunnel => hello,
+        TunnelOpening::Hello(hello) if !is_leader && !context.via_tunnel => hello,
         opening => {
-            let seated = match leads {
-                true => greet(app, &entry, opening, &mut sink).await,
+            let joined = match is_leader {
+                true => handshake(app, &context, opening, &mut sink).await,
                 false => {
-                    Err(turn_away(&mut sink, CloseReason::LeaderChanged, Some(come_back_ms()))
+                    Err(reject(&mut sink, CloseReason::LeaderChanged, Some(reconnect_delay_ms()))
                         .await)
                 }
             };
-            return match seated {
-                Ok(seated) => sit(app, &entry, seated, sink, stream).await,
+            return match joined {
+                Ok(joined) => run_session(app, &context, joined, sink, stream).await,
                 Err(why) => why,
             };
         }
     };
-    let SocketContext { interview, introduction, .. } = entry;
-    let visit = TunnelRequest { interview, introduction, first, hello, home: of_this_node(app) };
-    websocket_tunnel::carry(app, visit, &mut sink, &mut stream).await;
+    let SocketContext { interview, forwarded_headers, .. } = context;
+    let request = TunnelRequest {
+        interview,
+        forwarded_headers,
+        first,
+        hello,
+        local_router: local_router(app),
+    };
+    websocket_tunnel::serve_socket(app, request, &mut sink, &mut stream).await;
     Closed::Elsewhere
 }
 
 /// Passes frames between the socket and the room.
-async fn sit(
+async fn run_session(
     app: &SharedApp,
-    entry: &SocketContext,
-    seated: JoinedClient,
+    context: &SocketContext,
+    joined: JoinedClient,
     sink: SocketSink,
     mut stream: SplitStream<WebSocket>,
 ) -> Closed {
-    let JoinedClient { seat, out, login, until, _place } = seated;
+    let JoinedClient { connection: room_connection, outgoing, session, until, _permit } = joined;
     // The id that the client gets in `welcome`, and that its commands have in the log.
-    let (connection, request_id) = (seat.connection(), &entry.request_id);
+    let (connection, request_id) = (room_connection.connection(), &context.request_id);
     tracing::debug!(request_id, connection_id = %connection, "a socket joined its room");
-    let mut writer = tokio::spawn(writer::write(app.clone(), sink, out));
+    let mut writer = tokio::spawn(writer::write(app.clone(), sink, outgoing));
     let why = tokio::select! {
-        parting = async {
+        disconnect = async {
             tokio::select! {
-                parting = read(app, &mut stream, &seat) => parting,
-                () = login_ends(app, login, until) => {
-                    seat.dismiss(CloseReason::SessionEnded);
+                disconnect = read(app, &mut stream, &room_connection) => disconnect,
+                () = session_expires(app, session, until) => {
+                    room_connection.dismiss(CloseReason::SessionEnded);
                     Disconnect::SentAway
                 }
             }
         } => {
-            seat.leave(parting).await;
+            room_connection.leave(disconnect).await;
             // The writer stops by itself once the room drops the queue or the socket closes.
             writer.await
         }
         why = &mut writer => {
             // The server sent a close frame. Wait for the client's, or for a disconnect.
-            let answer = async { while let Some(Ok(_)) = stream.next().await {} };
-            let patience = Duration::from_secs(limit::CLOSE_SECONDS);
-            let _ = tokio::time::timeout(patience, answer).await;
+            let drain = async { while let Some(Ok(_)) = stream.next().await {} };
+            let timeout = Duration::from_secs(limit::CLOSE_SECONDS);
+            let _ = tokio::time::timeout(timeout, drain).await;
             // A dismissed client has already left. Any other one stopped reading.
-            seat.leave(Disconnect::Broke).await;
+            room_connection.leave(Disconnect::Broke).await;
             why
         }
     };
-    let (why, interview) = (why.unwrap_or(Closed::Left), entry.interview);
+    let (why, interview) = (why.unwrap_or(Closed::Left), context.interview);
     let reason = why.word();
     tracing::info!(request_id, connection_id = %connection, %interview, reason, "a socket closed");
     why
 }
 
 /// Waits for the first frame.
-async fn listen(
-    entry: &SocketContext,
+async fn read_opening(
+    context: &SocketContext,
     sink: &mut SocketSink,
     stream: &mut SplitStream<WebSocket>,
 ) -> Result<(String, TunnelOpening), Closed> {
-    let patience = Duration::from_secs(limit::HELLO_SECONDS);
-    let Ok(first) = tokio::time::timeout(patience, next_data(stream)).await else {
+    let timeout = Duration::from_secs(limit::HELLO_SECONDS);
+    let Ok(first) = tokio::time::timeout(timeout, next_data(stream)).await else {
         end(sink, None, close::NO_HELLO).await;
         return Err(Closed::Misused);
     };
@@ -228,7 +234,7 @@ async fn listen(
             return Err(Closed::Misused);
         }
     };
-    let opening = match entry.by_tunnel {
+    let opening = match context.via_tunnel {
         true => tunnel_frames::opening(&text),
         false => protocol::hello(&text).map(TunnelOpening::Hello),
     };
@@ -243,13 +249,13 @@ async fn listen(
 }
 
 /// Redeems the ticket and joins the room.
-async fn greet(
+async fn handshake(
     app: &SharedApp,
-    entry: &SocketContext,
+    context: &SocketContext,
     opening: TunnelOpening,
     sink: &mut SocketSink,
 ) -> Result<JoinedClient, Closed> {
-    let interview = entry.interview;
+    let interview = context.interview;
     let (holder, after) = match opening {
         TunnelOpening::Hello(hello) => {
             let now = std::time::Instant::now();
@@ -263,41 +269,48 @@ async fn greet(
         }
     };
     let Some(holder) = holder else {
-        return Err(turn_away(sink, CloseReason::TicketInvalid, None).await);
+        return Err(reject(sink, CloseReason::TicketInvalid, None).await);
     };
     if app.is_stopping() {
-        return Err(turn_away(sink, CloseReason::Draining, Some(1_000)).await);
+        return Err(reject(sink, CloseReason::Draining, Some(1_000)).await);
     }
-    let Ok(place) = app.seats.take(Requester::of(RequesterId::Person(holder.person)), 1) else {
-        return Err(turn_away(sink, CloseReason::TooManySockets, Some(1_000)).await);
+    let Ok(permit) = app.socket_permits.take(Requester::of(RequesterId::Person(holder.person)), 1)
+    else {
+        return Err(reject(sink, CloseReason::TooManySockets, Some(1_000)).await);
     };
-    let (way_in, mut way_out) = outbox();
-    if entry.by_tunnel {
+    let (queue, mut queue_reader) = outbox();
+    if context.via_tunnel {
         let (person_id, session_id) = (holder.person, holder.session);
-        let seated = SeatedFrame { person_id, session_id, until: holder.until };
-        way_in.greet(tunnel_frames::frame(&seated).into());
+        let joined = SeatedFrame { person_id, session_id, until: holder.until };
+        queue.handshake(tunnel_frames::frame(&joined).into());
     }
-    match app.hub.join(holder, after, way_in.clone()).await {
+    match app.hub.join(holder, after, queue.clone()).await {
         // Check after joining: from then on the room is notified of what ends the access.
-        Some(seat) if is_barred(app, &holder).await => {
-            seat.leave(Disconnect::SentAway).await;
-            Err(turn_away(sink, CloseReason::Removed, None).await)
+        Some(connection) if is_barred(app, &holder).await => {
+            connection.leave(Disconnect::SentAway).await;
+            Err(reject(sink, CloseReason::Removed, None).await)
         }
-        Some(seat) => match signed_in(app, &holder).await {
-            Some(login) => {
+        Some(connection) => match signed_in(app, &holder).await {
+            Some(session) => {
                 let until = holder.until;
-                Ok(JoinedClient { seat, out: way_out, login, until, _place: place })
+                Ok(JoinedClient {
+                    connection,
+                    outgoing: queue_reader,
+                    session,
+                    until,
+                    _permit: permit,
+                })
             }
             None => {
-                seat.leave(Disconnect::SentAway).await;
-                Err(turn_away(sink, CloseReason::SessionEnded, None).await)
+                connection.leave(Disconnect::SentAway).await;
+                Err(reject(sink, CloseReason::SessionEnded, None).await)
             }
         },
         None => {
-            drop(way_in);
-            let (mut last, mut said) = (closing(CloseReason::Removed, None), Vec::new());
-            while way_out.take(&mut said, FRAMES_AT_ONCE).await {
-                last = said.pop().unwrap_or(last);
+            drop(queue);
+            let (mut last, mut pending) = (close_frame(CloseReason::Removed, None), Vec::new());
+            while queue_reader.take(&mut pending, FRAMES_AT_ONCE).await {
+                last = pending.pop().unwrap_or(last);
             }
             let why = reason(&last).unwrap_or(Closed::Left);
             send(sink, last).await;
@@ -323,7 +336,7 @@ pub(crate) async fn is_barred(app: &SharedApp, holder: &TicketHolder) -> bool {
 async fn signed_in(app: &SharedApp, holder: &TicketHolder) -> Option<Option<Session>> {
     let Some(session) = holder.session else { return Some(None) };
     match login(app, session).await {
-        Ok(login) => login.map(|(_, session)| Some(session)),
+        Ok(stored_session) => stored_session.map(|(_, session)| Some(session)),
         Err(fault) => {
             tracing::error!(%fault, "cannot look up a session");
             None
@@ -335,25 +348,25 @@ async fn signed_in(app: &SharedApp, holder: &TicketHolder) -> Option<Option<Sess
 async fn read(
     app: &SharedApp,
     stream: &mut SplitStream<WebSocket>,
-    seat: &RoomConnection,
+    connection: &RoomConnection,
 ) -> Disconnect {
-    let mut gate = seat.gate(std::time::Instant::now());
-    let mut listening = SocketSpeech::new(app, seat.voice());
+    let mut limiter = connection.frame_limiter(std::time::Instant::now());
+    let mut speech = SocketSpeech::new(app, connection.speech_handle());
     let silence = Duration::from_secs(limit::SILENCE_SECONDS);
     while let Ok(Some(message)) = tokio::time::timeout(silence, stream.next()).await {
         let now = std::time::Instant::now();
         let received = match message {
             Ok(Message::Text(text)) if text.len() > limit::FRAME_BYTES_MAX => {
-                seat.close(None, close::TOO_BIG);
+                connection.close(None, close::TOO_BIG);
                 return Disconnect::SentAway;
             }
-            Ok(Message::Text(text)) => gate.receive(&text, now),
-            Ok(Message::Binary(sound)) => {
-                match gate.receive_binary(sound.len(), listening.is_open(), now) {
+            Ok(Message::Text(text)) => limiter.receive(&text, now),
+            Ok(Message::Binary(audio)) => {
+                match limiter.receive_binary(audio.len(), speech.is_open(), now) {
                     Some(refused) => refused,
                     None => {
                         app.metrics.frame(FrameDirection::In, "sound");
-                        listening.hear(sound).await;
+                        speech.push_audio(audio).await;
                         continue;
                     }
                 }
@@ -362,24 +375,24 @@ async fn read(
             Ok(Message::Close(_)) => return Disconnect::Broke,
             Err(error) if is_gone(&error) => return Disconnect::Broke,
             Err(error) => {
-                seat.close(None, close_code(&error));
+                connection.close(None, close_code(&error));
                 return Disconnect::Broke;
             }
         };
         match received {
             FrameDecision::Pass(frame, kind) => {
                 app.metrics.frame(FrameDirection::In, kind);
-                if let Some(frame) = listening.take(frame).await {
-                    seat.send(frame).await;
+                if let Some(frame) = speech.take(frame).await {
+                    connection.send(frame).await;
                 }
             }
             FrameDecision::Refuse(frame, code) => {
-                note_refusal(app, seat, code);
-                seat.reply(frame).await;
+                record_refusal(app, connection, code);
+                connection.reply(frame).await;
             }
             FrameDecision::RefuseAndClose(frame, code, close) => {
-                note_refusal(app, seat, code);
-                seat.close(Some(frame), close);
+                record_refusal(app, connection, code);
+                connection.close(Some(frame), close);
                 return Disconnect::SentAway;
             }
         }

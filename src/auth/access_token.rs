@@ -22,7 +22,7 @@ pub const AUDIENCE: &str = "greenroom";
 
 /// The audience of guest tokens, which open one interview. Clients that check [`AUDIENCE`], and
 /// nodes of older releases, cannot mistake them for full tokens.
-const AUDIENCE_OF_VISITS: &str = "greenroom:interview";
+const GUEST_AUDIENCE: &str = "greenroom:interview";
 
 /// Clocks of the nodes may differ by this much without a fresh token being refused.
 const LEEWAY_SECONDS: i64 = 5;
@@ -88,7 +88,7 @@ impl Secrets {
     fn verify(&self, token: &str, now: Time, issuer: &str) -> Result<Arc<Verified>, Refusal> {
         let mut validation = Validation::new(Algorithm::EdDSA);
         validation.set_required_spec_claims(&["exp", "iss", "aud", "sub"]);
-        validation.set_audience(&[AUDIENCE, AUDIENCE_OF_VISITS]);
+        validation.set_audience(&[AUDIENCE, GUEST_AUDIENCE]);
         validation.set_issuer(&[issuer]);
         // The library would use the system clock; expiry is checked against `now` below.
         validation.validate_exp = false;
@@ -112,8 +112,8 @@ impl Secrets {
             return false;
         }
         let cached = self.verified.get(token).map(|verified| verified.key_id.clone());
-        let named = cached.or_else(|| key_id(token));
-        named.is_some_and(|named| self.ring().find(&named, now).is_none())
+        let kid = cached.or_else(|| key_id(token));
+        kid.is_some_and(|kid| self.ring().find(&kid, now).is_none())
     }
 
     /// The keys' ids.
@@ -128,7 +128,7 @@ impl Secrets {
 }
 
 fn audience(interview: Option<InterviewId>) -> &'static str {
-    if interview.is_some() { AUDIENCE_OF_VISITS } else { AUDIENCE }
+    if interview.is_some() { GUEST_AUDIENCE } else { AUDIENCE }
 }
 
 /// The `kid` in a token's header.
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_says_who_and_until_when() {
+    fn token_has_subject_role_and_expiry() {
         let secrets = secrets();
         let claims = secrets.read_access(&good(&secrets), NOW, ISSUER).unwrap();
         assert_eq!((claims.sub, claims.sid, claims.role), (PERSON, SESSION, Role::Candidate));
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn time_is_the_callers() {
+    fn expiry_is_checked_against_the_given_time() {
         let secrets = secrets();
         let token = good(&secrets);
         let end = Time(NOW.0 - NOW.0 % 1_000 + limit::ACCESS_TOKEN_SECONDS * 1_000);
@@ -229,23 +229,23 @@ mod tests {
     }
 
     #[test]
-    fn a_token_that_was_accepted_ends_with_its_key() {
+    fn cached_token_is_rejected_once_its_key_is_retired() {
         let secrets = secrets();
         let token = good(&secrets);
         assert!(secrets.read_access(&token, NOW, ISSUER).is_ok());
         assert_eq!(code(secrets.read_access(&token, NOW, "another")), RefusalCode::AuthInvalid);
         let (next, _) = Secrets::mint().unwrap();
         let retired = NOW.plus_ms(1_000);
-        secrets.turn(&next, &[(secrets.public_key(), retired)], None).unwrap();
+        secrets.set_signing_keys(&next, &[(secrets.public_key(), retired)], None).unwrap();
         assert!(secrets.read_access(&token, NOW, ISSUER).is_ok());
         assert_eq!(code(secrets.read_access(&token, retired, ISSUER)), RefusalCode::AuthInvalid);
-        secrets.turn(&next, &[], None).unwrap();
+        secrets.set_signing_keys(&next, &[], None).unwrap();
         assert_eq!(code(secrets.read_access(&token, NOW, ISSUER)), RefusalCode::AuthInvalid);
         assert!(secrets.names_another_key(&token, NOW));
     }
 
     #[test]
-    fn the_key_fixes_the_algorithm() {
+    fn token_with_another_algorithm_is_rejected() {
         let secrets = secrets();
         let token = good(&secrets);
         let (message, signature) = token.rsplit_once('.').unwrap();
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn the_signature_covers_every_byte() {
+    fn changing_any_byte_invalidates_the_token() {
         let secrets = secrets();
         let token = good(&secrets);
         assert!(secrets.read_access(&token, NOW, ISSUER).is_ok(), "and now it is cached");
@@ -282,13 +282,13 @@ mod tests {
             assert_eq!(code(secrets.read_access(&changed, NOW, ISSUER)), RefusalCode::AuthInvalid);
         }
         let elsewhere = good(&self::secrets());
-        for wrong in ["", ".", "..", "a.b.c", &elsewhere, &"a".repeat(5_000)] {
-            assert_eq!(code(secrets.read_access(wrong, NOW, ISSUER)), RefusalCode::AuthInvalid);
+        for malformed in ["", ".", "..", "a.b.c", &elsewhere, &"a".repeat(5_000)] {
+            assert_eq!(code(secrets.read_access(malformed, NOW, ISSUER)), RefusalCode::AuthInvalid);
         }
     }
 
     #[test]
-    fn claims_must_be_there_and_ours() {
+    fn missing_or_foreign_claims_are_rejected() {
         let secrets = secrets();
         assert!(secrets.read_access(&signed(&secrets, &claims()), NOW, ISSUER).is_ok());
         let changes = [
@@ -296,7 +296,7 @@ mod tests {
             ("iss", Value::Null),
             ("aud", json!("another")),
             // A guest token without an interview, and a full token with one.
-            ("aud", json!(AUDIENCE_OF_VISITS)),
+            ("aud", json!(GUEST_AUDIENCE)),
             ("interview", json!(PERSON)),
             ("aud", json!(["another", AUDIENCE])),
             ("aud", Value::Null),
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stranger_can_check_our_tokens_by_the_published_key() {
+    fn token_verifies_against_the_published_jwks() {
         let secrets = secrets();
         let set: jsonwebtoken::jwk::JwkSet = serde_json::from_value(secrets.jwks(NOW)).unwrap();
         let token = good(&secrets);

@@ -23,15 +23,15 @@ pub fn token_id(token: &str) -> Option<Uuid> {
 }
 
 /// The HMAC of one side's message.
-pub fn prove(token: &str, side: JoinSide, said: &[&str]) -> String {
-    URL_SAFE_NO_PAD.encode(hmac::sign(&key(token), &message(side, said)))
+pub fn prove(token: &str, side: JoinSide, parts: &[&str]) -> String {
+    URL_SAFE_NO_PAD.encode(hmac::sign(&key(token), &message(side, parts)))
 }
 
 /// Verifies a proof in constant time.
-pub fn is_proven(token: &str, side: JoinSide, said: &[&str], proof: &str) -> bool {
+pub fn is_proven(token: &str, side: JoinSide, parts: &[&str], proof: &str) -> bool {
     URL_SAFE_NO_PAD
         .decode(proof)
-        .is_ok_and(|proof| hmac::verify(&key(token), &message(side, said), &proof).is_ok())
+        .is_ok_and(|proof| hmac::verify(&key(token), &message(side, parts), &proof).is_ok())
 }
 
 fn key(token: &str) -> hmac::Key {
@@ -39,13 +39,13 @@ fn key(token: &str) -> hmac::Key {
 }
 
 /// Length-prefixes each part, so that the encoding is unambiguous.
-fn message(side: JoinSide, said: &[&str]) -> Vec<u8> {
+fn message(side: JoinSide, parts: &[&str]) -> Vec<u8> {
     let side: &[u8] = match side {
         JoinSide::Machine => b"greenroom join machine\0",
         JoinSide::Cluster => b"greenroom join cluster\0",
     };
     let mut message = side.to_vec();
-    for part in said {
+    for part in parts {
         message.extend_from_slice(&(part.len() as u64).to_be_bytes());
         message.extend_from_slice(part.as_bytes());
     }
@@ -58,7 +58,7 @@ mod tests {
     use crate::cluster_secrets::{Secrets, TokenPurpose};
 
     #[test]
-    fn a_proof_fits_its_token_side_and_words_only() {
+    fn proof_is_valid_only_for_its_token_side_and_message() {
         let (signing_key, link_key) = Secrets::mint().unwrap();
         let secrets = Secrets::open(&signing_key, &link_key).unwrap();
         let id = Uuid::from_u128(5);

@@ -31,7 +31,7 @@ use super::token_cache::TokenCache;
 pub struct Secrets {
     ring: RwLock<Arc<KeyRing>>,
     pub(super) verified: TokenCache,
-    linking: hmac::Key,
+    link_hmac_key: hmac::Key,
     /// The key of the site's CA, once it is no longer derived from the link key.
     site: Option<Vec<u8>>,
 }
@@ -116,7 +116,7 @@ impl Secrets {
         Ok(Secrets {
             ring: RwLock::new(Arc::new(ring)),
             verified: TokenCache::default(),
-            linking: hmac::Key::new(hmac::HMAC_SHA256, &link_key),
+            link_hmac_key: hmac::Key::new(hmac::HMAC_SHA256, &link_key),
             site: None,
         })
     }
@@ -127,7 +127,7 @@ impl Secrets {
     }
 
     /// Replaces the key ring with the keys from the state.
-    pub fn turn(
+    pub fn set_signing_keys(
         &self,
         signing_key: &str,
         former: &[(String, Time)],
@@ -157,7 +157,7 @@ impl Secrets {
     ) -> String {
         let mut bytes = [&id.as_bytes()[..], &generation.to_be_bytes()].concat();
         bytes.extend(interview.iter().flat_map(|interview| interview.0.as_bytes()));
-        let proof = hmac::sign(&self.linking, &signed(purpose, &bytes));
+        let proof = hmac::sign(&self.link_hmac_key, &signed(purpose, &bytes));
         bytes.extend_from_slice(proof.as_ref());
         URL_SAFE_NO_PAD.encode(bytes)
     }
@@ -174,7 +174,7 @@ impl Secrets {
         let claim_bytes = CLAIMS_BYTES.into_iter().find(|bytes| token.len() == chars(*bytes))?;
         let bytes = URL_SAFE_NO_PAD.decode(token).ok()?;
         let (claim, proof) = bytes.split_at_checked(claim_bytes)?;
-        hmac::verify(&self.linking, &signed(purpose, claim), proof).ok()?;
+        hmac::verify(&self.link_hmac_key, &signed(purpose, claim), proof).ok()?;
         let (id, rest) = claim.split_first_chunk::<16>()?;
         let (generation, interview) = rest.split_first_chunk::<4>()?;
         let interview = interview.first_chunk::<16>().map(|id| InterviewId(Uuid::from_bytes(*id)));
@@ -212,7 +212,7 @@ impl Secrets {
         // Fewer than one in 2^32 scalars is invalid for the curve; derive another one then.
         for attempt in 0..=u8::MAX {
             let message = [AUTHORITY_KEY.as_bytes(), &[0, attempt]].concat();
-            let scalar = hmac::sign(&self.linking, &message);
+            let scalar = hmac::sign(&self.link_hmac_key, &message);
             let Ok(key) = PrivateKey::from_private_key(&ECDH_P256, scalar.as_ref()) else {
                 continue;
             };
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_opens_for_its_own_purpose_and_cluster_only() {
+    fn link_is_valid_only_for_its_purpose_and_cluster() {
         let (here, elsewhere) = (secrets(), secrets());
         let id = Uuid::from_u128(0x019a_0b1c_2d3e_7f40_8a5b_6c7d_8e9f_0a1b);
         for purpose in PURPOSES {
@@ -323,25 +323,28 @@ mod tests {
     }
 
     #[test]
-    fn a_link_into_an_interview_is_never_a_whole_one() {
+    fn interview_scoped_link_is_rejected_as_an_unscoped_link() {
         let secrets = secrets();
-        let named = |interview| (Uuid::from_u128(1), 7, interview);
+        let claims = |interview| (Uuid::from_u128(1), 7, interview);
         for interview in [2, 3].map(|id| Some(InterviewId(Uuid::from_u128(id)))) {
-            let link = secrets.link_into(TokenPurpose::Cookie, named(interview));
+            let link = secrets.link_into(TokenPurpose::Cookie, claims(interview));
             assert_eq!(secrets.open_link(TokenPurpose::Cookie, &link), None);
-            assert_eq!(secrets.open_link_into(TokenPurpose::Cookie, &link), Some(named(interview)));
+            assert_eq!(
+                secrets.open_link_into(TokenPurpose::Cookie, &link),
+                Some(claims(interview))
+            );
             assert_eq!(secrets.open_link_into(TokenPurpose::Refresh, &link), None);
             let mut bytes = URL_SAFE_NO_PAD.decode(&link).unwrap();
             bytes.drain(20..36);
-            let whole = URL_SAFE_NO_PAD.encode(bytes);
-            assert_eq!(secrets.open_link(TokenPurpose::Cookie, &whole), None, "cut out");
+            let unscoped = URL_SAFE_NO_PAD.encode(bytes);
+            assert_eq!(secrets.open_link(TokenPurpose::Cookie, &unscoped), None, "cut out");
         }
-        let whole = secrets.link(TokenPurpose::Cookie, Uuid::from_u128(1), 7);
-        assert_eq!(secrets.open_link_into(TokenPurpose::Cookie, &whole), Some(named(None)));
+        let unscoped = secrets.link(TokenPurpose::Cookie, Uuid::from_u128(1), 7);
+        assert_eq!(secrets.open_link_into(TokenPurpose::Cookie, &unscoped), Some(claims(None)));
     }
 
     #[test]
-    fn links_keep_their_form_for_good() {
+    fn link_format_is_stable() {
         let link_key = STANDARD.encode([7; LINK_KEY_BYTES]);
         let secrets = Secrets::open(&Secrets::mint().unwrap().0, &link_key).unwrap();
         let link = secrets.link(TokenPurpose::Invite, Uuid::from_u128(1), 2);
@@ -349,7 +352,7 @@ mod tests {
     }
 
     #[test]
-    fn the_local_authority_has_one_key_in_a_cluster_and_another_one_elsewhere() {
+    fn local_ca_key_is_deterministic_and_differs_between_clusters() {
         let link_key = STANDARD.encode([7; LINK_KEY_BYTES]);
         let open = || Secrets::open(&Secrets::mint().unwrap().0, &link_key).unwrap();
         let key = open().authority_key().unwrap();
@@ -360,7 +363,7 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_link_opens_nothing() {
+    fn tampered_link_is_rejected() {
         let secrets = secrets();
         let link = secrets.link(TokenPurpose::Invite, Uuid::from_u128(1), 7);
         for at in 0..link.len() {
@@ -369,15 +372,15 @@ mod tests {
             changed.replace_range(at..=at, put);
             assert_eq!(secrets.open_link(TokenPurpose::Invite, &changed), None, "{changed}");
         }
-        for wrong in
+        for malformed in
             ["", "=", &link[1..], &format!("{link}A"), &format!("{link}="), &" ".repeat(70)]
         {
-            assert_eq!(secrets.open_link(TokenPurpose::Invite, wrong), None, "{wrong}");
+            assert_eq!(secrets.open_link(TokenPurpose::Invite, malformed), None, "{malformed}");
         }
     }
 
     #[test]
-    fn damaged_secrets_are_named() {
+    fn corrupt_secret_error_names_the_key() {
         let (signing_key, link_key) = Secrets::mint().unwrap();
         let failure = |signing: &str, link: &str| Secrets::open(signing, link).err();
         assert_eq!(failure(&signing_key, &link_key), None);
@@ -390,7 +393,7 @@ mod tests {
     }
 
     #[test]
-    fn secrets_do_not_show_themselves() {
+    fn debug_output_hides_secrets() {
         assert_eq!(format!("{:?}", secrets()), "Secrets(..)");
     }
 

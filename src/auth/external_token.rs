@@ -87,10 +87,10 @@ impl IssuerKeys {
                 limit_http::ISSUER_KEYS_MAX
             ));
         }
-        let taken = |alg: &Algorithm| algorithms.iter().any(|name| parse(name) == Some(*alg));
+        let is_allowed = |alg: &Algorithm| algorithms.iter().any(|name| parse(name) == Some(*alg));
         let mut found = Vec::new();
         for jwk in keys {
-            let family: Vec<Algorithm> = family(jwk).into_iter().filter(taken).collect();
+            let family: Vec<Algorithm> = family(jwk).into_iter().filter(is_allowed).collect();
             if family.is_empty() || jwk.get("use").is_some_and(|use_| use_ != "sig") {
                 continue;
             }
@@ -124,12 +124,12 @@ impl IssuerKeys {
         let algorithm = head.get("alg").and_then(Value::as_str).and_then(parse);
         let algorithm = algorithm.ok_or_else(invalid)?;
         let id = head.get("kid").and_then(Value::as_str);
-        let fits = |key: &&IssuerKey| {
-            let named = id.is_none() || key.id.is_none() || key.id.as_deref() == id;
-            named && key.algorithms.contains(&algorithm)
+        let is_valid = |key: &&IssuerKey| {
+            let id_matches = id.is_none() || key.id.is_none() || key.id.as_deref() == id;
+            id_matches && key.algorithms.contains(&algorithm)
         };
-        let mut tried = self.0.iter().filter(fits).peekable();
-        if tried.peek().is_none() {
+        let mut candidates = self.0.iter().filter(is_valid).peekable();
+        if candidates.peek().is_none() {
             return Err(VerifyError::UnknownKey);
         }
         let mut validation = Validation::new(algorithm);
@@ -138,7 +138,7 @@ impl IssuerKeys {
         validation.set_issuer(&[expected.issuer]);
         // The library would use the system clock; expiry is checked against `now` below.
         validation.validate_exp = false;
-        let claims = tried.find_map(|key| {
+        let claims = candidates.find_map(|key| {
             jsonwebtoken::decode::<ExternalClaims>(token, &key.key, &validation)
                 .ok()
                 .map(|read| read.claims)
@@ -178,35 +178,35 @@ pub fn read_unverified(token: &str, now: Time) -> Result<ExternalClaims, VerifyE
 }
 
 /// Extracts the person from a token's claims.
-pub fn stranger(
+pub fn external_user(
     issuer: &str,
     claims: &ExternalClaims,
     now: Time,
 ) -> Result<ExternalUser, VerifyError> {
-    let said = |name: &str| claims.get(name).and_then(Value::as_str);
-    let subject = said("sub").ok_or_else(invalid)?;
-    let fits = (1..=limit_http::SUBJECT_BYTES_MAX).contains(&subject.len());
-    if !fits || subject.chars().any(char::is_control) {
+    let claim = |name: &str| claims.get(name).and_then(Value::as_str);
+    let subject = claim("sub").ok_or_else(invalid)?;
+    let is_valid = (1..=limit_http::SUBJECT_BYTES_MAX).contains(&subject.len());
+    if !is_valid || subject.chars().any(char::is_control) {
         return Err(invalid());
     }
     // An unverified address could be another person's.
     let email = email(claims).filter(|_| is_email_verified(claims));
-    let full_name = said("given_name").zip(said("family_name")).map(|(a, b)| format!("{a} {b}"));
+    let full_name = claim("given_name").zip(claim("family_name")).map(|(a, b)| format!("{a} {b}"));
     // AD FS sends only `upn` and `unique_name` by default.
-    let logins = ["preferred_username", "email", "upn", "unique_name", "sub"].map(said);
-    let names = [said("name"), full_name.as_deref()].into_iter().chain(logins);
+    let logins = ["preferred_username", "email", "upn", "unique_name", "sub"].map(claim);
+    let names = [claim("name"), full_name.as_deref()].into_iter().chain(logins);
     let name = names.flatten().find_map(|name| {
         let end = name.floor_char_boundary(limit::NAME_BYTES_MAX);
         text_validation::name("name", &name[..end]).ok()
     });
-    let said_at = claims.get("iat").and_then(seconds).unwrap_or(0).saturating_mul(1_000);
+    let issued_at = claims.get("iat").and_then(seconds).unwrap_or(0).saturating_mul(1_000);
     Ok(ExternalUser {
         subject: subject.to_owned(),
         email,
         own_address: own_address(issuer, subject).ok_or_else(invalid)?,
         display_name: name.unwrap_or_else(|| "Somebody".to_owned()),
         // A future time would block all later role changes.
-        said_at: Time(said_at.min(now.0)),
+        said_at: Time(issued_at.min(now.0)),
     })
 }
 
@@ -249,10 +249,10 @@ pub fn role(claims: &ExternalClaims, claim: Option<&str>, roles: &BTreeMap<Strin
         None => &[],
     };
     let given = values.iter().filter_map(|value| roles.get(value.as_str()?).copied());
-    given.max_by_key(|role| height(*role)).unwrap_or(Role::Candidate)
+    given.max_by_key(|role| rank(*role)).unwrap_or(Role::Candidate)
 }
 
-fn height(role: Role) -> u8 {
+fn rank(role: Role) -> u8 {
     match role {
         // No claim maps to `Service`: `config::identity_providers` refuses it.
         Role::Service | Role::Observer => 0,

@@ -27,18 +27,18 @@ struct FailureWindow {
 impl FailedSignIns {
     /// Counts a failure and returns whether to log it.
     pub fn count(&self, account: Option<PersonId>, from: ClientNetwork, now: Instant) -> bool {
-        let mut hour = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if hour.since.is_none_or(|since| now.duration_since(since) >= HOUR) {
-            *hour = FailureWindow { since: Some(now), ..FailureWindow::default() };
+        let mut window = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if window.since.is_none_or(|since| now.duration_since(since) >= HOUR) {
+            *window = FailureWindow { since: Some(now), ..FailureWindow::default() };
         }
         // Every new key logs an entry, so this also bounds the map.
-        if hour.rows >= limit::FAILURE_ROWS_MAX {
+        if window.rows >= limit::FAILURE_ROWS_MAX {
             return false;
         }
-        let count = hour.counts.entry((account, from)).or_default();
+        let count = window.counts.entry((account, from)).or_default();
         *count = count.saturating_add(1);
         let written = count.is_power_of_two();
-        hour.rows += usize::from(written);
+        window.rows += usize::from(written);
         written
     }
 }
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn of_many_few_are_written_and_each_place_counts_for_itself() {
+    fn repeated_failures_are_sampled_per_account_and_network() {
         let (failures, now) = (FailedSignIns::default(), Instant::now());
         let written = (0..1_000).filter(|_| failures.count(person(1), network(1), now)).count();
         assert_eq!(written, 10);
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn from_however_many_networks_the_rows_are_bounded() {
+    fn audit_rows_are_bounded_across_networks() {
         let (failures, now) = (FailedSignIns::default(), Instant::now());
         let tries = 0..3 * limit::FAILURE_ROWS_MAX as u32;
         let written = tries.filter(|n| failures.count(None, network(*n), now)).count();

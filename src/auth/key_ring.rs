@@ -89,12 +89,12 @@ impl KeyRing {
     /// The key with this id, if its tokens are accepted now. The next key has signed nothing yet.
     pub(super) fn find(&self, id: &str, now: Time) -> Option<&VerifyingKey> {
         let present = [&self.present].into_iter();
-        present.chain(self.held(now)).find(|key| key.id == id)
+        present.chain(self.unexpired_former_keys(now)).find(|key| key.id == id)
     }
 
     /// All keys as a JWK set, so that clients know the next key before it signs.
     pub(super) fn jwks(&self, now: Time) -> serde_json::Value {
-        let others = self.held(now).chain(&self.next);
+        let others = self.unexpired_former_keys(now).chain(&self.next);
         let keys: Vec<_> =
             [&self.present].into_iter().chain(others).map(VerifyingKey::jwk).collect();
         serde_json::json!({ "keys": keys })
@@ -105,12 +105,12 @@ impl KeyRing {
         KeyIds {
             present: self.present.id.clone(),
             next: self.next.as_ref().map(|key| key.id.clone()),
-            former: self.held(now).map(|key| key.id.clone()).collect(),
+            former: self.unexpired_former_keys(now).map(|key| key.id.clone()).collect(),
         }
     }
 
     /// The previous keys whose tokens are still accepted.
-    fn held(&self, now: Time) -> impl Iterator<Item = &VerifyingKey> {
+    fn unexpired_former_keys(&self, now: Time) -> impl Iterator<Item = &VerifyingKey> {
         self.former.iter().filter(move |(_, until)| *until > now).map(|(key, _)| key)
     }
 }
@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_next_key_is_told_and_opens_nothing() {
+    fn next_key_is_published_but_verifies_no_token() {
         let [one, two] = [(); 2].map(|()| new_signing_key().unwrap());
         let next = public_half(&two).unwrap();
         let ring = KeyRing::open(&one, &[], Some(&next)).unwrap();
@@ -145,10 +145,10 @@ mod tests {
         let names = ring.names(now);
         let kids: Vec<_> = ring.jwks(now)["keys"].as_array().unwrap().clone();
         let kids: Vec<_> = kids.iter().map(|key| key["kid"].as_str().unwrap()).collect();
-        let told = names.next.unwrap();
-        assert_eq!(kids, [names.present.as_str(), told.as_str()]);
+        let next_id = names.next.unwrap();
+        assert_eq!(kids, [names.present.as_str(), next_id.as_str()]);
         assert!(ring.find(&names.present, now).is_some());
-        assert!(ring.find(&told, now).is_none());
+        assert!(ring.find(&next_id, now).is_none());
         let damaged = KeyRing::open(&one, &[], Some("%")).err();
         assert_eq!(damaged, Some(SecretsError::SigningKey));
     }

@@ -23,3 +23,4 @@ pub mod webhook_signature;
 pub mod rate_limiter;
 
 pub mod failed_sign_in_audit;
+mod released_methods;

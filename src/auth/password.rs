@@ -27,7 +27,7 @@ pub enum PasswordError {
 /// Hashes and compares passwords, [`pools::HASHES`] at once.
 #[derive(Clone, Debug)]
 pub struct Passwords {
-    places: Pool,
+    pool: Pool,
 }
 
 /// The cost: 19 MiB, 2 passes, 1 lane. It is OWASP's minimum, and two cores can sustain it. Hashes
@@ -42,7 +42,7 @@ pub const DIGEST_SALT_BYTES: usize = 16;
 const DIGEST_BYTES: usize = 32;
 
 /// A dummy hash for a missing account or password. Nothing matches it, and the work is the same.
-const NOBODY: &str = "$argon2id$v=19$m=19456,t=2,p=1$Z3JlZW5yb29tbm9ib2R5IQ\
+const DUMMY_HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$Z3JlZW5yb29tbm9ib2R5IQ\
     $AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";
 
 /// Common passwords: words and keyboard rows. They are compared in lower case, without punctuation
@@ -107,7 +107,7 @@ const PIECE_CHARS_MAX: usize = 4;
 impl Passwords {
     /// Creates the hasher with an empty pool.
     pub fn new() -> Passwords {
-        Passwords { places: Pool::new(pools::HASHES) }
+        Passwords { pool: Pool::new(pools::HASHES) }
     }
 
     /// A new hash with a new salt, as a PHC string.
@@ -126,7 +126,7 @@ impl Passwords {
         hash: Option<String>,
     ) -> Result<bool, PasswordError> {
         self.work(move || {
-            let stored = PasswordHash::new(hash.as_deref().unwrap_or(NOBODY))
+            let stored = PasswordHash::new(hash.as_deref().unwrap_or(DUMMY_HASH))
                 .map_err(|error| PasswordError::Fault(format!("the stored hash: {error}")))?;
             let same = memory::verify(password.as_bytes(), &stored).map_err(|e| fault(&e))?;
             Ok(same && hash.is_some())
@@ -154,11 +154,11 @@ impl Passwords {
         &self,
         work: impl FnOnce() -> Result<T, PasswordError> + Send + 'static,
     ) -> Result<T, PasswordError> {
-        let turn = self.places.place().await?;
+        let permit = self.pool.acquire().await?;
         // The thread holds the permit, so a cancelled caller frees it only when the work ends.
         let done = task::spawn_blocking(move || {
             let result = work();
-            drop(turn);
+            drop(permit);
             result
         });
         done.await.map_err(|error| PasswordError::Fault(error.to_string()))?
@@ -182,10 +182,10 @@ pub fn check_strength(password: &str, email: &str, names: &[&str]) -> Result<(),
         return refuse(format!("too short: {chars} characters, at least {min} are needed"));
     }
     if password.len() > limit::PASSWORD_BYTES_MAX {
-        let (is, max) = (password.len(), limit::PASSWORD_BYTES_MAX);
-        return refuse(format!("too long: {is} bytes where {max} are allowed"));
+        let (length, max) = (password.len(), limit::PASSWORD_BYTES_MAX);
+        return refuse(format!("too long: {length} bytes where {max} are allowed"));
     }
-    if repeats(password) || counts(password) {
+    if is_repetitive(password) || is_sequential(password) {
         let detail = "repeated or sequential characters are easy to guess; choose another password";
         return refuse(detail.to_owned());
     }
@@ -219,14 +219,14 @@ fn fault(error: &password_hash::Error) -> PasswordError {
 }
 
 /// Whether the text repeats one short unit; the last repetition may be partial.
-fn repeats(text: &str) -> bool {
+fn is_repetitive(text: &str) -> bool {
     let chars: Vec<char> = text.to_lowercase().chars().collect();
     (1..=PIECE_CHARS_MAX)
         .any(|piece| chars.len() > piece && chars.iter().zip(&chars[piece..]).all(|(a, b)| a == b))
 }
 
 /// Whether the text counts up or down, as 123456789012 and abcdefghijkl do.
-fn counts(text: &str) -> bool {
+fn is_sequential(text: &str) -> bool {
     let chars: Vec<char> = text.to_lowercase().chars().collect();
     let follows = |a: char, b: char| match (a.to_digit(10), b.to_digit(10)) {
         (Some(a), Some(b)) => (a + 1) % 10 == b,
@@ -267,7 +267,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_password_fits_its_own_hash() {
+    async fn only_the_right_password_matches_its_hash() {
         let passwords = Passwords::new();
         let hash = passwords.hash("correct horse".to_owned()).await.unwrap();
         assert!(hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{hash}");
@@ -279,18 +279,18 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn without_an_account_the_work_is_the_same_and_the_answer_is_no() {
-        let nobody = PasswordHash::new(NOBODY).unwrap();
+    async fn unknown_account_fails_with_the_same_hashing_cost() {
+        let dummy = PasswordHash::new(DUMMY_HASH).unwrap();
         let real: PasswordHash = hasher().hash_password(b"any").unwrap();
-        assert_eq!(nobody.params.to_string(), real.params.to_string());
-        assert_eq!((nobody.algorithm, nobody.version), (real.algorithm, real.version));
+        assert_eq!(dummy.params.to_string(), real.params.to_string());
+        assert_eq!((dummy.algorithm, dummy.version), (real.algorithm, real.version));
         let length = |hash: &PasswordHash| hash.hash.as_ref().unwrap().len();
-        assert_eq!(length(&nobody), length(&real));
+        assert_eq!(length(&dummy), length(&real));
         assert_eq!(Passwords::new().verify("any".to_owned(), None).await, Ok(false));
     }
 
     #[tokio::test]
-    async fn a_damaged_hash_is_a_fault_and_not_a_wrong_password() {
+    async fn corrupt_hash_is_an_error_not_a_wrong_password() {
         for damaged in ["", "x", "$argon2id$v=19$m=1,t=2,p=1$c2FsdHNhbHQ$aGFzaA", "$md5$x$y"] {
             let verified =
                 Passwords::new().verify("any".to_owned(), Some(damaged.to_owned())).await;
@@ -301,11 +301,11 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn one_network_with_all_its_requests_keeps_nobody_else_out() {
+    async fn flood_from_one_network_does_not_block_another() {
         let passwords = Passwords::new();
         let from = |n: u8| {
-            let who = RequesterId::Address(ClientNetwork::of([192, 0, 2, n].into()));
-            Requester { who, vital: true }
+            let requester = RequesterId::Address(ClientNetwork::of([192, 0, 2, n].into()));
+            Requester { who: requester, vital: true }
         };
         let mut context = Context::from_waker(Waker::noop());
         let mut flood = Vec::new();
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn weak_passwords_are_named() {
+    fn weak_passwords_are_rejected() {
         let check = |password: &str| {
             check_strength(
                 password,

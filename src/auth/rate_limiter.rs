@@ -69,7 +69,7 @@ pub struct Limiter {
     settings: Option<RatePolicy>,
     rules: Mutex<Vec<RateRule>>,
     /// The origin of the stored times.
-    began: Instant,
+    started_at: Instant,
     people: Mutex<BucketStore<(RequesterId, RateClass)>>,
     addresses: Mutex<BucketStore<(RequesterId, RateClass)>>,
     attempts: Mutex<BucketStore<AuthAttempt>>,
@@ -79,8 +79,8 @@ pub struct Limiter {
 /// `governor`'s own stores grow with every key that a client invents.
 struct BucketStore<K> {
     keys_max: usize,
-    young: HashMap<K, BucketState>,
-    old: HashMap<K, BucketState>,
+    current_generation: HashMap<K, BucketState>,
+    previous_generation: HashMap<K, BucketState>,
 }
 
 /// When a key's burst is fully restored. The time is only meaningful under its policy.
@@ -115,7 +115,7 @@ impl<K: Copy + Eq + Hash> StateStore for StoreAdapter<'_, K> {
     where
         F: Fn(Option<Nanos>) -> Result<(T, Nanos), E>,
     {
-        let mut counts = open(self.counts);
+        let mut counts = lock(self.counts);
         let before = counts.find(key).filter(|count| count.policy == self.policy);
         let before = before.map(|count| count.free_at);
         let decided = decide(before);
@@ -124,7 +124,7 @@ impl<K: Copy + Eq + Hash> StateStore for StoreAdapter<'_, K> {
             // A refused request also marks its key as recently seen.
             counts.put(*key, BucketState { policy: self.policy, free_at });
         }
-        decided.map(|(told, _)| told)
+        decided.map(|(outcome, _)| outcome)
     }
 }
 
@@ -157,7 +157,7 @@ impl Limiter {
             enabled,
             settings,
             rules: Mutex::default(),
-            began: Instant::now(),
+            started_at: Instant::now(),
             people: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             addresses: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             attempts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
@@ -171,14 +171,14 @@ impl Limiter {
 
     /// Replaces the policies that an admin has set for the cluster.
     pub fn set_rules(&self, rules: Vec<RateRule>) {
-        *open(&self.rules) = rules;
+        *lock(&self.rules) = rules;
     }
 
     /// The policy in force, and where it came from.
     pub fn policy(&self, class: RateClass, tier: RateTier) -> (RatePolicy, PolicyOrigin) {
-        let rules = open(&self.rules);
-        let of_admin = rules.iter().find(|rule| rule.class == class && rule.tier == tier);
-        if let Some(RateRule { requests, window_seconds, .. }) = of_admin.cloned() {
+        let rules = lock(&self.rules);
+        let admin_rule = rules.iter().find(|rule| rule.class == class && rule.tier == tier);
+        if let Some(RateRule { requests, window_seconds, .. }) = admin_rule.cloned() {
             return (RatePolicy { requests, window_seconds }, PolicyOrigin::Admin);
         }
         match self.settings {
@@ -192,18 +192,19 @@ impl Limiter {
     /// Counts a request; `None` if rate limiting is disabled.
     pub fn count(
         &self,
-        who: RequesterId,
+        requester: RequesterId,
         tier: RateTier,
         class: RateClass,
         now: Instant,
     ) -> Option<RateStatus> {
         let policy = self.policy(class, tier).0;
-        self.enabled.then(|| take(self.kind(who), (who, class), policy, self.since(now)))
+        self.enabled
+            .then(|| take(self.store_for(requester), (requester, class), policy, self.since(now)))
     }
 
     /// Refunds a request that was only checked and not served.
-    pub fn uncount(&self, who: RequesterId, class: RateClass) {
-        open(self.kind(who)).give_back(&(who, class));
+    pub fn uncount(&self, requester: RequesterId, class: RateClass) {
+        lock(self.store_for(requester)).refund(&(requester, class));
     }
 
     /// Counts an attempt before it is made, so that concurrent ones cannot slip through.
@@ -213,15 +214,15 @@ impl Limiter {
 
     /// Refunds an attempt that succeeded.
     pub fn succeeded(&self, attempt: AuthAttempt) {
-        open(&self.attempts).give_back(&attempt);
+        lock(&self.attempts).refund(&attempt);
     }
 
-    fn kind(&self, who: RequesterId) -> &Mutex<BucketStore<(RequesterId, RateClass)>> {
-        if matches!(who, RequesterId::Address(_)) { &self.addresses } else { &self.people }
+    fn store_for(&self, requester: RequesterId) -> &Mutex<BucketStore<(RequesterId, RateClass)>> {
+        if matches!(requester, RequesterId::Address(_)) { &self.addresses } else { &self.people }
     }
 
     fn since(&self, now: Instant) -> Duration {
-        now.saturating_duration_since(self.began)
+        now.saturating_duration_since(self.started_at)
     }
 }
 
@@ -231,16 +232,16 @@ fn take<K: Copy + Eq + Hash>(
     policy: RatePolicy,
     now: Duration,
 ) -> RateStatus {
-    let under = StoreAdapter { counts, policy };
+    let store = StoreAdapter { counts, policy };
     let limiter: RateLimiter<K, _, _, StateInformationMiddleware> =
-        RateLimiter::new(quota(policy), under, ManualClock::default());
+        RateLimiter::new(quota(policy), store, ManualClock::default());
     let now = u64::try_from(now.as_nanos()).unwrap_or(u64::MAX / 2);
     limiter.clock().0.set(now);
     let (remaining, wait) = match limiter.check_key(&key) {
         Ok(state) => (state.remaining_burst_capacity(), Duration::ZERO),
         Err(until) => (0, until.wait_time_from(now.into())),
     };
-    let free_at = open(counts).find(&key).map_or(0, |count| count.free_at.as_u64());
+    let free_at = lock(counts).find(&key).map_or(0, |count| count.free_at.as_u64());
     let reset = Duration::from_nanos(free_at.saturating_sub(now));
     RateStatus { policy, remaining, reset, wait, within: wait.is_zero() }
 }
@@ -258,35 +259,41 @@ fn interval(policy: RatePolicy) -> Duration {
     (window / policy.requests.max(1)).max(Duration::from_nanos(1))
 }
 
-fn open<T>(pages: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
+fn lock<T>(mutex: &Mutex<T>) -> std::sync::MutexGuard<'_, T> {
     // No code under the lock can panic in the middle of a change.
-    pages.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl<K: Copy + Eq + Hash> BucketStore<K> {
     fn new(keys_max: usize) -> BucketStore<K> {
-        BucketStore { keys_max, young: HashMap::new(), old: HashMap::new() }
-    }
-
-    fn find(&mut self, key: &K) -> Option<&mut BucketState> {
-        match self.young.get_mut(key) {
-            Some(count) => Some(count),
-            None => self.old.get_mut(key),
+        BucketStore {
+            keys_max,
+            current_generation: HashMap::new(),
+            previous_generation: HashMap::new(),
         }
     }
 
-    fn give_back(&mut self, key: &K) {
+    fn find(&mut self, key: &K) -> Option<&mut BucketState> {
+        match self.current_generation.get_mut(key) {
+            Some(count) => Some(count),
+            None => self.previous_generation.get_mut(key),
+        }
+    }
+
+    fn refund(&mut self, key: &K) {
         if let Some(count) = self.find(key) {
             count.free_at = count.free_at.saturating_sub(interval(count.policy).into());
         }
     }
 
     fn put(&mut self, key: K, count: BucketState) {
-        if self.young.len() >= self.keys_max / 2 && !self.young.contains_key(&key) {
-            self.old = std::mem::take(&mut self.young);
+        if self.current_generation.len() >= self.keys_max / 2
+            && !self.current_generation.contains_key(&key)
+        {
+            self.previous_generation = std::mem::take(&mut self.current_generation);
         }
-        self.old.remove(&key);
-        self.young.insert(key, count);
+        self.previous_generation.remove(&key);
+        self.current_generation.insert(key, count);
     }
 }
 
@@ -307,17 +314,17 @@ mod tests {
     const ADA: RequesterId = RequesterId::Person(PersonId(Uuid::from_u128(1)));
 
     #[test]
-    fn so_many_come_at_once_and_then_one_by_one() {
+    fn allows_a_burst_then_refills_one_request_at_a_time() {
         let (limiter, start) = (limiter(5), Instant::now());
-        let take = |who, class, ms| {
+        let take = |requester, class, ms| {
             let now = start + Duration::from_millis(ms);
-            limiter.count(who, RateTier::Candidate, class, now).unwrap()
+            limiter.count(requester, RateTier::Candidate, class, now).unwrap()
         };
         for n in 0..5 {
-            let standing = take(ADA, RateClass::Read, 0);
-            assert!(standing.within);
-            assert_eq!(standing.remaining, 4 - n);
-            assert_eq!(standing.reset, Duration::from_secs(12 * u64::from(n + 1)));
+            let status = take(ADA, RateClass::Read, 0);
+            assert!(status.within);
+            assert_eq!(status.remaining, 4 - n);
+            assert_eq!(status.reset, Duration::from_secs(12 * u64::from(n + 1)));
         }
         let sixth = take(ADA, RateClass::Read, 11_999);
         assert_eq!((sixth.within, sixth.remaining), (false, 0));
@@ -332,7 +339,7 @@ mod tests {
     }
 
     #[test]
-    fn another_policy_counts_anew() {
+    fn changing_the_policy_resets_the_count() {
         let (limiter, now) = (limiter(1), Instant::now());
         let take = || limiter.count(ADA, RateTier::Candidate, RateClass::Read, now).unwrap().within;
         assert!(take() && !take());
@@ -344,35 +351,35 @@ mod tests {
     }
 
     #[test]
-    fn policies_at_their_ends_can_be_kept() {
+    fn extreme_policies_do_not_overflow() {
         let now = Instant::now();
         for (requests, window_seconds) in
             [(1, 1), (u32::MAX, 1), (1, u32::MAX), (u32::MAX, limit::RATE_WINDOW_SECONDS_MAX)]
         {
             let limiter = Limiter::new(true, Some(RatePolicy { requests, window_seconds }));
-            let standing = limiter.count(ADA, RateTier::Admin, RateClass::Read, now).unwrap();
-            assert_eq!((standing.within, standing.remaining), (true, requests - 1));
+            let status = limiter.count(ADA, RateTier::Admin, RateClass::Read, now).unwrap();
+            assert_eq!((status.within, status.remaining), (true, requests - 1));
         }
     }
 
     #[test]
-    fn the_strongest_source_sets_the_policy() {
+    fn admin_rule_overrides_settings_and_settings_override_defaults() {
         let limiter = limiter(7);
         let policy = |class| limiter.policy(class, RateTier::Candidate);
         assert_eq!(policy(RateClass::Write).1, PolicyOrigin::Settings);
-        let of_default = by_default(RateClass::Auth, RateTier::Candidate);
-        assert_eq!(policy(RateClass::Auth), (of_default, PolicyOrigin::Default));
+        let default_policy = by_default(RateClass::Auth, RateTier::Candidate);
+        assert_eq!(policy(RateClass::Auth), (default_policy, PolicyOrigin::Default));
         let (class, tier) = (RateClass::Write, RateTier::Candidate);
         limiter.set_rules(vec![RateRule { class, tier, requests: 2, window_seconds: 3 }]);
-        let of_admin = RatePolicy { requests: 2, window_seconds: 3 };
-        assert_eq!(policy(RateClass::Write), (of_admin, PolicyOrigin::Admin));
+        let admin_rule = RatePolicy { requests: 2, window_seconds: 3 };
+        assert_eq!(policy(RateClass::Write), (admin_rule, PolicyOrigin::Admin));
         assert_eq!(policy(RateClass::Read).1, PolicyOrigin::Settings);
         limiter.set_rules(Vec::new());
         assert_eq!(policy(RateClass::Write).1, PolicyOrigin::Settings);
     }
 
     #[test]
-    fn switched_off_it_counts_nothing() {
+    fn disabled_limiter_counts_nothing() {
         let limiter = Limiter::new(false, Some(RatePolicy { requests: 1, window_seconds: 60 }));
         let now = Instant::now();
         for _ in 0..3 {
@@ -382,22 +389,22 @@ mod tests {
     }
 
     #[test]
-    fn many_keys_take_no_more_memory_and_a_busy_one_stays() {
+    fn key_count_is_bounded_and_a_busy_key_is_not_evicted() {
         let counts = Mutex::new(BucketStore::new(100));
         let policy = RatePolicy { requests: 1_000_000, window_seconds: 60 };
         for n in 0..10_000_u32 {
             let busy = take(&counts, u32::MAX, policy, Duration::ZERO);
             assert_eq!(policy.requests - busy.remaining, n + 1, "it was never forgotten");
             take(&counts, n, policy, Duration::ZERO);
-            let counts = open(&counts);
-            assert!(counts.young.len() + counts.old.len() <= 100);
+            let counts = lock(&counts);
+            assert!(counts.current_generation.len() + counts.previous_generation.len() <= 100);
         }
-        let mut counts = open(&counts);
+        let mut counts = lock(&counts);
         assert!(counts.find(&0).is_none() && counts.find(&9_999).is_some());
     }
 
     #[test]
-    fn nobody_locks_somebody_else_out() {
+    fn failed_attempts_do_not_lock_out_another_network() {
         let (limiter, now) = (limiter(1), Instant::now());
         let (attacker, owner) = (network("192.0.2.1"), network("192.0.2.2"));
         let try_from = |from| limiter.attempt(AuthAttempt::password(from, "Ada@example.org"), now);
@@ -411,7 +418,7 @@ mod tests {
     }
 
     #[test]
-    fn good_attempts_do_not_count() {
+    fn successful_attempts_do_not_count() {
         let (limiter, now) = (limiter(1), Instant::now());
         let attempt = AuthAttempt::AnyPassword(network("192.0.2.1"));
         for _ in 0..3 * limit::LOGIN_ATTEMPTS_OF_ADDRESS.0 {

@@ -33,8 +33,8 @@ pub struct TicketHolder {
 
 /// The tickets of this node.
 pub struct TicketStore {
-    pages: Mutex<TicketTable>,
-    places: Pool,
+    table: Mutex<TicketTable>,
+    pool: Pool,
 }
 
 /// The SHA-256 of a ticket.
@@ -50,7 +50,7 @@ struct TicketTable {
 struct Ticket {
     holder: TicketHolder,
     ends_at: Instant,
-    _place: PoolPermit,
+    _permit: PoolPermit,
 }
 
 /// Expired tickets removed per issued one: more than one, so that they never accumulate.
@@ -59,7 +59,7 @@ const SWEEP_MAX: usize = 16;
 impl TicketStore {
     /// An empty store.
     pub fn new() -> TicketStore {
-        TicketStore { pages: Mutex::default(), places: Pool::new(pools::TICKETS) }
+        TicketStore { table: Mutex::default(), pool: Pool::new(pools::TICKETS) }
     }
 
     /// Issues a ticket that is valid for [`limit::TICKET_SECONDS`], unless the holder has too many.
@@ -67,11 +67,11 @@ impl TicketStore {
         let token = random_token();
         let key = key(&token);
         let ends_at = now + Duration::from_secs(limit::TICKET_SECONDS);
-        let mut pages = self.open();
-        pages.sweep(now);
-        let place = self.places.take(Requester::of(RequesterId::Person(holder.person)), 1)?;
-        pages.tickets.insert(key, Ticket { holder, ends_at, _place: place });
-        pages.ends.insert((ends_at, key));
+        let mut table = self.lock();
+        table.sweep(now);
+        let permit = self.pool.take(Requester::of(RequesterId::Person(holder.person)), 1)?;
+        table.tickets.insert(key, Ticket { holder, ends_at, _permit: permit });
+        table.ends.insert((ends_at, key));
         Ok(token)
     }
 
@@ -84,15 +84,15 @@ impl TicketStore {
         now: Instant,
     ) -> Option<TicketHolder> {
         let key = key(ticket);
-        let mut pages = self.open();
-        let ticket = pages.tickets.remove(&key)?;
-        pages.ends.remove(&(ticket.ends_at, key));
+        let mut table = self.lock();
+        let ticket = table.tickets.remove(&key)?;
+        table.ends.remove(&(ticket.ends_at, key));
         (now < ticket.ends_at && ticket.holder.interview == interview).then_some(ticket.holder)
     }
 
-    fn open(&self) -> MutexGuard<'_, TicketTable> {
+    fn lock(&self) -> MutexGuard<'_, TicketTable> {
         // No code under the lock can panic in the middle of a change.
-        self.pages.lock().unwrap_or_else(PoisonError::into_inner)
+        self.table.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -139,57 +139,57 @@ mod tests {
     }
 
     #[test]
-    fn a_ticket_lets_in_once() {
-        let (book, now) = (TicketStore::new(), Instant::now());
-        let one = book.issue(HOLDER, now).unwrap();
-        let two = book.issue(HOLDER, now).unwrap();
+    fn ticket_can_be_redeemed_once() {
+        let (store, now) = (TicketStore::new(), Instant::now());
+        let one = store.issue(HOLDER, now).unwrap();
+        let two = store.issue(HOLDER, now).unwrap();
         assert_ne!(one, two);
-        assert_eq!(book.redeem(&one, ROOM, now), Some(HOLDER));
-        assert_eq!(book.redeem(&one, ROOM, now), None);
-        assert_eq!(book.redeem(&two, ROOM, now), Some(HOLDER));
-        assert_eq!(book.redeem("", ROOM, now), None);
-        let pages = book.open();
-        assert_eq!((pages.tickets.len(), pages.ends.len()), (0, 0), "nothing is left behind");
+        assert_eq!(store.redeem(&one, ROOM, now), Some(HOLDER));
+        assert_eq!(store.redeem(&one, ROOM, now), None);
+        assert_eq!(store.redeem(&two, ROOM, now), Some(HOLDER));
+        assert_eq!(store.redeem("", ROOM, now), None);
+        let table = store.lock();
+        assert_eq!((table.tickets.len(), table.ends.len()), (0, 0), "nothing is left behind");
     }
 
     #[test]
-    fn a_ticket_ends_after_its_time() {
-        let (book, now) = (TicketStore::new(), Instant::now());
+    fn expired_ticket_is_rejected() {
+        let (store, now) = (TicketStore::new(), Instant::now());
         let ms = limit::TICKET_SECONDS * 1_000;
-        let (early, late) = (book.issue(HOLDER, now).unwrap(), book.issue(HOLDER, now).unwrap());
-        assert_eq!(book.redeem(&early, ROOM, after(now, ms - 1)), Some(HOLDER));
-        assert_eq!(book.redeem(&late, ROOM, after(now, ms)), None);
+        let (early, late) = (store.issue(HOLDER, now).unwrap(), store.issue(HOLDER, now).unwrap());
+        assert_eq!(store.redeem(&early, ROOM, after(now, ms - 1)), Some(HOLDER));
+        assert_eq!(store.redeem(&late, ROOM, after(now, ms)), None);
     }
 
     #[test]
-    fn a_ticket_at_the_wrong_room_is_used_up() {
-        let (book, now) = (TicketStore::new(), Instant::now());
-        let ticket = book.issue(HOLDER, now).unwrap();
-        assert_eq!(book.redeem(&ticket, InterviewId(Uuid::from_u128(4)), now), None);
-        assert_eq!(book.redeem(&ticket, ROOM, now), None);
+    fn ticket_for_another_room_is_rejected_and_consumed() {
+        let (store, now) = (TicketStore::new(), Instant::now());
+        let ticket = store.issue(HOLDER, now).unwrap();
+        assert_eq!(store.redeem(&ticket, InterviewId(Uuid::from_u128(4)), now), None);
+        assert_eq!(store.redeem(&ticket, ROOM, now), None);
     }
 
     #[test]
-    fn whoever_draws_too_many_waits_for_their_own_to_end_and_nobody_else_does() {
-        let (book, now) = (TicketStore::new(), Instant::now());
-        let first = book.issue(HOLDER, now).unwrap();
+    fn ticket_limit_is_per_person_and_frees_up_on_use_or_expiry() {
+        let (store, now) = (TicketStore::new(), Instant::now());
+        let first = store.issue(HOLDER, now).unwrap();
         for _ in 1..pools::TICKETS.person {
-            assert!(book.issue(HOLDER, now).is_ok());
+            assert!(store.issue(HOLDER, now).is_ok());
         }
-        assert_eq!(book.issue(HOLDER, now), Err(PoolFull));
+        assert_eq!(store.issue(HOLDER, now), Err(PoolFull));
         let other = TicketHolder { person: PersonId(Uuid::from_u128(9)), ..HOLDER };
-        assert!(book.issue(other, now).is_ok());
-        assert!(book.redeem(&first, ROOM, now).is_some());
-        assert!(book.issue(HOLDER, now).is_ok(), "a used one makes room");
-        assert_eq!(book.issue(HOLDER, now), Err(PoolFull));
+        assert!(store.issue(other, now).is_ok());
+        assert!(store.redeem(&first, ROOM, now).is_some());
+        assert!(store.issue(HOLDER, now).is_ok(), "a used one makes room");
+        assert_eq!(store.issue(HOLDER, now), Err(PoolFull));
 
         let later = after(now, limit::TICKET_SECONDS * 1_000);
-        assert!(book.issue(HOLDER, later).is_ok(), "ended ones make room");
+        assert!(store.issue(HOLDER, later).is_ok(), "ended ones make room");
         for _ in 0..pools::TICKETS.person {
-            let _ = book.issue(HOLDER, later);
+            let _ = store.issue(HOLDER, later);
         }
-        let pages = book.open();
-        assert_eq!(pages.tickets.len(), pages.ends.len());
-        assert!(pages.ends.iter().all(|&(ends_at, _)| ends_at > later), "the ended ones are gone");
+        let table = store.lock();
+        assert_eq!(table.tickets.len(), table.ends.len());
+        assert!(table.ends.iter().all(|&(ends_at, _)| ends_at > later), "the ended ones are gone");
     }
 }

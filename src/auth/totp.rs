@@ -17,7 +17,7 @@ const BASE32: &[u8; 32] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 pub const RECOVERY_CODES: usize = 10;
 
 /// Characters of a recovery code: 80 bits, so a fast hash is enough.
-const RECOVERY_LETTERS: usize = 16;
+const RECOVERY_CODE_CHARS: usize = 16;
 
 /// The system's random source failed.
 #[derive(Debug, thiserror::Error)]
@@ -26,15 +26,15 @@ pub struct NoRandomness;
 
 /// A new secret, in base32.
 pub fn secret() -> Result<String, NoRandomness> {
-    letters(SECRET_BYTES * 8 / 5)
+    random_base32(SECRET_BYTES * 8 / 5)
 }
 
 /// New recovery codes, in groups of four.
 pub fn recovery_codes() -> Result<Vec<String>, NoRandomness> {
     let code = || {
-        let letters = letters(RECOVERY_LETTERS)?.to_lowercase();
+        let chars = random_base32(RECOVERY_CODE_CHARS)?.to_lowercase();
         let groups: Vec<&str> =
-            (0..RECOVERY_LETTERS / 4).map(|n| &letters[n * 4..n * 4 + 4]).collect();
+            (0..RECOVERY_CODE_CHARS / 4).map(|n| &chars[n * 4..n * 4 + 4]).collect();
         Ok(groups.join("-"))
     };
     (0..RECOVERY_CODES).map(|_| code()).collect()
@@ -47,7 +47,7 @@ pub fn plain(code: &str) -> String {
 
 /// The `otpauth` URI for an authenticator app, usually shown as a QR code.
 pub fn uri(secret: &str, organisation: &str, email: &str) -> String {
-    let (issuer, account) = (escaped(organisation), escaped(email));
+    let (issuer, account) = (percent_encode(organisation), percent_encode(email));
     format!("otpauth://totp/{issuer}:{account}?secret={secret}&issuer={issuer}&digits=6&period=30")
 }
 
@@ -62,7 +62,7 @@ pub fn step_of(secret: &str, code: &str, now: Time) -> Option<u64> {
     if code.len() != 6 || !code.bytes().all(|b| b.is_ascii_digit()) {
         return None;
     }
-    let key = unpacked(secret)?;
+    let key = decode_base32(secret)?;
     let step = now.0.div_euclid(1_000 * STEP_SECONDS);
     let steps = [step, step - 1, step + 1].into_iter().filter_map(|step| u64::try_from(step).ok());
     steps.into_iter().find(|step| {
@@ -81,14 +81,14 @@ fn code_at(key: &[u8], step: u64) -> String {
     format!("{:06}", (word & 0x7fff_ffff) % 1_000_000)
 }
 
-fn letters(count: usize) -> Result<String, NoRandomness> {
+fn random_base32(count: usize) -> Result<String, NoRandomness> {
     let mut bytes = vec![0; count];
     SystemRandom::new().fill(&mut bytes).map_err(|_| NoRandomness)?;
     // 256 is a multiple of 32, so there is no modulo bias.
     Ok(bytes.iter().map(|byte| char::from(BASE32[usize::from(byte % 32)])).collect())
 }
 
-fn unpacked(base32: &str) -> Option<Vec<u8>> {
+fn decode_base32(base32: &str) -> Option<Vec<u8>> {
     let (mut bits, mut count, mut bytes) = (0_u32, 0, Vec::new());
     for letter in base32.bytes() {
         let value = BASE32.iter().position(|known| *known == letter)?;
@@ -103,7 +103,7 @@ fn unpacked(base32: &str) -> Option<Vec<u8>> {
 }
 
 /// Percent-encodes text for a URI (RFC 3986, 2.3).
-fn escaped(text: &str) -> String {
+fn percent_encode(text: &str) -> String {
     text.bytes()
         .map(|byte| match byte {
             b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => {
@@ -120,9 +120,9 @@ mod tests {
 
     /// RFC 6238, appendix B, whose codes have eight digits: ours are the last six.
     #[test]
-    fn codes_are_those_of_the_standard() {
+    fn codes_match_the_rfc_6238_test_vectors() {
         let secret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
-        assert_eq!(unpacked(secret).unwrap(), b"12345678901234567890");
+        assert_eq!(decode_base32(secret).unwrap(), b"12345678901234567890");
         let vectors = [
             (59, "287082"),
             (1_111_111_109, "081804"),
@@ -140,15 +140,15 @@ mod tests {
             assert_eq!(step_of(secret, code, now.plus_ms(-30_000)), Some(step));
             assert_eq!(step_of(secret, code, now.plus_ms(90_000)), None);
         }
-        for wrong in ["", "28708", "2870822", "abcdef", "\u{661}87082"] {
-            assert_eq!(step_of(secret, wrong, Time(59_000)), None, "{wrong}");
+        for malformed in ["", "28708", "2870822", "abcdef", "\u{661}87082"] {
+            assert_eq!(step_of(secret, malformed, Time(59_000)), None, "{malformed}");
         }
     }
 
     #[test]
-    fn secrets_and_codes_are_new_each_time_and_can_be_typed() {
+    fn secrets_and_recovery_codes_are_random_and_well_formed() {
         let one = secret().unwrap();
-        assert_eq!((one.len(), unpacked(&one).unwrap().len()), (32, SECRET_BYTES));
+        assert_eq!((one.len(), decode_base32(&one).unwrap().len()), (32, SECRET_BYTES));
         assert_ne!(one, secret().unwrap());
         let codes = recovery_codes().unwrap();
         assert_eq!(codes.len(), RECOVERY_CODES);

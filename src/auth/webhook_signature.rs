@@ -10,28 +10,28 @@ use greenroom_domain::limit;
 pub struct WebhookSigner(hmac::Key);
 
 /// The prefix of a base64-encoded secret.
-const IN_BASE64: &str = "whsec_";
+const BASE64_PREFIX: &str = "whsec_";
 
 impl WebhookSigner {
     /// Parses the shared secret: `whsec_` and base64, or any text.
     pub fn open(secret: &str) -> Result<WebhookSigner, String> {
-        let bytes = match secret.strip_prefix(IN_BASE64) {
+        let bytes = match secret.strip_prefix(BASE64_PREFIX) {
             // The official libraries accept a secret without padding.
             Some(text) => STANDARD_NO_PAD
                 .decode(text.trim_end_matches('='))
-                .map_err(|_| format!("the secret is not valid base64 after {IN_BASE64}"))?,
+                .map_err(|_| format!("the secret is not valid base64 after {BASE64_PREFIX}"))?,
             None => secret.as_bytes().to_vec(),
         };
-        let (is, min) = (bytes.len(), limit::WEBHOOK_SECRET_BYTES_MIN);
-        if is < min {
-            return Err(format!("the secret has {is} bytes, but at least {min} are needed"));
+        let (length, min) = (bytes.len(), limit::WEBHOOK_SECRET_BYTES_MIN);
+        if length < min {
+            return Err(format!("the secret has {length} bytes, but at least {min} are needed"));
         }
         Ok(WebhookSigner(hmac::Key::new(hmac::HMAC_SHA256, &bytes)))
     }
 
     /// The `webhook-signature` header for a message id, Unix time and body.
-    pub fn sign(&self, id: &str, second: i64, body: &str) -> String {
-        let proof = hmac::sign(&self.0, format!("{id}.{second}.{body}").as_bytes());
+    pub fn sign(&self, id: &str, timestamp: i64, body: &str) -> String {
+        let proof = hmac::sign(&self.0, format!("{id}.{timestamp}.{body}").as_bytes());
         format!("v1,{}", STANDARD.encode(proof))
     }
 }
@@ -42,7 +42,7 @@ mod tests {
 
     /// The expected signatures were computed with another program.
     #[test]
-    fn a_signature_is_what_anybody_gets_who_has_the_secret() {
+    fn signature_matches_known_vectors() {
         let (id, body) = ("019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b", r#"{"event":"decision.made"}"#);
         for (secret, signature) in [
             (
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_that_can_be_guessed_is_refused() {
+    fn short_or_malformed_secret_is_rejected() {
         for (secret, why) in [
             ("", "0 bytes"),
             ("sesame", "6 bytes"),

@@ -38,11 +38,11 @@ const LINE_BYTES_MAX: usize = 64 << 10;
 pub(super) async fn run(context: &GlobalOptions, command: AuditCommand) -> Result<(), CliError> {
     match command {
         AuditCommand::Export { file } => export(context, file.as_deref()).await,
-        AuditCommand::Verify { file: Some(file), json } => judge(&of_file(&file)?, json),
+        AuditCommand::Verify { file: Some(file), json } => report_verdict(&of_file(&file)?, json),
         AuditCommand::Verify { file: None, json } => {
             let mut chain = AuditChain::default();
             each(context, |_, entry| Ok(chain.take(entry)?)).await?;
-            judge(&chain, json)
+            report_verdict(&chain, json)
         }
     }
 }
@@ -89,8 +89,8 @@ impl From<greenroom_store::Fault> for AuditRowError {
 }
 
 impl From<AuditRowError> for CliError {
-    fn from(trouble: AuditRowError) -> CliError {
-        match trouble {
+    fn from(row_error: AuditRowError) -> CliError {
+        match row_error {
             AuditRowError::Write(error) => CliError::output(&error),
             AuditRowError::Fault(fault) => fault.into(),
         }
@@ -161,7 +161,7 @@ fn of_file(path: &Path) -> Result<AuditChain, CliError> {
     Ok(chain)
 }
 
-fn judge(chain: &AuditChain, json: bool) -> Result<(), CliError> {
+fn report_verdict(chain: &AuditChain, json: bool) -> Result<(), CliError> {
     if json {
         let (rows, head, broken_at) = (chain.rows, &chain.head, chain.broken_at);
         output::json(&json!({"rows": rows, "head": head, "broken_at": broken_at}))?;

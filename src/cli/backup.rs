@@ -92,7 +92,7 @@ async fn create(
     let output = output
         .into_inner()
         .map_err(|error| unwritable(Fault::new("cannot flush the file", error.into_error())))?;
-    let manifest = backup::check_sum(&unfinished.0).map_err(|unfit| match unfit {
+    let manifest = backup::check_sum(&unfinished.0).map_err(|backup_error| match backup_error {
         BackupError::Refused(why) => {
             CliError::unavailable("the downloaded backup is incomplete").why(why)
         }
@@ -116,28 +116,29 @@ async fn create(
 fn verify(file: &Path, json: bool) -> Result<(), CliError> {
     let next = "set TMPDIR to a writable directory with room for the backup's contents";
     let folder = super::temp_dir::create(&std::env::temp_dir(), "greenroom-verify", next)?;
-    let verdict = backup::verify(file, folder.path()).map_err(|unfit| refused(file, unfit))?;
+    let verdict =
+        backup::verify(file, folder.path()).map_err(|backup_error| refused(file, backup_error))?;
     drop(folder);
-    tell(file, &verdict, json)?;
-    judge(file, &verdict)
+    print_verdict(file, &verdict, json)?;
+    check_verdict(file, &verdict)
 }
 
 fn restore(data_dir: &Path, file: &Path, erased: &[PersonId], json: bool) -> Result<(), CliError> {
     DataDir::check(data_dir)?;
     let was_there = check_empty(data_dir)?;
     // Reject an invalid file before creating anything.
-    backup::manifest(file).map_err(|unfit| refused(file, unfit))?;
+    backup::manifest(file).map_err(|backup_error| refused(file, backup_error))?;
     let directory = DataDir::open(data_dir)?;
     let unfinished = directory.root().join("unfinished-restore.db");
     let restored = place(&directory, file, erased, &unfinished);
     let (verdict, begun) = match restored {
         Ok(restored) => restored,
         Err(error) => {
-            take_back(&directory, &unfinished, was_there);
+            roll_back(&directory, &unfinished, was_there);
             return Err(error);
         }
     };
-    tell(file, &verdict, json)?;
+    print_verdict(file, &verdict, json)?;
     output::note(&format!(
         "Restored into {} as a new single-node cluster. Next:\n\n  {}\n\nNodes of the old cluster \
          cannot rejoin: add new ones with `greenroom cluster token`.\n\n{}",
@@ -155,8 +156,9 @@ fn place(
     erased: &[PersonId],
     unfinished: &Path,
 ) -> Result<(Verification, RecoverableData), CliError> {
-    let verdict = backup::unpack(file, unfinished).map_err(|unfit| refused(file, unfit))?;
-    judge(file, &verdict)?;
+    let verdict =
+        backup::unpack(file, unfinished).map_err(|backup_error| refused(file, backup_error))?;
+    check_verdict(file, &verdict)?;
     let gone = backup::clean(unfinished, erased)?;
     if !erased.is_empty() {
         output::note(&format!(
@@ -167,9 +169,10 @@ fn place(
     let state =
         File::open(unfinished).map_err(|e| Fault::new("cannot open the restored state", e))?;
     backup::keep(&state, unfinished, &directory.state())?;
-    let made_at = verdict.manifest.created_at;
-    let loss = format!("restored from a backup of {made_at}; whatever was written later is lost");
-    let begun = reinitialize::begin_anew(directory, "restore", &loss)?;
+    let created_at = verdict.manifest.created_at;
+    let loss =
+        format!("restored from a backup of {created_at}; whatever was written later is lost");
+    let begun = reinitialize::reinitialize_cluster(directory, "restore", &loss)?;
     backup::sync_folder(directory.root())?;
     Ok((verdict, begun))
 }
@@ -192,7 +195,7 @@ fn people_of(file: &Path) -> Result<Vec<PersonId>, CliError> {
 }
 
 /// Rolls back a failed restore by removing everything that it created.
-fn take_back(directory: &DataDir, unfinished: &Path, was_there: bool) {
+fn roll_back(directory: &DataDir, unfinished: &Path, was_there: bool) {
     let state = directory.state();
     let journal = directory.journal();
     let of = |path: &Path| ["", "-wal", "-shm", "-journal"].map(|end| with_suffix(path, end));
@@ -227,7 +230,7 @@ async fn list(context: &GlobalOptions, json: bool) -> Result<(), CliError> {
     output::text(&output::table(["made at", "bytes", "verified", "file"], &rows))
 }
 
-fn tell(file: &Path, verdict: &Verification, json: bool) -> Result<(), CliError> {
+fn print_verdict(file: &Path, verdict: &Verification, json: bool) -> Result<(), CliError> {
     if json {
         let checks: Vec<Value> = verdict
             .checks
@@ -252,7 +255,7 @@ fn tell(file: &Path, verdict: &Verification, json: bool) -> Result<(), CliError>
     output::text(&format!("{facts}\n{}", output::table(["check", "", "found"], &rows)))
 }
 
-fn judge(file: &Path, verdict: &Verification) -> Result<(), CliError> {
+fn check_verdict(file: &Path, verdict: &Verification) -> Result<(), CliError> {
     if verdict.ok() {
         return Ok(());
     }
@@ -277,11 +280,11 @@ fn facts(file: &Path, manifest: &BackupManifest) -> String {
     ])
 }
 
-fn refused(file: &Path, unfit: BackupError) -> CliError {
-    match unfit {
+fn refused(file: &Path, backup_error: BackupError) -> CliError {
+    match backup_error {
         BackupError::Refused(why) => {
             let error = CliError::refused(format!("{} cannot be used", file.display())).why(why);
-            match sudo_hint::hand_over(file) {
+            match sudo_hint::copy_command(file) {
                 Some(line) => error.next(line),
                 None => error,
             }

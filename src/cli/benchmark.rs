@@ -16,7 +16,7 @@ use std::time::Duration;
 
 use greenroom_domain::limit;
 use greenroom_store::data_dir::DataDir;
-use load_generator::{BenchResult, drive, middle};
+use load_generator::{BenchResult, drive, median};
 use node::BenchCluster;
 use serde_json::{Value, json};
 
@@ -58,7 +58,7 @@ const WRITERS: [usize; 3] = [1, 16, 128];
 
 /// One measurement with its results from all rounds.
 struct Measurement {
-    what: &'static str,
+    name: &'static str,
     writers: usize,
     runs: Vec<BenchResult>,
     /// The measurement that it is compared with.
@@ -105,19 +105,19 @@ async fn measure(
         .len();
     drop(sample);
     let mut lines = lines();
-    lines.retain(|line| args.only.as_ref().is_none_or(|only| only == line.what));
+    lines.retain(|line| args.only.as_ref().is_none_or(|only| only == line.name));
     for round in 1..=args.rounds {
         for line in &mut lines {
-            let Measurement { what, writers, .. } = *line;
-            note(&format!("round {round} of {}: {what}, writers: {writers}", args.rounds));
-            line.runs.push(match what {
-                SYNC => apart(folder, bytes, time, disk::syncs).await?,
-                ROWS => apart(folder, bytes, time, disk::rows).await?,
+            let Measurement { name, writers, .. } = *line;
+            note(&format!("round {round} of {}: {name}, writers: {writers}", args.rounds));
+            line.runs.push(match name {
+                SYNC => run_blocking(folder, bytes, time, disk::syncs).await?,
+                ROWS => run_blocking(folder, bytes, time, disk::rows).await?,
                 GROUP => drive(disk::group(folder, bytes, writers)?, time).await?,
                 PROPOSE => drive(cluster.speakers(writers).await?, time).await?,
                 FRAMES => fan_out::frames(time).await?,
                 FAN_OUT => fan_out::events(cluster, time).await?,
-                _ => drive(cluster.putters(writers).await?, time).await?,
+                _ => drive(cluster.http_writers(writers).await?, time).await?,
             });
         }
     }
@@ -126,7 +126,7 @@ async fn measure(
 
 /// The measurements in running order, each after its control.
 fn lines() -> Vec<Measurement> {
-    let line = |what, writers, control| Measurement { what, writers, runs: Vec::new(), control };
+    let line = |name, writers, control| Measurement { name, writers, runs: Vec::new(), control };
     let mut lines = vec![line(SYNC, 1, None), line(ROWS, 1, Some((SYNC, 1)))];
     for writers in WRITERS {
         let control = if writers == 1 { (SYNC, 1) } else { (GROUP, writers) };
@@ -140,7 +140,7 @@ fn lines() -> Vec<Measurement> {
 }
 
 /// Runs a control on a blocking thread.
-async fn apart(
+async fn run_blocking(
     folder: &Path,
     bytes: usize,
     time: Duration,
@@ -154,9 +154,9 @@ async fn apart(
 
 impl Measurement {
     fn ratio(&self, lines: &[Measurement]) -> Option<f64> {
-        let control = lines.iter().find(|line| Some((line.what, line.writers)) == self.control)?;
-        let under = middle(&control.runs).per_second;
-        (under > 0.0).then(|| middle(&self.runs).per_second / under)
+        let control = lines.iter().find(|line| Some((line.name, line.writers)) == self.control)?;
+        let under = median(&control.runs).per_second;
+        (under > 0.0).then(|| median(&self.runs).per_second / under)
     }
 }
 
@@ -164,11 +164,11 @@ fn page(bytes: usize, lines: &[Measurement]) -> String {
     let rows: Vec<_> = lines
         .iter()
         .map(|line| {
-            let BenchResult { per_second, p50_ms, p99_ms, cpu_us } = middle(&line.runs);
+            let BenchResult { per_second, p50_ms, p99_ms, cpu_us } = median(&line.runs);
             let ratio = line.ratio(lines).map_or(String::new(), |ratio| format!("{ratio:.2}"));
-            let control = line.control.map_or(String::new(), |(what, n)| format!("{what} {n}"));
+            let control = line.control.map_or(String::new(), |(name, n)| format!("{name} {n}"));
             [
-                line.what.to_owned(),
+                line.name.to_owned(),
                 line.writers.to_string(),
                 format!("{per_second:.0}"),
                 number(p50_ms, 2),
@@ -192,9 +192,9 @@ fn document(args: &BenchArgs, bytes: usize, lines: &[Measurement]) -> Value {
     let figures: Vec<Value> = lines
         .iter()
         .map(|line| {
-            let BenchResult { per_second, p50_ms, p99_ms, cpu_us } = middle(&line.runs);
+            let BenchResult { per_second, p50_ms, p99_ms, cpu_us } = median(&line.runs);
             json!({
-                "what": line.what,
+                "what": line.name,
                 "writers": line.writers,
                 "per_second": per_second,
                 "per_second_runs": line.runs.iter().map(|run| run.per_second).collect::<Vec<_>>(),
@@ -202,8 +202,8 @@ fn document(args: &BenchArgs, bytes: usize, lines: &[Measurement]) -> Value {
                 "p99_ms": p99_ms,
                 "cpu_us": cpu_us,
                 "ratio": line.ratio(lines),
-                "ratio_to": line.control.map(|(what, writers)| {
-                    json!({"what": what, "writers": writers})
+                "ratio_to": line.control.map(|(name, writers)| {
+                    json!({"what": name, "writers": writers})
                 }),
             })
         })

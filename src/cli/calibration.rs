@@ -133,12 +133,12 @@ pub(super) async fn run(
                 "Added. Next: `greenroom calibration drift {} {version}`, then `activate`.",
                 client.get(PATH).await?["active"].as_str().unwrap_or_default()
             ));
-            told(&added, json)
+            print_calibration(&added, json)
         }
         CalibrationCommand::Activate { version, json } => activate(&client, &version, json).await,
         CalibrationCommand::Rollback { json } => {
             let all = client.get(PATH).await?;
-            activate(&client, &before(&all)?, json).await
+            activate(&client, &previous_version(&all)?, json).await
         }
         CalibrationCommand::Drift { from, to, json } => {
             let query = format!("/drift?against={}", query_value(&from));
@@ -151,10 +151,10 @@ pub(super) async fn run(
 async fn activate(client: &NodeClient, version: &str, json: bool) -> Result<(), CliError> {
     let active = client.post(&path(version, "/activate"), &json!({})).await?;
     output::note(&format!("Answers are now scored with {version}."));
-    told(&active, json)
+    print_calibration(&active, json)
 }
 
-fn told(one: &Value, json: bool) -> Result<(), CliError> {
+fn print_calibration(one: &Value, json: bool) -> Result<(), CliError> {
     match json {
         true => output::json(one),
         false => output::text(&list(&json!({"items": [one]}))),
@@ -166,7 +166,7 @@ fn path(version: &str, rest: &str) -> String {
 }
 
 /// The previously active version.
-fn before(all: &Value) -> Result<String, CliError> {
+fn previous_version(all: &Value) -> Result<String, CliError> {
     let activations = all["activations"].as_array().cloned().unwrap_or_default();
     let mut versions = activations.iter().filter_map(|one| one["version"].as_str());
     let now = versions.next();
@@ -206,19 +206,19 @@ fn check(file: &Path, json: bool) -> Result<(), CliError> {
     output::text(&page)
 }
 
-fn unlearnable(path: &Path, why: String, form: &str) -> CliError {
+fn training_data_error(path: &Path, why: String, form: &str) -> CliError {
     CliError::refused(format!("cannot train on {}", path.display()))
         .why(why)
         .next(format!("{form} describes the format"))
 }
 
 fn careers(files: &[PathBuf], judge: bool) -> Result<(), CliError> {
-    let (mut cvs, mut stays, mut grammar) = (Vec::new(), String::new(), String::new());
+    let (mut cvs, mut tenures, mut grammar) = (Vec::new(), String::new(), String::new());
     for path in files {
-        let wrong = |why| unlearnable(path, why, "assets/careers/README.md");
+        let wrong = |why| training_data_error(path, why, "assets/careers/README.md");
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
         match path.extension().and_then(|of| of.to_str()) {
-            Some("tsv") => stays += &text,
+            Some("tsv") => tenures += &text,
             Some("rules") => grammar += &text,
             _ => cvs.extend(career_training::parse(&text).map_err(wrong)?),
         }
@@ -226,22 +226,22 @@ fn careers(files: &[PathBuf], judge: bool) -> Result<(), CliError> {
     if judge {
         let judged = career_training::judge(&cvs);
         output::text(&judged.wrong.iter().map(|line| format!("{line}\n")).collect::<String>())?;
-        let (right, told, read) = (judged.right, judged.told, judged.read);
+        let (right, labelled, read) = (judged.right, judged.told, judged.read);
         output::note(&format!(
-            "{right} of {told} CV entries were parsed correctly; {read} were found in total."
+            "{right} of {labelled} CV entries were parsed correctly; {read} were found in total."
         ));
         return Ok(());
     }
     let wrong = |why| CliError::refused(why).next("assets/careers/README.md describes the format");
-    let stays = career_training::learn_stays(&stays).map_err(wrong)?;
+    let tenures = career_training::learn_stays(&tenures).map_err(wrong)?;
     if !grammar.is_empty() {
         cvs.extend(career_training::made(&grammar, &cvs).map_err(wrong)?);
     }
-    output::text(&(career_training::learn(&cvs) + &stays))
+    output::text(&(career_training::learn(&cvs) + &tenures))
 }
 
 fn learn(folder: &Path, without: Option<u64>) -> Result<(), CliError> {
-    let wrong = |path: &Path, why| unlearnable(path, why, "assets/reading/README.md");
+    let wrong = |path: &Path, why| training_data_error(path, why, "assets/reading/README.md");
     let listed = std::fs::read_dir(folder).map_err(|error| wrong(folder, error.to_string()))?;
     let mut paths: Vec<PathBuf> = listed.flatten().map(|entry| entry.path()).collect();
     paths.sort_unstable();
@@ -379,15 +379,15 @@ mod tests {
     use crate::exit::ExitKind;
 
     #[test]
-    fn the_way_back_is_the_version_before() {
+    fn rollback_selects_the_previously_active_version() {
         let items = json!([{"version": "core-1", "built_in": true}, {"version": "own-1"}]);
         let all = |activations: Value| json!({"items": items, "activations": activations});
         let one = |version: &str| json!({"version": version});
-        let back = |activations| before(&all(activations)).unwrap();
+        let back = |activations| previous_version(&all(activations)).unwrap();
         assert_eq!(back(json!([one("own-1")])), "core-1");
         assert_eq!(back(json!([one("own-2"), one("own-1")])), "own-1");
         for none in [json!([]), json!([one("core-1")])] {
-            assert_eq!(before(&all(none)).unwrap_err().exit(), ExitKind::Refused);
+            assert_eq!(previous_version(&all(none)).unwrap_err().exit(), ExitKind::Refused);
         }
     }
 

@@ -21,7 +21,7 @@ use std::time::Duration;
 use endpoint::place;
 use greenroom_clients::http::{Body, HttpClient, HttpError, HttpResponse, TrustRoots};
 use greenroom_domain::limit;
-use greenroom_store::data_dir::keeper;
+use greenroom_store::data_dir::responsible_user;
 use hyper::header::{ACCEPT, AUTHORIZATION, CONTENT_TYPE};
 use hyper::{Method, Request};
 use response::read;
@@ -121,7 +121,7 @@ impl NodeClient {
         // The node copies its state before it responds.
         let sent = self.start(Method::GET, path, None);
         let response = timeout(Duration::from_secs(limit::BACKUP_SECONDS), sent).await;
-        let mut response = response.map_err(|_| broke("the node did not respond"))??;
+        let mut response = response.map_err(|_| transport_error("the node did not respond"))??;
         let status = response.status().as_u16();
         if status != 200 {
             document(response).await?;
@@ -129,7 +129,7 @@ impl NodeClient {
             return Err(CliError::fault(what));
         }
         let idle_timeout = Duration::from_secs(limit::BACKUP_STALL_SECONDS);
-        while let Some(piece) = response.chunk(idle_timeout).await.map_err(broke)? {
+        while let Some(piece) = response.chunk(idle_timeout).await.map_err(transport_error)? {
             to.write_all(&piece).map_err(|error| {
                 CliError::refused("the file cannot be written").why(error.to_string())
             })?;
@@ -166,7 +166,7 @@ impl NodeClient {
         };
         client.send(self.request(method, path, body)?).await.map_err(|error| match error {
             HttpError::Connect(error) => self.unreachable(&error),
-            other => broke(other),
+            other => transport_error(other),
         })
     }
 
@@ -205,7 +205,7 @@ impl NodeClient {
             NodeEndpoint::Socket(path) if error.kind() == io::ErrorKind::PermissionDenied => {
                 let what =
                     format!("permission denied for the operator's socket {}", path.display());
-                CliError::refused(what).next(as_user(&keeper(path)))
+                CliError::refused(what).next(as_user(&responsible_user(path)))
             }
             NodeEndpoint::Socket(path) => CliError::unavailable(format!(
                 "no node is responding on {}",
@@ -259,11 +259,11 @@ fn trust(file: Option<&Path>) -> Result<TrustRoots, CliError> {
 
 /// Reads the whole response as a node's JSON document.
 async fn document(response: HttpResponse) -> Result<Value, CliError> {
-    let reply = response.collect(REPLY_BYTES_MAX).await.map_err(broke)?;
+    let reply = response.collect(REPLY_BYTES_MAX).await.map_err(transport_error)?;
     read(reply.status().as_u16(), reply.body())
 }
 
-fn broke(why: impl std::fmt::Display) -> CliError {
+fn transport_error(why: impl std::fmt::Display) -> CliError {
     let next = "try again; if it keeps failing, check the node's log";
     CliError::unavailable("the connection to the node failed").why(why.to_string()).next(next)
 }

@@ -89,7 +89,7 @@ pub(super) async fn run(context: &GlobalOptions, command: ClusterCommand) -> Res
 
 async fn status(client: &NodeClient, json: bool) -> Result<(), CliError> {
     const PATH: &str = "/api/v1/admin/cluster";
-    let (overview, trouble) = match client.get(PATH).await {
+    let (overview, failure) = match client.get(PATH).await {
         Ok(overview) => (overview, None),
         // Without a leader, show this node's own view but keep the error's exit code.
         Err(error) if error.exit() == ExitKind::Unavailable => {
@@ -104,7 +104,7 @@ async fn status(client: &NodeClient, json: bool) -> Result<(), CliError> {
         true => output::json(&overview)?,
         false => output::text(&page(&overview))?,
     }
-    trouble.map_or(Ok(()), Err)
+    failure.map_or(Ok(()), Err)
 }
 
 fn page(overview: &Value) -> String {
@@ -142,8 +142,8 @@ async fn token(settings: &Settings, client: &NodeClient, json: bool) -> Result<(
     }
     let of = |field: &str| reply[field].as_str().unwrap_or_default();
     let overview = client.get("/api/v1/admin/cluster").await?;
-    if let Some(address) = only_here(&overview) {
-        let mend = match package_detection::runs(&settings.data_dir) {
+    if let Some(address) = loopback_address(&overview) {
+        let fix = match package_detection::runs(&settings.data_dir) {
             true => "Set cluster_listen = \"0.0.0.0:8081\" and restart it",
             false => {
                 "Start it with `greenroom serve --listen 0.0.0.0:8080`, or set an address with \
@@ -152,7 +152,7 @@ async fn token(settings: &Settings, client: &NodeClient, json: bool) -> Result<(
         };
         output::note(&format!(
             "No other machine can join yet: this node's cluster address is {address}, which is \
-             loopback only. {mend}; the token stays valid.\n"
+             loopback only. {fix}; the token stays valid.\n"
         ));
     }
     output::note(&format!(
@@ -187,7 +187,7 @@ fn steps(settings: &Settings, url: &str, token: &str) -> String {
 }
 
 /// The leader's cluster address, if it is a loopback address.
-fn only_here(overview: &Value) -> Option<&str> {
+fn loopback_address(overview: &Value) -> Option<&str> {
     let nodes = overview["nodes"].as_array()?;
     let leader = nodes.iter().find(|node| node["id"] == overview["leader"])?;
     let address = leader["address"].as_str()?;
@@ -206,7 +206,7 @@ async fn join(
     token: &str,
     json: bool,
 ) -> Result<(), CliError> {
-    let (node, cluster_id) = enter(settings, client, token).await?;
+    let (node, cluster_id) = redeem_token(settings, client, token).await?;
     if json {
         return output::json(&json!({"node": node, "cluster_id": cluster_id}));
     }
@@ -223,7 +223,7 @@ async fn join(
 }
 
 /// Redeems the join token and saves the granted identity in the data directory.
-pub(super) async fn enter(
+pub(super) async fn redeem_token(
     settings: &Settings,
     client: &NodeClient,
     token: &str,
@@ -234,10 +234,10 @@ pub(super) async fn enter(
     };
     let directory = empty_directory(settings)?;
     // Reuse the key on retries, so that the cluster recognises us if its response was lost.
-    let key = kept_key(&directory)?;
-    let said = [id.to_string(), key.public.clone()];
-    let said: Vec<&str> = said.iter().map(String::as_str).collect();
-    let proof = prove(token, JoinSide::Machine, &said);
+    let key = load_or_create_key(&directory)?;
+    let fields = [id.to_string(), key.public.clone()];
+    let fields: Vec<&str> = fields.iter().map(String::as_str).collect();
+    let proof = prove(token, JoinSide::Machine, &fields);
     let body = json!({"token_id": id, "public_key": key.public, "proof": proof});
     let reply = client.post("/api/v1/cluster/join", &body).await?;
     let granted = reply["granted"].as_str().unwrap_or_default();
@@ -292,15 +292,15 @@ fn empty_directory(settings: &Settings) -> Result<DataDir, CliError> {
     )))
 }
 
-fn kept_key(directory: &DataDir) -> Result<JoinKeyPair, CliError> {
+fn load_or_create_key(directory: &DataDir) -> Result<JoinKeyPair, CliError> {
     let path = directory.joining();
     if let Ok(text) = std::fs::read_to_string(&path)
         && let Ok(key) = serde_json::from_str(&text)
     {
         return Ok(key);
     }
-    let made = certificate_authority::machine_key()?;
-    let key = JoinKeyPair { private: made.private, public: made.public };
+    let generated = certificate_authority::machine_key()?;
+    let key = JoinKeyPair { private: generated.private, public: generated.public };
     let text = serde_json::to_string(&key).map_err(greenroom_store::Fault::from)?;
     directory.write_secret(&path, &text)?;
     Ok(key)

@@ -18,7 +18,7 @@ pub enum Shell {
 }
 
 pub(super) fn run(shell: Shell) -> Result<(), CliError> {
-    let (mut command, mut script) = (offered(), Vec::new());
+    let (mut command, mut script) = (visible_commands(), Vec::new());
     match shell {
         Shell::Bash => generate(shells::Bash, &mut command, "greenroom", &mut script),
         Shell::Zsh => generate(shells::Zsh, &mut command, "greenroom", &mut script),
@@ -28,7 +28,7 @@ pub(super) fn run(shell: Shell) -> Result<(), CliError> {
 }
 
 /// The command definition without hidden subcommands, which completions would otherwise offer.
-fn offered() -> Command {
+fn visible_commands() -> Command {
     let all = Cli::command();
     let shown = all.get_subcommands().filter(|command| !command.is_hide_set());
     Command::new("greenroom")

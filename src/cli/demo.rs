@@ -181,7 +181,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn links_and_logins_are_whole() {
+    fn links_and_logins_are_printed_untruncated() {
         let login = DemoAccount {
             email: "linh@example.org".into(),
             display_name: "Linh".into(),

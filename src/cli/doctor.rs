@@ -65,13 +65,13 @@ pub struct DoctorArgs {
 /// The results of one run of all checks.
 struct DoctorRun {
     findings: BTreeMap<&'static str, CheckResult>,
-    patient: Option<Arc<Installation>>,
+    installation: Option<Arc<Installation>>,
     node: Arc<OnceLock<NodeDiagnostics>>,
     took: Duration,
 }
 
 /// The overall timeout. A longer wait would look like a hang.
-const LOOKING_TIME: Duration = Duration::from_secs(9);
+const CHECKS_TIMEOUT: Duration = Duration::from_secs(9);
 
 const COLUMNS: usize = 100;
 
@@ -86,26 +86,25 @@ pub(super) async fn run(context: &GlobalOptions, args: DoctorArgs) -> Result<(),
     {
         return Err(other.into());
     }
-    let mut seen = look(context).await;
+    let mut seen = run_checks(context).await;
     if args.fix {
-        let done = match &seen.patient {
-            Some(patient) => fix::all(&seen.findings, patient.data_dir()),
+        let done = match &seen.installation {
+            Some(installation) => fix::all(&seen.findings, installation.data_dir()),
             None => Vec::new(),
         };
         done.iter().for_each(|line| output::note(line));
         match done.is_empty() {
             true => output::note("There is nothing that can be fixed automatically."),
-            false => seen = look(context).await,
+            false => seen = run_checks(context).await,
         }
     }
     let document = document(&seen.findings);
     if let Some(file) = &args.support {
-        support_bundle::write(file, &document, seen.patient.as_deref(), seen.node.get()).map_err(
-            |error| {
+        support_bundle::write(file, &document, seen.installation.as_deref(), seen.node.get())
+            .map_err(|error| {
                 CliError::refused(format!("{} cannot be written", file.display()))
                     .why(error.to_string())
-            },
-        )?;
+            })?;
         output::note(&format!("Wrote {}. Review it before you send it.", file.display()));
     }
     match args.json {
@@ -119,79 +118,85 @@ pub(super) async fn run(context: &GlobalOptions, args: DoctorArgs) -> Result<(),
     }
 }
 
-async fn look(context: &GlobalOptions) -> DoctorRun {
-    let (began, board, node) = (Instant::now(), Arc::new(CheckResults::default()), Arc::default());
-    let patient = match context.settings() {
+async fn run_checks(context: &GlobalOptions) -> DoctorRun {
+    let (began, results, node) =
+        (Instant::now(), Arc::new(CheckResults::default()), Arc::default());
+    let installation = match context.settings() {
         Ok(settings) => {
-            let patient = Arc::new(Installation::of(settings, context.config.as_deref()).await);
-            board.note("101", CheckResult::ok("all keys and values are valid"));
-            all(&patient, &node, &board).await;
-            Some(patient)
+            let installation =
+                Arc::new(Installation::of(settings, context.config.as_deref()).await);
+            results.note("101", CheckResult::ok("all keys and values are valid"));
+            all(&installation, &node, &results).await;
+            Some(installation)
         }
         Err(error) => {
             let fix = "correct the setting, then run `greenroom config check`";
-            board.note("101", failed(&error, fix));
-            board.skip(ROWS.iter().map(|row| row.id), "the settings are not valid (101)");
+            results.note("101", failed(&error, fix));
+            results.skip(ROWS.iter().map(|row| row.id), "the settings are not valid (101)");
             None
         }
     };
     for row in &ROWS {
-        let seconds = LOOKING_TIME.as_secs();
+        let seconds = CHECKS_TIMEOUT.as_secs();
         let what = format!("the check did not finish within {seconds} seconds");
-        board.note(row.id, CheckResult::warn(what, "try again when this machine is less busy"));
+        results.note(row.id, CheckResult::warn(what, "try again when this machine is less busy"));
     }
-    DoctorRun { findings: board.taken(), patient, node, took: began.elapsed() }
+    DoctorRun { findings: results.snapshot(), installation, node, took: began.elapsed() }
 }
 
 /// Runs all checks concurrently until the timeout.
 async fn all(
-    patient: &Arc<Installation>,
+    installation: &Arc<Installation>,
     node: &Arc<OnceLock<NodeDiagnostics>>,
-    board: &Arc<CheckResults>,
+    results: &Arc<CheckResults>,
 ) {
     let mut work = JoinSet::new();
     let reading: [fn(&Installation, &CheckResults); 7] = [
-        settings::look,
-        data::look,
-        machine::look,
+        settings::run_checks,
+        data::run_checks,
+        machine::run_checks,
         node::crashes,
         public_url::named,
-        backups::look,
+        backups::run_checks,
         external_services::model,
     ];
     for read in reading {
-        let (patient, board) = (patient.clone(), board.clone());
-        work.spawn_blocking(move || read(&patient, &board));
+        let (installation, results) = (installation.clone(), results.clone());
+        work.spawn_blocking(move || read(&installation, &results));
     }
-    let (own, notes) = (patient.clone(), board.clone());
+    let (own, notes) = (installation.clone(), results.clone());
     work.spawn(async move { settings::opened(&own, &notes).await });
-    let (own, notes) = (patient.clone(), board.clone());
-    work.spawn(async move { external_services::look(&own, &notes).await });
-    let (own, notes, node) = (patient.clone(), board.clone(), node.clone());
+    let (own, notes) = (installation.clone(), results.clone());
+    work.spawn(async move { external_services::run_checks(&own, &notes).await });
+    let (own, notes, node) = (installation.clone(), results.clone(), node.clone());
     work.spawn(async move { ask(&own, &node, &notes).await });
     // Slow checks keep running until the process exits.
-    let _ = timeout(LOOKING_TIME, async { while work.join_next().await.is_some() {} }).await;
+    let _ = timeout(CHECKS_TIMEOUT, async { while work.join_next().await.is_some() {} }).await;
 }
 
 /// Runs the checks that need a running node.
-async fn ask(patient: &Installation, node: &OnceLock<NodeDiagnostics>, board: &CheckResults) {
-    let node = match patient.ask().await {
+async fn ask(
+    installation: &Installation,
+    node: &OnceLock<NodeDiagnostics>,
+    results: &CheckResults,
+) {
+    let node = match installation.ask().await {
         Ok(found) => node.get_or_init(|| found),
         Err(why) => {
-            node::absent(patient, &why, board);
-            return board.skip(
-                ROWS.iter().filter(|row| row.asks).map(|row| row.id),
+            node::absent(installation, &why, results);
+            return results.skip(
+                ROWS.iter().filter(|row| row.needs_node).map(|row| row.id),
                 "no node is responding",
             );
         }
     };
-    node::look(node, board);
-    board.note("510", calls::port(&patient.settings, &node.report));
-    backups::newest(patient, node, board);
+    node::run_checks(node, results);
+    results.note("510", calls::port(&installation.settings, &node.report));
+    backups::newest(installation, node, results);
     tokio::join!(
-        public_url::look(patient, node, board),
-        cluster::look(patient, node, board),
-        audit_chain::look(patient, board)
+        public_url::run_checks(installation, node, results),
+        cluster::run_checks(installation, node, results),
+        audit_chain::run_checks(installation, results)
     );
 }
 
@@ -263,7 +268,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failures_come_first_and_what_is_fine_is_a_number() {
+    fn failures_are_listed_first_and_passes_only_counted() {
         let findings = BTreeMap::from([
             ("101", CheckResult::ok("well")),
             ("102", CheckResult::warn("slow", "be quick")),
@@ -271,8 +276,8 @@ mod tests {
             ("401", CheckResult::skipped("nobody is there")),
         ]);
         let short = page(&findings, Duration::from_millis(1_500), false);
-        let (fail, look) = (short.find("FAIL 205").unwrap(), short.find("WARN 102").unwrap());
-        assert!(fail < look && short.contains("fix: make room"), "{short}");
+        let (fail, warn) = (short.find("FAIL 205").unwrap(), short.find("WARN 102").unwrap());
+        assert!(fail < warn && short.contains("fix: make room"), "{short}");
         assert!(short.contains("1 failed, 1 with warnings, 1 passed, 1 skipped"), "{short}");
         assert!(!short.contains("well"), "{short}");
         assert!(page(&findings, Duration::ZERO, true).contains("101 the settings are valid: well"));

@@ -8,7 +8,7 @@ use std::process::ExitCode;
 
 use greenroom_config::settings::ConfigError;
 use greenroom_store::Fault;
-use greenroom_store::data_dir::{DirectoryError, keeper};
+use greenroom_store::data_dir::{DirectoryError, responsible_user};
 
 use super::package_detection;
 use super::sudo_hint::as_user;
@@ -163,7 +163,7 @@ impl From<ConfigError> for CliError {
     fn from(error: ConfigError) -> CliError {
         let wrong = CliError::usage("the settings are not valid").why(error.to_string());
         match error.problems.iter().find_map(|problem| problem.kept.as_deref()) {
-            Some(path) => wrong.next(as_user(&keeper(path))),
+            Some(path) => wrong.next(as_user(&responsible_user(path))),
             None => wrong,
         }
     }
@@ -179,11 +179,11 @@ impl From<DirectoryError> for CliError {
             DirectoryError::InUse(_) => CliError::refused(what),
             DirectoryError::Others { owner, .. } => CliError::refused(what).next(as_user(&owner)),
             DirectoryError::Foreign { own, all, .. } => {
-                let mend = match all.exists() {
+                let fix = match all.exists() {
                     true => format!("chown -R {own}:"),
                     false => format!("install -d -m 700 -o {own}"),
                 };
-                CliError::refused(what).next(format!("sudo {mend} {}", all.display()))
+                CliError::refused(what).next(format!("sudo {fix} {}", all.display()))
             }
             DirectoryError::Unusable(..) => {
                 CliError::refused(what).next("choose a writable folder")
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn an_error_tells_what_why_and_next() {
+    fn error_shows_message_cause_and_next_step() {
         let error = CliError::unavailable("no node answers").why("one\ntwo").next("start it");
         let wanted = "no node answers\n  why:  one\n        two\n  next: start it";
         assert_eq!(error.to_string(), wanted);
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_that_went_away_is_no_error() {
+    fn broken_pipe_is_not_an_error() {
         let gone = CliError::output(&io::Error::from(io::ErrorKind::BrokenPipe));
         assert_eq!((gone.exit(), gone.to_string().as_str()), (ExitKind::Done, ""));
         let full = CliError::output(&io::Error::from(io::ErrorKind::StorageFull));

@@ -106,7 +106,7 @@ pub(super) async fn run(context: &GlobalOptions, args: ImportArgs) -> Result<(),
     for (kind, path) in &stores {
         let mut rows = StoreScanner::open(path, args.incomplete)?;
         while let Some(row) = rows.row()? {
-            survey.look(*kind, &row);
+            survey.observe(*kind, &row);
             bar.set_position(survey.bytes + rows.read());
         }
         survey.bytes += rows.read();
@@ -164,7 +164,7 @@ fn outgoing(
             let Value::Array(items) = record else {
                 return Err((name, "it is not a list of feedback entries".to_owned()));
             };
-            if identities::is_nobody(&name) {
+            if identities::is_anonymous(&name) {
                 return Err((name, "the feedback has no author".to_owned()));
             }
             let named = |item: Value| {

@@ -304,12 +304,12 @@ mod tests {
     }
 
     #[test]
-    fn the_definition_is_sound() {
+    fn clap_definition_is_valid() {
         Cli::command().debug_assert();
     }
 
     #[test]
-    fn global_options_stand_before_or_after_the_command() {
+    fn global_options_are_accepted_before_or_after_the_command() {
         for line in [
             "greenroom --config c.toml --data-dir d person list --json",
             "greenroom person list --json --config c.toml --data-dir d",
@@ -326,7 +326,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_line_is_a_usage_error() {
+    fn invalid_command_line_is_a_usage_error() {
         for (line, kind) in [
             ("greenroom", ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand),
             ("greenroom srve", ErrorKind::InvalidSubcommand),

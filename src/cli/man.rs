@@ -12,8 +12,8 @@ use super::{Cli, output};
 pub(super) fn run(folder: Option<&Path>) -> Result<(), CliError> {
     let Some(folder) = folder else {
         let mut page = Vec::new();
-        let made = Man::new(Cli::command()).render(&mut page);
-        made.map_err(|error| {
+        let rendered = Man::new(Cli::command()).render(&mut page);
+        rendered.map_err(|error| {
             CliError::fault("cannot render the manual page").why(error.to_string())
         })?;
         return output::text(&String::from_utf8_lossy(&page));

@@ -45,10 +45,10 @@ pub(super) fn facts(rows: &[(&str, String)]) -> String {
 /// Wraps text to `width` characters including the indent. A longer word gets its own line.
 pub(super) fn wrap(text: &str, indent: &str, width: usize) -> String {
     let (mut page, mut column) = (String::new(), 0);
-    let room = width.saturating_sub(indent.chars().count());
+    let available = width.saturating_sub(indent.chars().count());
     for word in clean(text).split_whitespace() {
         let chars = word.chars().count();
-        if column == 0 || column + 1 + chars > room {
+        if column == 0 || column + 1 + chars > available {
             page += if page.is_empty() { "" } else { "\n" };
             page += indent;
             column = chars;
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_that_a_person_wrote_steers_the_terminal() {
+    fn control_characters_in_user_text_are_removed() {
         let shown = table(["name"], &[["\x1b[2Jgone\nnext\u{9b}1m".to_owned()]]);
         assert_eq!(shown, "name\n [2Jgone next 1m\n");
         assert_eq!(wrap("a\x07b", "", 80), "a b\n");

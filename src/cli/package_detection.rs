@@ -37,7 +37,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_directory_of_one_s_own_has_no_service() {
+    fn custom_data_directory_is_not_the_packaged_service() {
         let own = Path::new("/srv/rooms");
         assert!(!runs(own));
         assert_eq!(start(own), "greenroom --data-dir /srv/rooms serve");

@@ -131,8 +131,8 @@ pub(super) async fn run(context: &GlobalOptions, command: PersonCommand) -> Resu
         }
         PersonCommand::Change { person, email, name, role, json } => {
             let fields = [("email", email), ("display_name", name), ("role", role)];
-            let said = fields.into_iter().filter_map(|(field, value)| Some((field, value?)));
-            let body: Value = said.collect();
+            let given = fields.into_iter().filter_map(|(field, value)| Some((field, value?)));
+            let body: Value = given.collect();
             change(&client, &person, &body, json).await
         }
         PersonCommand::Disable { person, json } => {
@@ -170,8 +170,8 @@ async fn erase(client: &NodeClient, person: &str, yes: bool, json: bool) -> Resu
     client.delete(&format!("/api/v1/people/{id}")).await?;
     // This fails for an admin who just erased their own account.
     let newest = client.get("/api/v1/admin/erasures").await.unwrap_or_default();
-    let is_theirs = |receipt: &&Value| receipt["person_id"] == id.to_string();
-    let found = newest["items"].as_array().and_then(|receipts| receipts.iter().find(is_theirs));
+    let is_for_person = |receipt: &&Value| receipt["person_id"] == id.to_string();
+    let found = newest["items"].as_array().and_then(|receipts| receipts.iter().find(is_for_person));
     let receipt = found.cloned().unwrap_or_else(|| json!({"person_id": id.to_string()}));
     match json {
         true => output::json(&receipt),
@@ -259,7 +259,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn people_are_shown_one_a_line() {
+    fn people_are_listed_one_per_line() {
         let people = [json!({
             "id": "7", "email": "linh@example.org", "display_name": "Linh\nPham",
             "role": "observer", "state": "invited", "created_at": "2026-01-02T03:04:05.678Z",

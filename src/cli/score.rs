@@ -219,7 +219,7 @@ impl LineScorer {
 
 impl LlmReviewer {
     /// The timeout per answer. Even a small model is slow without an accelerator.
-    const PATIENCE_SECONDS: u64 = 300;
+    const TIMEOUT_SECONDS: u64 = 300;
 
     fn open(args: &ScoreArgs) -> Result<Option<LlmReviewer>, CliError> {
         let (Some(url), Some(model)) = (&args.model, &args.model_name) else { return Ok(None) };
@@ -228,7 +228,7 @@ impl LlmReviewer {
             model: model.clone(),
             key: None,
             ca_file: None,
-            seconds: LlmReviewer::PATIENCE_SECONDS,
+            seconds: LlmReviewer::TIMEOUT_SECONDS,
             bytes_max: LINE_BYTES_MAX,
             rephrases: false,
             reads: true,
@@ -242,7 +242,7 @@ impl LlmReviewer {
     /// Applies the LLM's review to a result.
     fn read(&self, line: &[u8], result: String) -> String {
         let (Ok(ReviewLine { id, question: Some(question), answer }), Ok(mut analysis)) =
-            (serde_json::from_slice(line), unnamed(&result))
+            (serde_json::from_slice(line), parse_without_id(&result))
         else {
             return result;
         };
@@ -259,14 +259,14 @@ impl LlmReviewer {
                 json!({"reason": reason})
             }
         };
-        let mut told = json!(analysis);
-        told["reading"] = read;
-        format!("{{\"id\":{id},{}", &told.to_string()[1..])
+        let mut value = json!(analysis);
+        value["reading"] = read;
+        format!("{{\"id\":{id},{}", &value.to_string()[1..])
     }
 }
 
 /// Parses a result without its id, which the caller chose and can have any type.
-fn unnamed(result: &str) -> serde_json::Result<Analysis> {
+fn parse_without_id(result: &str) -> serde_json::Result<Analysis> {
     let mut result: Value = serde_json::from_str(result)?;
     result["id"] = Value::Null;
     serde_json::from_value(result)
@@ -290,8 +290,8 @@ fn next_line<R: Read, W: Write>(
         };
         let end = bytes.iter().position(|byte| *byte == b'\n');
         let taken = end.unwrap_or(bytes.len());
-        let room = (LINE_BYTES_MAX + 1).saturating_sub(line.len());
-        line.extend_from_slice(&bytes[..taken.min(room)]);
+        let remaining = (LINE_BYTES_MAX + 1).saturating_sub(line.len());
+        line.extend_from_slice(&bytes[..taken.min(remaining)]);
         let at_end = bytes.is_empty();
         input.consume(taken + usize::from(end.is_some()));
         if at_end || end.is_some() {
@@ -323,7 +323,7 @@ mod tests {
     }
 
     #[test]
-    fn every_line_has_its_result_in_order_and_bad_ones_stop_nothing() {
+    fn results_keep_input_order_and_bad_lines_do_not_abort() {
         let long = format!(r#"{{"id":"long","answer":"{}"}}"#, "x".repeat(LINE_BYTES_MAX));
         let mut input = Vec::new();
         for line in ["\u{feff}".to_owned() + &good("a"), "no".into(), long, " \r".into(), "".into()]
@@ -349,12 +349,12 @@ mod tests {
     }
 
     #[test]
-    fn nothing_in_gives_nothing_out() {
+    fn empty_input_gives_empty_output() {
         assert_eq!(scored(b""), (Vec::new(), LineCounts::default()));
     }
 
     #[test]
-    fn the_longest_line_is_taken_and_one_byte_more_is_not() {
+    fn line_at_the_size_limit_is_accepted_and_longer_is_rejected() {
         let line = |bytes: usize| {
             let frame = r#"{"id":"a","answer":""}"#.len();
             format!("{{\"id\":\"a\",\"answer\":\"{}\"}}\n", "x".repeat(bytes - frame))
@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_waits_for_a_result_gets_it_before_the_next_line() {
+    fn results_are_flushed_before_waiting_for_more_input() {
         let (written, lines_before) = (Rc::default(), Rc::default());
         let (one, two) = (good("a") + "\n", good("b") + "\n" + &good("c") + "\n{\"id\":");
         let pieces = [one, two, "\"d\"}\n".into()].map(String::into_bytes).to_vec();
@@ -409,7 +409,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_that_went_away_ends_the_stream() {
+    fn broken_output_pipe_ends_the_stream() {
         struct Gone;
         impl Write for Gone {
             fn write(&mut self, _: &[u8]) -> io::Result<usize> {
@@ -424,7 +424,7 @@ mod tests {
     }
 
     #[test]
-    fn a_calibration_that_is_none_is_refused_with_its_name() {
+    fn invalid_calibration_file_is_rejected_with_its_path() {
         let here = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../..");
         for path in [here.join("Cargo.toml"), here.join("missing.toml"), here.clone()] {
             let error = calibration::read(&path).expect_err("not a calibration");

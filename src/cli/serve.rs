@@ -17,7 +17,7 @@ use greenroom_domain::limit;
 use greenroom_domain::rate_policy::RatePolicy;
 use greenroom_formats::kits;
 use greenroom_formats::kits::question_bank;
-use greenroom_http::connection::local_addresses::{reached, reaching};
+use greenroom_http::connection::local_addresses::{primary_address, reachable_addresses};
 use greenroom_http::server;
 use greenroom_http::tls::{LocalCaInputs, NodeAddresses};
 use greenroom_insight::Engine;
@@ -55,9 +55,9 @@ mod systemd_notify;
 use listeners::{PublicListeners, first_scheme, scheme};
 use referenced_files::ConfiguredServices;
 pub use socket_activation::ActivatedSockets;
-use socket_activation::is_systemds;
+use socket_activation::is_held_by_systemd;
 pub(super) use socket_activation::opens_another;
-use systemd_notify::{ServiceManager, taken};
+use systemd_notify::{ServiceManager, in_use_exit};
 
 /// A running node.
 pub struct RunningNode {
@@ -99,7 +99,7 @@ pub async fn run(mut settings: Settings, passed: ActivatedSockets) -> Result<(),
     };
     tokio::spawn(reload::run(running.app.clone(), hangup, manager.clone()));
     announce(&running, &data_dir)?;
-    let telling = manager.ready(&running.app.replica, &running.urls[0]).await;
+    let notify_tasks = manager.ready(&running.app.replica, &running.urls[0]).await;
     let why = tokio::select! {
         _ = terminated.recv() => None,
         _ = interrupted.recv() => None,
@@ -119,7 +119,7 @@ pub async fn run(mut settings: Settings, passed: ActivatedSockets) -> Result<(),
         None => {}
     }
     tracing::info!("stopping");
-    drop(telling);
+    drop(notify_tasks);
     manager.stopping().await;
     let mut stopping = pin!(running.stop());
     tokio::select! {
@@ -139,12 +139,12 @@ pub async fn check(settings: &Settings) -> Result<(), CliError> {
     wrong.extend(DataDir::check(&settings.data_dir).err().map(CliError::from));
     // A running node or systemd holds the ports, so then check only the addresses.
     let runs = DataDir::is_in_use(&settings.data_dir);
-    let free = |address: SocketAddr| match runs || is_systemds(address.port()) {
+    let free = |address: SocketAddr| match runs || is_held_by_systemd(address.port()) {
         true => SocketAddr::new(address.ip(), 0),
         false => address,
     };
     wrong.extend(listeners::bind(free(settings.listen), "--listen").await.err());
-    let nodes = cluster::wanted(settings, settings.listen);
+    let nodes = cluster::listen_address(settings, settings.listen);
     wrong.extend(cluster::bind(free(nodes)).await.err());
     if let Some(address) = settings.tls.redirect_listen {
         wrong.extend(listeners::bind(free(address), "tls.redirect_listen").await.err());
@@ -161,22 +161,22 @@ pub async fn start(settings: Settings) -> Result<RunningNode, CliError> {
 async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<RunningNode, CliError> {
     let ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins } =
         ConfiguredServices::open(&settings)?;
-    let directory = Arc::new(DataDir::open(&settings.data_dir).map_err(unopened)?);
+    let directory = Arc::new(DataDir::open(&settings.data_dir).map_err(directory_error)?);
     let listener = listeners::bind_unless(passed.http, settings.listen, "--listen").await?;
     let address =
         listener.local_addr().map_err(|e| Fault::new("cannot read the listener's address", e))?;
     let metrics = Metrics::new();
     let replica = open_replica(&settings, &directory, address, &metrics).await?;
-    let identity = cluster::take_part(&replica, &directory).await?;
+    let identity = cluster::init_or_join(&replica, &directory).await?;
     let secrets =
         Secrets::of(&identity).map_err(|e| Fault::new("cannot read the cluster's keys", e))?;
     let setup_token = setup_token(&directory, &identity, &secrets)?;
     let backups = Backups::open(replica.clone(), &directory, &settings, metrics.clone())?;
-    let (patience, limiter) = (AbandonTimeouts::of(&settings), limiter(&settings));
+    let (timeouts, limiter) = (AbandonTimeouts::of(&settings), limiter(&settings));
     let scheme = scheme(&settings);
     let urls = urls(&settings, address);
     let front = {
-        let place = NodeAddresses { listen: reached(address), public_url: urls[0].clone() };
+        let place = NodeAddresses { listen: primary_address(address), public_url: urls[0].clone() };
         let (secrets, cluster) = (&secrets, identity.site_name());
         let site = LocalCaInputs { secrets, cluster, directory: &directory, place };
         PublicListeners::open(&settings, &site, metrics.clone(), passed.redirect).await?
@@ -188,10 +188,10 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
         kits: kits::built_in(),
         bank: question_bank::bank(),
         chat,
-        speech: speech::desk(&settings, &speech),
+        speech: speech::scheduler(&settings, &speech),
         post,
         public_url: settings.public_url.clone(),
-        own_url: format!("{}://{}", first_scheme(&settings), reached(address)),
+        own_url: format!("{}://{}", first_scheme(&settings), primary_address(address)),
         names: settings.tls.names.clone(),
         document: greenroom_api::openapi::document(),
         hsts_seconds: (settings.schemes() == ListenSchemes::Secure)
@@ -215,7 +215,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     let to_report = queue_reports(&app);
     let router = greenroom_api::router(&app);
     let of_guests = router.clone();
-    replica.on_guest(Box::new(move |guest, node| {
+    replica.on_peer_http(Box::new(move |guest, node| {
         Box::pin(server::peer(guest, of_guests.clone(), node))
     }));
     let (stop, stopping) = watch::channel(false);
@@ -225,7 +225,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(outbox::run(app.clone()));
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
-    work_alone(&app, to_report, patience, backups);
+    spawn_background_jobs(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
 }
 
@@ -243,9 +243,9 @@ fn queue_reports(
 }
 
 /// The error for a data directory that cannot be opened.
-fn unopened(error: DirectoryError) -> CliError {
+fn directory_error(error: DirectoryError) -> CliError {
     match error {
-        DirectoryError::InUse(_) => CliError::new(taken(), error.to_string()),
+        DirectoryError::InUse(_) => CliError::new(in_use_exit(), error.to_string()),
         _ => error.into(),
     }
 }
@@ -271,7 +271,7 @@ async fn open_replica(
 }
 
 /// The dependencies of the report job.
-fn maker(app: &SharedApp) -> report::ReportBuilder {
+fn report_builder(app: &SharedApp) -> report::ReportBuilder {
     report::ReportBuilder {
         engine: Engine::clone(&app.engine),
         desk: app.analyst.desk.clone(),
@@ -294,16 +294,16 @@ fn limiter(settings: &Settings) -> Limiter {
 }
 
 /// Starts the background jobs.
-fn work_alone(
+fn spawn_background_jobs(
     app: &SharedApp,
     to_report: mpsc::Receiver<InterviewId>,
-    patience: AbandonTimeouts,
+    timeouts: AbandonTimeouts,
     backups: Arc<Backups>,
 ) {
     let (replica, data_dir) = (app.replica.clone(), app.directory.root().to_owned());
     tokio::spawn(metrics_history::run(replica.clone(), app.metrics.clone(), data_dir));
-    tokio::spawn(report::run(replica.clone(), maker(app), to_report));
-    tokio::spawn(abandoned_interviews::run(replica.clone(), patience));
+    tokio::spawn(report::run(replica.clone(), report_builder(app), to_report));
+    tokio::spawn(abandoned_interviews::run(replica.clone(), timeouts));
     tokio::spawn(retention::run(replica.clone()));
     tokio::spawn(key_rotation::run(replica.clone()));
     tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
@@ -356,7 +356,7 @@ fn urls(settings: &Settings, address: SocketAddr) -> Vec<String> {
         Some(public) => vec![public.clone()],
         None => {
             let scheme = first_scheme(settings);
-            reaching(address).iter().map(|at| format!("{scheme}://{at}")).collect()
+            reachable_addresses(address).iter().map(|at| format!("{scheme}://{at}")).collect()
         }
     }
 }

@@ -135,7 +135,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_secret_is_the_first_line_without_its_end() {
+    fn secret_is_the_first_line_without_the_line_ending() {
         for (given, wanted) in [
             ("secret", "secret"),
             ("secret\n", "secret"),

@@ -134,7 +134,7 @@ fn status(settings: &Settings, json: bool) -> Result<(), CliError> {
     let current = speech::current(&folder);
     if json {
         let desk = TranscriptionScheduler::new(&folder, &settings.speech)
-            .with_way_out(transcription::way_out());
+            .with_way_out(transcription::http_sender());
         let mut told = about(&desk.state());
         told["installed"] = json!(current.ok().flatten());
         told["language"] = json!(settings.speech.language);
@@ -205,7 +205,7 @@ async fn read(
             let speech = serve::speech::from(settings)?;
             let folder = speech::folder(&settings.data_dir);
             let scheduler = TranscriptionScheduler::new(&folder, &speech);
-            Transcriber::Remote(Box::new(scheduler.with_way_out(transcription::way_out())))
+            Transcriber::Remote(Box::new(scheduler.with_way_out(transcription::http_sender())))
         }
     };
     let language = settings.speech.language.clone();

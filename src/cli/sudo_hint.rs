@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use greenroom_store::data_dir::keeper;
+use greenroom_store::data_dir::responsible_user;
 
 /// The current command line, run as another user.
 pub(super) fn as_user(user: &str) -> String {
@@ -14,7 +14,7 @@ pub(super) fn as_user(user: &str) -> String {
 
 /// A command that copies an unreadable file for this user; `None` if permissions are not the
 /// problem.
-pub(super) fn hand_over(file: &Path) -> Option<String> {
+pub(super) fn copy_command(file: &Path) -> Option<String> {
     let closed = |error: std::io::Error| error.kind() == ErrorKind::PermissionDenied;
     let name = quoted(&file.to_string_lossy());
     File::open(file)
@@ -24,16 +24,16 @@ pub(super) fn hand_over(file: &Path) -> Option<String> {
 
 /// The current user's name.
 pub(super) fn user() -> String {
-    keeper(Path::new("/proc/self"))
+    responsible_user(Path::new("/proc/self"))
 }
 
 fn line(user: &str, words: impl Iterator<Item = String>) -> String {
-    let who = match user {
+    let prefix = match user {
         "root" => "sudo".to_owned(),
         _ if user.bytes().all(|byte| byte.is_ascii_digit()) => format!("sudo -u '#{user}'"),
         _ => format!("sudo -u {user}"),
     };
-    words.fold(who, |line, word| line + " " + &word)
+    words.fold(prefix, |line, word| line + " " + &word)
 }
 
 /// Quotes a word for the shell.
@@ -50,7 +50,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_line_can_be_typed_as_it_stands() {
+    fn suggested_command_is_shell_quoted() {
         let words = ["greenroom", "person", "add", "--name", "O'Neil B", ""];
         let typed = |user| line(user, words.iter().map(|word| quoted(word)));
         let command = r"greenroom person add --name 'O'\''Neil B' ''";

@@ -24,7 +24,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_directory_is_private_and_goes_with_its_guard() {
+    fn directory_is_private_and_removed_on_drop() {
         let parent = tempfile::tempdir().unwrap();
         let directory = create(parent.path(), "a", "b").unwrap();
         let path = directory.path().to_owned();

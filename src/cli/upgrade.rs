@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_names_each_node_and_what_keeps_it() {
+    fn status_lists_each_node_and_its_blockers() {
         let shown = page(&status());
         let lines: Vec<&str> = shown.lines().collect();
         assert_eq!(lines[0], "level   1");
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn a_check_fails_while_a_node_is_in_the_way() {
+    fn check_fails_while_a_node_blocks_the_upgrade() {
         let error = check(&status()).unwrap_err();
         assert_eq!(error.exit(), ExitKind::Refused);
         assert!(error.to_string().contains("node 2: it does not answer"), "{error}");
@@ -200,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_lost_is_said_before_it_is() {
+    fn undo_reports_data_loss_before_proceeding() {
         let mut status = status();
         assert!(may_lose(&status, false).is_ok(), "the node says that there is nothing to undo");
         status["undo"] = json!({"to": 1, "obstacle": null, "losses": [{"what": "node", "rows": 2},

@@ -50,19 +50,21 @@ impl TestFailure {
 
 /// Fetches a provider's discovery document and keys.
 pub async fn sign_on(provider: &OidcSettings, limit: Duration) -> TestResult {
-    within(limit, oidc::check(provider)).await.map_err(|why| TestFailure::new(why, SIGN_ON_ADVICE))
+    with_timeout(limit, oidc::check(provider))
+        .await
+        .map_err(|why| TestFailure::new(why, SIGN_ON_ADVICE))
 }
 
 /// Signs in to the mail server and names the sender, without sending an email.
 pub async fn mail(notifier: &Notifier, limit: Duration) -> TestResult {
-    within(limit, notifier.greet()).await.map_err(mail_failure)?;
+    with_timeout(limit, notifier.check_mail_server()).await.map_err(mail_failure)?;
     Ok("the mail server accepts this client and the sender address".to_owned())
 }
 
 /// Sends an email. Some servers refuse a sender only after the body.
 pub async fn email(notifier: &Notifier, email: &OutgoingEmail<'_>, limit: Duration) -> TestResult {
     let sent = async { notifier.send(email).await.map_err(|error| error.why) };
-    within(limit, sent).await.map_err(mail_failure)?;
+    with_timeout(limit, sent).await.map_err(mail_failure)?;
     Ok("the mail server accepted a test email to you; check that it arrives".to_owned())
 }
 
@@ -92,7 +94,7 @@ pub async fn transcription(remote: &RemoteTranscriber, limit: Duration) -> TestR
     match timeout(limit, remote.test()).await {
         Ok(Ok(())) => Ok(format!("{} accepted a short recording", remote.model())),
         Ok(Err(why)) => Err(TestFailure::new(why, TRANSCRIPTION_ADVICE)),
-        Err(_) => Err(TestFailure::loading(late(limit))),
+        Err(_) => Err(TestFailure::loading(timeout_message(limit))),
     }
 }
 
@@ -103,8 +105,8 @@ pub async fn webhook(
     event: &WebhookPayload<'_>,
     limit: Duration,
 ) -> TestResult {
-    let sent = async { notifier.tell(name, event).await.map_err(|error| error.why) };
-    match within(limit, sent).await {
+    let sent = async { notifier.send_webhook(name, event).await.map_err(|error| error.why) };
+    match with_timeout(limit, sent).await {
         Ok(()) => Ok(format!("it accepted the signed event {}", event.event)),
         Err(why) => Err(TestFailure::new(&why, webhook_advice(&why))),
     }
@@ -114,7 +116,7 @@ pub async fn webhook(
 pub async fn traces(collector: &str, limit: Duration) -> TestResult {
     let url = format!("{collector}/v1/traces");
     let request = OutboundRequest::message(&url, r#"{"resourceSpans":[]}"#.to_owned(), Vec::new());
-    let limits = RequestLimits { patience: limit, bytes_max: 0 };
+    let limits = RequestLimits { timeout: limit, bytes_max: 0 };
     let fix = "Set telemetry.otlp_url to the collector's OTLP/HTTP port, usually 4318.";
     match exchange(request, &TrustRoots::MACHINE, limits).await {
         Ok(_) => Ok("the collector accepted an empty batch".to_owned()),
@@ -122,13 +124,13 @@ pub async fn traces(collector: &str, limit: Duration) -> TestResult {
     }
 }
 
-async fn within<T>(
+async fn with_timeout<T>(
     limit: Duration,
     test: impl Future<Output = Result<T, String>>,
 ) -> Result<T, String> {
-    timeout(limit, test).await.unwrap_or_else(|_| Err(late(limit)))
+    timeout(limit, test).await.unwrap_or_else(|_| Err(timeout_message(limit)))
 }
 
-fn late(limit: Duration) -> String {
+fn timeout_message(limit: Duration) -> String {
     format!("it took longer than {} seconds", limit.as_secs())
 }

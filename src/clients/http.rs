@@ -35,13 +35,19 @@ pub(crate) struct OutboundRequest<'a> {
     authorization: Option<HeaderValue>,
     headers: Vec<(&'static str, String)>,
     /// Whether any 2xx status is a success and the response body is ignored.
-    told: bool,
+    ignores_body: bool,
 }
 
 impl<'a> OutboundRequest<'a> {
     /// A GET request.
     pub(crate) fn read(url: &'a str) -> OutboundRequest<'a> {
-        OutboundRequest { url, body: None, authorization: None, headers: Vec::new(), told: false }
+        OutboundRequest {
+            url,
+            body: None,
+            authorization: None,
+            headers: Vec::new(),
+            ignores_body: false,
+        }
     }
 
     /// A POST with a URL-encoded form.
@@ -65,7 +71,7 @@ impl<'a> OutboundRequest<'a> {
         json: String,
         headers: Vec<(&'static str, String)>,
     ) -> OutboundRequest<'a> {
-        OutboundRequest { headers, told: true, ..OutboundRequest::json(url, json) }
+        OutboundRequest { headers, ignores_body: true, ..OutboundRequest::json(url, json) }
     }
 
     /// Sets the `Authorization` header.
@@ -77,7 +83,7 @@ impl<'a> OutboundRequest<'a> {
 /// The timeout and the response size limit.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RequestLimits {
-    pub(crate) patience: Duration,
+    pub(crate) timeout: Duration,
     pub(crate) bytes_max: usize,
 }
 
@@ -99,78 +105,79 @@ pub enum OutboundError {
 }
 
 /// Sends a request without secrets to an identity provider. The error is for the log.
-pub(crate) async fn ask(question: OutboundRequest<'_>) -> Result<Bytes, String> {
-    let url = question.url;
-    ask_detailed(question).await.map_err(|failure| format!("{url}: {}", failure.describe(&[])))
+pub(crate) async fn ask(outbound: OutboundRequest<'_>) -> Result<Bytes, String> {
+    let url = outbound.url;
+    ask_detailed(outbound).await.map_err(|failure| format!("{url}: {}", failure.describe(&[])))
 }
 
 /// Sends a request to an identity provider, and keeps the details of a failure.
-pub(crate) async fn ask_detailed(question: OutboundRequest<'_>) -> Result<Bytes, OutboundFailure> {
-    if !is_safe_url(question.url) {
-        return Err(broke("not an https address").into());
+pub(crate) async fn ask_detailed(outbound: OutboundRequest<'_>) -> Result<Bytes, OutboundFailure> {
+    if !is_safe_url(outbound.url) {
+        return Err(unreachable_error("not an https address").into());
     }
-    let bounds = RequestLimits {
-        patience: Duration::from_secs(limit::OUTSIDE_ANSWER_SECONDS),
+    let limits = RequestLimits {
+        timeout: Duration::from_secs(limit::OUTSIDE_ANSWER_SECONDS),
         bytes_max: limit::OUTSIDE_ANSWER_BYTES_MAX,
     };
-    exchange(question, &TrustRoots::MACHINE, bounds).await
+    exchange(outbound, &TrustRoots::MACHINE, limits).await
 }
 
 /// Sends a request on a new connection and reads the whole response. A failure keeps the error body
 /// and `Retry-After`.
 pub(crate) async fn exchange(
-    question: OutboundRequest<'_>,
+    outbound: OutboundRequest<'_>,
     trust: &TrustRoots,
-    bounds: RequestLimits,
+    limits: RequestLimits,
 ) -> Result<Bytes, OutboundFailure> {
-    let answer = tokio::time::timeout(bounds.patience, connect(question, trust, bounds));
-    answer.await.unwrap_or_else(|_| Err(OutboundError::Late(bounds.patience).into()))
+    let response = tokio::time::timeout(limits.timeout, connect(outbound, trust, limits));
+    response.await.unwrap_or_else(|_| Err(OutboundError::Late(limits.timeout).into()))
 }
 
 async fn connect(
-    question: OutboundRequest<'_>,
+    outbound: OutboundRequest<'_>,
     trust: &TrustRoots,
-    bounds: RequestLimits,
+    limits: RequestLimits,
 ) -> Result<Bytes, OutboundFailure> {
-    let told = question.told;
-    let request = request(question).map_err(broke)?;
+    let ignores_body = outbound.ignores_body;
+    let request = request(outbound).map_err(unreachable_error)?;
     // Connecting ends first, so that a blocked host is not reported as a slow server.
-    let response = send(&request, trust, bounds.patience.mul_f32(0.9)).await.map_err(broke)?;
+    let response =
+        send(&request, trust, limits.timeout.mul_f32(0.9)).await.map_err(unreachable_error)?;
     let status = response.status();
-    if told && status.is_success() {
+    if ignores_body && status.is_success() {
         return Ok(Bytes::new());
     }
     // Redirects are errors, because they could lead to a URL that was not configured.
     if status != StatusCode::OK {
         return Err(OutboundFailure::of(response).await);
     }
-    match response.collect(bounds.bytes_max).await {
+    match response.collect(limits.bytes_max).await {
         Ok(response) => Ok(response.into_body()),
         Err(HttpError::TooLarge(bytes_max)) => Err(OutboundError::TooLarge(bytes_max).into()),
-        Err(error) => Err(broke(error).into()),
+        Err(error) => Err(unreachable_error(error).into()),
     }
 }
 
-fn broke(error: impl std::fmt::Display) -> OutboundError {
+fn unreachable_error(error: impl std::fmt::Display) -> OutboundError {
     OutboundError::Unreachable(error.to_string())
 }
 
-fn request(question: OutboundRequest<'_>) -> Result<Request<Bytes>, http::Error> {
-    let method = if question.body.is_some() { Method::POST } else { Method::GET };
+fn request(outbound: OutboundRequest<'_>) -> Result<Request<Bytes>, http::Error> {
+    let method = if outbound.body.is_some() { Method::POST } else { Method::GET };
     let mut request = Request::builder()
         .method(method)
-        .uri(question.url)
+        .uri(outbound.url)
         .header(header::ACCEPT, "application/json")
         .header(header::USER_AGENT, "greenroom");
-    if let Some((kind, _)) = &question.body {
+    if let Some((kind, _)) = &outbound.body {
         request = request.header(header::CONTENT_TYPE, *kind);
     }
-    for (name, value) in question.headers {
+    for (name, value) in outbound.headers {
         request = request.header(name, value);
     }
-    if let Some(mut authorization) = question.authorization {
+    if let Some(mut authorization) = outbound.authorization {
         authorization.set_sensitive(true);
         request = request.header(header::AUTHORIZATION, authorization);
     }
-    request.body(question.body.map(|(_, bytes)| bytes).unwrap_or_default())
+    request.body(outbound.body.map(|(_, bytes)| bytes).unwrap_or_default())
 }

@@ -25,7 +25,7 @@ pub struct JwksCache {
     source: JwksSource,
     algorithms: Vec<String>,
     keys: RwLock<Option<CachedJwks>>,
-    looks: Mutex<ReloadThrottle>,
+    throttle: Mutex<ReloadThrottle>,
 }
 
 /// Where a key set is loaded from.
@@ -45,7 +45,7 @@ struct CachedJwks {
 #[derive(Default)]
 struct ReloadThrottle {
     failed_at: Option<Instant>,
-    window_began: Option<Instant>,
+    window_start: Option<Instant>,
     in_window: u32,
 }
 
@@ -58,23 +58,23 @@ impl ExternalIssuers {
                 (None, Some(url)) => JwksSource::Url(url.clone()),
                 (None, None) => return Err(format!("{} has no keys", issuer.issuer)),
             };
-            let ring = JwksCache::new(source, issuer.algorithms.clone());
-            if let JwksSource::File(path) = &ring.source {
+            let cache = JwksCache::new(source, issuer.algorithms.clone());
+            if let JwksSource::File(path) = &cache.source {
                 let keys =
-                    read_file(path).and_then(|text| IssuerKeys::parse(&text, &ring.algorithms));
+                    read_file(path).and_then(|text| IssuerKeys::parse(&text, &cache.algorithms));
                 let keys = keys.map_err(|error| format!("{}: {error}", path.display()))?;
-                ring.set(keys);
+                cache.set(keys);
             }
-            Ok((issuer, ring))
+            Ok((issuer, cache))
         });
         Ok(ExternalIssuers { issuers: opened.collect::<Result<_, _>>()?, unverified })
     }
 
     /// Reloads every issuer's key set and returns the result for each.
-    pub async fn read_again(&self) -> Vec<(&str, Result<(), String>)> {
+    pub async fn reload_all(&self) -> Vec<(&str, Result<(), String>)> {
         let mut read = Vec::new();
-        for (issuer, ring) in &self.issuers {
-            read.push((issuer.issuer.as_str(), ring.reload().await));
+        for (issuer, cache) in &self.issuers {
+            read.push((issuer.issuer.as_str(), cache.reload().await));
         }
         read
     }
@@ -83,12 +83,12 @@ impl ExternalIssuers {
 impl JwksCache {
     /// An empty cache.
     pub(crate) fn new(source: JwksSource, algorithms: Vec<String>) -> JwksCache {
-        JwksCache { source, algorithms, keys: RwLock::default(), looks: Mutex::default() }
+        JwksCache { source, algorithms, keys: RwLock::default(), throttle: Mutex::default() }
     }
 
     /// Loads the key set now. If that fails, the cached one stays.
     pub(crate) async fn reload(&self) -> Result<(), String> {
-        self.set(IssuerKeys::parse(&self.look().await?, &self.algorithms)?);
+        self.set(IssuerKeys::parse(&self.fetch().await?, &self.algorithms)?);
         Ok(())
     }
 
@@ -100,10 +100,10 @@ impl JwksCache {
         now: Time,
     ) -> Result<ExternalClaims, VerifyError> {
         let mut keys = self.current(false).await;
-        for again in [true, false] {
+        for may_retry in [true, false] {
             let Some(known) = &keys else { return Err(VerifyError::UnknownKey) };
             match known.keys.verify(token, expected, now) {
-                Err(VerifyError::UnknownKey) if again => keys = self.current(true).await,
+                Err(VerifyError::UnknownKey) if may_retry => keys = self.current(true).await,
                 result => return result,
             }
         }
@@ -120,36 +120,36 @@ impl JwksCache {
     }
 
     /// Returns the key set, reloading it if it is stale or `want_new` is set, within the limit.
-    async fn current(&self, want_new: bool) -> Option<CachedJwks> {
+    async fn current(&self, force_reload: bool) -> Option<CachedJwks> {
         let before = self.get();
-        let long = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);
-        let mut looks = match &before {
-            Some(found) if !want_new && found.at.elapsed() < long => return before,
+        let max_age = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);
+        let mut throttle = match &before {
+            Some(found) if !force_reload && found.at.elapsed() < max_age => return before,
             // Use the stale keys instead of waiting for another task's reload.
-            Some(_) if !want_new => match self.looks.try_lock() {
-                Ok(looks) => looks,
+            Some(_) if !force_reload => match self.throttle.try_lock() {
+                Ok(throttle) => throttle,
                 Err(_) => return before,
             },
-            _ => self.looks.lock().await,
+            _ => self.throttle.lock().await,
         };
-        let came = self.get();
-        let others_looked =
-            came.as_ref().map(|found| found.at) != before.as_ref().map(|found| found.at);
-        if others_looked || !looks.may() {
-            return came;
+        let latest = self.get();
+        let was_reloaded =
+            latest.as_ref().map(|found| found.at) != before.as_ref().map(|found| found.at);
+        if was_reloaded || !throttle.try_acquire() {
+            return latest;
         }
         match self.reload().await {
-            Ok(()) => looks.failed_at = None,
+            Ok(()) => throttle.failed_at = None,
             // Keep the old keys, so that an issuer's outage does not lock everyone out.
             Err(error) => {
-                looks.failed_at = Some(Instant::now());
+                throttle.failed_at = Some(Instant::now());
                 tracing::warn!(error, "cannot load the keys of an external issuer");
             }
         }
         self.get()
     }
 
-    async fn look(&self) -> Result<String, String> {
+    async fn fetch(&self) -> Result<String, String> {
         match &self.source {
             JwksSource::File(path) => {
                 let path = path.clone();
@@ -166,14 +166,14 @@ impl JwksCache {
 
 impl ReloadThrottle {
     /// Counts a reload and returns whether it is allowed.
-    fn may(&mut self) -> bool {
+    fn try_acquire(&mut self) -> bool {
         let retry = Duration::from_millis(limit::ISSUER_RETRY_MS);
         if self.failed_at.is_some_and(|at| at.elapsed() < retry) {
             return false;
         }
         let window = Duration::from_secs(limit::ISSUER_LOOKS_SECONDS);
-        if self.window_began.is_none_or(|began| began.elapsed() >= window) {
-            self.window_began = Some(Instant::now());
+        if self.window_start.is_none_or(|started_at| started_at.elapsed() >= window) {
+            self.window_start = Some(Instant::now());
             self.in_window = 0;
         }
         self.in_window += 1;
@@ -185,7 +185,11 @@ fn read_file(path: &std::path::Path) -> Result<String, String> {
     use std::io::Read;
     let mut text = String::new();
     let file = std::fs::File::open(path).map_err(|e| e.to_string())?;
-    let most = limit::OUTSIDE_ANSWER_BYTES_MAX as u64;
-    file.take(most + 1).read_to_string(&mut text).map_err(|e| e.to_string())?;
-    if text.len() as u64 > most { Err(format!("larger than {most} bytes")) } else { Ok(text) }
+    let bytes_max = limit::OUTSIDE_ANSWER_BYTES_MAX as u64;
+    file.take(bytes_max + 1).read_to_string(&mut text).map_err(|e| e.to_string())?;
+    if text.len() as u64 > bytes_max {
+        Err(format!("larger than {bytes_max} bytes"))
+    } else {
+        Ok(text)
+    }
 }

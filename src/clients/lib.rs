@@ -8,4 +8,5 @@ mod model_server;
 pub mod notifications;
 pub mod oidc;
 pub mod otlp;
+mod released_methods;
 pub mod transcription;

@@ -65,7 +65,7 @@ pub struct LlmClient {
     dialect: Mutex<Dialect>,
     last_error: Mutex<Option<LlmError>>,
     /// The timeout of a request.
-    pub patience: Duration,
+    pub timeout: Duration,
     bytes_max: usize,
     /// Whether it may reword hints and questions.
     pub rephrases: bool,
@@ -74,7 +74,7 @@ pub struct LlmClient {
     /// Records request outcomes and latency.
     metrics: Option<Arc<Metrics>>,
     /// Limits concurrent requests.
-    places: Pool,
+    pool: Pool,
     /// One breaker per use: a model too slow for rephrasing may be fast enough for examples.
     pub examples: CircuitBreaker,
     /// Pauses rewording after failures.
@@ -94,7 +94,7 @@ pub struct LlmPrompt {
     /// The output limit in tokens.
     pub tokens_max: u32,
     /// The timeout.
-    pub patience: Duration,
+    pub timeout: Duration,
     /// The JSON Schema for structured output; `None` for prose.
     pub schema: Option<Value>,
 }
@@ -118,12 +118,12 @@ impl LlmClient {
             server: ModelServer::new(trust),
             dialect: Mutex::default(),
             last_error: Mutex::default(),
-            patience: Duration::from_secs(endpoint.seconds),
+            timeout: Duration::from_secs(endpoint.seconds),
             bytes_max: endpoint.bytes_max,
             rephrases: endpoint.rephrases,
             reads: endpoint.reads,
             metrics: None,
-            places: Pool::new(pools::CHATS),
+            pool: Pool::new(pools::CHATS),
             examples: CircuitBreaker::default(),
             rephrasings: CircuitBreaker::default(),
             readings: CircuitBreaker::default(),
@@ -132,7 +132,7 @@ impl LlmClient {
     }
 
     /// Records requests in these metrics.
-    pub fn counted_in(self, metrics: Arc<Metrics>) -> LlmClient {
+    pub fn with_metrics(self, metrics: Arc<Metrics>) -> LlmClient {
         LlmClient { metrics: Some(metrics), ..self }
     }
 
@@ -142,19 +142,19 @@ impl LlmClient {
         task: LlmPrompt,
         breaker: &CircuitBreaker,
     ) -> Result<String, LlmError> {
-        let began = Instant::now();
-        let written = self.complete_uncounted(task, breaker).await;
+        let started_at = Instant::now();
+        let result = self.complete_uncounted(task, breaker).await;
         if let Some(metrics) = &self.metrics {
-            metrics.model_request(match &written {
+            metrics.model_request(match &result {
                 Ok(_) => ModelResult::Ok,
                 Err(LlmError::Busy | LlmError::Resting(_)) => ModelResult::NotAsked,
                 Err(_) => ModelResult::Failed,
             });
-            if written.is_ok() {
-                metrics.model.observe(began.elapsed().as_secs_f64());
+            if result.is_ok() {
+                metrics.model.observe(started_at.elapsed().as_secs_f64());
             }
         }
-        written
+        result
     }
 
     async fn complete_uncounted(
@@ -163,8 +163,8 @@ impl LlmClient {
         breaker: &CircuitBreaker,
     ) -> Result<String, LlmError> {
         // Fail fast, because queueing would be slower than retrying.
-        let place = self.places.take(Requester::current(), 1);
-        let _place = place.map_err(|_| LlmError::Busy)?;
+        let permit = self.pool.take(Requester::current(), 1);
+        let _permit = permit.map_err(|_| LlmError::Busy)?;
         // The timeouts that paused requests were caused by the load.
         if self.server.has_loaded() {
             let all = [&self.examples, &self.rephrasings, &self.readings, &self.rubrics];
@@ -187,12 +187,12 @@ impl LlmClient {
     }
 
     /// Requests one short reply, even while requests are paused.
-    pub(crate) async fn test(&self, patience: Duration) -> Result<(), LlmError> {
+    pub(crate) async fn test(&self, timeout: Duration) -> Result<(), LlmError> {
         let task = LlmPrompt {
             text: "This is a connection test.",
             material: "Reply with the single word OK.".to_owned(),
             tokens_max: 64,
-            patience,
+            timeout,
             schema: None,
         };
         self.record(match self.ask(task).await {
@@ -218,7 +218,7 @@ impl LlmClient {
 
     /// Requests a reply, adapting to refused parameters and raising the output limit once.
     async fn ask(&self, mut task: LlmPrompt) -> Result<String, LlmError> {
-        let deadline = Deadline::after(task.patience);
+        let deadline = Deadline::after(task.timeout);
         let (mut dialect, mut is_raised) = (*lock(&self.dialect), false);
         let mut requests = 0;
         loop {

@@ -123,7 +123,7 @@ impl ModelServer {
         tokio::spawn(async move {
             let ModelRequest { url, media_type, body, authorization, bytes_max } = request;
             let request = OutboundRequest::bytes(&url, &media_type, body).authorized(authorization);
-            let limits = RequestLimits { patience: LOAD_TIME.max(deadline.timeout), bytes_max };
+            let limits = RequestLimits { timeout: LOAD_TIME.max(deadline.timeout), bytes_max };
             let mut response = Box::pin(exchange(request, &state.trust, limits));
             let result = tokio::select! {
                 result = &mut response => Some(result),

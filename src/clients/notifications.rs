@@ -32,7 +32,7 @@ pub struct DeliveryError {
     /// A readable reason. It never contains a secret or the recipient's address.
     pub why: String,
     /// Whether trying again may help.
-    pub passes: bool,
+    pub is_transient: bool,
     /// Whether every other delivery to this target would fail in the same way.
     pub is_outage: bool,
     /// The pause that the receiver asked for.
@@ -41,18 +41,18 @@ pub struct DeliveryError {
 
 impl DeliveryError {
     /// A permanent failure.
-    pub fn lasting(why: impl Into<String>) -> DeliveryError {
-        DeliveryError { why: why.into(), passes: false, is_outage: false, retry_after: None }
+    pub fn permanent(why: impl Into<String>) -> DeliveryError {
+        DeliveryError { why: why.into(), is_transient: false, is_outage: false, retry_after: None }
     }
 
     /// A temporary failure, which is retried.
-    pub fn passing(why: impl Into<String>) -> DeliveryError {
-        DeliveryError { passes: true, ..DeliveryError::lasting(why) }
+    pub fn transient(why: impl Into<String>) -> DeliveryError {
+        DeliveryError { is_transient: true, ..DeliveryError::permanent(why) }
     }
 
     /// A failure of the connection, the login or the sender address, which is retried.
     fn outage(why: String) -> DeliveryError {
-        DeliveryError { is_outage: true, ..DeliveryError::passing(why) }
+        DeliveryError { is_outage: true, ..DeliveryError::transient(why) }
     }
 }
 
@@ -65,8 +65,8 @@ impl Notifier {
 
     /// The names of the webhooks subscribed to an event.
     pub fn hooks(&self, event: &str) -> Vec<&str> {
-        let listening = self.hooks.iter().filter(|hook| hook.hears(event));
-        listening.map(|hook| hook.name.as_str()).collect()
+        let subscribed = self.hooks.iter().filter(|hook| hook.subscribes_to(event));
+        subscribed.map(|hook| hook.name.as_str()).collect()
     }
 
     /// The names of all webhooks.
@@ -95,21 +95,25 @@ impl Notifier {
     }
 
     /// Whether neither email nor webhooks are configured.
-    pub fn is_silent(&self) -> bool {
+    pub fn has_no_targets(&self) -> bool {
         self.hooks.is_empty() && self.server.is_none()
     }
 
     /// Sends an event to a webhook.
-    pub async fn tell(&self, hook: &str, news: &WebhookPayload<'_>) -> Result<(), DeliveryError> {
+    pub async fn send_webhook(
+        &self,
+        hook: &str,
+        payload: &WebhookPayload<'_>,
+    ) -> Result<(), DeliveryError> {
         match self.hooks.iter().find(|known| known.name == hook) {
-            Some(hook) => hook.tell(news).await,
-            None => Err(DeliveryError::lasting("this webhook is no longer configured")),
+            Some(hook) => hook.send_webhook(payload).await,
+            None => Err(DeliveryError::permanent("this webhook is no longer configured")),
         }
     }
 
     /// Tests the mail server's connection, login and sender address, without sending an email.
     /// Fails if none is configured.
-    pub async fn greet(&self) -> Result<(), String> {
+    pub async fn check_mail_server(&self) -> Result<(), String> {
         match &self.server {
             Some(server) => server.check().await.map_err(|error| error.why),
             None => Err("no mail server is configured".to_owned()),
@@ -117,10 +121,10 @@ impl Notifier {
     }
 
     /// Sends an email.
-    pub async fn send(&self, mail: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
+    pub async fn send(&self, email: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
         match &self.server {
-            Some(server) => server.send(mail).await,
-            None => Err(DeliveryError::lasting("the mail server is no longer configured")),
+            Some(server) => server.send(email).await,
+            None => Err(DeliveryError::permanent("the mail server is no longer configured")),
         }
     }
 }
@@ -144,35 +148,39 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn whoever_the_settings_no_longer_name_hears_nothing_for_good() {
-        let post = Notifier::default();
-        assert!(post.is_silent() && !post.sends_mail() && post.hooks("decision.made").is_empty());
-        let news = WebhookPayload {
+    async fn delivery_to_an_unconfigured_target_fails_permanently() {
+        let notifier = Notifier::default();
+        assert!(
+            notifier.has_no_targets()
+                && !notifier.sends_mail()
+                && notifier.hooks("decision.made").is_empty()
+        );
+        let payload = WebhookPayload {
             id: Uuid::from_u128(1),
             event: "decision.made",
             at: Time(0),
             interview: Some(InterviewId(Uuid::from_u128(2))),
             now: Time(0),
         };
-        let trouble = post.tell("ATS", &news).await.unwrap_err();
+        let error = notifier.send_webhook("ATS", &payload).await.unwrap_err();
         assert!(
-            !trouble.passes && trouble.why.contains("webhook is no longer configured"),
-            "{trouble:?}"
+            !error.is_transient && error.why.contains("webhook is no longer configured"),
+            "{error:?}"
         );
         let to = ("Sam", "sam@example.org");
-        let mail = OutgoingEmail {
-            id: news.id,
+        let email = OutgoingEmail {
+            id: payload.id,
             by: "",
             to,
-            answers: None,
+            reply_to: None,
             subject: "",
             text: "",
             calendar: "",
         };
-        let trouble = post.send(&mail).await.unwrap_err();
+        let error = notifier.send(&email).await.unwrap_err();
         assert!(
-            !trouble.passes && trouble.why.contains("mail server is no longer configured"),
-            "{trouble:?}"
+            !error.is_transient && error.why.contains("mail server is no longer configured"),
+            "{error:?}"
         );
     }
 }

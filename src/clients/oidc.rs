@@ -20,7 +20,7 @@ pub struct OidcClient {
     pub provider: OidcSettings,
     /// The client secret.
     pub secret: Option<String>,
-    described: Mutex<Option<(Instant, Arc<OidcMetadata>)>>,
+    cached: Mutex<Option<(Instant, Arc<OidcMetadata>)>>,
 }
 
 /// The endpoints and keys from a provider's discovery document.
@@ -31,7 +31,7 @@ pub struct OidcMetadata {
     /// The UserInfo endpoint.
     pub userinfo: Option<String>,
     /// The provider's signing keys.
-    pub ring: JwksCache,
+    pub jwks: JwksCache,
     /// The scopes that it lists, if any.
     scopes: Vec<String>,
     /// The ways in which it lets a client authenticate, if it lists any.
@@ -49,20 +49,20 @@ impl OidcClient {
                 _ => Err(format!("{}: its first line is empty", path.display())),
             }
         });
-        Ok(OidcClient { provider, secret: secret.transpose()?, described: Mutex::default() })
+        Ok(OidcClient { provider, secret: secret.transpose()?, cached: Mutex::default() })
     }
 
     /// Returns the provider's metadata, fetching it again when the cache expires.
     pub async fn describe(&self) -> Result<Arc<OidcMetadata>, String> {
-        let mut described = self.described.lock().await;
-        let long = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);
-        if let Some((at, known)) = described.as_ref()
-            && at.elapsed() < long
+        let mut cached = self.cached.lock().await;
+        let max_age = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);
+        if let Some((at, known)) = cached.as_ref()
+            && at.elapsed() < max_age
         {
             return Ok(known.clone());
         }
         let found = Arc::new(discover(&self.provider).await?);
-        *described = Some((Instant::now(), found.clone()));
+        *cached = Some((Instant::now(), found.clone()));
         Ok(found)
     }
 }
@@ -71,7 +71,7 @@ impl OidcClient {
 /// its settings. Both the result and the error are a sentence for an admin.
 pub(crate) async fn check(provider: &OidcSettings) -> Result<String, String> {
     let metadata = discover(provider).await?;
-    metadata.ring.reload().await.map_err(|why| {
+    metadata.jwks.reload().await.map_err(|why| {
         format!("its signing keys cannot be used: {why}; check the provider's key and `algorithms`")
     })?;
     // Scopes that name an API (`api://…`, `urn:…`) are never listed.
@@ -101,9 +101,9 @@ pub(crate) async fn check(provider: &OidcSettings) -> Result<String, String> {
 async fn discover(provider: &OidcSettings) -> Result<OidcMetadata, String> {
     let issuer = &provider.issuer;
     let url = format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/'));
-    let answer = clients_http::ask(OutboundRequest::read(&url)).await?;
-    let said: Value = serde_json::from_slice(&answer).unwrap_or_default();
-    match said["issuer"].as_str() {
+    let response = clients_http::ask(OutboundRequest::read(&url)).await?;
+    let document: Value = serde_json::from_slice(&response).unwrap_or_default();
+    match document["issuer"].as_str() {
         Some(named) if named == issuer => {}
         // Entra ID's `common` and `organizations` endpoints.
         Some(named) if named.contains("{tenantid}") => {
@@ -118,17 +118,17 @@ async fn discover(provider: &OidcSettings) -> Result<OidcMetadata, String> {
         }
         None => return Err(format!("{url} is not a discovery document; check `issuer`")),
     }
-    let address = |name: &str| match said[name].as_str() {
+    let address = |name: &str| match document[name].as_str() {
         Some(address) if is_safe_url(address) => Ok(address.to_owned()),
         _ => Err(format!("{url}: `{name}` is not an https address")),
     };
-    let list = |name: &str| serde_json::from_value(said[name].clone()).unwrap_or_default();
+    let list = |name: &str| serde_json::from_value(document[name].clone()).unwrap_or_default();
     let keys = JwksSource::Url(address("jwks_uri")?);
     Ok(OidcMetadata {
         authorization: address("authorization_endpoint")?,
         token: address("token_endpoint")?,
         userinfo: address("userinfo_endpoint").ok(),
-        ring: JwksCache::new(keys, provider.algorithms.clone()),
+        jwks: JwksCache::new(keys, provider.algorithms.clone()),
         scopes: list("scopes_supported"),
         auth_methods: list("token_endpoint_auth_methods_supported"),
     })
@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn the_check_names_what_is_wrong() {
+    async fn check_reports_wrong_scopes_issuer_or_keys() {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let issuer = format!("http://{}/", listener.local_addr().unwrap());
         let discovery = json!({"issuer": issuer, "jwks_uri": format!("{issuer}keys"),

@@ -26,7 +26,7 @@ const RETRY_AFTER_MAX: Duration = Duration::from_secs(300);
 
 /// The queue of spans for the collector.
 pub struct SpanExporter {
-    way: mpsc::Sender<RequestSpan>,
+    sender: mpsc::Sender<RequestSpan>,
     metrics: Arc<Metrics>,
 }
 
@@ -52,10 +52,10 @@ pub struct RequestSpan {
 impl SpanExporter {
     /// Starts the export task.
     pub fn to(collector: &str, node: u64, metrics: Arc<Metrics>) -> SpanExporter {
-        let (way, spans) = mpsc::channel(SPANS_WAITING_MAX);
+        let (sender, spans) = mpsc::channel(SPANS_WAITING_MAX);
         let url = format!("{collector}/v1/traces");
         tokio::spawn(send(url, node, spans, metrics.clone()));
-        SpanExporter { way, metrics }
+        SpanExporter { sender, metrics }
     }
 
     /// Maps unknown methods to `_OTHER`, because clients can send arbitrary ones.
@@ -65,8 +65,8 @@ impl SpanExporter {
     }
 
     /// Queues a span if its trace is sampled.
-    pub fn tell(&self, span: RequestSpan) {
-        if span.trace.is_sampled() && self.way.try_send(span).is_err() {
+    pub fn export_span(&self, span: RequestSpan) {
+        if span.trace.is_sampled() && self.sender.try_send(span).is_err() {
             self.metrics.spans(SpanResult::Dropped, 1);
         }
     }
@@ -79,7 +79,7 @@ async fn send(
     mut spans: mpsc::Receiver<RequestSpan>,
     metrics: Arc<Metrics>,
 ) {
-    let mut fails = false;
+    let mut is_failing = false;
     loop {
         let batch = next(&mut spans).await;
         if batch.is_empty() {
@@ -88,7 +88,7 @@ async fn send(
         let sent = export(&url, &document(node, &batch).to_string()).await;
         let result = if sent.is_ok() { SpanResult::Sent } else { SpanResult::Dropped };
         metrics.spans(result, batch.len() as u64);
-        match (&sent, std::mem::replace(&mut fails, sent.is_err())) {
+        match (&sent, std::mem::replace(&mut is_failing, sent.is_err())) {
             (Err(why), false) => {
                 tracing::warn!(%why, url, "cannot export traces; requests are not affected");
             }
@@ -100,12 +100,12 @@ async fn send(
 
 /// Sends one batch, and retries after the statuses that OTLP defines as retryable.
 async fn export(url: &str, document: &str) -> Result<(), String> {
-    let patience = Duration::from_secs(OUTSIDE_ANSWER_SECONDS);
-    let bounds = RequestLimits { patience, bytes_max: OUTSIDE_ANSWER_BYTES_MAX };
+    let timeout = Duration::from_secs(OUTSIDE_ANSWER_SECONDS);
+    let limits = RequestLimits { timeout, bytes_max: OUTSIDE_ANSWER_BYTES_MAX };
     let mut retries = 0;
     loop {
         let message = OutboundRequest::message(url, document.to_owned(), Vec::new());
-        let Err(failure) = exchange(message, &TrustRoots::MACHINE, bounds).await else {
+        let Err(failure) = exchange(message, &TrustRoots::MACHINE, limits).await else {
             return Ok(());
         };
         let retryable = matches!(failure.error, OutboundError::Status(429 | 502..=504));
@@ -124,8 +124,8 @@ async fn next(spans: &mut mpsc::Receiver<RequestSpan>) -> Vec<RequestSpan> {
     spans.recv_many(&mut batch, SPANS_IN_ONE_MAX).await;
     let until = Instant::now() + Duration::from_secs(SPANS_SECONDS);
     while !batch.is_empty() && batch.len() < SPANS_IN_ONE_MAX {
-        let room = SPANS_IN_ONE_MAX - batch.len();
-        if !matches!(timeout_at(until, spans.recv_many(&mut batch, room)).await, Ok(1..)) {
+        let remaining = SPANS_IN_ONE_MAX - batch.len();
+        if !matches!(timeout_at(until, spans.recv_many(&mut batch, remaining)).await, Ok(1..)) {
             break;
         }
     }
@@ -133,13 +133,13 @@ async fn next(spans: &mut mpsc::Receiver<RequestSpan>) -> Vec<RequestSpan> {
 }
 
 fn document(node: u64, batch: &[RequestSpan]) -> Value {
-    let about = [
+    let attributes = [
         text("service.name", "greenroom"),
         text("service.version", env!("CARGO_PKG_VERSION")),
         text("service.instance.id", &node.to_string()),
     ];
     json!({"resourceSpans": [{
-        "resource": {"attributes": about},
+        "resource": {"attributes": attributes},
         "scopeSpans": [{
             "scope": {"name": "greenroom"},
             "spans": batch.iter().map(span).collect::<Vec<_>>(),
@@ -154,31 +154,31 @@ fn span(span: &RequestSpan) -> Value {
     const ERROR: u32 = 2;
     let route = span.route.as_deref();
     let ended = span.ended.duration_since(UNIX_EPOCH).unwrap_or_default();
-    let began = ended.saturating_sub(span.took);
+    let started_at = ended.saturating_sub(span.took);
     let status = span.status.to_string();
-    let mut about = vec![
+    let mut attributes = vec![
         text("http.request.method", span.method),
         json!({"key": "http.response.status_code", "value": {"intValue": status}}),
         text("greenroom.request_id", &span.request_id),
     ];
-    about.extend(route.map(|route| text("http.route", route)));
-    let mut told = json!({
+    attributes.extend(route.map(|route| text("http.route", route)));
+    let mut encoded = json!({
         "traceId": span.trace.id,
         "spanId": span.trace.span,
         "name": route.map_or(span.method.to_owned(), |route| format!("{} {route}", span.method)),
         "kind": SERVER,
-        "startTimeUnixNano": began.as_nanos().to_string(),
+        "startTimeUnixNano": started_at.as_nanos().to_string(),
         "endTimeUnixNano": ended.as_nanos().to_string(),
     });
     if let Some(parent) = &span.trace.parent {
-        told["parentSpanId"] = parent.as_str().into();
+        encoded["parentSpanId"] = parent.as_str().into();
     }
     if span.status >= 500 {
-        told["status"] = json!({"code": ERROR});
-        about.push(text("error.type", &status));
+        encoded["status"] = json!({"code": ERROR});
+        attributes.push(text("error.type", &status));
     }
-    told["attributes"] = about.into();
-    told
+    encoded["attributes"] = attributes.into();
+    encoded
 }
 
 fn text(key: &str, value: &str) -> Value {

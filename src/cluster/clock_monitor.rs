@@ -22,12 +22,12 @@ impl Replica {
     /// The cluster's time and the raw system time. They differ for a minute after the clock is set,
     /// while users' devices have the right time.
     pub fn clocks(&self) -> [Time; 2] {
-        [self.now(), ClusterClock::shown()]
+        [self.now(), ClusterClock::system_time()]
     }
 
     /// The current problem with this machine's clock, if any.
-    pub fn clock_oddity(&self) -> Option<ClockAnomaly> {
-        self.inner.clock.oddity()
+    pub fn clock_anomaly(&self) -> Option<ClockAnomaly> {
+        self.inner.clock.anomaly()
     }
 
     /// Whether age-based actions may run. They pause after a time jump, because the clock may be
@@ -39,23 +39,23 @@ impl Replica {
     /// Corrects the cluster's time when a single node starts, before it serves requests.
     pub async fn settle_clock_alone(&self) -> Result<(), Fault> {
         if self.members() == [self.node()] && self.inner.clock.ahead().is_some() {
-            self.lead_alone().await?;
-            let settled = self.settle_clock().await;
+            self.wait_for_leadership().await?;
+            let settled = self.rewind_if_ahead().await;
             settled.map_err(|e| Fault::new("cannot correct the cluster's time", e))?;
         }
         Ok(())
     }
 
     /// Turns the cluster's time back if it is ahead of the clock. Only the leader can.
-    async fn settle_clock(&self) -> Result<(), Unavailable> {
+    async fn rewind_if_ahead(&self) -> Result<(), Unavailable> {
         let Some(from) = self.inner.clock.ahead() else { return Ok(()) };
-        let level = self.read(query::schema_version::current).await;
-        if level.is_ok_and(|level| level < LOCKS) {
+        let version = self.read(query::schema_version::current).await;
+        if version.is_ok_and(|version| version < LOCKS) {
             return Ok(());
         }
         let to = self.now();
-        let back = Command::TurnBack(ClockRewind { to });
-        if self.propose(Envelope::own(to, back)).await? == CommandOutcome::Done {
+        let rewind = Command::TurnBack(ClockRewind { to });
+        if self.propose(Envelope::own(to, rewind)).await? == CommandOutcome::Done {
             tracing::warn!(
                 %from,
                 %to,
@@ -67,39 +67,39 @@ impl Replica {
     }
 
     /// Starts the clock monitor.
-    pub(super) fn keep_time(&self) {
-        self.beside(keep(self.clone()));
+    pub(super) fn start_clock_monitor(&self) {
+        self.spawn_background(monitor_clock(self.clone()));
     }
 }
 
 /// Monitors the clock: logs each change once, and corrects the cluster's time on the leader.
-async fn keep(replica: Replica) {
-    let (mut seen, mut told, mut newest) = (None, None, None);
-    let mut looks = tokio::time::interval(Duration::from_millis(CLOCK_LOOK_MS));
-    looks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+async fn monitor_clock(replica: Replica) {
+    let (mut seen, mut reported, mut newest) = (None, None, None);
+    let mut ticker = tokio::time::interval(Duration::from_millis(CLOCK_LOOK_MS));
+    ticker.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     loop {
-        looks.tick().await;
-        let seat = replica.seat();
-        if seat == LeaderLocation::Here
-            && let Err(error) = replica.settle_clock().await
+        ticker.tick().await;
+        let location = replica.leader_location();
+        if location == LeaderLocation::Here
+            && let Err(error) = replica.rewind_if_ahead().await
         {
             tracing::debug!(%error, "cannot correct the cluster's time yet");
         }
         let before = newest.filter(|_| replica.status().lag_entries == 0);
-        newest = replica.inner.clock.compare(matches!(seat, LeaderLocation::There(_)), before);
-        let like = |one: ClockAnomaly, other: Option<ClockAnomaly>| {
-            other.is_some_and(|it| one.is_like(it))
+        newest = replica.inner.clock.compare(matches!(location, LeaderLocation::There(_)), before);
+        let is_similar = |one: ClockAnomaly, other: Option<ClockAnomaly>| {
+            other.is_some_and(|it| one.is_similar_to(it))
         };
         // Log only anomalies seen twice. Those corrected at once are logged by the correction.
-        let before = std::mem::replace(&mut seen, replica.clock_oddity());
-        match (seen, told) {
-            (Some(now), last) if like(now, before) && !like(now, last) => {
+        let before = std::mem::replace(&mut seen, replica.clock_anomaly());
+        match (seen, reported) {
+            (Some(now), last) if is_similar(now, before) && !is_similar(now, last) => {
                 tracing::warn!("{now}");
-                told = Some(now);
+                reported = Some(now);
             }
             (None, Some(_)) => {
                 tracing::info!(now = %replica.now(), "this machine's clock is trusted again");
-                told = None;
+                reported = None;
             }
             _ => {}
         }

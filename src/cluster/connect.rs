@@ -12,7 +12,8 @@ use tokio_rustls::client::TlsStream;
 use super::peer_addresses::PeerAddresses;
 use super::tls::ClusterTls;
 use super::wire_protocol::{
-    self, GREETING_TIME, HelloReply, NodeInfo, PeerHello, PeerService, RefusedCode, WIRE_VERSION,
+    self, HANDSHAKE_TIMEOUT, HelloReply, NodeInfo, PeerHello, PeerService, RefusedCode,
+    WIRE_VERSION,
 };
 
 /// A TLS connection to another node, after the handshake.
@@ -24,7 +25,7 @@ pub(super) struct Dialer {
     pub(super) node: u64,
     pub(super) cluster: ClusterId,
     pub(super) tls: ClusterTls,
-    pub(super) book: PeerAddresses,
+    pub(super) addresses: PeerAddresses,
     /// This node's details, sent in the handshake.
     pub(super) about: Arc<Mutex<NodeInfo>>,
 }
@@ -56,13 +57,13 @@ impl Dialer {
         node: u64,
         service: PeerService,
     ) -> Result<DialedPeer, DialError> {
-        let book = self.book.clone();
-        let found = tokio::task::spawn_blocking(move || book.address(node)).await;
+        let addresses = self.addresses.clone();
+        let found = tokio::task::spawn_blocking(move || addresses.address(node)).await;
         let Ok(Some(address)) = found else { return Err(DialError::Unknown(node)) };
         let dialled = self.dial_at(node, &address, service).await;
-        let why_not = dialled.as_ref().err().map(ToString::to_string);
-        if !self.book.is_cast_out() {
-            self.book.reach(node, why_not.as_deref());
+        let error = dialled.as_ref().err().map(ToString::to_string);
+        if !self.addresses.is_removed() {
+            self.addresses.record_reachability(node, error.as_deref());
         }
         dialled
     }
@@ -75,25 +76,27 @@ impl Dialer {
     ) -> Result<DialedPeer, DialError> {
         let unreachable =
             |why: String| DialError::Unreachable { node, address: address.to_owned(), why };
-        let greeting = tokio::time::timeout(GREETING_TIME, self.greet(node, address, service));
-        let late = || unreachable(format!("no response within {} s", GREETING_TIME.as_secs()));
-        let (way, reply) =
-            greeting.await.map_err(|_| late())?.map_err(|e| unreachable(in_words(&e)))?;
+        let attempt =
+            tokio::time::timeout(HANDSHAKE_TIMEOUT, self.handshake(node, address, service));
+        let timed_out =
+            || unreachable(format!("no response within {} s", HANDSHAKE_TIMEOUT.as_secs()));
+        let (tls_stream, reply) =
+            attempt.await.map_err(|_| timed_out())?.map_err(|e| unreachable(describe_error(&e)))?;
         match reply {
             HelloReply::Welcome { about, leader } => {
-                self.book.tell(node, about);
-                Ok(DialedPeer { way, leader })
+                self.addresses.report_node(node, about);
+                Ok(DialedPeer { way: tls_stream, leader })
             }
             HelloReply::Refused { code, detail } => {
                 if code == RefusedCode::Removed {
-                    self.book.cast_out();
+                    self.addresses.mark_removed();
                 }
                 Err(DialError::Refused { node, address: address.to_owned(), code, detail })
             }
         }
     }
 
-    async fn greet(
+    async fn handshake(
         &self,
         node: u64,
         address: &str,
@@ -103,7 +106,7 @@ impl Dialer {
         stream.set_nodelay(true)?;
         let name = self.tls.name(node).map_err(|fault| fault.into_io())?;
         let connector = TlsConnector::from(self.tls.client.clone());
-        let mut way = connector.connect(name, stream).await?;
+        let mut tls_stream = connector.connect(name, stream).await?;
         let hello = PeerHello {
             wire: WIRE_VERSION,
             cluster: self.cluster,
@@ -112,14 +115,14 @@ impl Dialer {
             service,
             about: self.about.lock().unwrap_or_else(PoisonError::into_inner).clone(),
         };
-        wire_protocol::send(&mut way, &hello).await?;
-        let reply = wire_protocol::receive(&mut way).await?;
-        Ok((way, reply))
+        wire_protocol::send(&mut tls_stream, &hello).await?;
+        let reply = wire_protocol::receive(&mut tls_stream).await?;
+        Ok((tls_stream, reply))
     }
 }
 
 /// Translates TLS errors between nodes into messages that an operator can act on.
-pub(super) fn in_words(error: &io::Error) -> String {
+pub(super) fn describe_error(error: &io::Error) -> String {
     use rustls::AlertDescription::{CertificateUnknown, UnknownCA};
     use rustls::CertificateError::{NotValidForName, NotValidForNameContext, UnknownIssuer};
     use rustls::Error::{AlertReceived, InvalidCertificate};
@@ -145,10 +148,11 @@ mod tests {
 
     #[test]
     fn certificate_errors_are_explained_and_other_errors_are_kept() {
-        let explained = |error: Error| in_words(&io::Error::new(io::ErrorKind::InvalidData, error));
+        let explained =
+            |error: Error| describe_error(&io::Error::new(io::ErrorKind::InvalidData, error));
         assert!(explained(Error::AlertReceived(AlertDescription::UnknownCA)).contains("CA"));
         assert!(explained(CertificateError::UnknownIssuer.into()).contains("this cluster's CA"));
         assert!(explained(CertificateError::NotValidForName.into()).contains("different node"));
-        assert_eq!(in_words(&io::Error::other("UnknownIssuer")), "UnknownIssuer");
+        assert_eq!(describe_error(&io::Error::other("UnknownIssuer")), "UnknownIssuer");
     }
 }

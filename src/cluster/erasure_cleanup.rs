@@ -26,7 +26,7 @@ impl Replica {
     /// The newest receipt whose data may still be in this node's files.
     pub async fn scrub_due(&self) -> Result<Option<u64>, Fault> {
         let newest = self.read(query::privacy::newest_receipt).await?;
-        Ok((newest > self.scrubbed()).then_some(newest))
+        Ok((newest > self.last_scrubbed_receipt()).then_some(newest))
     }
 
     /// Whether there is enough disk space to rewrite the files. Until then they keep erased data.
@@ -46,23 +46,25 @@ impl Replica {
             snapshot::build(&state, &directory.snapshots())?;
             snapshot::remove_damaged(&directory.snapshots())?;
             crash_recovery::remove_damaged(&directory.state())?;
-            (1..=schema::NEWEST).try_for_each(|n| snapshot::remove(&directory.before_level(n)))
+            (1..=schema::NEWEST).try_for_each(|n| snapshot::remove(&directory.pre_upgrade_copy(n)))
         })
         .await?;
-        self.forget_log().await?;
+        self.purge_log().await?;
         self.scrub_journal().await
     }
 
     /// Records that all data erased up to this receipt is gone.
     pub async fn note_scrubbed(&self, receipt: u64) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
-        blocking(move || directory.write_secret(&note(directory.root()), &format!("{receipt}\n")))
-            .await
+        blocking(move || {
+            directory.write_secret(&marker_path(directory.root()), &format!("{receipt}\n"))
+        })
+        .await
     }
 
-    fn scrubbed(&self) -> u64 {
-        let noted = std::fs::read_to_string(note(self.inner.directory.root()));
-        noted.ok().and_then(|text| text.trim().parse().ok()).unwrap_or(0)
+    fn last_scrubbed_receipt(&self) -> u64 {
+        let contents = std::fs::read_to_string(marker_path(self.inner.directory.root()));
+        contents.ok().and_then(|text| text.trim().parse().ok()).unwrap_or(0)
     }
 
     async fn scrub_state(&self) -> Result<(), Fault> {
@@ -78,18 +80,18 @@ impl Replica {
 
     async fn scrub_journal(&self) -> Result<(), Fault> {
         let Some(journal) = self.journal() else { return Ok(()) };
-        let (tell, told) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         journal.scrub(Box::new(move |result| {
-            let _ = tell.send(result);
+            let _ = sender.send(result);
         }));
         drop(journal);
-        let result = told.await.map_err(|e| Fault::new("the journal has stopped", e))?;
+        let result = receiver.await.map_err(|e| Fault::new("the journal has stopped", e))?;
         result.map_err(|e| Fault::new("cannot remove erased data from the journal yet", e))
     }
 }
 
 /// The marker file. A node without it scrubs its files once.
-fn note(root: &std::path::Path) -> PathBuf {
+fn marker_path(root: &std::path::Path) -> PathBuf {
     root.join("scrubbed")
 }
 

@@ -73,8 +73,16 @@ pub struct PendingRecovery {
 impl NodeIdentity {
     /// A new identity without credentials.
     pub fn new(node: u64) -> NodeIdentity {
-        let (port, papers, peers, anew) = (None, None, Vec::new(), None);
-        NodeIdentity { format: FORMAT, node, port, papers, peers, anew, removed: false }
+        let (port, credentials, peers, anew) = (None, None, Vec::new(), None);
+        NodeIdentity {
+            format: FORMAT,
+            node,
+            port,
+            papers: credentials,
+            peers,
+            anew,
+            removed: false,
+        }
     }
 
     /// The identity in a data directory, if there is one.

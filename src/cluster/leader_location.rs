@@ -26,38 +26,41 @@ pub enum LeaderLocation {
 pub(super) struct LeaderContact(Arc<Mutex<ContactTimes>>);
 
 struct ContactTimes {
-    heard: Option<Instant>,
+    last_heard: Option<Instant>,
     /// When a leader was last known; initially the startup time.
-    led: Instant,
+    last_had_leader: Instant,
 }
 
 /// After this long without contact between the leader and a majority, assume there is no leader.
 /// Several elections have failed by then.
-const SILENCE: Duration = Duration::from_secs(2);
+const CONTACT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The interval for checking that timeout.
-const LOOK: Duration = Duration::from_millis(200);
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 impl LeaderContact {
     pub(super) fn new() -> LeaderContact {
-        LeaderContact(Arc::new(Mutex::new(ContactTimes { heard: None, led: Instant::now() })))
+        LeaderContact(Arc::new(Mutex::new(ContactTimes {
+            last_heard: None,
+            last_had_leader: Instant::now(),
+        })))
     }
 
     /// Records a message from the leader.
     pub(super) fn now(&self) {
-        self.open().heard = Some(Instant::now());
+        self.lock().last_heard = Some(Instant::now());
     }
 
     /// Whether a leader was known within this time.
-    pub(super) fn led_within(&self, time: Duration) -> bool {
-        self.open().led.elapsed() < time
+    pub(super) fn had_leader_within(&self, time: Duration) -> bool {
+        self.lock().last_had_leader.elapsed() < time
     }
 
     fn is_recent(&self) -> bool {
-        self.open().heard.is_some_and(|at| at.elapsed() < SILENCE)
+        self.lock().last_heard.is_some_and(|at| at.elapsed() < CONTACT_TIMEOUT)
     }
 
-    fn open(&self) -> MutexGuard<'_, ContactTimes> {
+    fn lock(&self) -> MutexGuard<'_, ContactTimes> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -65,11 +68,11 @@ impl LeaderContact {
 /// Watches the Raft metrics and publishes changes of the leader's location.
 pub(super) fn watch(
     raft: &Raft<RaftTypes, MachineAdapter>,
-    heard: LeaderContact,
+    leader_contact: LeaderContact,
 ) -> watch::Receiver<LeaderLocation> {
     let mut metrics = raft.metrics();
     let node = *raft.node_id();
-    let (tell, told) = watch::channel(LeaderLocation::Nowhere);
+    let (sender, receiver) = watch::channel(LeaderLocation::Nowhere);
     tokio::spawn(async move {
         let mut since = Instant::now();
         let mut leader = None;
@@ -79,35 +82,37 @@ pub(super) fn watch(
                 // Give a new leader time to make contact.
                 (leader, since) = (now.current_leader, Instant::now());
             }
-            let fresh = since.elapsed() < SILENCE;
-            let seat = match leader {
+            let fresh = since.elapsed() < CONTACT_TIMEOUT;
+            let location = match leader {
                 Some(leader) if leader == node => {
                     match fresh || is_alone(&now) || has_majority(&now) {
                         true => LeaderLocation::Here,
                         false => LeaderLocation::Nowhere,
                     }
                 }
-                Some(leader) if fresh || heard.is_recent() => LeaderLocation::There(leader),
+                Some(leader) if fresh || leader_contact.is_recent() => {
+                    LeaderLocation::There(leader)
+                }
                 _ => LeaderLocation::Nowhere,
             };
-            if seat != LeaderLocation::Nowhere {
-                heard.open().led = Instant::now();
+            if location != LeaderLocation::Nowhere {
+                leader_contact.lock().last_had_leader = Instant::now();
             }
-            tell.send_if_modified(|before| std::mem::replace(before, seat) != seat);
+            sender.send_if_modified(|before| std::mem::replace(before, location) != location);
             tokio::select! {
                 changed = metrics.changed() => if changed.is_err() { return },
-                () = tokio::time::sleep(LOOK) => {}
+                () = tokio::time::sleep(POLL_INTERVAL) => {}
             }
         }
     });
-    told
+    receiver
 }
 
-fn is_alone(now: &RaftMetrics<RaftTypes>) -> bool {
-    now.membership_config.voter_ids().all(|voter| voter == now.id)
+fn is_alone(metrics: &RaftMetrics<RaftTypes>) -> bool {
+    metrics.membership_config.voter_ids().all(|voter| voter == metrics.id)
 }
 
 /// Whether a majority has recently acknowledged this leader.
-fn has_majority(now: &RaftMetrics<RaftTypes>) -> bool {
-    now.last_quorum_acked.is_some_and(|at| at.elapsed() < SILENCE)
+fn has_majority(metrics: &RaftMetrics<RaftTypes>) -> bool {
+    metrics.last_quorum_acked.is_some_and(|at| at.elapsed() < CONTACT_TIMEOUT)
 }

@@ -48,6 +48,7 @@ mod version_negotiation;
 mod model_store;
 mod model_sync;
 mod model_transfer_rpc;
+mod released_methods;
 
 pub use clock::ClockAnomaly;
 pub use connect::PeerStream;

@@ -21,7 +21,7 @@ use super::state_machine::MachineAdapter;
 /// Triggers a snapshot whenever the log has grown enough. Raft then purges the log.
 async fn compact(raft: Raft<RaftTypes, MachineAdapter>, growth: Arc<LogGrowth>, state: PathBuf) {
     loop {
-        growth.told.notified().await;
+        growth.notify.notified().await;
         if growth.is_due(disk_space::file_bytes(&state).unwrap_or(0)) {
             growth.reset();
             if raft.trigger().snapshot().await.is_err() {
@@ -33,9 +33,9 @@ async fn compact(raft: Raft<RaftTypes, MachineAdapter>, growth: Arc<LogGrowth>, 
 
 impl Replica {
     /// Starts the compaction task.
-    pub(super) fn keep_log_short(&self, growth: Arc<LogGrowth>) {
+    pub(super) fn start_log_compaction(&self, growth: Arc<LogGrowth>) {
         let compact = compact(self.inner.raft.clone(), growth, self.inner.directory.state());
-        self.beside(compact);
+        self.spawn_background(compact);
     }
 
     /// Stops the node if its state is damaged. The next start rebuilds it.
@@ -48,35 +48,35 @@ impl Replica {
     }
 
     /// Syncs the state, as the last step of a shutdown.
-    pub(super) async fn rest(&self) {
+    pub(super) async fn close_cleanly(&self) {
         let state = self.inner.state.clone();
-        if let Ok(Err(fault)) = tokio::task::spawn_blocking(move || state.rest()).await {
+        if let Ok(Err(fault)) = tokio::task::spawn_blocking(move || state.close_cleanly()).await {
             tracing::warn!(%fault, "the state was not closed cleanly");
         }
     }
 
     /// Whether disk space is so low that only essential writes are accepted.
     pub fn is_nearly_full(&self) -> bool {
-        self.inner.room.space() < FreeSpace::Enough
+        self.inner.disk_monitor.space() < FreeSpace::Enough
     }
 
     /// Refuses a command if the disk is too full or its author's daily quota is used up.
-    pub(super) async fn no_room_for(
+    pub(super) async fn check_capacity(
         &self,
         envelope: &Envelope,
     ) -> Result<Option<Refusal>, Unavailable> {
         let vital = envelope.command.is_vital();
         let needed = if vital { FreeSpace::Scarce } else { FreeSpace::Enough };
-        if self.inner.room.space() < needed {
+        if self.inner.disk_monitor.space() < needed {
             return Err(Unavailable::Full);
         }
-        let lets_in = envelope.command.lets_in();
-        let bounded = !vital || lets_in.is_some();
-        let used_up = |by: &PersonId| bounded && self.inner.allowance.is_used_up(*by);
-        let Some(by) = envelope.by.or(lets_in).filter(used_up) else { return Ok(None) };
+        let signing_in = envelope.command.signing_in_person();
+        let bounded = !vital || signing_in.is_some();
+        let used_up = |by: &PersonId| bounded && self.inner.write_quota.is_used_up(*by);
+        let Some(by) = envelope.by.or(signing_in).filter(used_up) else { return Ok(None) };
         let found = self.person(by).await;
         let role = found.ok().flatten().map_or(Role::Candidate, |person| person.role);
-        let why = self.inner.allowance.check(by, role, lets_in.is_some()).err();
+        let why = self.inner.write_quota.check(by, role, signing_in.is_some()).err();
         Ok(why.map(|why| Refusal::new(RefusalCode::RateLimited, why)))
     }
 }

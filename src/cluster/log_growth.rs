@@ -8,15 +8,15 @@ use tokio::sync::Notify;
 /// The bytes appended since the last compaction.
 pub(super) struct LogGrowth {
     bytes: AtomicU64,
-    pub(super) told: Notify,
+    pub(super) notify: Notify,
 }
 
 /// The compaction task is woken each time this many bytes have been appended.
-const LOOK_EVERY_BYTES: u64 = 1 << 20;
+const CHECK_EVERY_BYTES: u64 = 1 << 20;
 
 impl LogGrowth {
     pub(super) fn new(bytes: u64) -> LogGrowth {
-        let growth = LogGrowth { bytes: AtomicU64::new(0), told: Notify::new() };
+        let growth = LogGrowth { bytes: AtomicU64::new(0), notify: Notify::new() };
         growth.add(bytes);
         growth
     }
@@ -24,8 +24,8 @@ impl LogGrowth {
     /// Counts appended bytes.
     pub(super) fn add(&self, bytes: u64) {
         let before = self.bytes.fetch_add(bytes, Ordering::Relaxed);
-        if before / LOOK_EVERY_BYTES != (before + bytes) / LOOK_EVERY_BYTES {
-            self.told.notify_one();
+        if before / CHECK_EVERY_BYTES != (before + bytes) / CHECK_EVERY_BYTES {
+            self.notify.notify_one();
         }
     }
 
@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_snapshot_is_due_by_the_bytes_of_the_log_and_of_the_state() {
+    fn snapshot_threshold_depends_on_log_and_state_size() {
         let growth = LogGrowth::new(limit::SNAPSHOT_BYTES - 1);
         assert!(!growth.is_due(0));
         growth.add(1);

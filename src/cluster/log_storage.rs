@@ -38,7 +38,7 @@ pub(super) struct LogAdapter<R = ThreadedRuntime> {
     journal: Journal,
     decoded: Arc<Mutex<BTreeMap<u64, Entry>>>,
     growth: Arc<LogGrowth>,
-    allowance: Option<Arc<WriteQuota>>,
+    write_quota: Option<Arc<WriteQuota>>,
     runtime: PhantomData<R>,
 }
 
@@ -46,12 +46,12 @@ impl<R: RaftRuntime> LogAdapter<R> {
     pub(super) fn new(journal: Journal) -> LogAdapter<R> {
         let growth = Arc::new(LogGrowth::new(journal.bytes_at_opening()));
         let decoded = Arc::default();
-        LogAdapter { journal, decoded, growth, allowance: None, runtime: PhantomData }
+        LogAdapter { journal, decoded, growth, write_quota: None, runtime: PhantomData }
     }
 
     /// Counts appended entries against the daily write quota.
-    pub(super) fn count_for(&mut self, allowance: Arc<WriteQuota>) {
-        self.allowance = Some(allowance);
+    pub(super) fn set_write_quota(&mut self, write_quota: Arc<WriteQuota>) {
+        self.write_quota = Some(write_quota);
     }
 
     /// The log's growth since the last compaction.
@@ -63,8 +63,8 @@ impl<R: RaftRuntime> LogAdapter<R> {
         self.journal.marker(PURGED).map_err(Fault::into_io)?.map(|bytes| decode(&bytes)).transpose()
     }
 
-    fn decoded<T>(&self, use_it: impl FnOnce(&mut BTreeMap<u64, Entry>) -> T) -> T {
-        use_it(&mut self.decoded.lock().unwrap_or_else(PoisonError::into_inner))
+    fn decoded<T>(&self, action: impl FnOnce(&mut BTreeMap<u64, Entry>) -> T) -> T {
+        action(&mut self.decoded.lock().unwrap_or_else(PoisonError::into_inner))
     }
 }
 
@@ -105,7 +105,7 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
 
     async fn save_vote(&mut self, vote: &Vote) -> Result<(), io::Error> {
         let bytes = encode(vote)?;
-        written(|done| self.journal.mark(VOTE, bytes, done)).await
+        await_write(|done| self.journal.mark(VOTE, bytes, done)).await
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> Result<(), io::Error> {
@@ -133,8 +133,8 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
             for entry in entries {
                 let index = entry.log_id().index;
                 let bytes = encode(&entry)?;
-                if let (Some(allowance), Some(by)) = (&self.allowance, author(&entry)) {
-                    allowance.add(by, bytes.len() as u64);
+                if let (Some(write_quota), Some(by)) = (&self.write_quota, author(&entry)) {
+                    write_quota.add(by, bytes.len() as u64);
                 }
                 if bytes.len() <= DECODED_BYTES_MAX {
                     map.insert(index, entry);
@@ -158,7 +158,7 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
         self.decoded(|map| {
             map.split_off(&(index + u64::from(last.is_some())));
         });
-        written(|done| match last {
+        await_write(|done| match last {
             Some(log_id) => self.journal.truncate_after(log_id.index, done),
             None => self.journal.truncate_all(done),
         })
@@ -169,14 +169,16 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
         let marker = encode(&log_id)?;
         self.decoded(|map| *map = map.split_off(&(log_id.index + 1)));
         self.growth.reset();
-        written(|done| self.journal.purge(log_id.index, marker, done)).await
+        await_write(|done| self.journal.purge(log_id.index, marker, done)).await
     }
 }
 
 /// The person whose quota an entry counts against.
 fn author(entry: &Entry) -> Option<PersonId> {
     match &entry.payload {
-        EntryPayload::Normal(proposal) => proposal.0.by.or_else(|| proposal.0.command.lets_in()),
+        EntryPayload::Normal(proposal) => {
+            proposal.0.by.or_else(|| proposal.0.command.signing_in_person())
+        }
         _ => None,
     }
 }
@@ -198,11 +200,11 @@ fn bounded_len(range: &impl RangeBounds<u64>) -> Option<u64> {
 }
 
 /// Waits until a write is on disk.
-pub(super) async fn written(write: impl FnOnce(WriteCallback)) -> io::Result<()> {
-    let (tell, told) = oneshot::channel();
+pub(super) async fn await_write(write: impl FnOnce(WriteCallback)) -> io::Result<()> {
+    let (sender, receiver) = oneshot::channel();
     write(Box::new(move |result| {
         // The receiver is gone only during shutdown.
-        let _ = tell.send(result);
+        let _ = sender.send(result);
     }));
-    told.await.map_err(|_| io::Error::other("the journal has stopped"))?
+    receiver.await.map_err(|_| io::Error::other("the journal has stopped"))?
 }

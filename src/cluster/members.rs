@@ -84,7 +84,7 @@ pub struct NodeAdmission {
 }
 
 /// The timeout for a leadership transfer. A healthy follower needs tens of milliseconds.
-const HAND_OVER_TIME: Duration = Duration::from_secs(2);
+const HAND_OVER_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl NodeRole {
     /// The name used in the API.
@@ -118,11 +118,11 @@ impl Replica {
         let key = certificate_authority::machine_key()?;
         let authority = match self.read(query::node::authority).await? {
             Some(authority) => authority,
-            None => self.keep_authority(cluster, &key.public).await?,
+            None => self.create_ca(cluster, &key.public).await?,
         };
         let certificate =
             certificate_authority::certify(cluster, &authority.key, self.node(), &key.public)?;
-        let papers = NodeCredentials {
+        let credentials = NodeCredentials {
             cluster,
             key: key.private,
             certificate,
@@ -130,13 +130,13 @@ impl Replica {
         };
         let loaded = NodeIdentity::load(&self.inner.directory)?;
         let mut identity = loaded.unwrap_or_else(|| NodeIdentity::new(self.node()));
-        identity.papers = Some(papers.clone());
+        identity.papers = Some(credentials.clone());
         identity.anew = None;
         identity.save(&self.inner.directory)?;
-        self.open_port(&papers)
+        self.start_peer_server(&credentials)
     }
 
-    async fn keep_authority(
+    async fn create_ca(
         &self,
         cluster: ClusterId,
         public: &str,
@@ -155,31 +155,31 @@ impl Replica {
     }
 
     /// Opens the cluster port and starts the membership reconciler.
-    pub(super) fn open_port(&self, papers: &NodeCredentials) -> Result<(), Fault> {
+    pub(super) fn start_peer_server(&self, credentials: &NodeCredentials) -> Result<(), Fault> {
         let inner = &self.inner;
         let dialer = Dialer {
             node: inner.node,
-            cluster: papers.cluster,
-            tls: ClusterTls::new(papers)?,
-            book: inner.book.clone(),
+            cluster: credentials.cluster,
+            tls: ClusterTls::new(credentials)?,
+            addresses: inner.addresses.clone(),
             about: inner.about.clone(),
         };
         let listener = inner.listener.lock().unwrap_or_else(PoisonError::into_inner).take();
         let (Some(listener), Ok(())) = (listener, inner.dialer.set(dialer.clone())) else {
             return Ok(());
         };
-        let port = ClusterServer {
+        let server = ClusterServer {
             raft: inner.raft.clone(),
             dialer: dialer.clone(),
             snapshots: inner.directory.snapshots(),
             models: inner.models.clone(),
-            heard: inner.heard.clone(),
-            on_guest: inner.on_guest.clone(),
+            leader_contact: inner.leader_contact.clone(),
+            http_handler: inner.http_handler.clone(),
         };
-        self.beside(peer_server::run(port, listener));
-        self.beside(membership_reconciler::announce(self.clone()));
-        self.beside(membership_reconciler::run(self.clone()));
-        self.beside(model_sync::run(self.clone(), dialer));
+        self.spawn_background(peer_server::run(server, listener));
+        self.spawn_background(membership_reconciler::announce(self.clone()));
+        self.spawn_background(membership_reconciler::run(self.clone()));
+        self.spawn_background(model_sync::run(self.clone(), dialer));
         Ok(())
     }
 
@@ -207,14 +207,15 @@ impl Replica {
         let known = self.read(query::node::active).await?;
         let metrics = self.inner.raft.metrics().borrow_watched().clone();
         // Ignore a leader remembered from before the restart that has not been heard from.
-        let leader = metrics.current_leader.filter(|_| self.seat() != LeaderLocation::Nowhere);
+        let leader =
+            metrics.current_leader.filter(|_| self.leader_location() != LeaderLocation::Nowhere);
         let membership = metrics.membership_config.membership();
         let own = self.inner.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let last = metrics.last_log_index.unwrap_or(0);
         let view = |node: query::node::StoredNode| {
-            let told: Option<NodeInfo> = match node.id == self.node() {
+            let reported: Option<NodeInfo> = match node.id == self.node() {
                 true => Some(own.clone()),
-                false => self.inner.book.told(node.id),
+                false => self.inner.addresses.reported_info(node.id),
             };
             let role = if leader == Some(node.id) {
                 NodeRole::Leader
@@ -233,7 +234,7 @@ impl Replica {
                 true => Some(0),
                 false => contact.map(|at| at.elapsed().as_millis() as u64),
             };
-            let about = told.clone();
+            let about = reported.clone();
             NodeView {
                 id: node.id,
                 address: about.as_ref().map_or(node.cluster, |about| about.address.clone()),
@@ -242,8 +243,8 @@ impl Replica {
                 matched,
                 lag: matched.map(|matched| last.saturating_sub(matched)),
                 last_contact_ms,
-                version: told.as_ref().map(|about| about.version.clone()),
-                level: told.map(|about| about.level),
+                version: reported.as_ref().map(|about| about.version.clone()),
+                level: reported.map(|about| about.level),
             }
         };
         let nodes = known.into_iter().map(view).collect();
@@ -258,7 +259,7 @@ impl Replica {
         if metrics.current_leader != Some(self.node()) {
             return Err(Unavailable::NoLeader);
         }
-        let Some(target) = to.or_else(|| heir(&metrics)) else { return Ok(None) };
+        let Some(target) = to.or_else(|| best_successor(&metrics)) else { return Ok(None) };
         raft.trigger()
             .transfer_leader(target)
             .await
@@ -275,7 +276,7 @@ impl Replica {
                 }
             }
         };
-        match tokio::time::timeout(HAND_OVER_TIME, waiting).await {
+        match tokio::time::timeout(HAND_OVER_TIMEOUT, waiting).await {
             Ok(Some(leader)) => Ok(Some(leader)),
             _ => Err(Unavailable::Unknown),
         }
@@ -304,7 +305,7 @@ impl Replica {
 }
 
 /// The voter that would make the best next leader.
-fn heir(metrics: &openraft::RaftMetrics<super::raft_types::RaftTypes>) -> Option<u64> {
+fn best_successor(metrics: &openraft::RaftMetrics<super::raft_types::RaftTypes>) -> Option<u64> {
     let replication = metrics.replication.as_ref()?;
     metrics
         .membership_config
@@ -312,11 +313,11 @@ fn heir(metrics: &openraft::RaftMetrics<super::raft_types::RaftTypes>) -> Option
         .voter_ids()
         .filter(|voter| *voter != metrics.id)
         .max_by_key(|voter| {
-            let heard = metrics.heartbeat.as_ref().and_then(|all| all.get(voter));
-            let heard = heard.and_then(|at| at.as_ref()).map(|at| **at);
+            let last_contact = metrics.heartbeat.as_ref().and_then(|all| all.get(voter));
+            let last_contact = last_contact.and_then(|at| at.as_ref()).map(|at| **at);
             let matched = replication.get(voter).and_then(|log_id| log_id.as_ref());
             // Prefer recently responsive voters, then the longest log.
-            let fresh = heard.is_some_and(|at| at.elapsed() < Duration::from_secs(1));
+            let fresh = last_contact.is_some_and(|at| at.elapsed() < Duration::from_secs(1));
             (fresh, matched.map(|log_id| log_id.index), std::cmp::Reverse(*voter))
         })
 }

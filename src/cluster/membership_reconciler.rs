@@ -24,62 +24,62 @@ use super::wire_protocol::PeerService;
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// The timeout for one membership change, which needs two majority commits.
-const CHANGE_TIME: Duration = Duration::from_secs(10);
+const CHANGE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Announces this node's address to the leader, at startup and after each leader change.
 pub(super) async fn announce(replica: Replica) {
-    let mut seat = replica.watch_seat();
-    let mut told = None;
+    let mut location = replica.watch_leader_location();
+    let mut announced_to = None;
     loop {
-        let leader = match *seat.borrow_and_update() {
+        let leader = match *location.borrow_and_update() {
             LeaderLocation::Here => Some(replica.node()),
             LeaderLocation::There(leader) => Some(leader),
             LeaderLocation::Nowhere => None,
         };
-        if leader.is_some() && leader == told {
-            if seat.changed().await.is_err() {
+        if leader.is_some() && leader == announced_to {
+            if location.changed().await.is_err() {
                 return;
             }
             continue;
         }
-        told = match leader {
+        announced_to = match leader {
             Some(leader) if leader == replica.node() => {
                 let about = &replica.inner.about;
                 let own = about.lock().unwrap_or_else(PoisonError::into_inner).clone();
-                replica.inner.book.tell(leader, own);
+                replica.inner.addresses.report_node(leader, own);
                 Some(leader)
             }
-            Some(leader) => tell(&replica, leader).await,
-            None => ask_around(&replica).await,
+            Some(leader) => report_node(&replica, leader).await,
+            None => discover_leader(&replica).await,
         };
-        if told.is_none() || leader.is_none() {
+        if announced_to.is_none() || leader.is_none() {
             // A change of leader ends the pause.
-            let _ = tokio::time::timeout(RETRY, seat.changed()).await;
+            let _ = tokio::time::timeout(RETRY, location.changed()).await;
         }
     }
 }
 
 /// Contacts the known nodes until one names the leader, then announces to the leader.
-async fn ask_around(replica: &Replica) -> Option<u64> {
-    let book = replica.inner.book.clone();
-    let everybody = tokio::task::spawn_blocking(move || book.everybody()).await.ok()?;
-    for node in everybody.into_iter().filter(|node| *node != replica.node()) {
-        if let Some(leader) = greet(replica, node).await {
-            return if leader == node { Some(leader) } else { tell(replica, leader).await };
+async fn discover_leader(replica: &Replica) -> Option<u64> {
+    let addresses = replica.inner.addresses.clone();
+    let known_nodes = tokio::task::spawn_blocking(move || addresses.known_nodes()).await.ok()?;
+    for node in known_nodes.into_iter().filter(|node| *node != replica.node()) {
+        if let Some(leader) = announce_to(replica, node).await {
+            return if leader == node { Some(leader) } else { report_node(replica, leader).await };
         }
     }
     None
 }
 
-async fn tell(replica: &Replica, leader: u64) -> Option<u64> {
-    (greet(replica, leader).await == Some(leader)).then_some(leader)
+async fn report_node(replica: &Replica, leader: u64) -> Option<u64> {
+    (announce_to(replica, leader).await == Some(leader)).then_some(leader)
 }
 
 /// Handshakes with a node and returns the leader that it knows of.
-async fn greet(replica: &Replica, node: u64) -> Option<u64> {
+async fn announce_to(replica: &Replica, node: u64) -> Option<u64> {
     let dialer = replica.inner.dialer.get()?;
     match dialer.dial(node, PeerService::Presence).await {
-        Ok(greeted) => greeted.leader,
+        Ok(peer) => peer.leader,
         Err(no_way) => {
             // Changes in reachability are logged elsewhere.
             tracing::debug!(%no_way, "cannot announce this node's address to another node");
@@ -90,32 +90,32 @@ async fn greet(replica: &Replica, node: u64) -> Option<u64> {
 
 /// Reconciles the membership while this node is the leader.
 pub(super) async fn run(replica: Replica) {
-    let mut seat = replica.watch_seat();
+    let mut location = replica.watch_leader_location();
     loop {
-        if *seat.borrow_and_update() != LeaderLocation::Here {
-            if seat.changed().await.is_err() {
+        if *location.borrow_and_update() != LeaderLocation::Here {
+            if location.changed().await.is_err() {
                 return;
             }
             continue;
         }
-        let acted = match replica.linearize().await {
-            Ok(()) => look(&replica).await,
+        let changed_membership = match replica.linearize().await {
+            Ok(()) => reconcile(&replica).await,
             Err(_) => false,
         };
-        if !acted {
+        if !changed_membership {
             tokio::select! {
                 () = tokio::time::sleep(PAUSE) => {}
-                () = replica.inner.book.changed() => {}
-                changed = seat.changed() => if changed.is_err() { return },
+                () = replica.inner.addresses.changed() => {}
+                changed = location.changed() => if changed.is_err() { return },
             }
         }
     }
 }
 
 /// Makes the first pending change, and returns whether there was one.
-async fn look(replica: &Replica) -> bool {
+async fn reconcile(replica: &Replica) -> bool {
     let Ok(nodes) = replica.read(query::node::active).await else { return false };
-    if let Some(command) = nodes.iter().find_map(|node| moved(replica, node)) {
+    if let Some(command) = nodes.iter().find_map(|node| address_update(replica, node)) {
         let proposed = replica.propose(Envelope::own(replica.now(), command)).await;
         return proposed.is_ok();
     }
@@ -129,8 +129,8 @@ async fn look(replica: &Replica) -> bool {
         return false;
     }
     // A node that cannot be removed yet must not block the others, whose removal may unblock it.
-    for gone in members.difference(&active) {
-        if remove(replica, *gone, &voters).await {
+    for removed in members.difference(&active) {
+        if remove(replica, *removed, &voters).await {
             return true;
         }
     }
@@ -139,13 +139,16 @@ async fn look(replica: &Replica) -> bool {
         tracing::info!("completing an interrupted membership change");
         return change(replica, ChangeMembers::AddVoterIds(BTreeSet::new()), true).await;
     }
-    let newcomer =
+    let new_node =
         nodes.iter().find(|node| !members.contains(&node.id) && !node.cluster.is_empty());
-    if let Some(node) = newcomer {
+    if let Some(node) = new_node {
         let peer = RaftPeer { cluster: node.cluster.clone(), http: node.http.clone() };
         tracing::info!(node = node.id, address = node.cluster, "adding a node as a learner");
         let adding = replica.inner.raft.add_learner(node.id, peer, false);
-        return done("a learner was not added", tokio::time::timeout(CHANGE_TIME, adding).await);
+        return succeeded(
+            "a learner was not added",
+            tokio::time::timeout(CHANGE_TIMEOUT, adding).await,
+        );
     }
     let last = metrics.last_log_index.unwrap_or(0);
     let matched = |id: &u64| {
@@ -162,8 +165,8 @@ async fn look(replica: &Replica) -> bool {
 }
 
 /// The command that updates a node's addresses, if they differ from the state.
-fn moved(replica: &Replica, node: &query::node::StoredNode) -> Option<Command> {
-    let about = replica.inner.book.told(node.id)?;
+fn address_update(replica: &Replica, node: &query::node::StoredNode) -> Option<Command> {
+    let about = replica.inner.addresses.reported_info(node.id)?;
     let same = about.address == node.cluster && about.http == node.http;
     (!same).then_some(Command::PlaceNode {
         node: node.id,
@@ -181,23 +184,26 @@ async fn remove(replica: &Replica, node: u64, voters: &BTreeSet<u64>) -> bool {
     }
     if node == replica.node() {
         // The next leader removes this node like any other.
-        let handed = replica.hand_over(None).await;
-        return matches!(handed, Ok(Some(_)));
+        let transferred = replica.hand_over(None).await;
+        return matches!(transferred, Ok(Some(_)));
     }
     tracing::info!(node, "removing a node from the Raft membership");
-    let gone = BTreeSet::from([node]);
+    let removed = BTreeSet::from([node]);
     if voters.contains(&node) {
-        return change(replica, ChangeMembers::RemoveVoters(gone), false).await;
+        return change(replica, ChangeMembers::RemoveVoters(removed), false).await;
     }
-    change(replica, ChangeMembers::RemoveNodes(gone), false).await
+    change(replica, ChangeMembers::RemoveNodes(removed), false).await
 }
 
 async fn change(replica: &Replica, change: ChangeMembers<u64, RaftPeer>, retain: bool) -> bool {
     let changing = replica.inner.raft.change_membership(change, retain);
-    done("the membership was not changed", tokio::time::timeout(CHANGE_TIME, changing).await)
+    succeeded(
+        "the membership was not changed",
+        tokio::time::timeout(CHANGE_TIMEOUT, changing).await,
+    )
 }
 
-fn done<T, E: std::fmt::Display>(
+fn succeeded<T, E: std::fmt::Display>(
     what: &str,
     result: Result<Result<T, E>, tokio::time::error::Elapsed>,
 ) -> bool {
@@ -223,10 +229,10 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_change_that_was_left_half_way_is_finished() {
+    async fn interrupted_membership_change_is_completed() {
         let dir = tempfile::tempdir().unwrap();
         let replica = open(dir.path()).await;
-        replica.settle_level().await.unwrap();
+        replica.upgrade_schema_if_alone().await.unwrap();
         let node = replica.node();
         let (certificate, key, public_key) = (String::new(), String::new(), String::new());
         let known = Command::KeepAuthority { certificate, key, node, public_key };
@@ -237,10 +243,11 @@ mod tests {
         let voters = BTreeSet::from([node]);
         let both = Membership::new_with_defaults(vec![voters.clone(), voters], []);
         raft.append_membership(both, EntryPayload::Blank, []).await.unwrap();
-        let halves = || raft.metrics().borrow_watched().membership_config.get_joint_config().len();
-        assert_eq!(halves(), 2);
-        assert!(look(&replica).await);
-        assert_eq!(halves(), 1);
+        let config_count =
+            || raft.metrics().borrow_watched().membership_config.get_joint_config().len();
+        assert_eq!(config_count(), 2);
+        assert!(reconcile(&replica).await);
+        assert_eq!(config_count(), 1);
         replica.shutdown().await;
     }
 }

@@ -11,7 +11,7 @@ use super::leader_location::LeaderLocation;
 use super::replica::Replica;
 
 /// How long to wait for a leader after opening, which has already waited for the other nodes.
-const WELCOME: Duration = Duration::from_secs(1);
+const REMOVAL_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 
 impl Replica {
     /// Waits briefly until there is a leader or this node learns of its removal. Returns true if it
@@ -20,14 +20,14 @@ impl Replica {
         if self.members() == [self.inner.node] {
             return false;
         }
-        let mut seat = self.watch_seat();
-        let placed = async {
+        let mut location = self.watch_leader_location();
+        let outcome = async {
             tokio::select! {
-                _ = seat.wait_for(|seat| *seat != LeaderLocation::Nowhere) => false,
+                _ = location.wait_for(|location| *location != LeaderLocation::Nowhere) => false,
                 ended = self.stopped() => matches!(ended, StopReason::Removed),
             }
         };
-        tokio::time::timeout(WELCOME, placed).await.unwrap_or(false)
+        tokio::time::timeout(REMOVAL_CHECK_TIMEOUT, outcome).await.unwrap_or(false)
     }
 
     /// Whether the state marks this node as removed.
@@ -43,19 +43,19 @@ impl Replica {
 
     /// Whether a node was removed and is no longer in the Raft membership.
     pub async fn has_left(&self, node: u64) -> bool {
-        self.inner.book.has_left(node).await
+        self.inner.addresses.has_left(node).await
     }
 
     /// Records the removal on disk, so that the next start need not ask the cluster.
-    pub(super) fn note_removal(&self) {
-        let noted = NodeIdentity::load(&self.inner.directory).and_then(|identity| match identity {
+    pub(super) fn record_removal(&self) {
+        let saved = NodeIdentity::load(&self.inner.directory).and_then(|identity| match identity {
             Some(mut identity) if !identity.removed => {
                 identity.removed = true;
                 identity.save(&self.inner.directory)
             }
             _ => Ok(()),
         });
-        if let Err(fault) = noted {
+        if let Err(fault) = saved {
             tracing::warn!(%fault, "cannot record this node's removal; the next start will ask \
                 the cluster");
         }
@@ -63,6 +63,6 @@ impl Replica {
 
     /// Whether this node has seen a leader recently enough to authorise stale reads.
     pub fn is_in_touch(&self) -> bool {
-        self.inner.heard.led_within(Duration::from_secs(limit::STALE_READ_SECONDS))
+        self.inner.leader_contact.had_leader_within(Duration::from_secs(limit::STALE_READ_SECONDS))
     }
 }

@@ -20,7 +20,7 @@ use sha2::{Digest, Sha256};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::connect::{Dialer, PeerStream};
-use super::peer_connection::{RpcConnection, RpcFailure, answer, in_time};
+use super::peer_connection::{RpcConnection, RpcFailure, in_time, read_response};
 use super::raft_types::{LogId, RaftPeer, RaftTypes, decode, encode};
 use super::wire_protocol::{self, PeerService, RpcKind};
 
@@ -38,7 +38,7 @@ pub(super) struct RaftClients {
 pub(super) struct PeerClient {
     target: u64,
     dialer: Arc<OnceLock<Dialer>>,
-    line: Option<RpcConnection>,
+    connection: Option<RpcConnection>,
 }
 
 /// The header before the entries of an append RPC.
@@ -58,7 +58,7 @@ pub(super) struct SnapshotHead {
 }
 
 /// The timeout for appending entries. A follower's fsync may have to wait for other I/O.
-const APPEND_TIME: Duration = Duration::from_secs(2);
+const APPEND_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The chunk size for sending a snapshot.
 pub(super) const CHUNK_BYTES: usize = 1 << 20;
@@ -67,13 +67,13 @@ pub(super) const CHUNK_BYTES: usize = 1 << 20;
 pub(super) const CHUNK_TIME: Duration = Duration::from_secs(20);
 
 /// The timeout for installing a snapshot: enough for a gigabyte on a slow disk.
-const INSTALL_TIME: Duration = Duration::from_secs(300);
+const INSTALL_TIMEOUT: Duration = Duration::from_secs(300);
 
 impl RaftNetworkFactory<RaftTypes> for RaftClients {
     type Network = PeerClient;
 
     async fn new_client(&mut self, target: u64, _node: &RaftPeer) -> PeerClient {
-        PeerClient { target, dialer: self.dialer.clone(), line: None }
+        PeerClient { target, dialer: self.dialer.clone(), connection: None }
     }
 }
 
@@ -83,13 +83,13 @@ impl PeerClient {
         &mut self,
         call: RpcKind,
         body: Vec<u8>,
-        time: Duration,
+        timeout: Duration,
     ) -> Result<Vec<u8>, RpcFailure> {
-        let line = match self.line.take().filter(|line| !line.is_dead()) {
-            Some(line) => line,
+        let connection = match self.connection.take().filter(|connection| !connection.is_dead()) {
+            Some(connection) => connection,
             None => RpcConnection::open(self.dialer.clone(), self.target),
         };
-        self.line.insert(line).call(call, body, time).await
+        self.connection.insert(connection).call(call, body, timeout).await
     }
 
     async fn open(&self) -> Result<PeerStream, RpcFailure> {
@@ -97,8 +97,8 @@ impl PeerClient {
             return Err(RpcFailure::NoWay("this node has no certificate yet".to_owned()));
         };
         match dialer.dial(self.target, PeerService::Raft).await {
-            Ok(greeted) => Ok(greeted.way),
-            Err(no_way) => Err(RpcFailure::NoWay(no_way.to_string())),
+            Ok(peer) => Ok(peer.way),
+            Err(error) => Err(RpcFailure::NoWay(error.to_string())),
         }
     }
 
@@ -107,12 +107,13 @@ impl PeerClient {
         vote: Vote,
         snapshot: Snapshot,
     ) -> Result<SnapshotResponse<RaftTypes>, RpcFailure> {
-        let mut way = self.open().await?;
+        let mut tls_stream = self.open().await?;
         let sending = async {
             let mut file = tokio::fs::File::open(&snapshot.snapshot).await?;
             let bytes = file.metadata().await?.len();
             let head = encode(&SnapshotHead { vote, meta: snapshot.meta, bytes })?;
-            wire_protocol::send_frame(&mut way, &[&[RpcKind::Snapshot as u8], &head]).await?;
+            wire_protocol::send_frame(&mut tls_stream, &[&[RpcKind::Snapshot as u8], &head])
+                .await?;
             let mut hash = Sha256::new();
             let mut chunk = vec![0; CHUNK_BYTES];
             let mut left = bytes;
@@ -122,13 +123,13 @@ impl PeerClient {
                     return Err(io::ErrorKind::UnexpectedEof.into());
                 }
                 hash.update(&chunk[..n]);
-                in_time(CHUNK_TIME, way.write_all(&chunk[..n])).await?;
+                in_time(CHUNK_TIME, tls_stream.write_all(&chunk[..n])).await?;
                 left -= n as u64;
             }
-            way.write_all(&hash.finalize()).await?;
-            way.flush().await?;
-            let answer = in_time(INSTALL_TIME, answer(&mut way)).await?;
-            decode(&answer)
+            tls_stream.write_all(&hash.finalize()).await?;
+            tls_stream.flush().await?;
+            let reply = in_time(INSTALL_TIMEOUT, read_response(&mut tls_stream)).await?;
+            decode(&reply)
         };
         sending.await.map_err(RpcFailure::Broken)
     }
@@ -142,12 +143,12 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         rpc: AppendEntriesRequest<RaftTypes>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<RaftTypes>, RPCError<RaftTypes>> {
-        let (body, partly) = write_append(&rpc).map_err(|e| RpcFailure::Broken(e).rpc())?;
+        let (body, last_sent) = write_append(&rpc).map_err(|e| RpcFailure::Broken(e).rpc())?;
         // A heartbeat must return before the next one, but entries must reach a disk first.
-        let time = if rpc.entries.is_empty() { option.soft_ttl() } else { APPEND_TIME };
-        let answer = self.call(RpcKind::Append, body, time).await.map_err(RpcFailure::rpc)?;
-        let response = decode(&answer).map_err(|e| RpcFailure::Broken(e).rpc())?;
-        Ok(match (response, partly) {
+        let timeout = if rpc.entries.is_empty() { option.soft_ttl() } else { APPEND_TIMEOUT };
+        let reply = self.call(RpcKind::Append, body, timeout).await.map_err(RpcFailure::rpc)?;
+        let response = decode(&reply).map_err(|e| RpcFailure::Broken(e).rpc())?;
+        Ok(match (response, last_sent) {
             (AppendEntriesResponse::Success, Some(last)) => {
                 AppendEntriesResponse::PartialSuccess(Some(last))
             }
@@ -160,7 +161,7 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         rpc: VoteRequest<RaftTypes>,
         option: RPCOption,
     ) -> Result<VoteResponse<RaftTypes>, RPCError<RaftTypes>> {
-        self.ask(RpcKind::Vote, &rpc, &option).await
+        self.request(RpcKind::Vote, &rpc, &option).await
     }
 
     async fn pre_vote(
@@ -168,7 +169,7 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         rpc: VoteRequest<RaftTypes>,
         option: RPCOption,
     ) -> Result<VoteResponse<RaftTypes>, RPCError<RaftTypes>> {
-        self.ask(RpcKind::PreVote, &rpc, &option).await
+        self.request(RpcKind::PreVote, &rpc, &option).await
     }
 
     async fn transfer_leader(
@@ -176,7 +177,7 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         rpc: TransferLeaderRequest<RaftTypes>,
         option: RPCOption,
     ) -> Result<TransferLeaderResponse<RaftTypes>, RPCError<RaftTypes>> {
-        self.ask(RpcKind::TransferLeader, &rpc, &option).await
+        self.request(RpcKind::TransferLeader, &rpc, &option).await
     }
 
     async fn full_snapshot(
@@ -199,15 +200,15 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
 }
 
 impl PeerClient {
-    async fn ask<Q: Serialize, A: serde::de::DeserializeOwned>(
+    async fn request<Q: Serialize, A: serde::de::DeserializeOwned>(
         &mut self,
         call: RpcKind,
-        question: &Q,
+        request: &Q,
         option: &RPCOption,
     ) -> Result<A, RPCError<RaftTypes>> {
-        let body = encode(question).map_err(|e| RpcFailure::Broken(e).rpc())?;
-        let answer = self.call(call, body, option.soft_ttl()).await.map_err(RpcFailure::rpc)?;
-        decode(&answer).map_err(|e| RpcFailure::Broken(e).rpc())
+        let body = encode(request).map_err(|e| RpcFailure::Broken(e).rpc())?;
+        let reply = self.call(call, body, option.soft_ttl()).await.map_err(RpcFailure::rpc)?;
+        decode(&reply).map_err(|e| RpcFailure::Broken(e).rpc())
     }
 }
 
@@ -231,15 +232,15 @@ fn write_append(rpc: &AppendEntriesRequest<RaftTypes>) -> io::Result<(Vec<u8>, O
     };
     let mut pieces = vec![encode(&head)?];
     let mut bytes = 0;
-    let mut partly = None;
+    let mut last_sent = None;
     for (n, entry) in rpc.entries.iter().enumerate() {
         let piece = encode(entry)?;
         if n > 0 && bytes + piece.len() > limit::APPEND_BYTES {
-            partly = Some(rpc.entries[n - 1].log_id());
+            last_sent = Some(rpc.entries[n - 1].log_id());
             break;
         }
         bytes += piece.len();
         pieces.push(piece);
     }
-    Ok((wire_protocol::join(pieces.iter().map(Vec::as_slice))?, partly))
+    Ok((wire_protocol::join(pieces.iter().map(Vec::as_slice))?, last_sent))
 }

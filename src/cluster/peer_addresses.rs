@@ -18,9 +18,9 @@ type Membership = openraft::alias::StoredMembershipOf<RaftTypes>;
 /// The other nodes' addresses and reachability.
 #[derive(Clone)]
 pub(super) struct PeerAddresses {
-    pages: Arc<Mutex<KnownPeers>>,
+    peers: Arc<Mutex<KnownPeers>>,
     changed: Arc<Notify>,
-    cast_out: Arc<AtomicBool>,
+    removed: Arc<AtomicBool>,
     unreachable: Arc<Mutex<BTreeSet<u64>>>,
     state: Arc<StateDb>,
 }
@@ -28,35 +28,35 @@ pub(super) struct PeerAddresses {
 #[derive(Default)]
 struct KnownPeers {
     /// What nodes have reported about themselves since startup.
-    told: BTreeMap<u64, NodeInfo>,
+    reported: BTreeMap<u64, NodeInfo>,
     /// The peers known when this node joined.
-    first: BTreeMap<u64, SeedPeer>,
+    seeds: BTreeMap<u64, SeedPeer>,
 }
 
 impl PeerAddresses {
-    pub(super) fn new(state: Arc<StateDb>, first: &[SeedPeer]) -> PeerAddresses {
-        let first = first.iter().map(|peer| (peer.node, peer.clone())).collect();
-        let pages = KnownPeers { told: BTreeMap::new(), first };
+    pub(super) fn new(state: Arc<StateDb>, seeds: &[SeedPeer]) -> PeerAddresses {
+        let seeds = seeds.iter().map(|peer| (peer.node, peer.clone())).collect();
+        let peers = KnownPeers { reported: BTreeMap::new(), seeds };
         PeerAddresses {
-            pages: Arc::new(Mutex::new(pages)),
+            peers: Arc::new(Mutex::new(peers)),
             changed: Arc::default(),
-            cast_out: Arc::default(),
+            removed: Arc::default(),
             unreachable: Arc::default(),
             state,
         }
     }
 
     /// Records a node's self-reported addresses and version.
-    pub(super) fn tell(&self, node: u64, about: NodeInfo) {
-        let before = self.open().told.insert(node, about.clone());
+    pub(super) fn report_node(&self, node: u64, about: NodeInfo) {
+        let before = self.lock().reported.insert(node, about.clone());
         if before.as_ref() != Some(&about) {
             self.changed.notify_waiters();
         }
     }
 
     /// A node's last self-reported details.
-    pub(super) fn told(&self, node: u64) -> Option<NodeInfo> {
-        self.open().told.get(&node).cloned()
+    pub(super) fn reported_info(&self, node: u64) -> Option<NodeInfo> {
+        self.lock().reported.get(&node).cloned()
     }
 
     /// Waits until a node reports a change.
@@ -65,9 +65,9 @@ impl PeerAddresses {
     }
 
     /// Logs only changes in a node's reachability, because Raft retries many times a second.
-    pub(super) fn reach(&self, node: u64, why_not: Option<&str>) {
+    pub(super) fn record_reachability(&self, node: u64, error: Option<&str>) {
         let mut unreachable = self.unreachable.lock().unwrap_or_else(PoisonError::into_inner);
-        match why_not {
+        match error {
             Some(why) if unreachable.insert(node) => {
                 tracing::warn!(node, why, "another node cannot be reached");
             }
@@ -79,21 +79,21 @@ impl PeerAddresses {
     }
 
     /// Records that another node reported this one as removed.
-    pub(super) fn cast_out(&self) {
-        if !self.cast_out.swap(true, Ordering::AcqRel) {
+    pub(super) fn mark_removed(&self) {
+        if !self.removed.swap(true, Ordering::AcqRel) {
             tracing::error!("this node has been removed from the cluster");
             self.changed.notify_waiters();
         }
     }
 
     /// Whether this node was removed.
-    pub(super) fn is_cast_out(&self) -> bool {
-        self.cast_out.load(Ordering::Acquire)
+    pub(super) fn is_removed(&self) -> bool {
+        self.removed.load(Ordering::Acquire)
     }
 
     /// A node's cluster address. May read the disk.
     pub(super) fn address(&self, node: u64) -> Option<String> {
-        if let Some(about) = self.told(node) {
+        if let Some(about) = self.reported_info(node) {
             return Some(about.address);
         }
         if let Ok(Some(known)) = self.state.read(|db| query::node::by_id(db, node))
@@ -101,14 +101,14 @@ impl PeerAddresses {
         {
             return Some(known.cluster);
         }
-        self.open().first.get(&node).map(|peer| peer.cluster.clone())
+        self.lock().seeds.get(&node).map(|peer| peer.cluster.clone())
     }
 
     /// All known nodes except removed ones. May read the disk.
-    pub(super) fn everybody(&self) -> Vec<u64> {
+    pub(super) fn known_nodes(&self) -> Vec<u64> {
         let known = self.state.read(query::node::active).unwrap_or_default();
         if known.is_empty() {
-            return self.open().first.keys().copied().collect();
+            return self.lock().seeds.keys().copied().collect();
         }
         known.into_iter().map(|node| node.id).collect()
     }
@@ -117,15 +117,15 @@ impl PeerAddresses {
     /// would stop a node whose vote is still needed.
     pub(super) async fn has_left(&self, node: u64) -> bool {
         let state = self.state.clone();
-        let look = move || {
+        let check = move || {
             state.read(|db| query::node::by_id(db, node)).ok()??.retired_at?;
             let membership: Membership = decode(&state.applied().ok()?.1?).ok()?;
             Some(membership.get_node(&node).is_none())
         };
-        tokio::task::spawn_blocking(look).await.ok().flatten().unwrap_or(false)
+        tokio::task::spawn_blocking(check).await.ok().flatten().unwrap_or(false)
     }
 
-    fn open(&self) -> MutexGuard<'_, KnownPeers> {
-        self.pages.lock().unwrap_or_else(PoisonError::into_inner)
+    fn lock(&self) -> MutexGuard<'_, KnownPeers> {
+        self.peers.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -33,7 +33,7 @@ pub(super) struct RpcConnection {
 const CALLS_WAITING_MAX: usize = 8;
 
 /// A connection without a response for this long is closed. The next RPC opens a new one.
-const DEAD_TIME: Duration = Duration::from_secs(2);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl RpcConnection {
     /// Starts connecting. RPCs queue until the connection is up.
@@ -53,14 +53,14 @@ impl RpcConnection {
         &self,
         call: RpcKind,
         body: Vec<u8>,
-        time: Duration,
+        timeout: Duration,
     ) -> Result<Vec<u8>, RpcFailure> {
-        let (tell, told) = oneshot::channel();
-        if self.calls.try_send((call, body, tell)).is_err() {
+        let (sender, receiver) = oneshot::channel();
+        if self.calls.try_send((call, body, sender)).is_err() {
             return Err(RpcFailure::NoWay("too many calls are already pending".to_owned()));
         }
-        match tokio::time::timeout(time, told).await {
-            Ok(Ok(answered)) => answered,
+        match tokio::time::timeout(timeout, receiver).await {
+            Ok(Ok(result)) => result,
             Ok(Err(_)) => Err(RpcFailure::Broken(io::ErrorKind::ConnectionAborted.into())),
             Err(_) => Err(RpcFailure::NoWay("the call timed out".to_owned())),
         }
@@ -68,24 +68,24 @@ impl RpcConnection {
 }
 
 async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver<QueuedRpc>) {
-    let mut way = match open(&dialer, node).await {
-        Ok(way) => way,
+    let mut tls_stream = match open(&dialer, node).await {
+        Ok(tls_stream) => tls_stream,
         Err(why) => {
             calls.close();
-            while let Some((_, _, tell)) = calls.recv().await {
-                let _ = tell.send(Err(RpcFailure::NoWay(why.clone())));
+            while let Some((_, _, sender)) = calls.recv().await {
+                let _ = sender.send(Err(RpcFailure::NoWay(why.clone())));
             }
             return;
         }
     };
-    while let Some((call, body, tell)) = calls.recv().await {
-        if tell.is_closed() {
+    while let Some((call, body, sender)) = calls.recv().await {
+        if sender.is_closed() {
             // The caller timed out, and Raft has already retried.
             continue;
         }
-        let answered = in_time(DEAD_TIME, exchange(&mut way, call, &body)).await;
-        let broken = answered.is_err();
-        let _ = tell.send(answered.map_err(RpcFailure::Broken));
+        let result = in_time(RESPONSE_TIMEOUT, exchange(&mut tls_stream, call, &body)).await;
+        let broken = result.is_err();
+        let _ = sender.send(result.map_err(RpcFailure::Broken));
         if broken {
             return;
         }
@@ -97,20 +97,20 @@ async fn open(dialer: &OnceLock<Dialer>, node: u64) -> Result<PeerStream, String
         return Err("this node has no certificate yet".to_owned());
     };
     match dialer.dial(node, PeerService::Raft).await {
-        Ok(greeted) => Ok(greeted.way),
-        Err(no_way) => Err(no_way.to_string()),
+        Ok(peer) => Ok(peer.way),
+        Err(error) => Err(error.to_string()),
     }
 }
 
-async fn exchange(way: &mut PeerStream, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
-    wire_protocol::send_frame(way, &[&[call as u8], body]).await?;
-    answer(way).await
+async fn exchange(tls_stream: &mut PeerStream, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
+    wire_protocol::send_frame(tls_stream, &[&[call as u8], body]).await?;
+    read_response(tls_stream).await
 }
 
 /// Reads the response to an RPC.
-pub(super) async fn answer(way: &mut PeerStream) -> io::Result<Vec<u8>> {
+pub(super) async fn read_response(tls_stream: &mut PeerStream) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    if !wire_protocol::receive_frame(way, &mut bytes, FRAME_BYTES_MAX).await? {
+    if !wire_protocol::receive_frame(tls_stream, &mut bytes, FRAME_BYTES_MAX).await? {
         return Err(io::ErrorKind::UnexpectedEof.into());
     }
     match bytes.split_first() {
@@ -122,8 +122,10 @@ pub(super) async fn answer(way: &mut PeerStream) -> io::Result<Vec<u8>> {
 
 /// Runs I/O with a timeout.
 pub(super) async fn in_time<T>(
-    time: Duration,
+    timeout: Duration,
     work: impl Future<Output = io::Result<T>>,
 ) -> io::Result<T> {
-    tokio::time::timeout(time, work).await.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()))
+    tokio::time::timeout(timeout, work)
+        .await
+        .unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into()))
 }

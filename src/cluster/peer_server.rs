@@ -16,7 +16,7 @@ use tokio::task::JoinSet;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::server::TlsStream;
 
-use super::connect::{Dialer, in_words};
+use super::connect::{Dialer, describe_error};
 use super::leader_location::LeaderContact;
 use super::model_store::ModelStore;
 use super::model_transfer_rpc;
@@ -25,7 +25,7 @@ use super::peer_connection::in_time;
 use super::raft_types::{RaftTypes, decode, encode};
 use super::state_machine::MachineAdapter;
 use super::wire_protocol::{
-    self, DONE, FAILED, FRAME_BYTES_MAX, GREETING_TIME, HelloReply, PeerHello, PeerService,
+    self, DONE, FAILED, FRAME_BYTES_MAX, HANDSHAKE_TIMEOUT, HelloReply, PeerHello, PeerService,
     RefusedCode, RpcKind, WIRE_VERSION,
 };
 
@@ -43,18 +43,18 @@ pub(super) struct ClusterServer {
     pub(super) dialer: Dialer,
     pub(super) snapshots: PathBuf,
     pub(super) models: ModelStore,
-    pub(super) heard: LeaderContact,
-    pub(super) on_guest: Arc<OnceLock<PeerHttpHandler>>,
+    pub(super) leader_contact: LeaderContact,
+    pub(super) http_handler: Arc<OnceLock<PeerHttpHandler>>,
 }
 
 /// Accepts connections until the node stops.
-pub(super) async fn run(port: ClusterServer, listener: TcpListener) {
-    let places = Arc::new(Semaphore::new(limit::PEER_CONNECTIONS_MAX));
-    let mut guests = JoinSet::new();
+pub(super) async fn run(server: ClusterServer, listener: TcpListener) {
+    let permits = Arc::new(Semaphore::new(limit::PEER_CONNECTIONS_MAX));
+    let mut connections = JoinSet::new();
     loop {
         let accepted = tokio::select! {
             accepted = listener.accept() => accepted,
-            Some(_) = guests.join_next() => continue,
+            Some(_) = connections.join_next() => continue,
         };
         let stream = match accepted {
             Ok((stream, _)) => stream,
@@ -65,73 +65,73 @@ pub(super) async fn run(port: ClusterServer, listener: TcpListener) {
                 continue;
             }
         };
-        let Ok(place) = places.clone().try_acquire_owned() else { continue };
-        let port = port.clone();
-        guests.spawn(async move {
+        let Ok(permit) = permits.clone().try_acquire_owned() else { continue };
+        let server = server.clone();
+        connections.spawn(async move {
             let from = stream.peer_addr();
-            if let Err(error) = port.receive(stream, place).await {
+            if let Err(error) = server.receive(stream, permit).await {
                 let from = from.map(|address| address.to_string()).unwrap_or_default();
-                tracing::debug!(from, error = in_words(&error), "a node's connection ended");
+                tracing::debug!(from, error = describe_error(&error), "a node's connection ended");
             }
         });
     }
 }
 
 impl ClusterServer {
-    async fn receive(&self, stream: TcpStream, place: OwnedSemaphorePermit) -> io::Result<()> {
+    async fn receive(&self, stream: TcpStream, permit: OwnedSemaphorePermit) -> io::Result<()> {
         stream.set_nodelay(true)?;
         let from = stream.peer_addr()?;
-        let greeting = tokio::time::timeout(GREETING_TIME, self.greet(stream)).await;
-        let (mut guest, hello) = match greeting {
-            Ok(Ok(greeted)) => greeted,
+        let result = tokio::time::timeout(HANDSHAKE_TIMEOUT, self.handshake(stream)).await;
+        let (mut peer, hello) = match result {
+            Ok(Ok(accepted)) => accepted,
             Ok(Err(error)) => {
                 // A peer without our certificate, or a port scan. An operator may want to know.
-                let why = in_words(&error);
+                let why = describe_error(&error);
                 tracing::warn!(%from, why, "a connection to the cluster port was refused");
                 return Err(error);
             }
             Err(_) => return Err(io::ErrorKind::TimedOut.into()),
         };
-        if let Some((code, detail)) = self.objection(&guest, &hello).await {
+        if let Some((code, detail)) = self.refusal_reason(&peer, &hello).await {
             tracing::warn!(%from, node = hello.from, detail, "a node was refused");
-            return wire_protocol::send(&mut guest, &HelloReply::Refused { code, detail }).await;
+            return wire_protocol::send(&mut peer, &HelloReply::Refused { code, detail }).await;
         }
-        self.dialer.book.tell(hello.from, hello.about.clone());
+        self.dialer.addresses.report_node(hello.from, hello.about.clone());
         let about = self.dialer.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let leader = self.raft.current_leader().await;
-        wire_protocol::send(&mut guest, &HelloReply::Welcome { about, leader }).await?;
+        wire_protocol::send(&mut peer, &HelloReply::Welcome { about, leader }).await?;
         match hello.service {
-            PeerService::Raft => self.serve_raft(guest, hello.from).await,
+            PeerService::Raft => self.serve_raft(peer, hello.from).await,
             PeerService::Http => {
                 // Release the permit: the peer is authenticated and limits its own requests and
                 // sockets.
-                drop(place);
-                if let Some(serve) = self.on_guest.get() {
-                    serve(guest, hello.from).await;
+                drop(permit);
+                if let Some(serve) = self.http_handler.get() {
+                    serve(peer, hello.from).await;
                 }
                 Ok(())
             }
-            PeerService::Presence => guest.shutdown().await,
+            PeerService::Presence => peer.shutdown().await,
         }
     }
 
-    async fn greet(&self, stream: TcpStream) -> io::Result<(InboundPeer, PeerHello)> {
+    async fn handshake(&self, stream: TcpStream) -> io::Result<(InboundPeer, PeerHello)> {
         let acceptor = TlsAcceptor::from(self.dialer.tls.server.clone());
-        let mut guest = acceptor.accept(stream).await?;
-        let hello = wire_protocol::receive(&mut guest).await?;
-        Ok((guest, hello))
+        let mut peer = acceptor.accept(stream).await?;
+        let hello = wire_protocol::receive(&mut peer).await?;
+        Ok((peer, hello))
     }
 
     /// The reason to reject this handshake, if any.
-    async fn objection(
+    async fn refusal_reason(
         &self,
-        guest: &InboundPeer,
+        peer: &InboundPeer,
         hello: &PeerHello,
     ) -> Option<(RefusedCode, String)> {
-        let me = self.dialer.node;
+        let own_id = self.dialer.node;
         if hello.wire != WIRE_VERSION {
             let detail = format!(
-                "node {me} uses version {WIRE_VERSION} of the cluster protocol, but you use {}; \
+                "node {own_id} uses version {WIRE_VERSION} of the cluster protocol, but you use {}; \
                  run the same release of Greenroom on both",
                 hello.wire
             );
@@ -141,17 +141,17 @@ impl ClusterServer {
             let detail = format!("this is cluster {}, not yours", self.dialer.cluster);
             return Some((RefusedCode::Cluster, detail));
         }
-        if hello.to != me {
-            let detail = format!("this is node {me}, not node {}", hello.to);
+        if hello.to != own_id {
+            let detail = format!("this is node {own_id}, not node {}", hello.to);
             return Some((RefusedCode::Target, detail));
         }
-        let certificates = guest.get_ref().1.peer_certificates();
+        let certificates = peer.get_ref().1.peer_certificates();
         let own = certificates.and_then(|chain| chain.first());
-        if !own.is_some_and(|certificate| self.dialer.tls.is_of(certificate, hello.from)) {
+        if !own.is_some_and(|certificate| self.dialer.tls.belongs_to(certificate, hello.from)) {
             let detail = format!("your certificate is not that of node {}", hello.from);
             return Some((RefusedCode::Identity, detail));
         }
-        if self.dialer.book.has_left(hello.from).await {
+        if self.dialer.addresses.has_left(hello.from).await {
             let detail = format!(
                 "node {} was removed from this cluster; empty its data directory and join again \
                  with a new token",
@@ -163,44 +163,44 @@ impl ClusterServer {
     }
 
     /// Handles RPCs one at a time, in order.
-    async fn serve_raft(&self, mut guest: InboundPeer, from: u64) -> io::Result<()> {
+    async fn serve_raft(&self, mut peer: InboundPeer, from: u64) -> io::Result<()> {
         let mut frame = Vec::new();
-        while wire_protocol::receive_frame(&mut guest, &mut frame, FRAME_BYTES_MAX).await? {
+        while wire_protocol::receive_frame(&mut peer, &mut frame, FRAME_BYTES_MAX).await? {
             let (call, body) = match frame.split_first() {
                 Some((byte, body)) => (RpcKind::read(*byte), body),
                 None => (None, &[][..]),
             };
-            let answered = match call {
-                Some(RpcKind::Snapshot) => self.take_snapshot(&mut guest, body, from).await,
+            let result = match call {
+                Some(RpcKind::Snapshot) => self.receive_snapshot(&mut peer, body, from).await,
                 Some(RpcKind::ModelFile) => {
                     match model_transfer_rpc::open_file(&self.models, body).await {
-                        Ok(file) => return model_transfer_rpc::send_file(&mut guest, file).await,
+                        Ok(file) => return model_transfer_rpc::send_file(&mut peer, file).await,
                         Err(error) => Err(error),
                     }
                 }
-                Some(call) => self.answer(call, body).await,
+                Some(call) => self.handle_rpc(call, body).await,
                 None => Err(io::Error::other("unknown call")),
             };
-            match answered {
-                Ok(answer) => wire_protocol::send_frame(&mut guest, &[&[DONE], &answer]).await?,
+            match result {
+                Ok(response) => wire_protocol::send_frame(&mut peer, &[&[DONE], &response]).await?,
                 Err(error) => {
                     let why = error.to_string();
-                    wire_protocol::send_frame(&mut guest, &[&[FAILED], why.as_bytes()]).await?;
+                    wire_protocol::send_frame(&mut peer, &[&[FAILED], why.as_bytes()]).await?;
                 }
             }
         }
         Ok(())
     }
 
-    async fn answer(&self, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
+    async fn handle_rpc(&self, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
         match call {
             RpcKind::Append => {
                 let rpc = read_append(body)?;
-                let answer = self.raft.append_entries(rpc).await.map_err(io::Error::other)?;
-                if !matches!(answer, AppendEntriesResponse::HigherVote(_)) {
-                    self.heard.now();
+                let response = self.raft.append_entries(rpc).await.map_err(io::Error::other)?;
+                if !matches!(response, AppendEntriesResponse::HigherVote(_)) {
+                    self.leader_contact.now();
                 }
-                encode(&answer)
+                encode(&response)
             }
             RpcKind::Vote => {
                 encode(&self.raft.vote(decode(body)?).await.map_err(io::Error::other)?)
@@ -221,15 +221,15 @@ impl ClusterServer {
     }
 
     /// Receives a snapshot in chunks and installs it if its checksum matches.
-    async fn take_snapshot(
+    async fn receive_snapshot(
         &self,
-        guest: &mut InboundPeer,
+        peer: &mut InboundPeer,
         head: &[u8],
         from: u64,
     ) -> io::Result<Vec<u8>> {
         let head: SnapshotHead = decode(head)?;
         let path = self.snapshots.join(format!("incoming-{from}.db"));
-        let received = receive_file(guest, &path, head.bytes).await;
+        let received = receive_file(peer, &path, head.bytes).await;
         let installed = match received {
             Ok(()) => {
                 let snapshot = openraft::alias::SnapshotOf::<RaftTypes, PathBuf> {
@@ -256,14 +256,14 @@ fn read_append(body: &[u8]) -> io::Result<AppendEntriesRequest<RaftTypes>> {
     Ok(AppendEntriesRequest { vote, prev_log_id, entries, leader_commit })
 }
 
-async fn receive_file(guest: &mut InboundPeer, path: &PathBuf, bytes: u64) -> io::Result<()> {
+async fn receive_file(peer: &mut InboundPeer, path: &PathBuf, bytes: u64) -> io::Result<()> {
     let mut file = tokio::fs::File::create(path).await?;
     let mut hash = Sha256::new();
     let mut chunk = vec![0; CHUNK_BYTES];
     let mut left = bytes;
     while left > 0 {
         let want = CHUNK_BYTES.min(usize::try_from(left).unwrap_or(CHUNK_BYTES));
-        let n = in_time(CHUNK_TIME, guest.read(&mut chunk[..want])).await?;
+        let n = in_time(CHUNK_TIME, peer.read(&mut chunk[..want])).await?;
         if n == 0 {
             return Err(io::ErrorKind::UnexpectedEof.into());
         }
@@ -271,9 +271,9 @@ async fn receive_file(guest: &mut InboundPeer, path: &PathBuf, bytes: u64) -> io
         file.write_all(&chunk[..n]).await?;
         left -= n as u64;
     }
-    let mut sum = [0; 32];
-    in_time(CHUNK_TIME, guest.read_exact(&mut sum)).await?;
-    if hash.finalize()[..] != sum {
+    let mut checksum = [0; 32];
+    in_time(CHUNK_TIME, peer.read_exact(&mut checksum)).await?;
+    if hash.finalize()[..] != checksum {
         return Err(io::Error::other("the snapshot's checksum does not match"));
     }
     file.sync_all().await

@@ -62,15 +62,15 @@ pub fn remains(directory: &DataDir) -> Result<RecoverableData, Fault> {
         Err(fault) if fault.is_damage() => (None, Some(fault.to_string())),
         last => (last?, None),
     };
-    let there = applied.max(last).ok_or_else(nothing)?;
-    let unapplied = there.index + 1 - applied.map_or(0, |log_id| log_id.index + 1);
+    let last_log_id = applied.max(last).ok_or_else(nothing_to_recover)?;
+    let unapplied = last_log_id.index + 1 - applied.map_or(0, |log_id| log_id.index + 1);
     let nodes = state.read(query::node::active).unwrap_or_default();
     let was = NodeIdentity::load(directory)?.map(|identity| identity.node);
     let newest = state.read(query::cluster::newest_time)?;
     let highest = state.read(query::node::highest).unwrap_or(0).max(was.unwrap_or(0));
     Ok(RecoverableData {
         node: highest + 1,
-        index: there.index,
+        index: last_log_id.index,
         unapplied,
         newest,
         nodes: nodes.into_iter().map(|node| (node.id, node.cluster)).collect(),
@@ -81,19 +81,23 @@ pub fn remains(directory: &DataDir) -> Result<RecoverableData, Fault> {
 }
 
 /// Performs the recovery. `reason` is `recover` or `restore`; `loss` describes the lost data.
-pub fn begin_anew(directory: &DataDir, reason: &str, loss: &str) -> Result<RecoverableData, Fault> {
+pub fn reinitialize_cluster(
+    directory: &DataDir,
+    reason: &str,
+    loss: &str,
+) -> Result<RecoverableData, Fault> {
     let remains = remains(directory)?;
     let state = Arc::new(open_state(directory)?);
     let applied = match remains.damage {
         Some(_) => applied(&state)?,
         None => catch_up(directory, &state)?,
     };
-    let applied = applied.ok_or_else(nothing)?;
+    let applied = applied.ok_or_else(nothing_to_recover)?;
     let only = Membership::new_with_defaults(vec![BTreeSet::from([remains.node])], []);
     let stored = StoredMembership::new(Some(applied), only);
     state.replace_membership(&encode(&stored).map_err(cannot_write)?)?;
     // Sync now, because the journal that could rebuild the state is about to be replaced.
-    state.rest()?;
+    state.close_cleanly()?;
     drop(state);
     let vote = Vote::new(applied.committed_leader_id().term + 1, remains.node);
     replace_journal(directory, &applied, &vote)?;
@@ -125,7 +129,7 @@ fn applied(state: &StateDb) -> Result<Option<LogId>, Fault> {
     log_id.map_err(|e| Fault::new("cannot read the state's applied log id", e))
 }
 
-fn nothing() -> Fault {
+fn nothing_to_recover() -> Fault {
     Fault::plain("there is nothing to recover: this node has never written anything")
 }
 
@@ -191,11 +195,12 @@ fn replace_journal(directory: &DataDir, applied: &LogId, vote: &Vote) -> Result<
             Box::new(|done| journal.mark(VOTE, vote, done)) as Box<dyn FnOnce(_)>,
             Box::new(|done| journal.purge(applied.index, marker, done)),
         ] {
-            let (tell, told) = std::sync::mpsc::channel();
+            let (sender, receiver) = std::sync::mpsc::channel();
             write(Box::new(move |result| {
-                let _ = tell.send(result);
+                let _ = sender.send(result);
             }));
-            told.recv()
+            receiver
+                .recv()
                 .map_err(|e| Fault::new("the journal has stopped", e))?
                 .map_err(cannot_write)?;
         }

@@ -87,23 +87,23 @@ pub(super) struct ReplicaInner {
     pub(super) directory: Arc<DataDir>,
     pub(super) models: ModelStore,
     pub(super) node: u64,
-    pub(super) book: PeerAddresses,
+    pub(super) addresses: PeerAddresses,
     pub(super) about: Arc<Mutex<NodeInfo>>,
     pub(super) dialer: Arc<OnceLock<Dialer>>,
-    pub(super) on_guest: Arc<OnceLock<PeerHttpHandler>>,
+    pub(super) http_handler: Arc<OnceLock<PeerHttpHandler>>,
     /// The cluster port's listener, until it starts serving.
     pub(super) listener: Mutex<Option<TcpListener>>,
     /// Background tasks, which stop with the replica.
-    pub(super) beside: Mutex<JoinSet<()>>,
-    pub(super) heard: LeaderContact,
-    seat: watch::Receiver<LeaderLocation>,
+    pub(super) background_tasks: Mutex<JoinSet<()>>,
+    pub(super) leader_contact: LeaderContact,
+    leader_location: watch::Receiver<LeaderLocation>,
     on_applied: Arc<OnceLock<OnApplied>>,
     metrics: Arc<Metrics>,
-    places: Pool,
+    proposal_pool: Pool,
     pub(super) readers: Pool,
-    pub(super) room: DiskMonitor,
+    pub(super) disk_monitor: DiskMonitor,
     pub(super) clock: ClusterClock,
-    pub(super) allowance: Arc<WriteQuota>,
+    pub(super) write_quota: Arc<WriteQuota>,
     /// `None` after shutdown, because the journal closes with its last handle.
     journal: Mutex<Option<Journal>>,
 }
@@ -130,7 +130,7 @@ impl Replica {
         let state = Arc::new(state);
         let loaded = NodeIdentity::load(&directory)?;
         // A node that joined waits for admission. Any other node initialises its own cluster.
-        let founds = loaded.as_ref().is_none_or(|identity| identity.peers.is_empty());
+        let bootstraps = loaded.as_ref().is_none_or(|identity| identity.peers.is_empty());
         let identity = loaded.unwrap_or_else(|| NodeIdentity::new(FIRST_NODE));
         let node = identity.node;
         let on_applied = Arc::new(OnceLock::new());
@@ -144,12 +144,12 @@ impl Replica {
             metrics: metrics.clone(),
             clock: clock.clone(),
         };
-        let allowance = Arc::new(WriteQuota::new(directory.root()));
+        let write_quota = Arc::new(WriteQuota::new(directory.root()));
         let mut log = LogAdapter::new(journal.clone());
-        log.count_for(allowance.clone());
+        log.set_write_quota(write_quota.clone());
         let growth = log.growth();
-        let room = DiskMonitor::new(directory.root());
-        startup_check::cover(&mut log, &mut machine).await?;
+        let disk_monitor = DiskMonitor::new(directory.root());
+        startup_check::ensure_snapshot(&mut log, &mut machine).await?;
         store_recovery::note_unsynced(&directory.state())?;
         let config = Arc::new(timing::config(election)?);
         let dialer = Arc::new(OnceLock::new());
@@ -157,19 +157,19 @@ impl Replica {
         let raft = Raft::new(node, config, peers, log, machine)
             .await
             .map_err(|e| Fault::new("cannot start Raft", e))?;
-        let level = greenroom_store::schema::NEWEST;
+        let schema_version = greenroom_store::schema::NEWEST;
         let version = env!("CARGO_PKG_VERSION").to_owned();
-        let about = NodeInfo { address, http, version, level };
-        let heard = LeaderContact::new();
+        let about = NodeInfo { address, http, version, level: schema_version };
+        let leader_contact = LeaderContact::new();
         let inner = ReplicaInner {
-            book: PeerAddresses::new(state.clone(), &identity.peers),
+            addresses: PeerAddresses::new(state.clone(), &identity.peers),
             about: Arc::new(Mutex::new(about)),
             dialer,
-            on_guest: Arc::default(),
+            http_handler: Arc::default(),
             listener: Mutex::new(Some(listener)),
-            beside: Mutex::default(),
-            seat: leader_location::watch(&raft, heard.clone()),
-            heard,
+            background_tasks: Mutex::default(),
+            leader_location: leader_location::watch(&raft, leader_contact.clone()),
+            leader_contact,
             raft,
             state,
             models: ModelStore::new(directory.clone(), models),
@@ -177,64 +177,64 @@ impl Replica {
             node,
             on_applied,
             metrics,
-            places: Pool::new(pools::PROPOSALS),
+            proposal_pool: Pool::new(pools::PROPOSALS),
             readers: Pool::new(pools::READERS),
-            room,
+            disk_monitor,
             clock: ClusterClock::new(clock),
-            allowance,
+            write_quota,
             journal: Mutex::new(Some(journal)),
         };
         let replica = Replica { inner: Arc::new(inner) };
-        replica.keep_log_short(growth);
-        replica.keep_time();
-        if let Some(papers) = &identity.papers {
-            replica.open_port(papers)?;
+        replica.start_log_compaction(growth);
+        replica.start_clock_monitor();
+        if let Some(credentials) = &identity.papers {
+            replica.start_peer_server(credentials)?;
         }
-        replica.recover(founds).await?;
+        replica.recover(bootstraps).await?;
         Ok(replica)
     }
 
     /// Replays the log up to where it was before the last stop.
-    async fn recover(&self, founds: bool) -> Result<(), Fault> {
+    async fn recover(&self, bootstraps: bool) -> Result<(), Fault> {
         let raft = &self.inner.raft;
         let known = raft.is_initialized().await.map_err(|e| Fault::new("cannot start Raft", e))?;
-        if !known && founds {
+        if !known && bootstraps {
             raft.initialize(BTreeMap::from([(self.inner.node, RaftPeer::default())]))
                 .await
                 .map_err(|e| Fault::new("cannot initialise the cluster", e))?;
         }
-        startup_check::stand_alone(raft, self.inner.node).await?;
-        if known || founds {
+        startup_check::elect_if_single_voter(raft, self.inner.node).await?;
+        if known || bootstraps {
             startup_check::wait(raft, self.inner.node).await?;
         }
         Ok(())
     }
 
     /// Registers the callback for applied commands. Later registrations are ignored.
-    pub fn on_applied(&self, tell: OnApplied) {
-        if self.inner.on_applied.set(tell).is_err() {
+    pub fn on_applied(&self, callback: OnApplied) {
+        if self.inner.on_applied.set(callback).is_err() {
             tracing::error!("a second listener for applied commands was ignored");
         }
     }
 
     /// Proposes a command and waits until it is durable on a majority and applied here.
     pub async fn propose(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
-        let asker = Requester { vital: envelope.command.is_vital(), ..Requester::current() };
-        let place = self.inner.places.take(asker, 1);
-        let _place = place.map_err(|_| Unavailable::Busy)?;
-        if let Some(why) = self.too_low_for(&envelope.command).await? {
+        let requester = Requester { vital: envelope.command.is_vital(), ..Requester::current() };
+        let permit = self.inner.proposal_pool.take(requester, 1);
+        let _permit = permit.map_err(|_| Unavailable::Busy)?;
+        if let Some(why) = self.schema_too_old_for(&envelope.command).await? {
             return Ok(CommandOutcome::Refused { refusal: Refusal::conflict(why) });
         }
-        if let Some(refusal) = self.no_room_for(&envelope).await? {
+        if let Some(refusal) = self.check_capacity(&envelope).await? {
             return Ok(CommandOutcome::Refused { refusal });
         }
-        let told = tracing::enabled!(tracing::Level::DEBUG);
-        let request_id = told.then(|| envelope.request_id.clone()).flatten();
-        let began = Instant::now();
+        let debug_enabled = tracing::enabled!(tracing::Level::DEBUG);
+        let request_id = debug_enabled.then(|| envelope.request_id.clone()).flatten();
+        let started = Instant::now();
         let write = self.inner.raft.client_write(Proposal::new(envelope));
         let limit = Duration::from_secs(limit::PROPOSAL_SECONDS);
         let result = tokio::time::timeout(limit, write).await.map_err(|_| Unavailable::Unknown)?;
-        self.inner.metrics.quorum.observe(began.elapsed().as_secs_f64());
+        self.inner.metrics.quorum.observe(started.elapsed().as_secs_f64());
         match result {
             Ok(written) => {
                 tracing::debug!(request_id, log_index = written.log_id.index, "a majority has it");
@@ -250,7 +250,7 @@ impl Replica {
 
     /// The number of proposals in flight.
     pub fn proposals(&self) -> usize {
-        self.inner.places.taken()
+        self.inner.proposal_pool.taken()
     }
 
     /// This node's Raft status.
@@ -275,32 +275,32 @@ impl Replica {
         let mut metrics = self.inner.raft.metrics();
         loop {
             // Subscribe before checking, so that no notification is missed.
-            let mut told = std::pin::pin!(self.inner.book.changed());
-            told.as_mut().enable();
+            let mut notified = std::pin::pin!(self.inner.addresses.changed());
+            notified.as_mut().enable();
             if let Some(why) = self.status().stopped {
                 return StopReason::Fault(why);
             }
-            if self.inner.book.is_cast_out() {
-                self.note_removal();
+            if self.inner.addresses.is_removed() {
+                self.record_removal();
                 return StopReason::Removed;
             }
             tokio::select! {
                 changed = metrics.changed() => if changed.is_err() {
                     return StopReason::Fault("Raft has stopped".to_owned());
                 },
-                () = &mut told => {}
+                () = &mut notified => {}
             }
         }
     }
 
     /// Where the leader currently is.
-    pub fn seat(&self) -> LeaderLocation {
-        *self.inner.seat.borrow()
+    pub fn leader_location(&self) -> LeaderLocation {
+        *self.inner.leader_location.borrow()
     }
 
-    /// Subscribes to changes of [`Replica::seat`].
-    pub fn watch_seat(&self) -> watch::Receiver<LeaderLocation> {
-        self.inner.seat.clone()
+    /// Subscribes to changes of [`Replica::leader_location`].
+    pub fn watch_leader_location(&self) -> watch::Receiver<LeaderLocation> {
+        self.inner.leader_location.clone()
     }
 
     /// The last applied log index.
@@ -313,8 +313,8 @@ impl Replica {
     /// committed entries are applied.
     pub async fn linearize(&self) -> Result<(), Unavailable> {
         let limit = Duration::from_secs(limit::LINEARIZE_SECONDS);
-        let asking = self.inner.raft.ensure_linearizable(ReadPolicy::ReadIndex);
-        match tokio::time::timeout(limit, asking).await {
+        let read_barrier = self.inner.raft.ensure_linearizable(ReadPolicy::ReadIndex);
+        match tokio::time::timeout(limit, read_barrier).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(RaftError::Fatal(fatal))) => Err(Unavailable::Stopped(fatal.to_string())),
             Ok(Err(_)) | Err(_) => Err(Unavailable::NoLeader),
@@ -325,7 +325,7 @@ impl Replica {
     pub async fn dial(&self, node: u64) -> Result<PeerStream, Unavailable> {
         let Some(dialer) = self.inner.dialer.get() else { return Err(Unavailable::NoLeader) };
         match dialer.dial(node, PeerService::Http).await {
-            Ok(greeted) => Ok(greeted.way),
+            Ok(peer) => Ok(peer.way),
             Err(no_way) => {
                 tracing::debug!(%no_way, "a request could not be forwarded");
                 Err(Unavailable::NoLeader)
@@ -334,13 +334,13 @@ impl Replica {
     }
 
     /// Registers the handler for other nodes' HTTP requests. Later registrations are ignored.
-    pub fn on_guest(&self, serve: PeerHttpHandler) {
-        let _ = self.inner.on_guest.set(serve);
+    pub fn on_peer_http(&self, serve: PeerHttpHandler) {
+        let _ = self.inner.http_handler.set(serve);
     }
 
     /// Spawns a background task that stops with the replica.
-    pub(super) fn beside(&self, work: impl Future<Output = ()> + Send + 'static) {
-        self.inner.beside.lock().unwrap_or_else(PoisonError::into_inner).spawn(work);
+    pub(super) fn spawn_background(&self, work: impl Future<Output = ()> + Send + 'static) {
+        self.inner.background_tasks.lock().unwrap_or_else(PoisonError::into_inner).spawn(work);
     }
 
     /// The journal; `None` after shutdown.
@@ -350,17 +350,18 @@ impl Replica {
 
     /// Stops Raft. Acknowledged writes are already on disk.
     pub async fn shutdown(&self) {
-        self.settle_before_stop().await;
-        let mut beside = {
-            let mut held = self.inner.beside.lock().unwrap_or_else(PoisonError::into_inner);
+        self.purge_log_if_downgraded().await;
+        let mut background_tasks = {
+            let mut held =
+                self.inner.background_tasks.lock().unwrap_or_else(PoisonError::into_inner);
             std::mem::take(&mut *held)
         };
-        beside.shutdown().await;
+        background_tasks.shutdown().await;
         drop(self.inner.journal.lock().unwrap_or_else(PoisonError::into_inner).take());
         if let Err(error) = self.inner.raft.shutdown().await {
             tracing::warn!(%error, "Raft did not stop cleanly");
         }
-        self.settle_after_stop().await;
-        self.rest().await;
+        self.downgrade_journal_if_held().await;
+        self.close_cleanly().await;
     }
 }

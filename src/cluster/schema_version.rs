@@ -62,13 +62,13 @@ pub struct UpgradeObstacle {
 }
 
 /// How long each attempt waits for the snapshot that replaces the log.
-const FORGET_SECONDS: u64 = 10;
+const PURGE_TIMEOUT_SECONDS: u64 = 10;
 
 /// The number of attempts. Ten minutes are enough for a state of many gigabytes.
-const FORGET_TRIES: usize = 60;
+const PURGE_ATTEMPTS: usize = 60;
 
 /// How long a single node may take to elect itself.
-const LEAD_SECONDS: u64 = 60;
+const LEADERSHIP_TIMEOUT_SECONDS: u64 = 60;
 
 impl UpgradeStatus {
     /// Whether an upgrade is pending.
@@ -97,11 +97,12 @@ impl UpgradeStatus {
 
 impl Replica {
     /// Determines the upgrade status by asking every member.
-    pub async fn standing(&self) -> Result<UpgradeStatus, Fault> {
+    pub async fn upgrade_status(&self) -> Result<UpgradeStatus, Fault> {
         let nodes = self.capabilities().await;
-        let (level, undo) = self.read(standing_of_rows).await?;
+        let (version, undo) = self.read(version_and_undo_preview).await?;
         let builds = nodes.iter().filter_map(|member| member.build.as_ref());
-        let target = builds.map(|build| build.level).chain([NEWEST, level]).max().unwrap_or(level);
+        let target =
+            builds.map(|build| build.level).chain([NEWEST, version]).max().unwrap_or(version);
         let undo = undo.map(|undo| UndoPreview {
             obstacle: undo.obstacle.or_else(|| match nodes.len() {
                 0 | 1 => None,
@@ -111,17 +112,17 @@ impl Replica {
             }),
             ..undo
         });
-        let held = self.inner.directory.level_hold().exists();
-        let changes = schema::steps_above(level);
-        Ok(UpgradeStatus { level, target, held, nodes, changes, undo })
+        let held = self.inner.directory.schema_version_hold().exists();
+        let changes = schema::steps_above(version);
+        Ok(UpgradeStatus { level: version, target, held, nodes, changes, undo })
     }
 
     /// At startup, upgrades a single node to this build's schema version. In a larger cluster or
     /// after an undo, it only logs that an upgrade is pending.
-    pub async fn settle_level(&self) -> Result<(), Fault> {
+    pub async fn upgrade_schema_if_alone(&self) -> Result<(), Fault> {
         self.remove_old_copies()?;
-        let (level, set_up) = self.read(level_and_setup).await?;
-        if self.inner.directory.level_hold().exists() {
+        let (level, set_up) = self.read(version_and_setup).await?;
+        if self.inner.directory.schema_version_hold().exists() {
             tracing::warn!(
                 level,
                 "an upgrade was undone: the schema version stays until `upgrade finalize`"
@@ -146,7 +147,7 @@ impl Replica {
                 the state");
             return Ok(());
         }
-        self.lead_alone().await?;
+        self.wait_for_leadership().await?;
         let raise = Envelope::own(self.now(), Command::RaiseLevel { to: NEWEST });
         match self.propose(raise).await {
             Ok(CommandOutcome::Done) => {
@@ -162,10 +163,10 @@ impl Replica {
     pub async fn keep_copy(&self, before: u32) -> Result<PathBuf, Fault> {
         let (state, directory) = (self.inner.state.clone(), self.inner.directory.clone());
         blocking(move || {
-            for old in (1..before).map(|level| directory.before_level(level)) {
+            for old in (1..before).map(|version| directory.pre_upgrade_copy(version)) {
                 snapshot::remove(&old)?;
             }
-            let path = directory.before_level(before);
+            let path = directory.pre_upgrade_copy(before);
             snapshot::copy(&state, &path)?;
             Ok(path)
         })
@@ -173,10 +174,10 @@ impl Replica {
     }
 
     /// Pins the schema version, because a restart would otherwise reverse an undo.
-    pub async fn hold_level(&self) -> Result<(), Fault> {
+    pub async fn hold_schema_version(&self) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
         blocking(move || {
-            let path = directory.level_hold();
+            let path = directory.schema_version_hold();
             directory.write_secret(&path, "`greenroom upgrade finalize` removes this.\n")?;
             sync_folder(directory.root())
         })
@@ -184,13 +185,13 @@ impl Replica {
     }
 
     /// Unpins the schema version.
-    pub async fn release_level(&self) -> Result<(), Fault> {
+    pub async fn release_schema_version(&self) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
-        blocking(move || snapshot::remove(&directory.level_hold())).await
+        blocking(move || snapshot::remove(&directory.schema_version_hold())).await
     }
 
     /// Replaces the whole log with a snapshot, removing entries that an older release cannot read.
-    pub async fn forget_log(&self) -> Result<(), Fault> {
+    pub async fn purge_log(&self) -> Result<(), Fault> {
         let fault = |error: String| Fault::new("cannot purge the log", error);
         let raft = &self.inner.raft;
         let last = raft.metrics().borrow_watched().last_applied.map_or(0, |log_id| log_id.index);
@@ -198,23 +199,23 @@ impl Replica {
         if reaches(raft.metrics().borrow_watched().purged) {
             return Ok(());
         }
-        for _ in 0..FORGET_TRIES {
+        for _ in 0..PURGE_ATTEMPTS {
             // The trigger is ignored while an earlier snapshot is still being built.
             raft.trigger().snapshot().await.map_err(|e| fault(e.to_string()))?;
-            let wait = raft.wait(Some(Duration::from_secs(FORGET_SECONDS)));
+            let wait = raft.wait(Some(Duration::from_secs(PURGE_TIMEOUT_SECONDS)));
             if wait.metrics(move |now| reaches(now.snapshot), "a new snapshot").await.is_ok() {
                 break;
             }
         }
         raft.trigger().purge_log(last).await.map_err(|e| fault(e.to_string()))?;
-        let wait = raft.wait(Some(Duration::from_secs(FORGET_SECONDS)));
+        let wait = raft.wait(Some(Duration::from_secs(PURGE_TIMEOUT_SECONDS)));
         let purged = wait.metrics(move |now| reaches(now.purged), "an empty log").await;
         purged.map(|_| ()).map_err(|e| fault(e.to_string()))
     }
 
     /// After an undo that removed the cluster's CA, deletes this node's credentials. The next
     /// upgrade issues new ones.
-    pub async fn drop_papers(&self) -> Result<(), Fault> {
+    pub async fn drop_credentials(&self) -> Result<(), Fault> {
         if self.read(query::schema_version::keeps_nodes).await? {
             return Ok(());
         }
@@ -230,14 +231,14 @@ impl Replica {
     }
 
     /// Whether this node still uses credentials that an undo invalidated. A restart clears them.
-    pub async fn shows_void_papers(&self) -> Result<bool, Fault> {
+    pub async fn has_invalid_credentials(&self) -> Result<bool, Fault> {
         Ok(self.inner.dialer.get().is_some()
             && !self.read(query::schema_version::keeps_nodes).await?)
     }
 
     /// The reason to refuse a command that needs a newer schema version. Such a command must never
     /// enter the log, because older releases could not read it.
-    pub(super) async fn too_low_for(
+    pub(super) async fn schema_too_old_for(
         &self,
         command: &Command,
     ) -> Result<Option<String>, Unavailable> {
@@ -245,28 +246,28 @@ impl Replica {
         if needed <= schema::FIRST {
             return Ok(None);
         }
-        let level = self.read(query::schema_version::current).await;
-        let level = level.map_err(|fault| Unavailable::Stopped(fault.to_string()))?;
-        Ok((level < needed).then(|| greenroom_domain::schema_version::too_low(needed, level)))
+        let version = self.read(query::schema_version::current).await;
+        let version = version.map_err(|fault| Unavailable::Stopped(fault.to_string()))?;
+        Ok((version < needed).then(|| greenroom_domain::schema_version::too_low(needed, version)))
     }
 
     /// Before a pinned node stops, also removes the entries written since the undo from the log.
-    pub(super) async fn settle_before_stop(&self) {
-        if self.inner.directory.level_hold().exists()
-            && let Err(fault) = self.forget_log().await
+    pub(super) async fn purge_log_if_downgraded(&self) {
+        if self.inner.directory.schema_version_hold().exists()
+            && let Err(fault) = self.purge_log().await
         {
             tracing::warn!(%fault, "an older release may not be able to read the log");
         }
     }
 
     /// After Raft has stopped, downgrades the journal's format for the older release.
-    pub(super) async fn settle_after_stop(&self) {
+    pub(super) async fn downgrade_journal_if_held(&self) {
         let directory = self.inner.directory.clone();
-        if !directory.level_hold().exists() {
+        if !directory.schema_version_hold().exists() {
             return;
         }
         let lowered = match self.read(query::schema_version::current).await {
-            Ok(level) => blocking(move || journal::lower(&directory.journal(), level)).await,
+            Ok(version) => blocking(move || journal::lower(&directory.journal(), version)).await,
             Err(fault) => Err(fault),
         };
         if let Err(fault) = lowered {
@@ -274,10 +275,10 @@ impl Replica {
         }
     }
 
-    pub(super) async fn lead_alone(&self) -> Result<(), Fault> {
-        let waiting = self.inner.raft.wait(Some(Duration::from_secs(LEAD_SECONDS)));
-        let leads = waiting.metrics(|now| now.current_leader == Some(now.id), "a leader");
-        leads
+    pub(super) async fn wait_for_leadership(&self) -> Result<(), Fault> {
+        let waiting = self.inner.raft.wait(Some(Duration::from_secs(LEADERSHIP_TIMEOUT_SECONDS)));
+        let elected = waiting.metrics(|now| now.current_leader == Some(now.id), "a leader");
+        elected
             .await
             .map_err(|e| Fault::new("this node did not become the leader", e.to_string()))?;
         Ok(())
@@ -286,11 +287,11 @@ impl Replica {
     /// Deletes expired pre-upgrade copies, because they contain personal data that must be
     /// erasable.
     fn remove_old_copies(&self) -> Result<(), Fault> {
-        let life = Duration::from_secs(limit::LEVEL_COPY_DAYS * 24 * 60 * 60);
-        for level in 1..=NEWEST {
-            let path = self.inner.directory.before_level(level);
+        let max_age = Duration::from_secs(limit::LEVEL_COPY_DAYS * 24 * 60 * 60);
+        for version in 1..=NEWEST {
+            let path = self.inner.directory.pre_upgrade_copy(version);
             let changed = path.metadata().and_then(|file| file.modified());
-            if changed.is_ok_and(|at| at.elapsed().is_ok_and(|age| age > life)) {
+            if changed.is_ok_and(|at| at.elapsed().is_ok_and(|age| age > max_age)) {
                 snapshot::remove(&path)?;
                 tracing::info!(path = %path.display(), "an old copy of the state was removed");
             }
@@ -299,19 +300,23 @@ impl Replica {
     }
 }
 
-fn standing_of_rows(db: &query::Connection) -> Result<(u32, Option<UndoPreview>), Fault> {
-    let level = query::schema_version::current(db)?;
-    let Some(to) = query::schema_version::before(db)? else { return Ok((level, None)) };
-    let stuck = schema::steps_above(to).into_iter().find(|step| !step.can_undo);
-    let stuck = stuck.map(|step| format!("schema version {} cannot be undone", step.level));
-    let obstacle = match stuck {
+fn version_and_undo_preview(db: &query::Connection) -> Result<(u32, Option<UndoPreview>), Fault> {
+    let version = query::schema_version::current(db)?;
+    let Some(to) = query::schema_version::before(db)? else { return Ok((version, None)) };
+    let irreversible = schema::steps_above(to).into_iter().find(|step| !step.can_undo);
+    let irreversible =
+        irreversible.map(|step| format!("schema version {} cannot be undone", step.level));
+    let obstacle = match irreversible {
         Some(why) => Some(why),
         None => query::node::kept_by_nodes(db, to)?,
     };
-    Ok((level, Some(UndoPreview { to, losses: query::schema_version::losses(db, to)?, obstacle })))
+    Ok((
+        version,
+        Some(UndoPreview { to, losses: query::schema_version::losses(db, to)?, obstacle }),
+    ))
 }
 
-fn level_and_setup(db: &query::Connection) -> Result<(u32, bool), Fault> {
+fn version_and_setup(db: &query::Connection) -> Result<(u32, bool), Fault> {
     let identity = query::cluster::identity(db)?;
     let set_up = identity.is_some_and(|identity| identity.organisation.is_some());
     Ok((query::schema_version::current(db)?, set_up))
@@ -355,10 +360,10 @@ pub(super) mod tests {
     }
 
     #[tokio::test]
-    async fn a_command_above_the_level_does_not_even_get_into_the_log() {
+    async fn command_needing_a_newer_schema_is_refused_before_it_is_logged() {
         let dir = tempfile::tempdir().unwrap();
         let replica = open(dir.path()).await;
-        replica.lead_alone().await.unwrap();
+        replica.wait_for_leadership().await.unwrap();
         let (token, expires_at) = (uuid::Uuid::from_u128(7), Time(9));
         let invite = || Envelope::own(replica.now(), Command::InviteNode { token, expires_at });
         let before = last_index(&replica);
@@ -367,20 +372,20 @@ pub(super) mod tests {
         };
         assert!(refusal.detail.contains("upgrade finalize"), "{refusal}");
         assert_eq!(last_index(&replica), before);
-        replica.settle_level().await.unwrap();
+        replica.upgrade_schema_if_alone().await.unwrap();
         let invited = replica.propose(invite()).await.unwrap();
         assert!(matches!(invited, CommandOutcome::Invited { .. }), "{invited:?}");
         replica.shutdown().await;
     }
 
     #[tokio::test]
-    async fn a_forgotten_log_is_empty_and_the_state_is_whole() {
+    async fn purging_the_log_empties_it_and_keeps_the_state() {
         let dir = tempfile::tempdir().unwrap();
         let replica = open(dir.path()).await;
-        replica.settle_level().await.unwrap();
+        replica.upgrade_schema_if_alone().await.unwrap();
         let applied = replica.read(query::schema_version::current).await.unwrap();
-        replica.forget_log().await.unwrap();
-        replica.forget_log().await.unwrap();
+        replica.purge_log().await.unwrap();
+        replica.purge_log().await.unwrap();
         let purged = replica.inner.raft.metrics().borrow_watched().purged;
         assert_eq!(purged.map(|log_id| log_id.index), last_index(&replica));
         replica.shutdown().await;

@@ -32,10 +32,10 @@ type StoredMembership = openraft::alias::StoredMembershipOf<RaftTypes>;
 const RECOVERY_SECONDS: u64 = 60;
 
 /// How long a member of a cluster waits for the others: a few elections.
-const OTHERS: Duration = Duration::from_secs(5);
+const QUORUM_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The operator's options when this node cannot recover by itself.
-const NEXT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
+const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
      node, empty this data directory and join again; on a single node: restore the newest \
      backup";
 
@@ -60,8 +60,8 @@ fn on_written(metrics: &Arc<Metrics>) -> OnWritten {
 
 fn check(state: &StateDb, journal: &Journal, snapshots: &Path) -> Result<(), Fault> {
     let (applied, membership) = state.applied()?;
-    let applied = place(applied.as_deref())?;
-    let purged = place(journal.marker(PURGED)?.as_deref())?;
+    let applied = entry_count(applied.as_deref())?;
+    let purged = entry_count(journal.marker(PURGED)?.as_deref())?;
     let last = match journal.last()? {
         Some(entry) => next(Some(id_of(&entry).map_err(unreadable)?)),
         None => purged,
@@ -70,20 +70,20 @@ fn check(state: &StateDb, journal: &Journal, snapshots: &Path) -> Result<(), Fau
         return Ok(());
     }
     // A snapshot installed just before the stop can be ahead of the journal and cover the gap.
-    let kept = match snapshot::current(snapshots)? {
-        Some(kept) => place(kept.log_id.as_deref())?,
+    let snapshotted = match snapshot::current(snapshots)? {
+        Some(snapshotted) => entry_count(snapshotted.log_id.as_deref())?,
         None => 0,
     };
-    if applied < purged && kept < purged {
+    if applied < purged && snapshotted < purged {
         return Err(Fault::damaged(format!(
             "the state has the first {applied} entries of the log, the journal begins after \
-             {purged}, and no intact snapshot covers the gap; {NEXT}"
+             {purged}, and no intact snapshot covers the gap; {RECOVERY_HINT}"
         )));
     }
-    if last.max(kept) < applied && decides_alone(membership.as_deref())? {
+    if last.max(snapshotted) < applied && has_single_voter(membership.as_deref())? {
         return Err(Fault::damaged(format!(
             "the state has the first {applied} entries of the log, but the journal only {last}: \
-             it has lost acknowledged writes; {NEXT}, or keep the state's data with `greenroom \
+             it has lost acknowledged writes; {RECOVERY_HINT}, or keep the state's data with `greenroom \
              cluster recover`"
         )));
     }
@@ -91,14 +91,14 @@ fn check(state: &StateDb, journal: &Journal, snapshots: &Path) -> Result<(), Fau
 }
 
 /// Whether this is the only voter, so that nothing is applied before its own journal has it.
-fn decides_alone(membership: Option<&[u8]>) -> Result<bool, Fault> {
+fn has_single_voter(membership: Option<&[u8]>) -> Result<bool, Fault> {
     let membership: Option<StoredMembership> =
         membership.map(decode).transpose().map_err(unreadable)?;
     Ok(membership.is_some_and(|stored| stored.voter_ids().count() == 1))
 }
 
 /// The number of entries up to and including this log id.
-fn place(log_id: Option<&[u8]>) -> Result<u64, Fault> {
+fn entry_count(log_id: Option<&[u8]>) -> Result<u64, Fault> {
     log_id.map(decode).transpose().map(next).map_err(unreadable)
 }
 
@@ -120,16 +120,16 @@ fn unreadable(error: io::Error) -> Fault {
 /// crash the state can be ahead of the journal. openraft then restarts the log after the state, and
 /// only a snapshot of that position can rebuild it. A recovered or restored node has no snapshot at
 /// all.
-pub(super) async fn cover<R: RaftRuntime>(
+pub(super) async fn ensure_snapshot<R: RaftRuntime>(
     log: &mut LogAdapter<R>,
     machine: &mut MachineAdapter<R>,
 ) -> Result<(), Fault> {
-    let covering = async {
-        let there = log.get_log_state().await?;
+    let ensuring = async {
+        let log_state = log.get_log_state().await?;
         let (applied, _) = machine.applied_state().await?;
-        let needed = match applied > there.last_log_id {
+        let needed = match applied > log_state.last_log_id {
             true => applied,
-            false => there.last_purged_log_id,
+            false => log_state.last_purged_log_id,
         };
         if needed.is_none() {
             return Ok(());
@@ -140,27 +140,27 @@ pub(super) async fn cover<R: RaftRuntime>(
         }
         io::Result::Ok(())
     };
-    covering.await.map_err(|e| Fault::new("cannot snapshot the state", e))
+    ensuring.await.map_err(|e| Fault::new("cannot snapshot the state", e))
 }
 
 /// Starts an election immediately on a single node, which has no one to wait for.
-pub(super) async fn stand_alone(
+pub(super) async fn elect_if_single_voter(
     raft: &Raft<RaftTypes, MachineAdapter>,
     node: u64,
 ) -> Result<(), Fault> {
     if !is_alone(raft, node) {
         return Ok(());
     }
-    let standing = raft.trigger().elect(false).await;
-    standing.map_err(|e| Fault::new("cannot start Raft", e))
+    let election = raft.trigger().elect(false).await;
+    election.map_err(|e| Fault::new("cannot start Raft", e))
 }
 
 /// Waits until the state is as current as before the last stop. A cluster member needs the others
 /// for that; after a timeout it starts anyway, so that operators can diagnose the problem.
 pub(super) async fn wait(raft: &Raft<RaftTypes, MachineAdapter>, node: u64) -> Result<(), Fault> {
     let alone = is_alone(raft, node);
-    let time = if alone { Duration::from_secs(RECOVERY_SECONDS) } else { OTHERS };
-    match raft.wait_for_recovery(Some(time)).await {
+    let timeout = if alone { Duration::from_secs(RECOVERY_SECONDS) } else { QUORUM_TIMEOUT };
+    match raft.wait_for_recovery(Some(timeout)).await {
         Ok(_) => Ok(()),
         Err(WaitError::Timeout(..)) if !alone => {
             tracing::warn!(

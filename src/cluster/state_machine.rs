@@ -98,8 +98,8 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
     ) -> Result<(), io::Error> {
         let machine = self.clone();
         blocking(self.runtime, move || {
-            let kept = snapshot::receive(&snapshot, &machine.snapshots)?;
-            machine.state.install(&kept.path)?;
+            let received = snapshot::receive(&snapshot, &machine.snapshots)?;
+            machine.state.install(&received.path)?;
             let newest = machine.state.read(query::cluster::newest_time)?;
             machine.clock.store(newest.0, Ordering::Relaxed);
             Ok(())
@@ -115,7 +115,7 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
             found.map(|found| greenroom_store::pin(&found, &machine.snapshots)).transpose()
         };
         match blocking(self.runtime, pinned).await? {
-            Some(file) => described(file).map(Some),
+            Some(file) => to_raft_snapshot(file).map(Some),
             None => Ok(None),
         }
     }
@@ -127,12 +127,12 @@ impl<R: RaftRuntime> RaftSnapshotBuilder<RaftTypesOn<R>> for MachineAdapter<R> {
     async fn build_snapshot(&mut self) -> Result<Snapshot, io::Error> {
         let machine = self.clone();
         let building = move || {
-            let began = Instant::now();
+            let started = Instant::now();
             let built = snapshot::build(&machine.state, &machine.snapshots)?;
-            machine.metrics.snapshot.observe(began.elapsed().as_secs_f64());
+            machine.metrics.snapshot.observe(started.elapsed().as_secs_f64());
             Ok(built)
         };
-        described(blocking(self.runtime, building).await?)
+        to_raft_snapshot(blocking(self.runtime, building).await?)
     }
 }
 
@@ -156,9 +156,9 @@ impl<R: RaftRuntime> MachineAdapter<R> {
     /// The current snapshot. A damaged one is rebuilt at once, because a follower that is behind
     /// the journal may need it.
     fn current_snapshot(&self) -> Result<Option<File>, Fault> {
-        let there = snapshot::exists(&self.snapshots);
+        let exists = snapshot::exists(&self.snapshots);
         match snapshot::current(&self.snapshots)? {
-            None if there && self.state.applied()?.0.is_some() => {
+            None if exists && self.state.applied()?.0.is_some() => {
                 snapshot::build(&self.state, &self.snapshots).map(Some)
             }
             found => Ok(found),
@@ -170,11 +170,11 @@ impl<R: RaftRuntime> MachineAdapter<R> {
         &self,
         batch: &[Entry],
     ) -> Result<Vec<Option<CommandOutcome>>, Fault> {
-        let began = Instant::now();
+        let started = Instant::now();
         let mut entries = Vec::with_capacity(batch.len());
         for entry in batch {
             let log_id = encode_fault(&entry.log_id())?;
-            let what = match &entry.payload {
+            let payload = match &entry.payload {
                 EntryPayload::Blank => StatePayload::Blank,
                 EntryPayload::Normal(proposal) => StatePayload::Command(&proposal.0),
                 EntryPayload::Membership(membership) => {
@@ -182,7 +182,7 @@ impl<R: RaftRuntime> MachineAdapter<R> {
                     StatePayload::Membership(encode_fault(&stored)?)
                 }
             };
-            entries.push(StoreEntry { log_id, what });
+            entries.push(StoreEntry { log_id, what: payload });
         }
         let results = self.state.apply(&entries)?;
         let mut newest = Time(self.clock.load(Ordering::Relaxed));
@@ -192,8 +192,8 @@ impl<R: RaftRuntime> MachineAdapter<R> {
             }
         }
         self.clock.store(newest.0, Ordering::Relaxed);
-        self.metrics.apply.observe(began.elapsed().as_secs_f64());
-        tell(batch, &results);
+        self.metrics.apply.observe(started.elapsed().as_secs_f64());
+        log_applied(batch, &results);
         if let Some(on_applied) = self.on_applied.get() {
             for (entry, applied) in batch.iter().zip(&results) {
                 if let EntryPayload::Normal(proposal) = &entry.payload {
@@ -206,7 +206,7 @@ impl<R: RaftRuntime> MachineAdapter<R> {
 }
 
 /// Logs each command with the id of its request.
-fn tell(batch: &[Entry], results: &[Applied]) {
+fn log_applied(batch: &[Entry], results: &[Applied]) {
     if !tracing::enabled!(tracing::Level::DEBUG) {
         return;
     }
@@ -234,7 +234,7 @@ fn read_markers(
     Ok((log_id, membership))
 }
 
-fn described(file: File) -> io::Result<Snapshot> {
+fn to_raft_snapshot(file: File) -> io::Result<Snapshot> {
     let (last_log_id, last_membership) =
         read_markers(file.log_id.as_deref(), file.membership.as_deref())?;
     Ok(Snapshot { meta: RaftSnapshotMeta { last_log_id, last_membership }, snapshot: file.path })

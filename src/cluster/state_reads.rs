@@ -34,10 +34,10 @@ impl Replica {
     fn run_query(&self, query: Query) -> BoxFuture<'_, Result<Rows, Fault>> {
         Box::pin(async move {
             let state = self.inner.state.clone();
-            let place = self.inner.readers.place().await.map_err(Fault::busy)?;
+            let permit = self.inner.readers.acquire().await.map_err(Fault::busy)?;
             let reading = tokio::task::spawn_blocking(move || {
                 // Hold the permit until the read ends, even if the caller disconnects.
-                let _place = place;
+                let _permit = permit;
                 state.read(query)
             });
             let result = reading.await.map_err(|e| Fault::new("a reader did not finish", e))?;

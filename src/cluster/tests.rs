@@ -52,13 +52,13 @@ fn blank(index: u64) -> Entry {
 }
 
 async fn append(log: &mut LogAdapter, entries: Vec<Entry>) {
-    let (tell, told) = RaftTypes::oneshot();
-    log.append(entries, IOFlushed::signal(tell)).await.unwrap();
-    told.await.unwrap().unwrap();
+    let (sender, receiver) = RaftTypes::oneshot();
+    log.append(entries, IOFlushed::signal(sender)).await.unwrap();
+    receiver.await.unwrap().unwrap();
 }
 
 #[test]
-fn the_suite_of_openraft_passes() {
+fn openraft_storage_suite_passes() {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().unwrap();
     runtime.block_on(Suite::test_all(Builder)).unwrap();
 }
@@ -83,7 +83,7 @@ async fn entries_are_the_same_from_memory_from_disk_and_after_a_restart() {
 }
 
 #[tokio::test]
-async fn a_replaced_tail_is_read_as_it_is_now() {
+async fn truncated_tail_is_not_served_from_the_cache() {
     let dir = tempfile::tempdir().unwrap();
     let (mut log, _machine) = open(&dir);
     append(&mut log, (0..10).map(blank).collect()).await;
@@ -96,7 +96,7 @@ async fn a_replaced_tail_is_read_as_it_is_now() {
 }
 
 #[tokio::test]
-async fn a_snapshot_with_a_flipped_bit_is_set_aside_and_made_again() {
+async fn corrupt_snapshot_is_set_aside_and_rebuilt() {
     let dir = tempfile::tempdir().unwrap();
     let (_log, mut machine) = open(&dir);
     machine.build_snapshot().await.unwrap();
@@ -119,7 +119,7 @@ async fn a_snapshot_with_a_flipped_bit_is_set_aside_and_made_again() {
 }
 
 #[test]
-fn a_value_of_another_format_is_refused() {
+fn value_in_an_unknown_format_is_refused() {
     let bytes = encode(&blank(7)).unwrap();
     let again: Entry = decode(&bytes).unwrap();
     assert_eq!(again.log_id().index, 7);
@@ -130,7 +130,7 @@ fn a_value_of_another_format_is_refused() {
 }
 
 #[tokio::test]
-async fn a_state_ahead_of_the_journal_is_in_a_snapshot_before_consensus_starts() {
+async fn state_ahead_of_the_journal_is_snapshotted_before_raft_starts() {
     let dir = tempfile::tempdir().unwrap();
     let (mut log, mut machine) = open(&dir);
     let index = |machine: &MachineAdapter| {
@@ -146,10 +146,10 @@ async fn a_state_ahead_of_the_journal_is_in_a_snapshot_before_consensus_starts()
     };
     append(&mut log, (0..10).map(blank).collect()).await;
     machine.apply(apply(0..10)).await.unwrap();
-    startup_check::cover(&mut log, &mut machine).await.unwrap();
+    startup_check::ensure_snapshot(&mut log, &mut machine).await.unwrap();
     assert_eq!(index(&machine).await, None);
     // A crash lost journal entries that were already applied.
     machine.apply(apply(10..12)).await.unwrap();
-    startup_check::cover(&mut log, &mut machine).await.unwrap();
+    startup_check::ensure_snapshot(&mut log, &mut machine).await.unwrap();
     assert_eq!(index(&machine).await, Some(11));
 }

@@ -25,7 +25,7 @@ pub(super) struct ClusterTls {
 
 impl ClusterTls {
     /// Builds both from a node's credentials.
-    pub(super) fn new(papers: &NodeCredentials) -> Result<ClusterTls, Fault> {
+    pub(super) fn new(credentials: &NodeCredentials) -> Result<ClusterTls, Fault> {
         let unreadable = |what: &'static str| {
             move |error: rustls::pki_types::pem::Error| {
                 Fault::new(format!("this node's {what} cannot be read"), error)
@@ -33,12 +33,13 @@ impl ClusterTls {
         };
         let refused =
             |error: rustls::Error| Fault::new("this node's TLS credentials are invalid", error);
-        let authority = CertificateDer::from_pem_slice(papers.authority.as_bytes())
+        let authority = CertificateDer::from_pem_slice(credentials.authority.as_bytes())
             .map_err(unreadable("copy of the CA certificate"))?;
-        let certificate = CertificateDer::from_pem_slice(papers.certificate.as_bytes())
+        let certificate = CertificateDer::from_pem_slice(credentials.certificate.as_bytes())
             .map_err(unreadable("certificate"))?;
         let key = || {
-            PrivateKeyDer::from_pem_slice(papers.key.as_bytes()).map_err(unreadable("private key"))
+            PrivateKeyDer::from_pem_slice(credentials.key.as_bytes())
+                .map_err(unreadable("private key"))
         };
         let mut roots = RootCertStore::empty();
         roots.add(authority).map_err(refused)?;
@@ -62,7 +63,7 @@ impl ClusterTls {
             .with_client_cert_verifier(clients)
             .with_single_cert(vec![certificate], key()?)
             .map_err(refused)?;
-        let cluster = papers.cluster;
+        let cluster = credentials.cluster;
         Ok(ClusterTls { client: Arc::new(client), server: Arc::new(server), cluster })
     }
 
@@ -73,7 +74,7 @@ impl ClusterTls {
     }
 
     /// Whether a certificate, whose chain is already verified, belongs to the given node.
-    pub(super) fn is_of(&self, certificate: &CertificateDer<'_>, node: u64) -> bool {
+    pub(super) fn belongs_to(&self, certificate: &CertificateDer<'_>, node: u64) -> bool {
         let Ok(name) = self.name(node) else { return false };
         ParsedCertificate::try_from(certificate)
             .is_ok_and(|parsed| verify_server_name(&parsed, &name).is_ok())
@@ -86,7 +87,7 @@ mod tests {
 
     use super::*;
 
-    fn papers(cluster: u128, node: u64, authority: &(String, String)) -> NodeCredentials {
+    fn credentials_for(cluster: u128, node: u64, authority: &(String, String)) -> NodeCredentials {
         let cluster = ClusterId(Uuid::from_u128(cluster));
         let key = certificate_authority::machine_key().unwrap();
         let certificate =
@@ -95,25 +96,25 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_is_its_own_nodes_only() {
+    fn certificate_is_valid_only_for_its_node_and_cluster() {
         let authority = certificate_authority::found(ClusterId(Uuid::from_u128(7))).unwrap();
-        let second = papers(7, 2, &authority);
-        let tls = ClusterTls::new(&papers(7, 1, &authority)).unwrap();
+        let second = credentials_for(7, 2, &authority);
+        let tls = ClusterTls::new(&credentials_for(7, 1, &authority)).unwrap();
         let certificate = CertificateDer::from_pem_slice(second.certificate.as_bytes()).unwrap();
-        assert!(tls.is_of(&certificate, 2));
+        assert!(tls.belongs_to(&certificate, 2));
         for other in [1, 3, 22] {
-            assert!(!tls.is_of(&certificate, other), "{other}");
+            assert!(!tls.belongs_to(&certificate, other), "{other}");
         }
-        let elsewhere = ClusterTls::new(&papers(8, 1, &authority)).unwrap();
-        assert!(!elsewhere.is_of(&certificate, 2), "the name holds the cluster");
+        let elsewhere = ClusterTls::new(&credentials_for(8, 1, &authority)).unwrap();
+        assert!(!elsewhere.belongs_to(&certificate, 2), "the name holds the cluster");
     }
 
     #[test]
-    fn a_fingerprint_wants_a_whole_key() {
+    fn fingerprint_of_a_malformed_key_is_none() {
         let key = certificate_authority::machine_key().unwrap();
         assert_eq!(certificate_authority::fingerprint(&key.public).unwrap().len(), 64);
-        for wrong in ["", "AAAA", &key.private, &key.public[1..]] {
-            assert_eq!(certificate_authority::fingerprint(wrong), None, "{wrong}");
+        for malformed in ["", "AAAA", &key.private, &key.public[1..]] {
+            assert_eq!(certificate_authority::fingerprint(malformed), None, "{malformed}");
         }
     }
 }

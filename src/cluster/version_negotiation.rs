@@ -40,22 +40,23 @@ impl Replica {
 
     /// Checks that a majority of the remaining voters responds. Otherwise the change would leave
     /// the cluster stuck in joint consensus.
-    pub async fn check_removal(&self, gone: u64) -> Result<(), String> {
-        let rest: Vec<u64> = self.voters().into_iter().filter(|voter| *voter != gone).collect();
-        let ask = async |node| (node, self.build_of(node).await.is_some());
-        let asked: Vec<(u64, bool)> = join_all(rest.into_iter().map(ask)).await;
-        let silent: Vec<String> = asked
+    pub async fn check_removal(&self, removed: u64) -> Result<(), String> {
+        let remaining: Vec<u64> =
+            self.voters().into_iter().filter(|voter| *voter != removed).collect();
+        let probe = async |node| (node, self.build_of(node).await.is_some());
+        let probes: Vec<(u64, bool)> = join_all(remaining.into_iter().map(probe)).await;
+        let unreachable: Vec<String> = probes
             .iter()
-            .filter(|(_, answers)| !answers)
+            .filter(|(_, responds)| !responds)
             .map(|(node, _)| node.to_string())
             .collect();
-        if asked.len() - silent.len() > asked.len() / 2 {
+        if probes.len() - unreachable.len() > probes.len() / 2 {
             return Ok(());
         }
         Err(format!(
-            "without node {gone}, no majority of the nodes responds (unreachable: {}); start \
+            "without node {removed}, no majority of the nodes responds (unreachable: {}); start \
              those, or remove an unreachable one first",
-            silent.join(", ")
+            unreachable.join(", ")
         ))
     }
 
@@ -69,7 +70,7 @@ impl Replica {
             return None;
         }
         // The handshake has updated the peer addresses.
-        let about = self.inner.book.told(node)?;
+        let about = self.inner.addresses.reported_info(node)?;
         Some(NodeBuild { version: about.version, level: about.level })
     }
 

@@ -90,10 +90,10 @@ pub(super) enum RefusedCode {
 }
 
 /// The handshake size limit. A real one has a few hundred bytes.
-const GREETING_BYTES_MAX: usize = 8 << 10;
+const HANDSHAKE_BYTES_MAX: usize = 8 << 10;
 
 /// The handshake timeout.
-pub(super) const GREETING_TIME: Duration = Duration::from_secs(5);
+pub(super) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Sends a handshake message.
 pub(super) async fn send<T: Serialize>(
@@ -109,7 +109,7 @@ pub(super) async fn receive<T: DeserializeOwned>(
     stream: &mut (impl AsyncRead + Unpin),
 ) -> io::Result<T> {
     let mut bytes = Vec::new();
-    if !receive_frame(stream, &mut bytes, GREETING_BYTES_MAX).await? {
+    if !receive_frame(stream, &mut bytes, HANDSHAKE_BYTES_MAX).await? {
         return Err(io::ErrorKind::UnexpectedEof.into());
     }
     serde_json::from_slice(&bytes).map_err(io::Error::other)
@@ -123,12 +123,12 @@ pub(super) async fn send_frame(
     let len = parts.iter().map(|part| part.len()).sum::<usize>();
     let head = u32::try_from(len).map_err(io::Error::other)?.to_be_bytes();
     // Write once, because TLS turns each write into its own record and packet.
-    let mut whole = Vec::with_capacity(4 + len);
-    whole.extend_from_slice(&head);
+    let mut frame = Vec::with_capacity(4 + len);
+    frame.extend_from_slice(&head);
     for part in parts {
-        whole.extend_from_slice(part);
+        frame.extend_from_slice(part);
     }
-    stream.write_all(&whole).await?;
+    stream.write_all(&frame).await?;
     stream.flush().await
 }
 
@@ -233,7 +233,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pieces_come_apart_as_they_were_joined() {
+    fn split_reverses_join_and_rejects_truncated_input() {
         let pieces: [&[u8]; 3] = [b"one", b"", b"three"];
         let joined = join(pieces).unwrap();
         assert_eq!(split(&joined).unwrap(), pieces);
@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn the_greeting_keeps_its_form() {
+    fn handshake_format_is_stable() {
         let about = NodeInfo {
             address: "10.0.0.2:8081".to_owned(),
             http: "http://10.0.0.2:8080".to_owned(),

@@ -24,7 +24,7 @@ pub(super) struct WriteQuota {
 }
 
 struct DailyUsage {
-    began: Instant,
+    started_at: Instant,
     bytes: HashMap<PersonId, u64>,
 }
 
@@ -33,49 +33,49 @@ impl WriteQuota {
     pub(super) fn new(folder: &Path) -> WriteQuota {
         let disk = disk_space::size_bytes(folder).unwrap_or(u64::MAX);
         let bytes_max = limit::ADDED_BYTES_A_DAY_MAX.min(disk / limit::ADDED_SHARE_OF_DISK);
-        let today = DailyUsage { began: Instant::now(), bytes: HashMap::new() };
+        let today = DailyUsage { started_at: Instant::now(), bytes: HashMap::new() };
         WriteQuota { bytes_max, today: Mutex::new(today) }
     }
 
     /// Counts bytes added by a person.
     pub(super) fn add(&self, by: PersonId, bytes: u64) {
         let mut today = self.today.lock().unwrap_or_else(PoisonError::into_inner);
-        if today.began.elapsed() >= DAY {
-            *today = DailyUsage { began: Instant::now(), bytes: HashMap::new() };
+        if today.started_at.elapsed() >= DAY {
+            *today = DailyUsage { started_at: Instant::now(), bytes: HashMap::new() };
         }
         *today.bytes.entry(by).or_default() += bytes;
     }
 
     /// Whether the smallest quota is used up, so that the person's role must be checked.
     pub(super) fn is_used_up(&self, by: PersonId) -> bool {
-        self.left(by, self.bytes_max).is_err()
+        self.check_limit(by, self.bytes_max).is_err()
     }
 
     /// Checks the quota for a role and returns the refusal text. Signing in has a larger quota.
     pub(super) fn check(&self, by: PersonId, role: Role, signs_in: bool) -> Result<(), String> {
-        let most = match role {
+        let max = match role {
             Role::Admin => return Ok(()),
             Role::Candidate | Role::Observer => self.bytes_max,
             Role::Manager | Role::Interviewer | Role::Service => {
                 self.bytes_max * limit::ADDED_BY_STAFF_FACTOR
             }
         };
-        let most = if signs_in { most * ADDED_BY_SIGNING_IN_FACTOR } else { most };
-        self.left(by, most).map_err(|wait| {
+        let max = if signs_in { max * ADDED_BY_SIGNING_IN_FACTOR } else { max };
+        self.check_limit(by, max).map_err(|wait| {
             format!(
                 "you have reached the daily limit of {} MB per person; try again in {} hours. If \
                  the disk is small, an admin can delete old practices (retention)",
-                most >> 20,
+                max >> 20,
                 wait.as_secs().div_ceil(60 * 60)
             )
         })
     }
 
     /// Fails with the time until the quota resets.
-    fn left(&self, by: PersonId, most: u64) -> Result<(), Duration> {
+    fn check_limit(&self, by: PersonId, max: u64) -> Result<(), Duration> {
         let today = self.today.lock().unwrap_or_else(PoisonError::into_inner);
-        let wait = DAY.saturating_sub(today.began.elapsed());
-        let is_over = today.bytes.get(&by).is_some_and(|bytes| *bytes >= most);
+        let wait = DAY.saturating_sub(today.started_at.elapsed());
+        let is_over = today.bytes.get(&by).is_some_and(|bytes| *bytes >= max);
         if is_over && !wait.is_zero() { Err(wait) } else { Ok(()) }
     }
 }
@@ -85,22 +85,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_person_has_a_day_s_bytes_and_takes_nobody_else_s() {
+    fn daily_write_quota_is_per_person_and_depends_on_role() {
         let dir = tempfile::tempdir().unwrap();
-        let allowance = WriteQuota::new(dir.path());
+        let write_quota = WriteQuota::new(dir.path());
         let [ada, sam] = [1, 2].map(|n| PersonId(uuid::Uuid::from_u128(n)));
-        allowance.add(ada, allowance.bytes_max - 1);
-        assert!(!allowance.is_used_up(ada));
-        allowance.add(ada, 1);
-        assert!(allowance.is_used_up(ada) && !allowance.is_used_up(sam));
-        let check = |person, role| allowance.check(person, role, false);
+        write_quota.add(ada, write_quota.bytes_max - 1);
+        assert!(!write_quota.is_used_up(ada));
+        write_quota.add(ada, 1);
+        assert!(write_quota.is_used_up(ada) && !write_quota.is_used_up(sam));
+        let check = |person, role| write_quota.check(person, role, false);
         assert!(check(ada, Role::Candidate).unwrap_err().contains("24 hours"));
         assert_eq!(check(ada, Role::Interviewer), Ok(()));
         assert_eq!(check(sam, Role::Candidate), Ok(()));
-        assert_eq!(allowance.check(ada, Role::Candidate, true), Ok(()), "they still get in");
-        allowance.add(ada, limit::ADDED_BY_STAFF_FACTOR * allowance.bytes_max);
+        assert_eq!(write_quota.check(ada, Role::Candidate, true), Ok(()), "they still get in");
+        write_quota.add(ada, limit::ADDED_BY_STAFF_FACTOR * write_quota.bytes_max);
         assert!(check(ada, Role::Service).is_err());
-        assert!(allowance.check(ada, Role::Candidate, true).is_err(), "and not for ever");
+        assert!(write_quota.check(ada, Role::Candidate, true).is_err(), "and not for ever");
         assert_eq!(check(ada, Role::Admin), Ok(()));
     }
 }

@@ -26,7 +26,8 @@ pub mod external_token {
     pub use greenroom_auth::external_token::{
         ExpectedClaims as Expected, ExpectedClaims, ExternalClaims as Claims, ExternalClaims,
         ExternalUser, ExternalUser as Stranger, IssuerKeys, IssuerKeys as Keys,
-        VerifyError as Failure, VerifyError, peek, read_unverified, role, stranger,
+        VerifyError as Failure, VerifyError, external_user as stranger, peek, read_unverified,
+        role,
     };
 }
 pub mod failed_sign_in_audit {

@@ -15,5 +15,5 @@ pub mod oidc {
     pub use greenroom_clients::oidc::{OidcClient, OidcClient as SignIn};
 }
 pub mod transcription {
-    pub use greenroom_clients::transcription::way_out;
+    pub use greenroom_clients::transcription::http_sender as way_out;
 }

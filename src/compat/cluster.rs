@@ -25,6 +25,6 @@ pub mod identity {
 }
 pub mod reinitialize {
     pub use greenroom_cluster::reinitialize::{
-        RecoverableData, RecoverableData as Remains, begin_anew, remains,
+        RecoverableData, RecoverableData as Remains, reinitialize_cluster as begin_anew, remains,
     };
 }

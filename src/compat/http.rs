@@ -10,7 +10,9 @@ pub use crate::http::server::connection_limit as crowd;
 pub use crate::notify::outbox as courier;
 pub mod connection {
     pub mod local_addresses {
-        pub use greenroom_http::connection::local_addresses::{reached, reaching};
+        pub use greenroom_http::connection::local_addresses::{
+            primary_address as reached, reachable_addresses as reaching,
+        };
     }
 }
 pub mod oidc {

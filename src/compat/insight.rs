@@ -106,7 +106,7 @@ pub mod reports {
             pub use greenroom_insight::reports::readiness::legacy::{
                 ConfidenceBand as Band, ConfidenceBand, LegacyIndex as Index, LegacyIndex,
                 LegacyMetrics, LegacyMetrics as Session, LegacyReadiness, LegacyReadiness as Told,
-                NAME, index, session, told,
+                NAME, from_sessions as told, index, session,
             };
             pub mod record {
                 pub use greenroom_insight::reports::readiness::legacy::record::{

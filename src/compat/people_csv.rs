@@ -44,7 +44,7 @@ mod tests {
     use super::{read, with_ids};
 
     #[test]
-    fn lists_are_read_as_people_have_them() {
+    fn common_list_formats_are_parsed() {
         let noor = ("Noor Haddad", "noor@example.org");
         for (text, lines, first) in [
             ("Noor Haddad, noor@example.org", 1, noor),
@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn ids_stand_first_or_where_the_heading_says() {
+    fn id_column_is_the_first_or_the_one_in_the_header() {
         for text in [
             "7,noor@example.org,Noor",
             "User ID\tE-Mail\tFull name\n7\tnoor@example.org\tNoor",

@@ -20,7 +20,9 @@ pub mod calibrations {
     pub use greenroom_room::calibrations::{CalibrationChange, Calibrations, effective_mode};
 }
 pub mod disconnect {
-    pub use greenroom_room::disconnect::{closing, come_back_ms};
+    pub use greenroom_room::disconnect::{
+        close_frame as closing, reconnect_delay_ms as come_back_ms,
+    };
 }
 pub mod frame_rate_limit {
     pub use greenroom_room::frame_rate_limit::{
@@ -48,7 +50,8 @@ pub mod protocol {
         pub use greenroom_room::protocol::tunnel_frames::{
             LeaderFrame, LeaderFrame as Passing, RehelloFrame as Rehello, RehelloFrame,
             ReplayPolicy as Keeping, ReplayPolicy, SeatedFrame as Seated, SeatedFrame,
-            TunnelOpening as Opening, TunnelOpening, frame, keeping, opening, passing,
+            TunnelOpening as Opening, TunnelOpening, frame, leader_frame_of as passing, opening,
+            replay_policy as keeping,
         };
     }
 }

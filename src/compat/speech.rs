@@ -69,6 +69,6 @@ pub mod vad {
 pub mod whisper {
     pub use greenroom_inference::speech::whisper::{
         ModelFileError, ModelFileError as Unreadable, WhisperInfo as About, WhisperInfo,
-        WhisperModel as Model, WhisperModel, look,
+        WhisperModel as Model, WhisperModel, inspect as look,
     };
 }

@@ -12,13 +12,12 @@ pub mod audit {
     };
 }
 pub mod backup {
-    pub mod header {}
     pub use greenroom_store::backup::{
         AuditHead, BackupCheck, BackupCheck as Check, BackupError, BackupError as Unfit,
         BackupManifest, BackupManifest as Manifest, BackupPayload, BackupPayload as Payload,
         PendingBackup as Draft, PendingBackup, SchemaStep, Verification as Verdict, Verification,
-        check_sum, clean, create, empty_work, keep, make, make_folder, manifest, sync_folder,
-        unpack, verify, without,
+        check_sum, clean, create, empty_work, header, keep, make, make_folder, manifest,
+        sync_folder, unpack, verify, without,
     };
 
     pub use self::directory as shelf;
@@ -38,7 +37,8 @@ pub mod crash_recovery {
 }
 pub mod data_dir {
     pub use greenroom_store::data_dir::{
-        DataDir, DataDir as Directory, DirectoryError, check_folder, keeper, restrict, socket_path,
+        DataDir, DataDir as Directory, DirectoryError, check_folder, responsible_user as keeper,
+        restrict, socket_path,
     };
 }
 pub mod disk_space {
@@ -232,8 +232,8 @@ pub mod query {
     pub mod position {
         pub use greenroom_store::query::position::{
             Applicant, RoundInterview, RoundInterview as Sitting, StoredPosition, applicant_count,
-            applicants, by_id, count, description, due, has_applicant, list, outcomes, rounds,
-            sittings, sittings_of, total,
+            applicants, by_id, count, description, due, has_applicant, list, outcomes,
+            round_interviews as sittings, round_interviews_of as sittings_of, rounds, total,
         };
     }
     pub mod privacy {

@@ -13,7 +13,7 @@ impl IpNetwork {
     /// Parses `10.0.0.0/8`, `fd00::/8` or a single address.
     pub fn parse(text: &str) -> Result<IpNetwork, String> {
         let text = text.trim();
-        let wrong = || {
+        let invalid = || {
             format!(
                 "`{text}` is not a network: expected CIDR notation such as 10.0.0.0/8 or \
                  fd00::/8, or a single address"
@@ -21,13 +21,13 @@ impl IpNetwork {
         };
         // `IpNet`'s own parser reads 010.0.0.0 as decimal, where other programs read it as octal.
         let (address, bits) = text.split_once('/').map_or((text, None), |(a, b)| (a, Some(b)));
-        let address: IpAddr = address.parse().map_err(|_| wrong())?;
+        let address: IpAddr = address.parse().map_err(|_| invalid())?;
         let network = match bits {
             Some(bits) if bits.starts_with('+') => None,
             Some(bits) => bits.parse().ok().and_then(|bits| IpNet::new(address, bits).ok()),
             None => Some(address.into()),
         };
-        let network = network.ok_or_else(wrong)?;
+        let network = network.ok_or_else(invalid)?;
         let (first, bits) = (network.network(), network.prefix_len());
         if first != address {
             // Probably a typo, and this setting decides which proxies are trusted.
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_network_holds_what_begins_like_it() {
+    fn network_contains_addresses_with_its_prefix() {
         for (network, inside, outside) in [
             ("10.0.0.0/8", "10.255.0.1", "11.0.0.1"),
             ("10.0.0.0/8", "::ffff:10.1.1.1", "::10.1.1.1"),
@@ -78,9 +78,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_network_is_refused() {
-        for wrong in ["", "10.0.0.0/33", "::/129", "10.0.0.0/", "10.0.0.0/+8", "a/8", "10.0.0/8"] {
-            assert!(IpNetwork::parse(wrong).unwrap_err().contains("expected"), "{wrong}");
+    fn invalid_cidr_is_rejected() {
+        for invalid in ["", "10.0.0.0/33", "::/129", "10.0.0.0/", "10.0.0.0/+8", "a/8", "10.0.0/8"]
+        {
+            assert!(IpNetwork::parse(invalid).unwrap_err().contains("expected"), "{invalid}");
         }
         assert!(IpNetwork::parse("10.1.0.0/8").unwrap_err().contains("10.0.0.0/8"));
     }

@@ -131,7 +131,7 @@ pub const SETTINGS: &[Setting] = &[
     media::PUBLIC_ADDRESS,
     speech::URL,
     speech::KEY_FILE,
-    speech::OUTSIDE_MODEL,
+    speech::REMOTE_MODEL,
     speech::LANGUAGE,
     tls::CERTIFICATE_FILE,
     tls::KEY_FILE,
@@ -157,7 +157,7 @@ pub(super) const ELSEWHERE: [&str; 2] = [FILE_VARIABLE, "GREENROOM_UI"];
 pub(super) const FILE_VARIABLE: &str = "GREENROOM_CONFIG";
 
 /// The prefixes of the variables that Kubernetes sets for a service called `greenroom`.
-pub(super) const OF_KUBERNETES: [&str; 2] = ["GREENROOM_PORT", "GREENROOM_SERVICE_"];
+pub(super) const KUBERNETES_VARIABLES: [&str; 2] = ["GREENROOM_PORT", "GREENROOM_SERVICE_"];
 
 const LISTEN: Setting = Setting {
     key: "listen",
@@ -281,29 +281,29 @@ impl Setting {
     pub(super) fn default_value(&self) -> Option<SettingValue> {
         self.default.map(|default| match default {
             "[]" => SettingValue::List(Vec::new()),
-            text => self.read_words(text),
+            text => self.parse_text(text),
         })
     }
 
     /// Parses an environment variable's text according to the setting's type.
-    pub(super) fn read_words(&self, words: &str) -> SettingValue {
+    pub(super) fn parse_text(&self, text: &str) -> SettingValue {
         match self.takes {
             SettingType::Origins | SettingType::Networks | SettingType::Names => {
-                let parts = words.split(',').map(str::trim).filter(|part| !part.is_empty());
+                let parts = text.split(',').map(str::trim).filter(|part| !part.is_empty());
                 SettingValue::List(parts.map(str::to_owned).collect())
             }
             // Keep an invalid number as text, so that validation reports the range.
-            SettingType::Number(..) => match words.trim().parse() {
+            SettingType::Number(..) => match text.trim().parse() {
                 Ok(number) => SettingValue::Number(number),
-                Err(_) => SettingValue::Text(words.to_owned()),
+                Err(_) => SettingValue::Text(text.to_owned()),
             },
             // Keep invalid JSON as text, so that validation reports the expected form.
-            SettingType::Tables => match serde_json::from_str(words) {
+            SettingType::Tables => match serde_json::from_str(text) {
                 Ok(tables) => SettingValue::Tables(tables),
-                Err(_) => SettingValue::Text(words.to_owned()),
+                Err(_) => SettingValue::Text(text.to_owned()),
             },
-            SettingType::Switch => value::switch(words),
-            _ => SettingValue::Text(words.to_owned()),
+            SettingType::Switch => value::switch(text),
+            _ => SettingValue::Text(text.to_owned()),
         }
     }
 }
@@ -326,7 +326,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rows_are_well_formed() {
+    fn definitions_are_well_formed() {
         for (n, row) in SETTINGS.iter().enumerate() {
             let derived = format!("GREENROOM_{}", row.key.replace('.', "_").to_uppercase());
             let many = row.takes == SettingType::Tables && row.env == format!("{derived}S");
@@ -340,12 +340,12 @@ mod tests {
     }
 
     #[test]
-    fn defaults_come_back_as_they_were_given() {
+    fn defaults_and_examples_round_trip() {
         for row in SETTINGS {
             let mut settings = Settings::blank();
             let given = row.default_value().or_else(|| {
                 assert_eq!((row.get)(&settings), None, "{} is unset", row.key);
-                Some(row.read_words(row.example))
+                Some(row.parse_text(row.example))
             });
             (row.set)(&mut settings, given.as_ref().unwrap()).unwrap();
             assert_eq!((row.get)(&settings), given, "{}", row.key);
@@ -353,18 +353,18 @@ mod tests {
     }
 
     #[test]
-    fn the_words_of_a_choice_are_the_ones_that_are_taken() {
+    fn choice_setting_accepts_only_its_listed_values() {
         for row in SETTINGS {
-            let SettingType::Choice(words) = row.takes else {
+            let SettingType::Choice(choices) = row.takes else {
                 continue;
             };
             let mut settings = Settings::blank();
-            for word in words {
-                (row.set)(&mut settings, &row.read_words(word)).unwrap();
-                assert_eq!((row.get)(&settings), Some(SettingValue::Text((*word).to_owned())));
+            for choice in choices {
+                (row.set)(&mut settings, &row.parse_text(choice)).unwrap();
+                assert_eq!((row.get)(&settings), Some(SettingValue::Text((*choice).to_owned())));
             }
-            let refused = (row.set)(&mut settings, &row.read_words("other")).unwrap_err();
-            assert!(words.iter().all(|word| refused.contains(word)), "{refused}");
+            let refused = (row.set)(&mut settings, &row.parse_text("other")).unwrap_err();
+            assert!(choices.iter().all(|choice| refused.contains(choice)), "{refused}");
         }
     }
 }

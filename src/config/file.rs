@@ -13,7 +13,7 @@ use super::settings::ConfigProblem;
 use super::value::SettingValue;
 
 /// The default locations: the working directory, then the package's file.
-pub(super) const PLACES: [&str; 2] = ["greenroom.toml", "/etc/greenroom/greenroom.toml"];
+pub(super) const DEFAULT_PATHS: [&str; 2] = ["greenroom.toml", "/etc/greenroom/greenroom.toml"];
 
 /// The settings in a file, each with its value and line number.
 pub(super) type FileEntries = Vec<(&'static Setting, SettingValue, usize)>;
@@ -21,18 +21,21 @@ pub(super) type FileEntries = Vec<(&'static Setting, SettingValue, usize)>;
 /// The file size limit, far above the fully commented template.
 const FILE_BYTES_MAX: u64 = 1 << 20;
 
-/// Reads the given file, or the first of [`PLACES`] that exists.
-pub(super) fn read(named: Option<PathBuf>) -> Result<Option<(String, String)>, ConfigProblem> {
-    if let Some(path) = named {
+/// Reads the given file, or the first of [`DEFAULT_PATHS`] that exists.
+pub(super) fn read(
+    explicit_path: Option<PathBuf>,
+) -> Result<Option<(String, String)>, ConfigProblem> {
+    if let Some(path) = explicit_path {
         return read_at(&path).map(Some);
     }
-    let found = PLACES.iter().map(|path| read_if_there(Path::new(path)));
+    let found = DEFAULT_PATHS.iter().map(|path| read_if_exists(Path::new(path)));
     found.filter_map(Result::transpose).next().transpose()
 }
 
 /// Parses a file's text into its entries and all its problems.
-pub(super) fn parse(place: &str, text: &str) -> (FileEntries, Vec<ConfigProblem>) {
-    let mut reading = SettingsParser { place, text, entries: Vec::new(), problems: Vec::new() };
+pub(super) fn parse(source: &str, text: &str) -> (FileEntries, Vec<ConfigProblem>) {
+    let mut reading =
+        SettingsParser { place: source, text, entries: Vec::new(), problems: Vec::new() };
     if let Some(line) = greenroom_domain::toml_depth::too_deep(text) {
         let start = text.split_inclusive('\n').take(line - 1).map(str::len).sum();
         reading.problem(start, "nested too deeply for a setting".to_owned());
@@ -85,8 +88,9 @@ impl SettingsParser<'_> {
 
     fn problem(&mut self, start: usize, detail: String) {
         let line = self.line(start);
-        let place = format!("{}:{line}", self.place);
-        self.problems.push(ConfigProblem { line: Some(line), ..ConfigProblem::new(place, detail) });
+        let source = format!("{}:{line}", self.place);
+        self.problems
+            .push(ConfigProblem { line: Some(line), ..ConfigProblem::new(source, detail) });
     }
 
     fn line(&self, start: usize) -> usize {
@@ -102,7 +106,7 @@ fn inside(key: &str, table: &str) -> bool {
 
 fn unknown(name: &str) -> String {
     match did_you_mean::nearest(name, SETTINGS.iter().map(|setting| setting.key)) {
-        Some(meant) => format!("there is no setting `{name}`; did you mean `{meant}`?"),
+        Some(suggestion) => format!("there is no setting `{name}`; did you mean `{suggestion}`?"),
         None => {
             format!("there is no setting `{name}`; see Settings in the handbook")
         }
@@ -172,7 +176,7 @@ fn kind(value: &DeValue<'_>) -> &'static str {
     }
 }
 
-fn read_if_there(path: &Path) -> Result<Option<(String, String)>, ConfigProblem> {
+fn read_if_exists(path: &Path) -> Result<Option<(String, String)>, ConfigProblem> {
     // Skip only a missing file, or an inaccessible working directory (`sudo -u greenroom` in
     // /root). An unreadable file is an error.
     match path.try_exists() {
@@ -183,15 +187,15 @@ fn read_if_there(path: &Path) -> Result<Option<(String, String)>, ConfigProblem>
 }
 
 fn read_at(path: &Path) -> Result<(String, String), ConfigProblem> {
-    let place = path.display().to_string();
+    let source = path.display().to_string();
     match read_text(path) {
-        Ok(text) => Ok((place, text)),
+        Ok(text) => Ok((source, text)),
         Err(error) => {
-            let kept = error.kind() == io::ErrorKind::PermissionDenied;
-            let kept = kept.then(|| path.to_owned());
+            let denied = error.kind() == io::ErrorKind::PermissionDenied;
+            let denied = denied.then(|| path.to_owned());
             Err(ConfigProblem {
-                kept,
-                ..ConfigProblem::new(place, format!("cannot be read: {error}"))
+                kept: denied,
+                ..ConfigProblem::new(source, format!("cannot be read: {error}"))
             })
         }
     }
@@ -216,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_come_with_their_lines() {
+    fn entries_have_line_numbers() {
         let text = "# a note\nlisten = \"127.0.0.1:1\"\n\n[log]\nfilter = \"debug\"\n";
         let (entries, problems) = parse("f.toml", text);
         let found: Vec<_> =
@@ -229,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_told_with_their_lines_all_at_once() {
+    fn all_errors_are_reported_with_line_numbers() {
         let text = "lisen = \"x\"\ncolour = 1\nmetrics = 2\nenv = 1.5\nallowed_origins = [1]\n\
             [log]\nfromat = \"x\"\n[log2]\nformat = \"json\"\n";
         let mut found = problems(text);
@@ -249,7 +253,7 @@ mod tests {
     }
 
     #[test]
-    fn broken_toml_is_told_by_its_line() {
+    fn invalid_toml_is_reported_with_its_line_number() {
         let found = problems("listen = \"127.0.0.1:1\"\nenv = production\n");
         assert!(
             !found.is_empty() && found[0].starts_with("f.toml:2: not valid TOML: "),
@@ -262,11 +266,11 @@ mod tests {
     }
 
     #[test]
-    fn a_named_file_must_be_there_and_be_readable() {
+    fn explicit_file_must_exist_and_be_readable() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("g.toml");
-        assert_eq!(read_if_there(&path), Ok(None));
-        assert!(read_if_there(dir.path()).is_err(), "a directory");
+        assert_eq!(read_if_exists(&path), Ok(None));
+        assert!(read_if_exists(dir.path()).is_err(), "a directory");
         let missing = read(Some(path.clone())).unwrap_err();
         assert_eq!(missing.place, path.display().to_string());
         std::fs::write(&path, [0xff, 0xfe]).unwrap();

@@ -36,9 +36,9 @@ pub(super) fn template_with(chosen: &[ChosenSetting]) -> String {
     let head = "Greenroom settings. A line such as `#listen = ...` has no effect until you remove \
          its `#`. Flags override environment variables, which override this file.";
     let mut page = comment(head);
-    for (key, words) in chosen {
+    for (key, chosen_value) in chosen {
         let setting = SETTINGS.iter().find(|setting| setting.key == *key);
-        page += &setting.map_or(String::new(), |setting| entry(setting, words.as_deref()));
+        page += &setting.map_or(String::new(), |setting| entry(setting, chosen_value.as_deref()));
     }
     if !chosen.is_empty() {
         page.push('\n');
@@ -49,13 +49,14 @@ pub(super) fn template_with(chosen: &[ChosenSetting]) -> String {
 }
 
 /// One setting with its documentation.
-fn entry(setting: &Setting, words: Option<&str>) -> String {
+fn entry(setting: &Setting, chosen_value: Option<&str>) -> String {
     let flag = setting.flag.map_or(String::new(), |flag| format!("; flag: {flag}"));
     let mut text = "\n".to_owned();
     text += &comment(&format!("{}. {}", setting.brief, setting.long));
     text += &comment(&format!("Environment: {}{flag}.", setting.env));
-    if let Some(words) = words {
-        return text + &format!("{} = {}\n", setting.key, toml_of(&setting.read_words(words)));
+    if let Some(chosen_value) = chosen_value {
+        return text
+            + &format!("{} = {}\n", setting.key, toml_of(&setting.parse_text(chosen_value)));
     }
     if setting.default.is_none() {
         text += &comment("Not set by default; for example:");
@@ -80,7 +81,7 @@ pub fn reference_markdown() -> String {
             setting.default.map_or("none".to_owned(), |_| format!("`{}`", sample(setting)));
         let row = [&format!("`{}`", setting.key), &format!("`{}`", setting.env), &flag];
         let row = row.map(String::as_str).join(" | ");
-        page += &format!("| {row} | {} | {default} |\n", takes(setting.takes));
+        page += &format!("| {row} | {} | {default} |\n", describe_type(setting.takes));
     }
     for setting in SETTINGS {
         page += &format!("\n## {}\n\n{}. {}\n", setting.key, setting.brief, setting.long);
@@ -125,7 +126,7 @@ pub fn show_json(settings: &Settings) -> serde_json::Value {
 
 /// The default in TOML, or else the example.
 fn sample(setting: &Setting) -> String {
-    let value = setting.default_value().unwrap_or_else(|| setting.read_words(setting.example));
+    let value = setting.default_value().unwrap_or_else(|| setting.parse_text(setting.example));
     toml_of(&value)
 }
 
@@ -141,7 +142,7 @@ fn toml_of(value: &SettingValue) -> String {
     }
 }
 
-fn takes(takes: SettingType) -> String {
+fn describe_type(takes: SettingType) -> String {
     match takes {
         SettingType::Address => "address and port".to_owned(),
         SettingType::Path => "path".to_owned(),
@@ -151,8 +152,8 @@ fn takes(takes: SettingType) -> String {
         SettingType::Names => "list of names and addresses".to_owned(),
         SettingType::Tables => "tables".to_owned(),
         SettingType::Switch => "`true` or `false`".to_owned(),
-        SettingType::Choice(words) => {
-            words.iter().map(|word| format!("`{word}`")).collect::<Vec<_>>().join(" or ")
+        SettingType::Choice(choices) => {
+            choices.iter().map(|choice| format!("`{choice}`")).collect::<Vec<_>>().join(" or ")
         }
         SettingType::Text => "text".to_owned(),
         SettingType::Number(min, max) => format!("{min} to {max}"),
@@ -182,7 +183,7 @@ mod tests {
 
     /// Checks that the committed page is up to date; `BLESS=1` regenerates it.
     #[test]
-    fn the_reference_is_what_the_table_says() {
+    fn settings_reference_matches_the_definitions() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/settings.md");
         if std::env::var_os("BLESS").is_some() {
             std::fs::write(path, reference_markdown()).unwrap();
@@ -229,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_shown_can_be_read_again() {
+    fn shown_settings_parse_back_to_the_same_values() {
         let text = "data_dir = 'C:\\odd \"name\"'\nallowed_origins = ['https://a.example']\n";
         let settings = from_file(text);
         let again = from_file(&show(&settings, true));

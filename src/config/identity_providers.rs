@@ -175,11 +175,11 @@ impl OidcSettings {
 /// Parses and validates the list of issuers.
 pub(super) fn issuers(value: &Value) -> Result<Vec<IssuerSettings>, String> {
     let issuers: Vec<IssuerSettings> = list(value)?;
-    for (n, one) in issuers.iter().enumerate() {
-        let place = |what: String| format!("number {}: {what}", n + 1);
-        check_issuer(one).map_err(place)?;
-        if issuers[..n].iter().any(|other| other.issuer == one.issuer) {
-            return Err(place(format!("`{}` is already in the list", one.issuer)));
+    for (n, entry) in issuers.iter().enumerate() {
+        let numbered = |detail: String| format!("number {}: {detail}", n + 1);
+        check_issuer(entry).map_err(numbered)?;
+        if issuers[..n].iter().any(|other| other.issuer == entry.issuer) {
+            return Err(numbered(format!("`{}` is already in the list", entry.issuer)));
         }
     }
     Ok(issuers)
@@ -188,11 +188,11 @@ pub(super) fn issuers(value: &Value) -> Result<Vec<IssuerSettings>, String> {
 /// Parses and validates the list of providers.
 pub(super) fn providers(value: &Value) -> Result<Vec<OidcSettings>, String> {
     let providers: Vec<OidcSettings> = list(value)?;
-    for (n, one) in providers.iter().enumerate() {
-        let place = |what: String| format!("number {}: {what}", n + 1);
-        check_provider(one).map_err(place)?;
-        if providers[..n].iter().any(|other| other.slug() == one.slug()) {
-            return Err(place(format!("the name `{}` is already in the list", one.name)));
+    for (n, provider) in providers.iter().enumerate() {
+        let numbered = |detail: String| format!("number {}: {detail}", n + 1);
+        check_provider(provider).map_err(numbered)?;
+        if providers[..n].iter().any(|other| other.slug() == provider.slug()) {
+            return Err(numbered(format!("the name `{}` is already in the list", provider.name)));
         }
     }
     Ok(providers)
@@ -233,21 +233,21 @@ pub(super) fn list<T: DeserializeOwned>(value: &Value) -> Result<Vec<T>, String>
         .collect()
 }
 
-fn check_issuer(one: &IssuerSettings) -> Result<(), String> {
-    text("issuer", &one.issuer)?;
-    text("audience", &one.audience)?;
-    algorithms(&one.algorithms)?;
-    roles(one.role_claim.as_deref(), &one.roles)?;
-    domains(one.domain_claim.as_deref(), &one.allowed_domains)?;
-    let shared = one.algorithms.iter().any(|name| name.starts_with("HS"));
-    if shared && one.algorithms.iter().any(|name| !name.starts_with("HS")) {
+fn check_issuer(entry: &IssuerSettings) -> Result<(), String> {
+    text("issuer", &entry.issuer)?;
+    text("audience", &entry.audience)?;
+    algorithms(&entry.algorithms)?;
+    roles(entry.role_claim.as_deref(), &entry.roles)?;
+    domains(entry.domain_claim.as_deref(), &entry.allowed_domains)?;
+    let shared = entry.algorithms.iter().any(|name| name.starts_with("HS"));
+    if shared && entry.algorithms.iter().any(|name| !name.starts_with("HS")) {
         return Err(
             "`algorithms`: shared secrets (HS…) and public keys cannot be mixed; configure \
              two issuers"
                 .to_owned(),
         );
     }
-    match (&one.jwks_file, &one.jwks_url) {
+    match (&entry.jwks_file, &entry.jwks_url) {
         (Some(_), None) => Ok(()),
         (None, Some(_)) if shared => {
             Err("a shared secret (HS…) must not be fetched from a URL: use `jwks_file`".to_owned())
@@ -258,31 +258,31 @@ fn check_issuer(one: &IssuerSettings) -> Result<(), String> {
     }
 }
 
-fn check_provider(one: &OidcSettings) -> Result<(), String> {
-    text("name", &one.name)?;
+fn check_provider(provider: &OidcSettings) -> Result<(), String> {
+    text("name", &provider.name)?;
     let good = |c: char| c.is_ascii_alphanumeric() || matches!(c, ' ' | '-');
-    if !one.name.chars().all(good) {
+    if !provider.name.chars().all(good) {
         return Err(format!(
             "`name`: `{}` may contain only letters, digits, - and spaces",
-            one.name
+            provider.name
         ));
     }
-    text("client_id", &one.client_id)?;
-    if !is_safe_url(&one.issuer) || one.issuer.contains(['?', '#']) {
-        return Err(format!("`issuer`: `{}` must be an https address", one.issuer));
+    text("client_id", &provider.client_id)?;
+    if !is_safe_url(&provider.issuer) || provider.issuer.contains(['?', '#']) {
+        return Err(format!("`issuer`: `{}` must be an https address", provider.issuer));
     }
-    if !one.scopes.iter().any(|scope| scope == "openid") {
+    if !provider.scopes.iter().any(|scope| scope == "openid") {
         return Err("`scopes` must include `openid`".to_owned());
     }
-    if one.scopes.iter().any(|scope| !scope.bytes().all(|b| b.is_ascii_graphic())) {
+    if provider.scopes.iter().any(|scope| !scope.bytes().all(|b| b.is_ascii_graphic())) {
         return Err("`scopes`: each scope must be one word".to_owned());
     }
-    if one.algorithms.iter().any(|name| name.starts_with("HS")) {
+    if provider.algorithms.iter().any(|name| name.starts_with("HS")) {
         return Err("`algorithms`: providers sign with public keys, not with HS…".to_owned());
     }
-    algorithms(&one.algorithms)?;
-    roles(one.role_claim.as_deref(), &one.roles)?;
-    domains(one.domain_claim.as_deref(), &one.allowed_domains)
+    algorithms(&provider.algorithms)?;
+    roles(provider.role_claim.as_deref(), &provider.roles)?;
+    domains(provider.domain_claim.as_deref(), &provider.allowed_domains)
 }
 
 /// Requires one non-empty line of text.
@@ -323,8 +323,8 @@ fn domains(claim: Option<&str>, domains: &[String]) -> Result<(), String> {
         let is_valid = |c: char| c.is_alphanumeric() || c == '-';
         domain.split('.').all(|label| !label.is_empty() && label.chars().all(is_valid))
     };
-    if let Some(wrong) = domains.iter().find(|domain| !is_domain(domain)) {
-        return Err(format!("`allowed_domains`: `{wrong}` is not a domain such as example.org"));
+    if let Some(invalid) = domains.iter().find(|domain| !is_domain(domain)) {
+        return Err(format!("`allowed_domains`: `{invalid}` is not a domain such as example.org"));
     }
     match claim {
         Some(_) if domains.is_empty() => {
@@ -381,7 +381,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_come_over_https_or_from_this_machine() {
+    fn jwks_url_must_be_https_or_loopback() {
         for good in
             ["https://a.example/k", "http://127.0.0.1:80/k", "http://[::1]/", "http://localhost"]
         {
@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn providers_are_checked_too() {
+    fn oidc_provider_settings_are_validated() {
         let base = json!({"name": "Acme ID", "issuer": "https://id.example.org", "client_id": "g"});
         let read = providers(&json!([base])).unwrap();
         assert_eq!((read[0].slug().as_str(), read[0].scopes.len()), ("acme-id", 3));

@@ -17,16 +17,16 @@ pub struct PublicSite {
 }
 
 /// The default HTTPS port.
-const USUAL: u16 = 443;
+const HTTPS_PORT: u16 = 443;
 
 /// The listening port behind a proxy.
-const BEHIND: u16 = 8_080;
+const PROXIED_PORT: u16 = 8_080;
 
 /// The cluster port, used when `listen` plus one would be a privileged port.
-const CLUSTER: u16 = 8_081;
+const CLUSTER_PORT: u16 = 8_081;
 
 /// Ports below this one are privileged.
-const FREE: u16 = 1_024;
+const FIRST_UNPRIVILEGED_PORT: u16 = 1_024;
 
 impl PublicSite {
     /// Parses HOST or HOST:PORT and the proxies' networks.
@@ -43,8 +43,8 @@ impl PublicSite {
             let (host, port) = name.rsplit_once(':')?;
             Some((value::host(host).ok()?, port.parse().ok().filter(|port| *port > 0)?))
         };
-        let found = value::host(name).ok().map(|host| (host, USUAL)).or_else(with_port);
-        let (host, port) = found.filter(|(host, _)| leads_somewhere(host)).ok_or_else(|| {
+        let found = value::host(name).ok().map(|host| (host, HTTPS_PORT)).or_else(with_port);
+        let (host, port) = found.filter(|(host, _)| is_usable_host(host)).ok_or_else(|| {
             let letters = match name.is_ascii() {
                 true => "",
                 false => "; write non-ASCII names in their xn--… form",
@@ -77,7 +77,7 @@ impl PublicSite {
                  {url}/trust/greenroom.crt"
             ),
             false => format!(
-                "The proxy must forward {url} to port {BEHIND}, including WebSockets, with \
+                "The proxy must forward {url} to port {PROXIED_PORT}, including WebSockets, with \
                  X-Forwarded-For and X-Forwarded-Proto"
             ),
         };
@@ -85,16 +85,16 @@ impl PublicSite {
     }
 
     fn chosen(&self) -> Vec<ChosenSetting> {
-        let set = |key, words: &str| (key, Some(words.to_owned()));
+        let set = |key, value: &str| (key, Some(value.to_owned()));
         let public_url = set("public_url", &self.url);
         if !self.proxies.is_empty() {
             // Only a proxy on another machine needs a public port.
-            let here = self.proxies.iter().all(|network| network.is_loopback());
-            let host = if here { "127.0.0.1" } else { "0.0.0.0" };
+            let is_local = self.proxies.iter().all(|network| network.is_loopback());
+            let host = if is_local { "127.0.0.1" } else { "0.0.0.0" };
             let networks: Vec<String> = self.proxies.iter().map(IpNetwork::to_string).collect();
             return vec![
                 public_url,
-                set("listen", &format!("{host}:{BEHIND}")),
+                set("listen", &format!("{host}:{PROXIED_PORT}")),
                 set("trusted_proxies", &networks.join(",")),
                 // A proxy cannot forward calls.
                 set("media.listen", &format!("0.0.0.0:{}", super::media::DEFAULT_PORT)),
@@ -103,10 +103,10 @@ impl PublicSite {
         // `[::]` also accepts IPv4.
         let all = if self.url.contains('[') { "[::]" } else { "0.0.0.0" };
         let mut chosen = vec![public_url, set("listen", &format!("{all}:{}", self.port))];
-        if self.port < FREE {
-            chosen.push(set("cluster_listen", &format!("0.0.0.0:{CLUSTER}")));
+        if self.port < FIRST_UNPRIVILEGED_PORT {
+            chosen.push(set("cluster_listen", &format!("0.0.0.0:{CLUSTER_PORT}")));
         }
-        if self.port == USUAL {
+        if self.port == HTTPS_PORT {
             chosen.push(set("tls.redirect_listen", &format!("{all}:80")));
         }
         chosen.push(set("tls.local_authority", "true"));
@@ -118,7 +118,7 @@ impl PublicSite {
 
 /// Whether a browser could use the host. `0.0.0.0` is no destination, and a name that ends in a
 /// number, such as `192.168.1.300`, is a mistyped address.
-fn leads_somewhere(host: &str) -> bool {
+fn is_usable_host(host: &str) -> bool {
     match host.parse::<IpAddr>() {
         Ok(address) => !address.is_unspecified(),
         Err(_) => {
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn people_come_by_https_whatever_was_named() {
+    fn public_url_is_always_https() {
         for (name, url, listen) in [
             ("Rooms.Example.org", "https://rooms.example.org", "0.0.0.0:443"),
             ("greenroom", "https://greenroom", "0.0.0.0:443"),
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn behind_a_proxy_only_the_proxy_is_let_in() {
+    fn proxy_setup_serves_plain_http_and_trusts_only_the_proxy() {
         for (proxies, listen) in [
             (&["127.0.0.1", "::1"][..], "127.0.0.1:8080"),
             (&["127.0.0.1", "10.0.0.0/8"][..], "0.0.0.0:8080"),
@@ -187,16 +187,16 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_could_type_is_refused() {
-        for wrong in
+    fn invalid_site_name_is_rejected() {
+        for invalid in
             ["", "https://", "a b", "a.example/x", "a.example:0", "a:99999", "*", "0.0.0.0", "::"]
         {
-            let why = PublicSite::read(wrong, &[]).unwrap_err();
-            assert!(why.contains("rooms.example.org"), "{wrong}: {why}");
+            let why = PublicSite::read(invalid, &[]).unwrap_err();
+            assert!(why.contains("rooms.example.org"), "{invalid}: {why}");
         }
-        for wrong in ["0.0.0.0", "::", "192.168.1.300", "8443", "bücher.example"] {
-            let why = PublicSite::read(wrong, &[]).unwrap_err();
-            assert_eq!(why.contains("xn--"), !wrong.is_ascii(), "{wrong}: {why}");
+        for invalid in ["0.0.0.0", "::", "192.168.1.300", "8443", "bücher.example"] {
+            let why = PublicSite::read(invalid, &[]).unwrap_err();
+            assert_eq!(why.contains("xn--"), !invalid.is_ascii(), "{invalid}: {why}");
         }
         assert!(PublicSite::read("a.example", &["10.1.0.0/8".to_owned()]).is_err());
     }

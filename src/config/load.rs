@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::definitions::{ELSEWHERE, FILE_VARIABLE, OF_KUBERNETES, SETTINGS, Setting};
+use super::definitions::{ELSEWHERE, FILE_VARIABLE, KUBERNETES_VARIABLES, SETTINGS, Setting};
 use super::did_you_mean;
 use super::file;
 use super::settings::{ConfigError, ConfigProblem, SettingFlags, SettingSource, Settings};
@@ -38,7 +38,7 @@ impl Settings {
         file: Option<PathBuf>,
     ) -> Result<Settings, ConfigError> {
         let env: Vec<(String, String)> = env.collect();
-        let named = file.or_else(|| named_in(&env));
+        let named = file.or_else(|| path_from_env(&env));
         let env = env.into_iter();
         match file::read(named) {
             Ok(file) => layered(&flags, env, file.as_ref().map(|(p, t)| (p.as_str(), t.as_str()))),
@@ -62,11 +62,11 @@ pub fn environment() -> impl Iterator<Item = (String, String)> {
 /// The path for a new settings file: where the next start would read it.
 pub fn new_file() -> PathBuf {
     let env: Vec<(String, String)> = environment().collect();
-    named_in(&env).unwrap_or_else(|| PathBuf::from(file::PLACES[0]))
+    path_from_env(&env).unwrap_or_else(|| PathBuf::from(file::DEFAULT_PATHS[0]))
 }
 
 /// The file named by GREENROOM_CONFIG.
-fn named_in(env: &[(String, String)]) -> Option<PathBuf> {
+fn path_from_env(env: &[(String, String)]) -> Option<PathBuf> {
     let named = env.iter().find(|(name, path)| name == FILE_VARIABLE && !path.is_empty());
     named.map(|(_, path)| PathBuf::from(path))
 }
@@ -95,7 +95,7 @@ fn layered(
     layers.environment(env);
     for setting in SETTINGS {
         if let (Some(name), Some(text)) = (setting.flag, (setting.flagged)(flags)) {
-            layers.set(setting, &setting.read_words(text), SettingSource::Flag(name));
+            layers.set(setting, &setting.parse_text(text), SettingSource::Flag(name));
         }
     }
     if layers.problems.is_empty() {
@@ -148,7 +148,7 @@ impl SettingsLayers {
                     self.problems.push(ConfigProblem::new(name, "is not UTF-8 text"));
                 }
                 Some(setting) => {
-                    let value = setting.read_words(&text);
+                    let value = setting.parse_text(&text);
                     let old = OLD_NAMES.into_iter().find(|old| *old == name);
                     self.set(
                         setting,
@@ -157,7 +157,7 @@ impl SettingsLayers {
                     );
                 }
                 None if ELSEWHERE.contains(&name.as_str()) => {}
-                None if OF_KUBERNETES.iter().any(|start| name.starts_with(start)) => {}
+                None if KUBERNETES_VARIABLES.iter().any(|start| name.starts_with(start)) => {}
                 None => {
                     let detail = unknown(&name);
                     self.problems.push(ConfigProblem::new(name, detail));
@@ -175,7 +175,7 @@ fn unknown(name: &str) -> String {
     // Strip the common prefix, or all names would look similar.
     let known = SETTINGS.iter().map(|setting| setting.env.trim_start_matches(PREFIX));
     match did_you_mean::nearest(name.trim_start_matches(PREFIX), known) {
-        Some(meant) => format!("there is no such setting; did you mean {PREFIX}{meant}?"),
+        Some(suggestion) => format!("there is no such setting; did you mean {PREFIX}{suggestion}?"),
         None => "there is no such setting; see Settings in the handbook".to_owned(),
     }
 }
@@ -199,7 +199,7 @@ mod tests {
             SettingType::Address => format!("127.0.0.1:{}", 1_000 + source),
             SettingType::Path => format!("/srv/{source}"),
             SettingType::Origin | SettingType::Origins => format!("https://s{source}.example.org"),
-            SettingType::Choice(words) => words[source % words.len()].to_owned(),
+            SettingType::Choice(choices) => choices[source % choices.len()].to_owned(),
             SettingType::Text if setting.key == "chat.url" => {
                 format!("http://s{source}.example.org/v1")
             }
@@ -247,7 +247,7 @@ mod tests {
     proptest! {
         #![proptest_config(ProptestConfig { failure_persistence: None, ..Default::default() })]
         #[test]
-        fn the_strongest_source_wins_for_each_setting_by_itself(
+        fn each_setting_takes_its_highest_priority_source(
             sources in prop::collection::vec(any::<[bool; 3]>(), SETTINGS.len()),
         ) {
             let (mut file, mut env) = (String::new(), Vec::new());
@@ -276,7 +276,7 @@ mod tests {
             let mut line = 0;
             for (setting, [in_file, in_env, in_flag]) in SETTINGS.iter().zip(&sources) {
                 line += usize::from(*in_file);
-                let from = |source| Some(setting.read_words(&sample(setting, source)));
+                let from = |source| Some(setting.parse_text(&sample(setting, source)));
                 let (value, origin) = match (setting.flag, in_flag, in_env, in_file) {
                     (Some(flag), true, ..) => (from(2), SettingSource::Flag(flag)),
                     (_, _, true, _) => (from(1), SettingSource::Environment(setting.env)),
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_the_replaced_system_are_taken_and_ours_win() {
+    fn legacy_variable_names_are_accepted_and_current_names_win() {
         let old = [("RATE_LIMIT_ENABLED", "False"), ("RATE_LIMIT_MAX_REQUESTS", "1")];
         let settings = load(&old, "rate_limit.max_requests = 9").unwrap();
         assert!(!settings.rate_limit_enabled);
@@ -334,7 +334,7 @@ mod tests {
     }
 
     #[test]
-    fn unsigned_tokens_need_a_place_where_they_hurt_nobody() {
+    fn unverified_tokens_require_development_mode_on_loopback() {
         let on = ("ALLOW_UNVERIFIED_JWT_DEV", "true");
         let development = ("GREENROOM_ENV", "development");
         assert!(load(&[on, development], "").is_ok());
@@ -364,7 +364,7 @@ mod tests {
     }
 
     #[test]
-    fn every_mistake_is_told_with_its_place() {
+    fn every_error_is_reported_with_its_source() {
         let env = [("GREENROOM_ENV", "staging"), ("GREENROOM_LOG_FILTER", "a\u{fffd}")];
         let file = "listen = \"8080\"\nlog.filter = \"room=loud\"\nlog.level = \"x\"\n";
         let found = load(&env, file).unwrap_err();
@@ -380,14 +380,14 @@ mod tests {
     }
 
     #[test]
-    fn a_long_list_of_mistakes_is_cut() {
+    fn long_error_list_is_truncated() {
         let file: String = (0..50).map(|n| format!("key_{n} = 1\n")).collect();
         let found = load(&[], &file).unwrap_err();
         assert_eq!((found.len(), found.last().unwrap().as_str()), (21, "and 30 more"));
     }
 
     #[test]
-    fn a_file_is_named_by_the_flag_or_by_the_environment() {
+    fn config_file_is_chosen_by_flag_before_environment() {
         let dir = tempfile::tempdir().unwrap();
         let [of_flag, of_env] = ["flag.toml", "env.toml"].map(|name| {
             let path = dir.path().join(name);
@@ -406,7 +406,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_file_does_not_hide_other_mistakes() {
+    fn missing_file_does_not_hide_other_errors() {
         let dir = tempfile::tempdir().unwrap();
         let env = [("GREENROOM_LISTN".to_owned(), "x".to_owned())];
         let missing = Some(dir.path().join("none.toml"));

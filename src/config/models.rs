@@ -131,7 +131,8 @@ impl ModelKind {
 impl RecommendedModel {
     /// Its pinned files on a hub.
     pub fn origin(&self, hub: &str) -> ModelOrigin {
-        let checksums = self.files.iter().map(|(file, sum)| (*file, (*sum).to_owned())).collect();
+        let checksums =
+            self.files.iter().map(|(file, checksum)| (*file, (*checksum).to_owned())).collect();
         ModelOrigin { checksums, ..ModelOrigin::on_hub(hub, self.name, self.revision) }
     }
 }
@@ -145,7 +146,11 @@ impl ModelOrigin {
 
     /// The SHA-256 that a file must have, if one is known. The last one added counts.
     pub fn sha256_of(&self, file: &str) -> Option<&str> {
-        self.checksums.iter().rev().find(|(name, _)| *name == file).map(|(_, sum)| sum.as_str())
+        self.checksums
+            .iter()
+            .rev()
+            .find(|(name, _)| *name == file)
+            .map(|(_, checksum)| checksum.as_str())
     }
 }
 
@@ -154,8 +159,8 @@ pub fn read_json(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source.take(limit::MODEL_JSON_BYTES_MAX + 1).read_to_end(&mut bytes)?;
     if bytes.len() as u64 > limit::MODEL_JSON_BYTES_MAX {
-        let most = limit::MODEL_JSON_BYTES_MAX >> 20;
-        return Err(io::Error::other(format!("it is larger than {most} MiB")));
+        let max_mib = limit::MODEL_JSON_BYTES_MAX >> 20;
+        return Err(io::Error::other(format!("it is larger than {max_mib} MiB")));
     }
     Ok(bytes)
 }

@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn bypass_entries_cover_what_they_name() {
+    fn bypass_entries_match_domains_and_networks() {
         for (entry, inside, outside) in [
             ("Example.org", "example.org", "badexample.org"),
             (".example.org", "id.example.org", "example.org.net"),
@@ -153,8 +153,8 @@ mod tests {
             assert_eq!(bypass.covers(inside, 80), !entry.ends_with(":443"), "{entry}");
         }
         assert!(ProxyBypass::parse("*").unwrap().covers("10.0.0.1", 1));
-        for wrong in ["", ".", "https://example.org", "10.0.0.0/33", "a b", "<local>"] {
-            assert!(ProxyBypass::parse(wrong).is_err(), "{wrong}");
+        for invalid in ["", ".", "https://example.org", "10.0.0.0/33", "a b", "<local>"] {
+            assert!(ProxyBypass::parse(invalid).is_err(), "{invalid}");
         }
     }
 
@@ -163,7 +163,7 @@ mod tests {
             failure_persistence: None, rng_seed: RngSeed::Fixed(39), ..Default::default()
         })]
         #[test]
-        fn a_password_is_kept_and_never_shown(
+        fn proxy_password_is_parsed_but_hidden_from_debug_output(
             scheme in "(http://|https://|socks5://)?",
             password in "[ -~]{0,8}s3cret[ -~]{0,8}",
             host in "@proxy\\.example\\.org(:3128)?/?|@[ -~]{0,8}",

@@ -241,16 +241,16 @@ impl Settings {
         match tls.local_authority {
             Some(true) => ListenSchemes::Secure,
             _ if files => ListenSchemes::Secure,
-            None if self.is_left_alone() => ListenSchemes::Both,
+            None if self.lacks_tls_choice() => ListenSchemes::Both,
             _ => ListenSchemes::Plain,
         }
     }
 
     /// Whether the node is reachable remotely with no TLS choice made. Setting `public_url` implies
     /// a proxy or plain HTTP.
-    fn is_left_alone(&self) -> bool {
-        let said = self.public_url.is_some() || self.tls.redirect_listen.is_some();
-        !self.listen.ip().is_loopback() && !said
+    fn lacks_tls_choice(&self) -> bool {
+        let is_configured = self.public_url.is_some() || self.tls.redirect_listen.is_some();
+        !self.listen.ip().is_loopback() && !is_configured
     }
 }
 

@@ -75,11 +75,11 @@ impl SettingValue {
 }
 
 /// Parses a boolean from the environment. Other text is kept, so that validation rejects it.
-pub(super) fn switch(words: &str) -> SettingValue {
-    match words.trim().to_ascii_lowercase().as_str() {
+pub(super) fn switch(text: &str) -> SettingValue {
+    match text.trim().to_ascii_lowercase().as_str() {
         "true" | "1" | "yes" | "on" => SettingValue::Switch(true),
         "false" | "0" | "no" | "off" => SettingValue::Switch(false),
-        _ => SettingValue::Text(words.to_owned()),
+        _ => SettingValue::Text(text.to_owned()),
     }
 }
 
@@ -149,33 +149,33 @@ pub fn host(text: &str) -> Result<String, String> {
 
 /// Normalises an origin as browsers do in `Origin`: lower case, without the default port.
 pub fn origin(text: &str) -> Result<String, String> {
-    let wrong = |why: &str| {
+    let invalid = |why: &str| {
         Err(format!(
             "`{text}` {why}: expected scheme, host and port, such as https://rooms.example.org"
         ))
     };
     let lower = text.trim().to_ascii_lowercase();
     let Some((scheme, rest)) = lower.split_once("://") else {
-        return wrong("has no scheme");
+        return invalid("has no scheme");
     };
     let own_port = match scheme {
         "https" => "443",
         "http" => "80",
-        _ => return wrong("is neither http nor https"),
+        _ => return invalid("is neither http nor https"),
     };
     let authority = rest.strip_suffix('/').unwrap_or(rest);
     if authority.contains(['/', '?', '#']) {
-        return wrong("must not have a path");
+        return invalid("must not have a path");
     }
     if authority.contains('@') {
-        return wrong("must not have a user name");
+        return invalid("must not have a user name");
     }
     let (host, port) = match authority.rsplit_once(':') {
         Some((host, port)) if !port.ends_with(']') => (host, Some(port)),
         _ => (authority, None),
     };
     if !is_host(host) {
-        return wrong("has no valid host name (write non-ASCII names in their xn-- form)");
+        return invalid("has no valid host name (write non-ASCII names in their xn-- form)");
     }
     match port {
         None => Ok(format!("{scheme}://{host}")),
@@ -183,9 +183,9 @@ pub fn origin(text: &str) -> Result<String, String> {
         // Reformat the number, because a browser sends 08080 as 8080.
         Some(port) if port.bytes().all(|b| b.is_ascii_digit()) => match port.parse::<u16>() {
             Ok(port @ 1..) => Ok(format!("{scheme}://{host}:{port}")),
-            _ => wrong("has no valid port"),
+            _ => invalid("has no valid port"),
         },
-        Some(_) => wrong("has no valid port"),
+        Some(_) => invalid("has no valid port"),
     }
 }
 
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn origins_are_written_as_browsers_send_them() {
+    fn origins_are_normalised_as_browsers_send_them() {
         for (given, wanted) in [
             ("https://rooms.example.org", "https://rooms.example.org"),
             (" HTTPS://Rooms.Example.ORG/ ", "https://rooms.example.org"),
@@ -235,7 +235,7 @@ mod tests {
         ] {
             assert_eq!(origin(given).as_deref(), Ok(wanted), "{given}");
         }
-        for wrong in [
+        for invalid in [
             "",
             "null",
             "*",
@@ -255,28 +255,28 @@ mod tests {
             "https://[::1",
             "https://müller.example",
         ] {
-            assert!(origin(wrong).is_err(), "{wrong}");
+            assert!(origin(invalid).is_err(), "{invalid}");
         }
     }
 
     #[test]
-    fn numbers_stay_within_their_bounds() {
+    fn number_outside_its_range_is_rejected() {
         let number = |value: SettingValue| number(&value, 1, 750);
         assert_eq!(number(SettingValue::Number(750)), Ok(750));
         assert_eq!(number(SettingValue::Text(" 7 ".to_owned())), Ok(7));
-        for wrong in [0, -1, 751, i64::MIN] {
-            let why = number(SettingValue::Number(wrong)).unwrap_err();
-            assert!(why.contains("from 1 to 750"), "{wrong}: {why}");
+        for invalid in [0, -1, 751, i64::MIN] {
+            let why = number(SettingValue::Number(invalid)).unwrap_err();
+            assert!(why.contains("from 1 to 750"), "{invalid}: {why}");
         }
-        for wrong in ["", "seven", "7.5", "0x7", "99999999999999999999"] {
-            assert!(number(SettingValue::Text(wrong.to_owned())).is_err(), "{wrong}");
+        for invalid in ["", "seven", "7.5", "0x7", "99999999999999999999"] {
+            assert!(number(SettingValue::Text(invalid.to_owned())).is_err(), "{invalid}");
         }
         assert!(number(SettingValue::List(Vec::new())).is_err());
         assert!(SettingValue::Number(7).text().is_err() && SettingValue::Number(7).list().is_err());
     }
 
     #[test]
-    fn addresses_without_a_machine_are_this_one() {
+    fn address_without_a_host_is_loopback() {
         let address =
             |text: &str| address(&SettingValue::Text(text.to_owned())).map(|a| a.to_string());
         for (given, wanted) in [
@@ -288,8 +288,9 @@ mod tests {
         ] {
             assert_eq!(address(given).as_deref(), Ok(wanted));
         }
-        for wrong in ["", "8080", "127.0.0.1", "localhost:", "example.org:80", "127.0.0.1:65536"] {
-            assert!(address(wrong).is_err(), "{wrong}");
+        for invalid in ["", "8080", "127.0.0.1", "localhost:", "example.org:80", "127.0.0.1:65536"]
+        {
+            assert!(address(invalid).is_err(), "{invalid}");
         }
     }
 }

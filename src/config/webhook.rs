@@ -36,26 +36,26 @@ fn are_all_events(events: &[String]) -> bool {
 /// Parses and validates the list of webhooks.
 pub(super) fn webhooks(value: &Value) -> Result<Vec<Webhook>, String> {
     let hooks: Vec<Webhook> = list(value)?;
-    for (n, one) in hooks.iter().enumerate() {
-        let place = |what: String| format!("number {}: {what}", n + 1);
-        check(one).map_err(place)?;
-        if hooks[..n].iter().any(|other| other.name == one.name) {
-            return Err(place(format!("the name `{}` is already in the list", one.name)));
+    for (n, webhook) in hooks.iter().enumerate() {
+        let numbered = |detail: String| format!("number {}: {detail}", n + 1);
+        check(webhook).map_err(numbered)?;
+        if hooks[..n].iter().any(|other| other.name == webhook.name) {
+            return Err(numbered(format!("the name `{}` is already in the list", webhook.name)));
         }
     }
     Ok(hooks)
 }
 
-fn check(one: &Webhook) -> Result<(), String> {
-    text("name", &one.name)?;
-    if !is_safe_url(&one.url) || one.url.contains('#') {
-        return Err(format!("`url`: `{}` must be an https address", one.url));
+fn check(webhook: &Webhook) -> Result<(), String> {
+    text("name", &webhook.name)?;
+    if !is_safe_url(&webhook.url) || webhook.url.contains('#') {
+        return Err(format!("`url`: `{}` must be an https address", webhook.url));
     }
     let known = EVENTS.join(", ");
-    if one.events.is_empty() {
+    if webhook.events.is_empty() {
         return Err(format!("`events` must include at least one of {known}"));
     }
-    match one.events.iter().find(|event| !EVENTS.contains(&event.as_str())) {
+    match webhook.events.iter().find(|event| !EVENTS.contains(&event.as_str())) {
         Some(event) => Err(format!("`events`: `{event}` is not one of {known}")),
         None => Ok(()),
     }
@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_webhook_hears_everything_unless_it_is_told_what() {
+    fn webhook_gets_all_events_by_default_and_is_validated() {
         let base = json!({"name": "ATS", "url": "https://ats.example.org/in?a=b",
             "secret_file": "/etc/ats"});
         let read = webhooks(&json!([base])).unwrap();

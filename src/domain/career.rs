@@ -65,19 +65,19 @@ impl Career {
     ///
     /// A refusal that lists every invalid field.
     pub fn checked(self) -> Result<Career, Refusal> {
-        let mut wrong: Vec<FieldError> = Vec::new();
+        let mut errors: Vec<FieldError> = Vec::new();
         let mut keep = |field: &str, checked: Result<Option<String>, FieldError>| match checked {
             Ok(text) => text,
             Err(error) => {
-                wrong.push(FieldError { field: field.to_owned(), ..error });
+                errors.push(FieldError { field: field.to_owned(), ..error });
                 None
             }
         };
         let (stages, skills) = (self.stages.len(), self.skills.len());
         let stage = |(n, stage): (usize, CareerStage)| {
-            let mut name = |part: &str, said: Option<String>| {
+            let mut name = |part: &str, value: Option<String>| {
                 let field = format!("stages[{n}].{part}");
-                keep(&field, text_validation::optional_name(&field, said.as_deref()))
+                keep(&field, text_validation::optional_name(&field, value.as_deref()))
             };
             let (role, employer) = (name("role", stage.role), name("employer", stage.employer));
             let (begun, ended) = (name("begun", stage.begun), name("ended", stage.ended));
@@ -113,16 +113,16 @@ impl Career {
         };
         let all = self.skills.into_iter().take(limit::OWN_SKILLS_MAX).enumerate();
         let career = Career { skills: all.filter_map(skill).collect(), ..career };
-        for (field, found, most) in
+        for (field, found, max) in
             [("stages", stages, limit::OWN_STAGES_MAX), ("skills", skills, limit::OWN_SKILLS_MAX)]
         {
-            if found > most {
-                wrong.push(text_validation::wrong(
+            if found > max {
+                errors.push(text_validation::wrong(
                     field,
-                    format!("has {found} entries, but at most {most} are allowed"),
+                    format!("has {found} entries, but at most {max} are allowed"),
                 ));
             }
         }
-        if wrong.is_empty() { Ok(career) } else { Err(Refusal::fields(wrong)) }
+        if errors.is_empty() { Ok(career) } else { Err(Refusal::fields(errors)) }
     }
 }

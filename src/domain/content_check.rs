@@ -111,13 +111,13 @@ pub struct Content {
 impl Rubric {
     /// Checks the limits of a rubric that comes with an answer.
     pub fn check(&self) -> Result<(), FieldError> {
-        for (field, texts, most) in [
+        for (field, texts, max) in [
             ("looks_for", &self.looks_for[..], limit::CONTENT_POINTS_MAX),
             ("reference", self.reference.as_slice(), 1),
             ("red_flags", &self.red_flags[..], limit::RED_FLAGS_MAX),
         ] {
-            if texts.len() > most {
-                return Err(text_validation::wrong(field, format!("at most {most}")));
+            if texts.len() > max {
+                return Err(text_validation::wrong(field, format!("at most {max}")));
             }
             for text in texts {
                 text_validation::optional_prose(field, text, limit::QUESTION_BYTES_MAX)?;
@@ -148,8 +148,8 @@ impl Content {
     pub fn is_confirmed(&self) -> bool {
         let count = |status| self.points.iter().filter(|point| point.status == status).count();
         let covered = count(PointStatus::Covered);
-        let is_sound = self.red_flags.is_empty() && count(PointStatus::Contradicted) == 0;
-        is_sound && covered > 0 && 2 * covered >= self.points.len()
+        let has_no_flaws = self.red_flags.is_empty() && count(PointStatus::Contradicted) == 0;
+        has_no_flaws && covered > 0 && 2 * covered >= self.points.len()
     }
 }
 

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_decimal_survives_json() {
+    fn decimal_round_trips_through_json() {
         for milli in [-99_999, -1, 0, 1, 10, 999, 1000, 62_513, 100_000] {
             let text = serde_json::to_string(&Milli(milli)).unwrap();
             assert_eq!(serde_json::from_str::<Milli>(&text).unwrap(), Milli(milli), "{text}");

@@ -96,10 +96,10 @@ mod tests {
     fn only_the_hyphenated_form_is_an_id() {
         let text = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b";
         assert_eq!(text.parse::<PersonId>().unwrap().to_string(), text);
-        for wrong in
+        for invalid in
             ["", "019a0b1c2d3e7f408a5b6c7d8e9f0a1b", "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1", "x"]
         {
-            assert_eq!(wrong.parse::<PersonId>(), Err(ParseIdError));
+            assert_eq!(invalid.parse::<PersonId>(), Err(ParseIdError));
         }
     }
 }

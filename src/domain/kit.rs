@@ -121,13 +121,13 @@ impl KitQuestion {
 
     fn rubric_errors(&self, n: usize) -> Vec<FieldError> {
         let mut errors = Vec::new();
-        for (name, texts, most, bytes_max) in self.rubric_fields() {
+        for (name, texts, max, bytes_max) in self.rubric_fields() {
             let field = format!("questions[{n}].{name}");
-            if texts.len() > most {
-                errors.push(text_validation::wrong(&field, format!("at most {most}")));
+            if texts.len() > max {
+                errors.push(text_validation::wrong(&field, format!("at most {max}")));
             }
-            for (m, text) in texts.iter().enumerate().take(most) {
-                let field = if most == 1 { field.clone() } else { format!("{field}[{m}]") };
+            for (m, text) in texts.iter().enumerate().take(max) {
+                let field = if max == 1 { field.clone() } else { format!("{field}[{m}]") };
                 errors.extend(text_validation::prose(&field, text, bytes_max).err());
             }
         }
@@ -138,10 +138,10 @@ impl KitQuestion {
 impl Kit {
     /// Validates the kit and returns all errors at once.
     pub fn check(&self) -> Result<(), Vec<FieldError>> {
-        let mut wrong = Vec::new();
+        let mut errors = Vec::new();
         let mut note = |result: Result<String, FieldError>| {
             // One more than a refusal lists, so that it says that there are more.
-            wrong.extend(result.err().filter(|_| wrong.len() <= FIELD_ERRORS_MAX));
+            errors.extend(result.err().filter(|_| errors.len() <= FIELD_ERRORS_MAX));
         };
         note(warnings::check_id("id", &self.id));
         note(text_validation::name("title", &self.title));
@@ -202,13 +202,15 @@ impl Kit {
             let detail = format!("must be 1 to {}", limit::QUESTIONS_AT_START_MAX);
             note(Err(text_validation::wrong("questions", detail)));
         }
-        wrong.extend(self.questions.iter().enumerate().flat_map(|(n, one)| one.rubric_errors(n)));
-        if wrong.is_empty() { Ok(()) } else { Err(wrong) }
+        errors.extend(self.questions.iter().enumerate().flat_map(|(n, one)| one.rubric_errors(n)));
+        if errors.is_empty() { Ok(()) } else { Err(errors) }
     }
 
     /// Whether it has fields that schema versions below [`super::schema_version::HIRING`] refuse.
     pub fn has_probes(&self) -> bool {
-        self.questions.iter().any(|one| !one.probes.is_empty() || one.minutes.is_some())
+        self.questions
+            .iter()
+            .any(|question| !question.probes.is_empty() || question.minutes.is_some())
     }
 
     /// Whether it has fields that schema versions below [`super::schema_version::RUBRICS`] refuse.
@@ -220,6 +222,6 @@ impl Kit {
     /// Whether it states question types, which schema versions below
     /// [`super::schema_version::KINDS`] refuse.
     pub fn has_kinds(&self) -> bool {
-        self.questions.iter().any(|one| one.asks.is_some())
+        self.questions.iter().any(|question| question.asks.is_some())
     }
 }

@@ -47,4 +47,5 @@ pub mod command;
 pub mod legacy_import;
 pub mod schema_version;
 
+mod released_methods;
 pub mod toml_depth;

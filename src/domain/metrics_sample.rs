@@ -52,7 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_minute_begins_where_the_clock_says_so() {
+    fn time_is_rounded_down_to_the_minute() {
         assert_eq!(beginning(Time(59_999)), Time(0));
         assert_eq!(beginning(Time(60_000)), Time(60_000));
         assert_eq!(beginning(Time(-1)), Time(-60_000));

@@ -108,13 +108,13 @@ pub struct Actor {
 
 impl Actor {
     /// Whether the caller is a manager or an admin.
-    fn is_above(self) -> bool {
+    fn is_manager_or_admin(self) -> bool {
         matches!(self.role, Some(Role::Manager | Role::Admin)) && !self.visits
     }
 
     /// Whether the caller may read this interview without being a member.
     fn oversees(self, room: &Room) -> bool {
-        self.is_above() && room.plan.kind == InterviewKind::Live
+        self.is_manager_or_admin() && room.plan.kind == InterviewKind::Live
     }
 }
 
@@ -149,20 +149,20 @@ impl From<Option<Role>> for Actor {
 }
 
 /// Checks that the caller may perform the action, or returns the refusal.
-pub fn may(who: impl Into<Actor>, action: AccessRequest<'_>) -> Result<(), Refusal> {
-    let who = who.into();
+pub fn may(actor: impl Into<Actor>, action: AccessRequest<'_>) -> Result<(), Refusal> {
+    let actor = actor.into();
     match action {
         AccessRequest::In(Permission::Public) => Ok(()),
-        AccessRequest::In(permission) if who.visits && permission != Permission::Visit => {
+        AccessRequest::In(permission) if actor.visits && permission != Permission::Visit => {
             let detail = "your link opens only one interview; if you have an account, sign in \
                  with its password";
             Err(Refusal::denied(detail))
         }
-        AccessRequest::In(permission) if allows(who.role, permission) => Ok(()),
+        AccessRequest::In(permission) if allows(actor.role, permission) => Ok(()),
         AccessRequest::In(_) => Err(Refusal::denied("your role does not allow this; ask an admin")),
-        AccessRequest::Room(action, room) => in_room(who, action, room),
-        AccessRequest::Cards(action, room, standing) => {
-            scorecards::on_cards(who, action, room, standing)
+        AccessRequest::Room(action, room) => in_room(actor, action, room),
+        AccessRequest::Cards(action, room, progress) => {
+            scorecards::on_cards(actor, action, room, progress)
         }
     }
 }
@@ -182,13 +182,13 @@ fn allows(role: Option<Role>, permission: Permission) -> bool {
     }
 }
 
-fn in_room(who: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusal> {
+fn in_room(actor: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusal> {
     let absent = || Refusal::not_found("interview");
-    let person = who.person.ok_or_else(absent)?;
+    let person = actor.person.ok_or_else(absent)?;
     let Some(part) = room.part(person) else {
         return match action {
             // Non-members must not learn that it exists.
-            _ if !who.oversees(room) => Err(absent()),
+            _ if !actor.oversees(room) => Err(absent()),
             RoomPermission::See
             | RoomPermission::SeePlanned
             | RoomPermission::SeeConsents
@@ -204,7 +204,7 @@ fn in_room(who: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusa
     let practice = room.plan.kind == InterviewKind::Practice;
     let interviewer = part == MemberRole::Interviewer;
     // A manager who is the candidate here has only a candidate's rights.
-    let reads = interviewer || (part == MemberRole::Observer && who.oversees(room));
+    let reads = interviewer || (part == MemberRole::Observer && actor.oversees(room));
     let (allowed, whose) = match action {
         RoomPermission::See | RoomPermission::Enter => (true, "a member"),
         RoomPermission::SeePlanned => (practice || reads, "an interviewer"),
@@ -212,9 +212,10 @@ fn in_room(who: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusa
         RoomPermission::Lead | RoomPermission::Staff | RoomPermission::Share => {
             (owner, "the owner")
         }
-        RoomPermission::Arrange => {
-            (!practice && (owner || (reads && who.is_above())), "the owner, a manager or an admin")
-        }
+        RoomPermission::Arrange => (
+            !practice && (owner || (reads && actor.is_manager_or_admin())),
+            "the owner, a manager or an admin",
+        ),
         RoomPermission::Next if !practice => {
             let detail =
                 "in a live interview the interviewers choose the questions; use /questions";
@@ -270,7 +271,7 @@ mod tests {
     ];
 
     #[test]
-    fn the_whole_table() {
+    fn each_role_has_exactly_its_listed_permissions() {
         let table = [
             (Permission::Public, "yes yes yes yes yes yes yes"),
             (Permission::Visit, "no yes yes yes yes yes yes"),

@@ -159,10 +159,11 @@ pub fn place(
 fn by_interviews(all: &[InterviewFacts<'_>], held: &[usize]) -> Option<(PipelineStage, usize)> {
     use HiringDecision::{Advance, Decline, Hold, Offer};
     let in_order = || held.iter().map(|n| (*n, all[*n]));
-    if let Some((n, _)) = in_order().find(|(_, one)| one.state == InterviewState::Live) {
+    if let Some((n, _)) = in_order().find(|(_, interview)| interview.state == InterviewState::Live)
+    {
         return Some((PipelineStage::InProgress, n));
     }
-    let decided = || in_order().filter_map(|(n, one)| Some((n, one.decision?)));
+    let decided = || in_order().filter_map(|(n, interview)| Some((n, interview.decision?)));
     // The latest decision applies, but advancing from an early round does not undo a later round.
     let furthest = decided().next_back();
     let latest = decided().max_by_key(|(_, (_, at))| *at);
@@ -172,18 +173,18 @@ fn by_interviews(all: &[InterviewFacts<'_>], held: &[usize]) -> Option<(Pipeline
         Some((n, (Offer | Decline, at))) => all[n].starts_at.max(Some(at)),
         _ => furthest.and_then(|(n, _)| all[n].starts_at),
     };
-    let is_open = |one: &InterviewFacts<'_>| {
-        let is_finished = one.state == InterviewState::Finished;
-        is_finished && one.decision.is_none() && one.starts_at > settled_until
+    let is_open = |interview: &InterviewFacts<'_>| {
+        let is_finished = interview.state == InterviewState::Finished;
+        is_finished && interview.decision.is_none() && interview.starts_at > settled_until
     };
-    let open = || in_order().filter(|(_, one)| is_open(one));
-    if let Some((n, _)) = open().find(|(_, one)| one.lacks_cards) {
+    let open = || in_order().filter(|(_, interview)| is_open(interview));
+    if let Some((n, _)) = open().find(|(_, interview)| interview.lacks_cards) {
         return Some((PipelineStage::AwaitingScorecards, n));
     }
     if let Some((n, _)) = open().next_back() {
         return Some((PipelineStage::AwaitingDecision, n));
     }
-    if let Some((n, _)) = in_order().find(|(_, one)| !one.state.is_over()) {
+    if let Some((n, _)) = in_order().find(|(_, interview)| !interview.state.is_over()) {
         return Some((PipelineStage::Scheduled, n));
     }
     match decisive? {

@@ -91,7 +91,8 @@ impl Position {
                 let detail = format!("at most {}", limit::INTERVIEWERS_MAX);
                 found.push(wrong(&field("interviewers"), detail));
             }
-            let known = |id: &String| competencies(round).iter().any(|one| one.id == *id);
+            let known =
+                |id: &String| competencies(round).iter().any(|competency| competency.id == *id);
             if let Some(id) = round.competencies.iter().find(|id| !known(id)) {
                 let detail = format!("{id} is not a competency of the kit");
                 found.push(wrong(&field("competencies"), detail));
@@ -109,9 +110,9 @@ impl Position {
     pub fn warnings(&self, competencies: &[Competency]) -> Vec<String> {
         let mut found = Vec::new();
         for competency in competencies {
-            let looks = |round: &&Round| round.competencies.contains(&competency.id);
+            let assesses = |round: &&Round| round.competencies.contains(&competency.id);
             let rounds: Vec<&str> =
-                self.rounds.iter().filter(looks).map(|round| round.title.as_str()).collect();
+                self.rounds.iter().filter(assesses).map(|round| round.title.as_str()).collect();
             let name = &competency.name;
             match rounds.as_slice() {
                 [] => found.push(format!("No round assesses {name}.")),
@@ -164,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn gaps_and_repeats_are_told() {
+    fn uncovered_and_repeated_competencies_give_warnings() {
         let kit = ["a", "b", "c"].map(competency);
         let two = position(vec![round("1", &["a", "b"]), round("2", &["b"])]);
         let warnings = two.warnings(&kit);
@@ -174,11 +175,11 @@ mod tests {
     }
 
     #[test]
-    fn all_that_is_wrong_is_said_at_once() {
+    fn all_validation_errors_are_reported_together() {
         let mut bad = position(vec![round("1", &["luck"]), round("1", &[])]);
         bad.rounds[1].minutes = 0;
         let errors = bad.check(&[competency("a")]).unwrap_err();
-        let fields: Vec<&str> = errors.iter().map(|one| one.field.as_str()).collect();
+        let fields: Vec<&str> = errors.iter().map(|error| error.field.as_str()).collect();
         assert_eq!(fields, ["rounds[0].competencies", "rounds[1].id", "rounds[1].minutes"]);
     }
 }

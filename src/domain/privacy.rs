@@ -64,10 +64,10 @@ pub enum HoldSubject {
 
 /// Refuses rules with a duplicate kind or a period out of range.
 pub fn check(rules: &[RetentionRule]) -> Result<(), Refusal> {
-    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut errors, mut seen) = (Vec::new(), BTreeSet::new());
     for (n, rule) in rules.iter().enumerate() {
         let mut note = |field: &str, detail: String| {
-            wrong.push(FieldError { field: format!("rules[{n}].{field}"), detail });
+            errors.push(FieldError { field: format!("rules[{n}].{field}"), detail });
         };
         if !(1..=limit::RETENTION_DAYS_MAX).contains(&rule.days) {
             let max = limit::RETENTION_DAYS_MAX;
@@ -76,11 +76,11 @@ pub fn check(rules: &[RetentionRule]) -> Result<(), Refusal> {
         if !seen.insert(rule.kind) {
             note("kind", "this kind is already in the list".to_owned());
         }
-        if wrong.len() > RetentionKind::ALL.len() {
+        if errors.len() > RetentionKind::ALL.len() {
             break;
         }
     }
-    if wrong.is_empty() { Ok(()) } else { Err(Refusal::fields(wrong)) }
+    if errors.is_empty() { Ok(()) } else { Err(Refusal::fields(errors)) }
 }
 
 /// Data to delete because its retention period has ended.
@@ -111,14 +111,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn kinds_are_the_same_on_the_wire_and_in_columns() {
+    fn retention_kinds_have_the_same_name_in_json_and_sql() {
         for kind in RetentionKind::ALL {
             assert_eq!(serde_json::to_value(kind).unwrap(), kind.as_str());
         }
     }
 
     #[test]
-    fn what_cannot_be_kept_is_named() {
+    fn invalid_retention_rules_are_reported_by_field() {
         let rule = |kind, days| RetentionRule { kind, days };
         assert_eq!(check(&[]), Ok(()));
         assert_eq!(

@@ -122,7 +122,7 @@ impl RateTier {
 /// The default policy. Web app users send a few requests per second and never reach it. A runaway
 /// client gets half of what one core can serve. One IP address may be a whole office.
 pub const fn by_default(class: RateClass, tier: RateTier) -> RatePolicy {
-    let a_second = match (class, tier) {
+    let per_second = match (class, tier) {
         (_, RateTier::Service) => 10_000,
         (RateClass::Auth, _) => 50,
         (RateClass::Read, RateTier::Anonymous) => 500,
@@ -132,19 +132,19 @@ pub const fn by_default(class: RateClass, tier: RateTier) -> RatePolicy {
         (RateClass::Upload, _) => 5,
         (RateClass::Socket, _) => 1_000,
     };
-    RatePolicy { requests: a_second * 60, window_seconds: 60 }
+    RatePolicy { requests: per_second * 60, window_seconds: 60 }
 }
 
 /// Refuses rules with a duplicate class and tier, or a value out of range.
 pub fn check(rules: &[RateRule]) -> Result<(), Refusal> {
-    let (mut wrong, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut errors, mut seen) = (Vec::new(), BTreeSet::new());
     let most = RateClass::ALL.len() * RateTier::ALL.len();
     if rules.len() > most {
         return Err(Refusal::field("policies", format!("at most {most}, one for each pair")));
     }
     for (n, rule) in rules.iter().enumerate() {
         let mut note = |field: &str, detail: String| {
-            wrong.push(FieldError { field: format!("policies[{n}].{field}"), detail });
+            errors.push(FieldError { field: format!("policies[{n}].{field}"), detail });
         };
         if rule.requests == 0 {
             note("requests", "must be at least 1".to_owned());
@@ -157,7 +157,7 @@ pub fn check(rules: &[RateRule]) -> Result<(), Refusal> {
             note("class", "this class and tier are already in the list".to_owned());
         }
     }
-    if wrong.is_empty() { Ok(()) } else { Err(Refusal::fields(wrong)) }
+    if errors.is_empty() { Ok(()) } else { Err(Refusal::fields(errors)) }
 }
 
 #[cfg(test)]
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_the_same_on_the_wire_and_in_columns() {
+    fn classes_and_tiers_have_the_same_name_in_json_and_sql() {
         for class in RateClass::ALL {
             assert_eq!(serde_json::to_value(class).unwrap(), class.as_str());
         }
@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_kept_is_named() {
+    fn invalid_rate_rules_are_reported_by_field() {
         let rule = |requests, window_seconds| RateRule {
             class: RateClass::Read,
             tier: RateTier::Admin,

@@ -152,7 +152,7 @@ impl Refusal {
         fields.truncate(FIELD_ERRORS_MAX);
         let names: Vec<&str> = fields.iter().map(|f| f.field.as_str()).collect();
         let detail = match fields.as_slice() {
-            [one] => format!("{}: {}", one.field, one.detail),
+            [error] => format!("{}: {}", error.field, error.detail),
             _ => format!("these fields are not valid: {}{more}", names.join(", ")),
         };
         Refusal { code: RefusalCode::InputInvalid, detail, fields }
@@ -203,7 +203,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_code_on_the_wire_is_the_code_in_the_store() {
+    fn serialised_code_matches_as_str() {
         for code in [
             RefusalCode::AuthMissing,
             RefusalCode::InputUnknownField,

@@ -182,15 +182,16 @@ impl Room {
 
     /// The question's type according to its kit, also if it repeats a kit question's text.
     pub fn asks(&self, question: &Question) -> Option<QuestionType> {
-        let same = self.questions.iter().filter(|one| one.text == question.text);
-        question.asks.or_else(|| same.filter_map(|one| one.asks).next())
+        let same = self.questions.iter().filter(|other| other.text == question.text);
+        question.asks.or_else(|| same.filter_map(|other| other.asks).next())
     }
 
     /// The planned, unasked question of a live interview that has this text.
     pub fn planned(&self, text: &str) -> Option<QuestionId> {
-        let fits = |one: &&Question| one.asked_seq.is_none() && one.text.trim() == text.trim();
+        let fits =
+            |other: &&Question| other.asked_seq.is_none() && other.text.trim() == text.trim();
         let live = self.plan.kind == InterviewKind::Live;
-        self.questions.iter().filter(|_| live).find(fits).map(|one| one.id)
+        self.questions.iter().filter(|_| live).find(fits).map(|other| other.id)
     }
 
     /// Whether this person owns the room.

@@ -25,11 +25,11 @@ pub fn declined() -> Refusal {
 pub fn decide(
     room: &Room,
     by: Option<PersonId>,
-    act: &RoomCommand,
+    room_command: &RoomCommand,
 ) -> Result<Vec<EventKind>, Refusal> {
-    allowed(room, by, act)?;
-    fits(room, act)?;
-    let happenings = match act {
+    check_permission(room, by, room_command)?;
+    check_state(room, room_command)?;
+    let events = match room_command {
         RoomCommand::Start {} => started(room),
         RoomCommand::Finish {} => vec![EventKind::Finished {}],
         RoomCommand::Cancel {} => vec![EventKind::Cancelled {}],
@@ -47,9 +47,9 @@ pub fn decide(
             }]
         }
         RoomCommand::Skip { question_id } => {
-            let mut happenings = vec![EventKind::Skipped { question_id: *question_id }];
-            happenings.extend(next_question(room));
-            happenings
+            let mut events = vec![EventKind::Skipped { question_id: *question_id }];
+            events.extend(next_question(room));
+            events
         }
         RoomCommand::Say { question_id, text, words, spoken } => {
             let (text, words, spoken) = (text.clone(), words.clone(), spoken.clone());
@@ -74,24 +74,28 @@ pub fn decide(
         }],
         RoomCommand::ReportReady { .. } => vec![EventKind::ReportReady {}],
     };
-    check_capacity(room, act, happenings.len())?;
-    Ok(happenings)
+    check_capacity(room, room_command, events.len())?;
+    Ok(events)
 }
 
 /// The person whose rights apply to a command: every interviewer may start and finish a live
 /// interview as its owner could. This is not part of [`decide`], because the state machine allows
 /// it only from schema version 16, so that old logs and older nodes reach the same state.
-pub fn acting_as(room: &Room, by: PersonId, act: &RoomCommand) -> PersonId {
-    let is_shared = matches!(act, RoomCommand::Start {} | RoomCommand::Finish {});
+pub fn acting_as(room: &Room, by: PersonId, room_command: &RoomCommand) -> PersonId {
+    let is_shared = matches!(room_command, RoomCommand::Start {} | RoomCommand::Finish {});
     let on_panel = room.part(by) == Some(MemberRole::Interviewer);
     if is_shared && on_panel && room.part(room.plan.owner).is_some() { room.plan.owner } else { by }
 }
 
-fn check_capacity(room: &Room, act: &RoomCommand, new_events: usize) -> Result<(), Refusal> {
+fn check_capacity(
+    room: &Room,
+    room_command: &RoomCommand,
+    new_events: usize,
+) -> Result<(), Refusal> {
     // Commands that end a room or remove a member are accepted even when it is full. Only a few can
     // follow, and without them the room would stay open forever.
     let ends = matches!(
-        act,
+        room_command,
         RoomCommand::Finish {}
             | RoomCommand::Cancel {}
             | RoomCommand::Lapse { .. }
@@ -109,8 +113,12 @@ fn check_capacity(room: &Room, act: &RoomCommand, new_events: usize) -> Result<(
 }
 
 /// Checks the caller's permission, regardless of state.
-fn allowed(room: &Room, by: Option<PersonId>, act: &RoomCommand) -> Result<(), Refusal> {
-    let action = match act {
+fn check_permission(
+    room: &Room,
+    by: Option<PersonId>,
+    room_command: &RoomCommand,
+) -> Result<(), Refusal> {
+    let action = match room_command {
         RoomCommand::Start {} | RoomCommand::Finish {} | RoomCommand::Cancel {} => {
             RoomPermission::Lead
         }
@@ -131,7 +139,9 @@ fn allowed(room: &Room, by: Option<PersonId>, act: &RoomCommand) -> Result<(), R
         return Err(Refusal::denied("only a person can do this"));
     }
     may(by, AccessRequest::Room(action, room))?;
-    if room.plan.kind == InterviewKind::Practice && matches!(act, RoomCommand::AddMember { .. }) {
+    if room.plan.kind == InterviewKind::Practice
+        && matches!(room_command, RoomCommand::AddMember { .. })
+    {
         return Err(Refusal::conflict(
             "a practice belongs to one person; share its report by a link instead",
         ));
@@ -140,8 +150,8 @@ fn allowed(room: &Room, by: Option<PersonId>, act: &RoomCommand) -> Result<(), R
 }
 
 /// Checks the room's state, regardless of caller.
-fn fits(room: &Room, act: &RoomCommand) -> Result<(), Refusal> {
-    match act {
+fn check_state(room: &Room, room_command: &RoomCommand) -> Result<(), Refusal> {
+    match room_command {
         RoomCommand::Start {} => match room.state {
             InterviewState::Scheduled | InterviewState::Lobby => Ok(()),
             state => Err(illegal("start", state)),
@@ -195,7 +205,8 @@ fn fits(room: &Room, act: &RoomCommand) -> Result<(), Refusal> {
 fn may_be_asked(room: &Room, question: QuestionId) -> Result<(), Refusal> {
     live(room, "ask a question")?;
     // Nodes below the hiring schema version never receive a planned question's id here.
-    let planned = |one: &Question| one.asked_seq.is_none() && room.plan.kind == InterviewKind::Live;
+    let planned =
+        |other: &Question| other.asked_seq.is_none() && room.plan.kind == InterviewKind::Live;
     if room.question(question).is_some_and(planned) {
         return Ok(());
     }
@@ -263,9 +274,9 @@ fn may_be_removed(room: &Room, person: PersonId) -> Result<(), Refusal> {
 }
 
 fn started(room: &Room) -> Vec<EventKind> {
-    let mut happenings = vec![EventKind::Started {}];
-    happenings.extend(next_question(room));
-    happenings
+    let mut events = vec![EventKind::Started {}];
+    events.extend(next_question(room));
+    events
 }
 
 fn answered(
@@ -282,10 +293,9 @@ fn answered(
         InterviewKind::Live => None,
     };
     let text = text.to_owned();
-    let mut happenings =
-        vec![EventKind::Answered { answer_id, question_id, text, analysis: shown }];
-    happenings.extend(next_question(room));
-    happenings
+    let mut events = vec![EventKind::Answered { answer_id, question_id, text, analysis: shown }];
+    events.extend(next_question(room));
+    events
 }
 
 fn next_question(room: &Room) -> Option<EventKind> {

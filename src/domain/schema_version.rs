@@ -109,7 +109,7 @@ pub fn needed_by(command: &Command) -> u32 {
         | Command::PlaceNode { .. }
         | Command::RetireNode { .. }
         | Command::Refound { .. } => 2,
-        Command::Act { act, .. } => needed_by_act(act),
+        Command::Act { act: room_command, .. } => needed_by_room_command(room_command),
         Command::PutCalibration { .. } | Command::ActivateCalibration { .. } => CALIBRATIONS,
         Command::KeepFilePart { .. } | Command::KeepCv { .. } => 3,
         Command::SetRateLimits { .. } | Command::Welcome { .. } => DOORS,
@@ -145,7 +145,7 @@ fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
 
 /// Whether a question says what it asks for.
 fn declares_kinds(questions: &[Question]) -> bool {
-    questions.iter().any(|one| one.asks.is_some())
+    questions.iter().any(|question| question.asks.is_some())
 }
 
 /// Whether a step pins a kit with this property to a position.
@@ -154,8 +154,8 @@ fn pins(step: &HiringCommand, has: fn(&Kit) -> bool) -> bool {
 }
 
 /// The schema version that introduced a room command.
-fn needed_by_act(act: &RoomCommand) -> u32 {
-    match act {
+fn needed_by_room_command(room_command: &RoomCommand) -> u32 {
+    match room_command {
         RoomCommand::Answer { analysis: Some(analysis), .. } if analysis.content.is_some() => {
             RUBRICS
         }
@@ -176,21 +176,21 @@ fn needed_by_act(act: &RoomCommand) -> u32 {
 }
 
 /// A kit without the fields that a state of this schema version does not store.
-pub fn storable(mut kit: Kit, level: u32) -> Kit {
+pub fn storable(mut kit: Kit, version: u32) -> Kit {
     for question in &mut kit.questions {
-        if level < RUBRICS {
+        if version < RUBRICS {
             (question.example, question.reference) = (None, None);
             (question.follow_ups, question.red_flags) = (Vec::new(), Vec::new());
         }
-        question.asks.take_if(|_| level < KINDS);
+        question.asks.take_if(|_| version < KINDS);
     }
     kit
 }
 
 /// The message for a command that needs a higher schema version than the state has.
-pub fn too_low(needed: u32, level: u32) -> String {
+pub fn too_low(needed: u32, version: u32) -> String {
     format!(
-        "this needs schema version {needed}, but the data is at version {level}; run `greenroom \
+        "this needs schema version {needed}, but the data is at version {version}; run `greenroom \
          upgrade finalize` first"
     )
 }

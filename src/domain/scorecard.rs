@@ -180,9 +180,9 @@ impl CardPatch {
     /// Validates the patch and returns all errors at once.
     pub fn check(&self, competencies: &[Competency]) -> Result<(), Vec<FieldError>> {
         let mut found = Vec::new();
-        for (n, one) in self.ratings.iter().enumerate() {
+        for (n, entry) in self.ratings.iter().enumerate() {
             let field = |name: &str| format!("ratings[{n}].{name}");
-            if !competencies.iter().any(|known| known.id == one.competency) {
+            if !competencies.iter().any(|known| known.id == entry.competency) {
                 let known: Vec<&str> = competencies.iter().map(|c| c.id.as_str()).collect();
                 let detail = match known.as_slice() {
                     [] => "this interview has no kit, and so no competencies to rate".to_owned(),
@@ -192,18 +192,18 @@ impl CardPatch {
                 };
                 found.push(wrong(&field("competency"), detail));
             }
-            if self.ratings[..n].iter().any(|before| before.competency == one.competency) {
+            if self.ratings[..n].iter().any(|before| before.competency == entry.competency) {
                 found.push(wrong(&field("competency"), "is a duplicate"));
             }
-            let level = one.rating.flatten();
+            let level = entry.rating.flatten();
             if level.is_some_and(|level| !(1..=5).contains(&level)) {
                 found.push(wrong(&field("rating"), "must be 1 to 5, or null"));
             }
-            if level.is_some() && one.not_assessed == Some(true) {
+            if level.is_some() && entry.not_assessed == Some(true) {
                 let detail = "cannot be true together with a rating; send only one of them";
                 found.push(wrong(&field("not_assessed"), detail));
             }
-            found.extend(long(&field("evidence"), one.evidence.as_deref()));
+            found.extend(long(&field("evidence"), entry.evidence.as_deref()));
         }
         found.extend(long("summary", self.summary.as_deref()));
         found.extend(long("private_note", self.private_note.as_deref()));
@@ -215,7 +215,7 @@ impl Amendment {
     /// Applies the amendment to a card.
     pub fn lay_on(&self, card: &mut Card) {
         for new in &self.ratings {
-            match card.ratings.iter_mut().find(|one| one.competency == new.competency) {
+            match card.ratings.iter_mut().find(|entry| entry.competency == new.competency) {
                 Some(old) => *old = new.clone(),
                 None => card.ratings.push(new.clone()),
             }
@@ -235,26 +235,26 @@ impl Card {
     /// Applies a patch, except for the private note, which is stored separately.
     pub fn take(&mut self, patch: &CardPatch, competencies: &[Competency]) {
         for new in &patch.ratings {
-            let at = self.ratings.iter().position(|one| one.competency == new.competency);
+            let at = self.ratings.iter().position(|entry| entry.competency == new.competency);
             let at = at.unwrap_or_else(|| {
                 let competency = new.competency.clone();
                 self.ratings.push(Rating { competency, ..Rating::default() });
                 self.ratings.len() - 1
             });
-            let one = &mut self.ratings[at];
+            let entry = &mut self.ratings[at];
             if let Some(level) = new.rating {
-                one.rating = level;
-                one.not_assessed &= level.is_none();
+                entry.rating = level;
+                entry.not_assessed &= level.is_none();
             }
             if let Some(not_assessed) = new.not_assessed {
-                one.not_assessed = not_assessed;
-                one.rating = one.rating.filter(|_| !not_assessed);
+                entry.not_assessed = not_assessed;
+                entry.rating = entry.rating.filter(|_| !not_assessed);
             }
             if let Some(evidence) = &new.evidence {
-                one.evidence.clone_from(evidence);
+                entry.evidence.clone_from(evidence);
             }
         }
-        let place = |one: &Rating| competencies.iter().position(|c| c.id == one.competency);
+        let place = |entry: &Rating| competencies.iter().position(|c| c.id == entry.competency);
         self.ratings.sort_by_key(place);
         if let Some(recommendation) = patch.recommendation {
             self.recommendation = recommendation;
@@ -294,11 +294,12 @@ impl Card {
         competencies: &'a [Competency],
         cards: impl Iterator<Item = Option<&'c Card>> + Clone,
     ) -> Vec<&'a Competency> {
-        let rates = |card: &Card, id: &str| card.rating(id).is_some_and(|one| one.rating.is_some());
-        let nobody = |competency: &&Competency| {
+        let rates =
+            |card: &Card, id: &str| card.rating(id).is_some_and(|entry| entry.rating.is_some());
+        let is_unassessed = |competency: &&Competency| {
             !cards.clone().flatten().any(|card| rates(card, &competency.id))
         };
-        competencies.iter().filter(nobody).collect()
+        competencies.iter().filter(is_unassessed).collect()
     }
 
     /// Describes missing ratings, which a decision must justify. The competencies are named only if
@@ -311,8 +312,9 @@ impl Card {
         if cards.clone().flatten().next().is_none() {
             return Some("no scorecard has been submitted yet".to_owned());
         }
-        let nobody = Card::unassessed(competencies, cards);
-        let names: Vec<&str> = nobody.iter().map(|one| one.name.as_str()).collect();
+        let unassessed = Card::unassessed(competencies, cards);
+        let names: Vec<&str> =
+            unassessed.iter().map(|competency| competency.name.as_str()).collect();
         let closed = "a competency has not been assessed yet (the scorecards show which, once \
              they are open to you)";
         match open {
@@ -324,7 +326,7 @@ impl Card {
 
     /// The rating of a competency.
     pub fn rating(&self, competency: &str) -> Option<&Rating> {
-        self.ratings.iter().find(|one| one.competency == competency)
+        self.ratings.iter().find(|entry| entry.competency == competency)
     }
 }
 
@@ -348,7 +350,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_out_stays_and_null_takes_back() {
+    fn patch_keeps_omitted_fields_and_null_clears_them() {
         let (all, mut card) = (competencies(), Card::default());
         let steps = [
             (r#"{"ratings":[{"competency":"care","rating":4}],"recommendation":"yes"}"#, "4 yes"),
@@ -360,22 +362,22 @@ mod tests {
         ];
         for (json, expected) in steps {
             card.take(&patch(json), &all);
-            let mut said: Vec<String> = Vec::new();
+            let mut summary: Vec<String> = Vec::new();
             for one in &card.ratings {
                 let level = one.rating.map(|level| level.to_string());
                 let none = if one.not_assessed { "n" } else { "-" };
-                said.push(level.unwrap_or_else(|| none.to_owned()));
-                said.push(one.evidence.clone());
+                summary.push(level.unwrap_or_else(|| none.to_owned()));
+                summary.push(one.evidence.clone());
             }
-            said.push(card.recommendation.map_or(String::new(), |_| "yes".to_owned()));
-            said.push(card.summary.clone());
-            said.retain(|part| !part.is_empty());
-            assert_eq!(said.join(" "), expected, "{json}");
+            summary.push(card.recommendation.map_or(String::new(), |_| "yes".to_owned()));
+            summary.push(card.summary.clone());
+            summary.retain(|part| !part.is_empty());
+            assert_eq!(summary.join(" "), expected, "{json}");
         }
     }
 
     #[test]
-    fn a_card_says_what_it_lacks() {
+    fn incomplete_card_lists_its_missing_fields() {
         let (all, mut card) = (competencies(), Card::default());
         let fields = |card: &Card| -> Vec<String> {
             card.missing(&competencies()).into_iter().map(|one| one.field).collect()
@@ -390,8 +392,8 @@ mod tests {
     }
 
     #[test]
-    fn a_patch_names_all_that_is_wrong_with_it() {
-        let wrong = |json: &str| -> Vec<String> {
+    fn invalid_patch_reports_all_errors() {
+        let invalid_fields = |json: &str| -> Vec<String> {
             let errors = patch(json).check(&competencies()).err().unwrap_or_default();
             errors.into_iter().map(|one| one.field).collect()
         };
@@ -403,7 +405,7 @@ mod tests {
             "ratings[2].competency",
             "ratings[2].not_assessed",
         ];
-        assert_eq!(wrong(json), expected);
-        assert!(wrong(r#"{"ratings":[{"competency":"care","rating":5}]}"#).is_empty());
+        assert_eq!(invalid_fields(json), expected);
+        assert!(invalid_fields(r#"{"ratings":[{"competency":"care","rating":5}]}"#).is_empty());
     }
 }

@@ -20,7 +20,7 @@ impl Email {
     pub fn parse(field: &str, text: &str) -> Result<Email, FieldError> {
         let text = Email::normalize(text);
         let good = text.len() <= limit::EMAIL_BYTES_MAX
-            && !text.chars().any(|c| c.is_whitespace() || !is_seen(c) && !is_mark(c))
+            && !text.chars().any(|c| c.is_whitespace() || !is_visible(c) && !is_mark(c))
             && text.split_once('@').is_some_and(|(local, host)| {
                 !local.is_empty()
                     && !host.is_empty()
@@ -64,18 +64,18 @@ pub fn name(field: &str, text: &str) -> Result<String, FieldError> {
 
 /// The text without direction marks, and with a space for each Unicode line or paragraph separator.
 pub fn without_direction_marks(text: &str) -> String {
-    text.replace(turns_text, "").replace(['\u{2028}', '\u{2029}'], " ")
+    text.replace(is_bidi_control, "").replace(['\u{2028}', '\u{2029}'], " ")
 }
 
 /// Refuses line breaks, direction marks and text with no visible character.
 fn one_line(field: &str, text: &str) -> Result<(), FieldError> {
-    if let Some(c) = text.chars().find(|&c| breaks_line(c) || turns_text(c)) {
+    if let Some(c) = text.chars().find(|&c| breaks_line(c) || is_bidi_control(c)) {
         let what = if breaks_line(c) { "control character" } else { "text direction mark" };
         let code = u32::from(c);
         let detail = format!("has an invisible {what} (U+{code:04X}); type it again without it");
         return Err(wrong(field, detail));
     }
-    match text.chars().any(is_seen) {
+    match text.chars().any(is_visible) {
         true => Ok(()),
         false => Err(wrong(field, "must have a visible character")),
     }
@@ -86,7 +86,7 @@ fn breaks_line(c: char) -> bool {
 }
 
 /// Unicode's `Bidi_Control`, which can reverse the text that follows.
-fn turns_text(c: char) -> bool {
+fn is_bidi_control(c: char) -> bool {
     matches!(
         c,
         '\u{061C}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}'
@@ -95,7 +95,7 @@ fn turns_text(c: char) -> bool {
 
 /// Whether a character is visible on its own: a letter, number, punctuation mark or symbol, except
 /// for the few blank ones.
-fn is_seen(c: char) -> bool {
+fn is_visible(c: char) -> bool {
     use GeneralCategoryGroup::{Letter, Number, Punctuation, Symbol};
     let blank = matches!(
         c,
@@ -126,7 +126,7 @@ pub fn title(field: &str, text: Option<&str>) -> Result<Option<String>, FieldErr
 
 /// Turns text into one line, without line breaks or direction marks.
 pub fn in_one_line(text: &str) -> String {
-    let kept = text.chars().filter(|&c| !turns_text(c));
+    let kept = text.chars().filter(|&c| !is_bidi_control(c));
     let line: String = kept.map(|c| if breaks_line(c) { ' ' } else { c }).collect();
     line.split_whitespace().collect::<Vec<_>>().join(" ")
 }
@@ -183,18 +183,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mail_address_is_lower_case_and_has_two_sides() {
+    fn email_is_lowercased_and_needs_a_local_part_and_domain() {
         assert_eq!(Email::parse("email", " Ada@Example.ORG ").unwrap().as_str(), "ada@example.org");
-        for wrong in
+        for invalid in
             ["", "ada", "@x", "a@", "a b@x.org", "a@b@c", &format!("{}@x.org", "a".repeat(260))]
         {
-            assert!(Email::parse("email", wrong).is_err(), "{wrong}");
+            assert!(Email::parse("email", invalid).is_err(), "{invalid}");
         }
     }
 
     /// Covers every Unicode category and property that is invisible or affects other characters.
     #[test]
-    fn a_name_is_seen_and_turns_nothing_around() {
+    fn name_must_be_visible_and_free_of_bidi_controls() {
         let alone = [
             ("Cf, soft hyphen", "\u{AD}"),
             ("Cf, zero width space", "\u{200B}"),

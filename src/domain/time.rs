@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_moment_has_three_places_and_a_z() {
+    fn time_is_formatted_in_utc_with_milliseconds() {
         assert_eq!(Time(0).to_string(), "1970-01-01T00:00:00.000Z");
         assert_eq!(Time(1_795_000_000_120).to_string(), "2026-11-18T11:06:40.120Z");
         assert_eq!(Time::parse("2026-11-18T12:06:40.12+01:00"), Some(Time(1_795_000_000_120)));

@@ -78,15 +78,15 @@ fn rating_rows(interview: &Value, start: &[String]) -> Vec<Vec<String>> {
 
 /// A self-contained, printable page.
 pub fn page(record: &Value) -> String {
-    let who = safe(&text(&record["candidate"]["display_name"]));
+    let candidate_name = safe(&text(&record["candidate"]["display_name"]));
     let title = safe(&text(&record["position"]["title"]));
     let mut out = format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta http-equiv=\"Content-Security-Policy\" \
          content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
-         <title>{who} · {title}</title>\n<style>\n{STYLE}</style>\n</head>\n<body>\n<main>\n\
-         <header>\n<h1>{who}</h1>\n<p>{title}</p>\n</header>\n"
+         <title>{candidate_name} · {title}</title>\n<style>\n{STYLE}</style>\n</head>\n<body>\n<main>\n\
+         <header>\n<h1>{candidate_name}</h1>\n<p>{title}</p>\n</header>\n"
     );
     for interview in list(&record["interviews"]) {
         section(&mut out, interview);
@@ -178,7 +178,7 @@ mod tests {
     use super::{page, rows};
 
     #[test]
-    fn every_rating_is_a_row_and_no_word_is_markup() {
+    fn every_rating_is_a_row_and_text_is_escaped() {
         let record = json!({
             "position": {"title": "Baker"},
             "candidate": {"display_name": "<b>Noor</b>", "email": "n@example.org"},

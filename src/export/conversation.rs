@@ -92,11 +92,11 @@ fn cells(entries: &[Entry<'_>]) -> Vec<String> {
             continue;
         }
         let mut cell = String::new();
-        for letter in line.chars() {
+        for character in line.chars() {
             if cell.len() >= CELL_BYTES_MAX {
                 cells.push(std::mem::take(&mut cell));
             }
-            cell.push(letter);
+            cell.push(character);
         }
         cells.push(cell);
     }
@@ -147,12 +147,12 @@ fn sections(conversation: &Conversation) -> [(&'static str, Vec<Entry<'_>>); 2] 
         Entry { label, text: &note.text }
     });
     let lines = conversation.transcript.iter().map(|line| {
-        let who = match (line.kind, &line.display_name) {
+        let speaker = match (line.kind, &line.display_name) {
             (ConversationLineKind::Question, Some(name)) => format!("Question by {name}"),
             (ConversationLineKind::Question, None) => "Question".to_owned(),
             (_, name) => name.clone().unwrap_or_else(|| "Greenroom".to_owned()),
         };
-        Entry { label: format!("{} {who}", clock(line.at)), text: &line.text }
+        Entry { label: format!("{} {speaker}", clock(line.at)), text: &line.text }
     });
     [("Interviewers’ notes", notes.collect()), ("Transcript", lines.collect())]
 }

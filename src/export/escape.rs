@@ -3,14 +3,14 @@
 /// For the text and the quoted attributes of HTML.
 pub(super) fn html(text: &str) -> String {
     let mut out = String::with_capacity(text.len() + text.len() / 8);
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),
             '"' => out.push_str("&quot;"),
             '\'' => out.push_str("&#39;"),
-            _ => out.push(letter),
+            _ => out.push(character),
         }
     }
     out
@@ -19,9 +19,9 @@ pub(super) fn html(text: &str) -> String {
 /// For one line of Markdown: a cell, a heading or a list item. Line breaks become spaces.
 pub(super) fn markdown(text: &str) -> String {
     let lines: Vec<String> = markdown_lines(text).collect();
-    let said: Vec<&str> =
+    let content_lines: Vec<&str> =
         lines.iter().map(String::as_str).filter(|line| !line.is_empty()).collect();
-    said.join(" ")
+    content_lines.join(" ")
 }
 
 /// The lines of a text, each safe at the beginning of a line of Markdown.
@@ -39,29 +39,29 @@ fn markdown_line(line: &str) -> String {
     // Leading spaces would make a code block, and two trailing ones a line break.
     let line = line.trim();
     let mut out = String::with_capacity(line.len() + line.len() / 8);
-    let word = |letter: Option<char>| letter.is_some_and(char::is_alphanumeric);
-    let digit = |letter: Option<char>| letter.is_some_and(|c| c.is_ascii_digit());
+    let word = |character: Option<char>| character.is_some_and(char::is_alphanumeric);
+    let digit = |character: Option<char>| character.is_some_and(|c| c.is_ascii_digit());
     let digits = line.bytes().take_while(u8::is_ascii_digit).count();
-    for (at, letter) in line.char_indices() {
+    for (at, character) in line.char_indices() {
         let before = line[..at].chars().next_back();
-        let after = line[at + letter.len_utf8()..].chars().next();
-        let marks = match letter {
+        let after = line[at + character.len_utf8()..].chars().next();
+        let marks = match character {
             // At the beginning of a line these make headings, lists and underlines.
             '#' | '+' | '-' | '=' => at == 0,
             '.' | ')' if at == digits && digits > 0 => true,
             // Bare URLs and domain names would be autolinked.
             ':' => after == Some('/'),
             '.' => word(before) && word(after) && !(digit(before) && digit(after)),
-            _ => MARKS.contains(&letter),
+            _ => MARKS.contains(&character),
         };
         if marks {
             out.push('\\');
         }
         // Only an empty comment stops every renderer from autolinking an email address.
-        if letter == '@' && before.is_some_and(|c| !c.is_whitespace()) {
+        if character == '@' && before.is_some_and(|c| !c.is_whitespace()) {
             out.push_str("<!-- -->");
         }
-        out.push(letter);
+        out.push(character);
     }
     out
 }

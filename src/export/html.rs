@@ -26,9 +26,9 @@ pub(super) fn render(report: &Report) -> String {
     );
     head(&mut out, report, heading);
     score(&mut out, report);
-    match labels::is_former(report) {
-        true => former(&mut out, report),
-        false => read_here(&mut out, report),
+    match labels::is_legacy(report) {
+        true => legacy_figures(&mut out, report),
+        false => scored_sections(&mut out, report),
     }
     out.push_str(&format!(
         "<section class=\"keep\">\n<h2>What these numbers are not</h2>\n<p>{}</p>\n</section>\n\
@@ -38,10 +38,10 @@ pub(super) fn render(report: &Report) -> String {
     out
 }
 
-fn former(out: &mut String, report: &Report) {
+fn legacy_figures(out: &mut String, report: &Report) {
     out.push_str("<section>\n<h2>Figures from the previous system</h2>\n");
     table(out, "As named by the previous system", &["What", "Figures"]);
-    for (name, figures) in labels::former(report) {
+    for (name, figures) in labels::legacy_figures(report) {
         let (name, figures) = (safe(&name), safe(&figures));
         out.push_str(&format!(
             "<tr><th scope=\"row\" dir=\"auto\">{name}</th><td>{figures}</td></tr>\n"
@@ -51,7 +51,7 @@ fn former(out: &mut String, report: &Report) {
 }
 
 /// The sections of a report that Greenroom scored.
-fn read_here(out: &mut String, report: &Report) {
+fn scored_sections(out: &mut String, report: &Report) {
     summary(out, report);
     findings(out, report, "Strengths in structure and wording", &report.strengths);
     findings(out, report, "What to work on", &report.risks);
@@ -160,12 +160,12 @@ fn summary(out: &mut String, report: &Report) {
     }
     out.push_str("</tbody>\n</table>\n");
     let values = report.summary.iter().map(|(name, value)| (name, *value));
-    further(out, &labels::further(values));
+    unweighted_counts(out, &labels::unweighted_counts(values));
     out.push_str("</section>\n");
 }
 
 /// Counts that do not affect the score.
-fn further(out: &mut String, counts: &str) {
+fn unweighted_counts(out: &mut String, counts: &str) {
     if !counts.is_empty() {
         let counts = safe(counts);
         out.push_str(&format!("<p class=\"soft\">Further counts: {counts}.</p>\n"));

@@ -201,7 +201,7 @@ pub(super) fn facts(report: &Report) -> Vec<(&'static str, String)> {
         ("Mode", text(&report.mode)),
         ("Finished", moment(&text(&report.finished_at))),
     ];
-    if !is_former(report) {
+    if !is_legacy(report) {
         facts.push(("Answers", answers_scored(report)));
     }
     if let Some(calibration) = &report.calibration {
@@ -225,12 +225,12 @@ pub(super) fn delivery(report: &Report) -> [(&'static str, Option<Milli>); 4] {
 
 /// Whether the report was imported from the legacy system. That kept no answers, so there are no
 /// findings to show, not even "nothing stood out".
-pub(super) fn is_former(report: &Report) -> bool {
+pub(super) fn is_legacy(report: &Report) -> bool {
     report.calibration.as_ref().is_some_and(|calibration| calibration.version == legacy::NAME)
 }
 
 /// The legacy system's figures, overall and per question.
-pub(super) fn former(report: &Report) -> Vec<(String, String)> {
+pub(super) fn legacy_figures(report: &Report) -> Vec<(String, String)> {
     let counted = report.summary.iter();
     let counted = counted.map(|(name, value)| (plain(name), figure_or(*value, "not kept")));
     let questions = report.timeline.iter().map(|entry| {
@@ -254,14 +254,16 @@ pub(super) fn signals(analysis: &Analysis) -> impl Iterator<Item = (&'static str
 }
 
 /// The unweighted counts in one line: `Hedge rate 0.5 per 100 words, …`.
-pub(super) fn further<'a>(values: impl Iterator<Item = (&'a String, Option<Milli>)>) -> String {
+pub(super) fn unweighted_counts<'a>(
+    values: impl Iterator<Item = (&'a String, Option<Milli>)>,
+) -> String {
     let fixed = |name: &str| name == "consistency" || SIGNAL_NAMES.contains(&name);
     let others = values.filter(|(name, _)| !fixed(name));
-    let told = others.filter_map(|(name, value)| {
+    let formatted = others.filter_map(|(name, value)| {
         let amount = amount(name, value?);
         Some(format!("{} {amount}", signal_title(name)))
     });
-    told.collect::<Vec<String>>().join(", ")
+    formatted.collect::<Vec<String>>().join(", ")
 }
 
 /// A value with its unit: `53 of 100`.

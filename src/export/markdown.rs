@@ -24,23 +24,23 @@ pub(super) fn render(report: &Report) -> String {
         out.push_str(&format!("\n{}\n", safe(note)));
     }
     score(&mut out, report);
-    match labels::is_former(report) {
-        true => former(&mut out, report),
-        false => read_here(&mut out, report),
+    match labels::is_legacy(report) {
+        true => legacy_figures(&mut out, report),
+        false => scored_sections(&mut out, report),
     }
     out.push_str(&format!("\n## What these numbers are not\n\n{}\n", safe(&report.limits)));
     out
 }
 
-fn former(out: &mut String, report: &Report) {
+fn legacy_figures(out: &mut String, report: &Report) {
     out.push_str("\n## Figures from the previous system\n\n| What | Figures |\n| :-- | :-- |\n");
-    for (name, figures) in labels::former(report) {
+    for (name, figures) in labels::legacy_figures(report) {
         out.push_str(&format!("| {} | {} |\n", safe(&name), safe(&figures)));
     }
 }
 
 /// The sections of a report that Greenroom scored.
-fn read_here(out: &mut String, report: &Report) {
+fn scored_sections(out: &mut String, report: &Report) {
     summary(out, report);
     findings(out, report, "Strengths in structure and wording", &report.strengths);
     findings(out, report, "What to work on", &report.risks);
@@ -86,11 +86,11 @@ fn summary(out: &mut String, report: &Report) {
         out.push_str(&format!("| {title} | {value} | {} |\n", unit(name)));
     }
     let values = report.summary.iter().map(|(name, value)| (name, *value));
-    further(out, &labels::further(values));
+    unweighted_counts(out, &labels::unweighted_counts(values));
 }
 
 /// Counts that do not affect the score.
-fn further(out: &mut String, counts: &str) {
+fn unweighted_counts(out: &mut String, counts: &str) {
     if !counts.is_empty() {
         out.push_str(&format!("\nFurther counts: {}.\n", safe(counts)));
     }
@@ -215,7 +215,7 @@ fn signals(out: &mut String, text: &str, analysis: &Analysis) {
     }
     let values = analysis.signals.iter();
     let values = values.map(|(name, signal)| (name, signal.value));
-    further(out, &labels::further(values));
+    unweighted_counts(out, &labels::unweighted_counts(values));
     weak(out, &points, analysis);
 }
 

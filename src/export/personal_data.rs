@@ -52,11 +52,11 @@ Times are UTC. Numbers that end in _ms are milliseconds.
 
 /// Builds exports, with a limit on concurrency.
 pub struct DataExporter {
-    desk: AnalysisPool,
+    analysis_pool: AnalysisPool,
     /// A work directory that is emptied when the node starts.
     work: PathBuf,
-    making: Pool,
-    kept: Pool,
+    build_pool: Pool,
+    download_pool: Pool,
 }
 
 /// A finished export. Its file is unlinked, so nothing is left after it is sent.
@@ -99,28 +99,29 @@ struct AccountData {
 
 impl DataExporter {
     /// Builds exports in this work directory.
-    pub fn new(desk: AnalysisPool, work: PathBuf) -> DataExporter {
-        let (making, kept) = (Pool::new(pools::EXPORTS), Pool::new(pools::EXPORTS_KEPT));
-        DataExporter { desk, work, making, kept }
+    pub fn new(analysis_pool: AnalysisPool, work: PathBuf) -> DataExporter {
+        let (build_pool, download_pool) =
+            (Pool::new(pools::EXPORTS), Pool::new(pools::EXPORTS_KEPT));
+        DataExporter { analysis_pool, work, build_pool, download_pool }
     }
 
     /// Exports one person's data. Each interview is read in its own transaction, so that other
     /// readers are not blocked; it is consistent as of that read.
     pub async fn of(&self, person: PersonId) -> Result<ExportArchive, DataExportError> {
-        let asker = Requester::of(RequesterId::Person(person));
-        let kept = self.kept.take(asker, 1)?;
-        let _turn = self.making.place_for(asker).await?;
-        let (desk, work) = (&self.desk, self.work.clone());
+        let requester = Requester::of(RequesterId::Person(person));
+        let kept = self.download_pool.take(requester, 1)?;
+        let _turn = self.build_pool.acquire_for(requester).await?;
+        let (analysis_pool, work) = (&self.analysis_pool, self.work.clone());
         let read = move |db: &Connection| account(db, person);
         let begin = move |account: AccountData, _: &StopSignal| add_account(&work, account);
-        let (mut zip, interviews) = desk.compute_from(Some(person), read, begin).await??;
+        let (mut zip, interviews) = analysis_pool.compute_from(Some(person), read, begin).await??;
         for interview in interviews {
             let read = move |db: &Connection| tables(db, interview, person);
             let add =
                 move |tables: InterviewData, _: &StopSignal| zip.with_interview(interview, tables);
-            zip = desk.compute_from(Some(person), read, add).await??;
+            zip = analysis_pool.compute_from(Some(person), read, add).await??;
         }
-        let (file, bytes) = desk.compute(Some(person), move |_| zip.finish()).await??;
+        let (file, bytes) = analysis_pool.compute(Some(person), move |_| zip.finish()).await??;
         Ok(ExportArchive { bytes, file: ExportFile { file, _place: kept } })
     }
 }

@@ -137,23 +137,23 @@ fn column_name(index: usize) -> String {
 /// form is escaped too. Text that does not fit in a cell ends with an ellipsis.
 fn escaped(text: &str) -> String {
     let (mut xml, mut units) = (String::with_capacity(text.len()), 0);
-    for (at, letter) in text.char_indices() {
-        units += letter.len_utf16();
+    for (at, character) in text.char_indices() {
+        units += character.len_utf16();
         if units >= CELL_UNITS_MAX {
             return xml + "…";
         }
-        match letter {
+        match character {
             '&' => xml += "&amp;",
             '<' => xml += "&lt;",
             '>' => xml += "&gt;",
             '_' if text[at..].starts_with("_x") && text.as_bytes().get(at + 6) == Some(&b'_') => {
                 xml += "_x005F_";
             }
-            '\t' | '\n' | '\r' => xml.push(letter),
+            '\t' | '\n' | '\r' => xml.push(character),
             '\0'..='\u{1F}' | '\u{FFFE}' | '\u{FFFF}' => {
-                xml += &format!("_x{:04X}_", u32::from(letter));
+                xml += &format!("_x{:04X}_", u32::from(character));
             }
-            _ => xml.push(letter),
+            _ => xml.push(character),
         }
     }
     xml

@@ -51,7 +51,7 @@ fn item(seq: u64, question: &str, text: &str, earlier: &[&str]) -> AnsweredItem 
     }
 }
 
-fn made() -> Report {
+fn sample_report() -> Report {
     build(&ReportInput {
         interview_id: "019a0000-0000-7000-8000-000000000001".to_owned(),
         kind: "practice".to_owned(),
@@ -76,12 +76,12 @@ fn golden(format: ReportFormat) -> PathBuf {
 }
 
 #[test]
-fn the_golden_report_gives_the_golden_files() {
+fn report_exports_match_the_golden_files() {
     if std::env::var_os("BLESS").is_some() {
         for format in ReportFormat::ALL {
             let path = golden(format);
             std::fs::create_dir_all(path.parent().unwrap()).unwrap();
-            std::fs::write(path, render(&made(), format)).unwrap();
+            std::fs::write(path, render(&sample_report(), format)).unwrap();
         }
     }
     let read = |format| std::fs::read_to_string(golden(format)).unwrap();
@@ -99,7 +99,7 @@ fn the_golden_report_gives_the_golden_files() {
 }
 
 #[test]
-fn only_the_four_forms_are_known() {
+fn only_the_four_formats_are_accepted() {
     for format in ReportFormat::ALL {
         assert_eq!(ReportFormat::parse(format.extension()), Ok(format));
     }
@@ -110,7 +110,7 @@ fn only_the_four_forms_are_known() {
 }
 
 #[test]
-fn a_report_without_answers_says_so_in_every_form() {
+fn report_without_answers_says_so_in_every_format() {
     let report = build(&ReportInput::default());
     assert_eq!(rows(&render(&report, ReportFormat::Csv)).len(), 1);
     for format in [ReportFormat::Md, ReportFormat::Html] {
@@ -121,8 +121,8 @@ fn a_report_without_answers_says_so_in_every_form() {
 }
 
 #[test]
-fn the_steps_lead_from_the_baseline_to_the_score() {
-    let report = made();
+fn waterfall_steps_lead_from_baseline_to_score() {
+    let report = sample_report();
     let baseline = report.baseline.unwrap();
     let steps = waterfall::steps(baseline, &report.drivers);
     assert_eq!(steps.len(), report.drivers.len());
@@ -141,7 +141,7 @@ fn the_steps_lead_from_the_baseline_to_the_score() {
 }
 
 #[test]
-fn figures_show_every_place_and_no_more() {
+fn numbers_are_formatted_without_trailing_zeros() {
     for (milli, text) in
         [(0, "0"), (1, "0.001"), (-50, "-0.05"), (62_500, "62.5"), (100_000, "100"), (-7_000, "-7")]
     {
@@ -152,8 +152,8 @@ fn figures_show_every_place_and_no_more() {
 }
 
 #[test]
-fn a_row_says_what_the_report_says() {
-    let report = made();
+fn csv_rows_match_the_report() {
+    let report = sample_report();
     let rows = rows(&render(&report, ReportFormat::Csv));
     assert_eq!(rows.len(), 1 + report.answers.len());
     let cell = |row: usize, name: &str| {
@@ -179,8 +179,8 @@ fn a_row_says_what_the_report_says() {
 }
 
 #[test]
-fn the_page_asks_for_nothing_and_runs_nothing() {
-    let html = render(&made(), ReportFormat::Html);
+fn html_has_no_external_resources_or_scripts() {
+    let html = render(&sample_report(), ReportFormat::Html);
     for wanted in [
         "<html lang=\"en\">",
         "<title>Report on a practice interview · Greenroom</title>",
@@ -203,8 +203,8 @@ fn the_page_asks_for_nothing_and_runs_nothing() {
 }
 
 #[test]
-fn every_rule_of_an_answer_can_be_found_on_the_page() {
-    let report = made();
+fn html_shows_every_evidence_rule() {
+    let report = sample_report();
     let html = render(&report, ReportFormat::Html);
     let signals = report.answers.iter().flat_map(|a| &a.analysis.signals);
     let evidence: Vec<_> = signals.flat_map(|(_, signal)| &signal.evidence).collect();
@@ -217,7 +217,7 @@ fn every_rule_of_an_answer_can_be_found_on_the_page() {
 
 #[test]
 fn spans_outside_an_answer_are_left_out() {
-    let mut report = made();
+    let mut report = sample_report();
     let mark = &mut report.answers[0].analysis.signals;
     for signal in mark.values_mut() {
         for mark in &mut signal.evidence {
@@ -282,8 +282,8 @@ fn filled(report: &Report, with: &[String], change: fn(char) -> char) -> Report 
 }
 
 /// Replaces characters that are special in HTML.
-fn without_signs(letter: char) -> char {
-    if "<>&\"'".contains(letter) { '#' } else { letter }
+fn without_signs(character: char) -> char {
+    if "<>&\"'".contains(character) { '#' } else { character }
 }
 
 /// The content of each tag.
@@ -296,9 +296,9 @@ fn rows(csv: &str) -> Vec<Vec<String>> {
     let mut rows = vec![vec![String::new()]];
     let mut letters = csv.chars().peekable();
     let mut quoted = false;
-    while let Some(letter) = letters.next() {
+    while let Some(character) = letters.next() {
         let row = rows.last_mut().unwrap();
-        match letter {
+        match character {
             '"' if quoted && letters.next_if_eq(&'"').is_some() => {
                 row.last_mut().unwrap().push('"')
             }
@@ -307,7 +307,7 @@ fn rows(csv: &str) -> Vec<Vec<String>> {
             '\r' if !quoted && letters.next_if_eq(&'\n').is_some() => {
                 rows.push(vec![String::new()])
             }
-            _ => row.last_mut().unwrap().push(letter),
+            _ => row.last_mut().unwrap().push(character),
         }
     }
     assert_eq!(rows.pop(), Some(vec![String::new()]), "the file ends with CRLF");
@@ -389,7 +389,7 @@ proptest! {
     /// A page with hostile text differs from one with harmless text only in escaped characters, so
     /// none of that text reached the markup.
     #[test]
-    fn no_text_becomes_markup(with in prop::collection::vec(hostile(), 1..6)) {
+    fn text_cannot_inject_html(with in prop::collection::vec(hostile(), 1..6)) {
         let defused = |report: &Report| {
             let html = render(report, ReportFormat::Html);
             ["&lt;", "&gt;", "&quot;", "&#39;", "&amp;"]
@@ -405,17 +405,17 @@ proptest! {
     }
 
     #[test]
-    fn no_text_becomes_markdown(text in hostile()) {
+    fn text_cannot_inject_markdown(text in hostile()) {
         let lines: Vec<String> = escape::markdown_lines(&text).collect();
         for line in lines.iter().chain([&escape::markdown(&text)]) {
             prop_assert!(!line.starts_with(['#', '+', '-', '=', ' ', '\t']), "{line:?}");
             prop_assert!(!line.contains(['\n', '\r']), "{line:?}");
             let plain = line.replace("<!-- -->", "");
             let mut letters = plain.chars();
-            while let Some(letter) = letters.next() {
-                match letter {
+            while let Some(character) = letters.next() {
+                match character {
                     '\\' => prop_assert!(letters.next().is_some_and(|c| c.is_ascii_punctuation())),
-                    _ => prop_assert!(!"`*_[]<>|~&$!".contains(letter), "{line:?}"),
+                    _ => prop_assert!(!"`*_[]<>|~&$!".contains(character), "{line:?}"),
                 }
             }
             prop_assert!(!plain.contains("www.") && !plain.contains("x.org"), "{line:?}");
@@ -426,5 +426,5 @@ proptest! {
 
 thread_local! {
     /// Made once, because the engine reads its word lists each time.
-    static GOLDEN: Report = made();
+    static GOLDEN: Report = sample_report();
 }

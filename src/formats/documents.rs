@@ -212,7 +212,7 @@ fn fit(extract: ExtractedText) -> ExtractResult {
 
 /// Whether a character is an invisible break or direction mark. Google Docs puts two direction
 /// marks around each word.
-fn is_unseen(c: char) -> bool {
+fn is_invisible(c: char) -> bool {
     let direction = matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     direction || matches!(c, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{feff}')
 }
@@ -232,7 +232,7 @@ fn typed(mut line: String, c: char) -> String {
         '\u{f02d}' => line.push('–'),
         '\u{f076}' | '\u{f0a7}' | '\u{f0b7}' | '\u{f0d8}' | '\u{f0fc}' => line.push('•'),
         '\u{e000}'..='\u{f8ff}' => line.push(' '),
-        c if is_unseen(c) => {}
+        c if is_invisible(c) => {}
         c if c.is_control() && c != '\t' => {}
         c => line.push(c),
     }

@@ -47,7 +47,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_file_is_listed_named_after_its_kit_and_keeps_the_rules() {
+    fn every_kit_file_is_listed_named_after_its_id_and_valid() {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../assets/kits");
         let mut files: Vec<String> = std::fs::read_dir(folder)
             .unwrap()

@@ -30,7 +30,7 @@ impl From<&Extensions> for AuditOrigin {
 }
 
 /// Records an action, such as a download, in the audit log.
-pub async fn witness(
+pub async fn record_audit(
     app: &SharedApp,
     caller: &Caller,
     origin: impl Into<AuditOrigin>,
@@ -75,7 +75,8 @@ pub fn failed(app: &SharedApp, extensions: &Extensions, from: ClientNetwork, ema
         }
         let subject = account.map_or_else(|| "unknown".to_owned(), |id| id.to_string());
         let what = AuditedAction::SignInFailed;
-        if let Err(error) = witness(&app, &Caller::Anonymous, &extensions, what, subject).await {
+        if let Err(error) = record_audit(&app, &Caller::Anonymous, &extensions, what, subject).await
+        {
             tracing::warn!(?error, "cannot write a failed sign-in to the audit log");
         }
     });

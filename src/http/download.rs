@@ -9,35 +9,35 @@ use greenroom_domain::limit;
 use tokio::sync::mpsc;
 
 /// The chunk size, and the number of chunks buffered for the client.
-const PIECE: usize = 256 << 10;
-const PIECES_WAITING_MAX: usize = 4;
+const CHUNK_BYTES: usize = 256 << 10;
+const CHUNKS_QUEUED_MAX: usize = 4;
 
 /// Streams a file in chunks. A client that stalls is disconnected, and can detect the truncation
 /// from `Content-Length`.
 pub fn stream_of(mut reader: impl Read + Send + 'static) -> Body {
-    let (sender, receiver) = mpsc::channel::<std::io::Result<Bytes>>(PIECES_WAITING_MAX);
+    let (sender, receiver) = mpsc::channel::<std::io::Result<Bytes>>(CHUNKS_QUEUED_MAX);
     let handle = tokio::runtime::Handle::current();
     tokio::task::spawn_blocking(move || {
         loop {
-            let mut piece = Vec::with_capacity(PIECE);
-            let read = reader.by_ref().take(PIECE as u64).read_to_end(&mut piece);
-            let (last, piece) = match read {
+            let mut chunk = Vec::with_capacity(CHUNK_BYTES);
+            let read = reader.by_ref().take(CHUNK_BYTES as u64).read_to_end(&mut chunk);
+            let (last, chunk) = match read {
                 Ok(0) => return,
-                Ok(_) => (false, Ok(Bytes::from(piece))),
+                Ok(_) => (false, Ok(Bytes::from(chunk))),
                 Err(error) => {
                     tracing::error!(%error, "cannot read a file during its download");
                     (true, Err(error))
                 }
             };
-            let patience = Duration::from_secs(limit::BACKUP_STALL_SECONDS);
-            let sent = handle.block_on(sender.send_timeout(piece, patience));
+            let timeout = Duration::from_secs(limit::BACKUP_STALL_SECONDS);
+            let sent = handle.block_on(sender.send_timeout(chunk, timeout));
             if sent.is_err() || last {
                 return;
             }
         }
     });
-    let pieces = stream::unfold(receiver, |mut receiver| async move {
-        receiver.recv().await.map(|piece| (piece, receiver))
+    let chunks = stream::unfold(receiver, |mut receiver| async move {
+        receiver.recv().await.map(|chunk| (chunk, receiver))
     });
-    Body::from_stream(pieces)
+    Body::from_stream(chunks)
 }

@@ -48,7 +48,7 @@ pub struct Problem {
     detail: String,
     fields: Vec<FieldError>,
     retry_after_ms: Option<u64>,
-    lost: Option<FailoverOutcome>,
+    failover: Option<FailoverOutcome>,
     /// The internal error. It is logged and never sent to the client.
     fault: Option<String>,
 }
@@ -74,7 +74,7 @@ impl Problem {
                 RefusalCode::IdempotencyInFlight | RefusalCode::RateLimited => Some(1_000),
                 _ => None,
             },
-            lost: None,
+            failover: None,
             fault: None,
         }
     }
@@ -88,7 +88,7 @@ impl Problem {
             detail: detail.to_owned(),
             fields: Vec::new(),
             retry_after_ms: None,
-            lost: None,
+            failover: None,
             fault: None,
         }
     }
@@ -130,8 +130,8 @@ impl Problem {
     }
 
     /// Set if a leader change interrupted the request.
-    pub(crate) fn lost(&self) -> Option<FailoverOutcome> {
-        self.lost
+    pub(crate) fn failover_outcome(&self) -> Option<FailoverOutcome> {
+        self.failover
     }
 
     fn of_unavailable(unavailable: &Unavailable) -> Problem {
@@ -142,7 +142,7 @@ impl Problem {
             detail: unavailable.to_string(),
             fields: Vec::new(),
             retry_after_ms: Some(500),
-            lost: match unavailable {
+            failover: match unavailable {
                 Unavailable::NoLeader => Some(FailoverOutcome::Untouched),
                 Unavailable::Busy | Unavailable::Full | Unavailable::CutOff => None,
                 Unavailable::Unknown | Unavailable::Stopped(_) => Some(FailoverOutcome::Unknown),
@@ -175,7 +175,7 @@ impl IntoResponse for ApiError {
                 retry_after_ms: Some(retry_after.as_millis() as u64),
                 ..Problem::of(Refusal::new(RefusalCode::RateLimited, detail))
             },
-            ApiError::Fault(fault) if fault.is_busy() => Problem::of(too_much()),
+            ApiError::Fault(fault) if fault.is_busy() => Problem::of(too_many_pending()),
             ApiError::Fault(fault) => Problem::of_fault(&fault),
             ApiError::Restarting(detail) => Problem {
                 retry_after_ms: Some(500),
@@ -214,8 +214,8 @@ impl From<Fault> for ApiError {
 }
 
 impl From<PrepareError> for ApiError {
-    fn from(unfit: PrepareError) -> ApiError {
-        match unfit {
+    fn from(error: PrepareError) -> ApiError {
+        match error {
             PrepareError::Refused(refusal) => ApiError::Refused(refusal),
             PrepareError::Fault(fault) => ApiError::Fault(fault),
         }
@@ -245,7 +245,7 @@ impl From<PasswordError> for ApiError {
     }
 }
 
-fn too_much() -> Refusal {
+fn too_many_pending() -> Refusal {
     Refusal::new(RefusalCode::RateLimited, "you have too many pending requests; send fewer at once")
 }
 
@@ -279,7 +279,7 @@ fn status(code: RefusalCode) -> StatusCode {
 }
 
 impl From<LlmError> for ApiError {
-    fn from(trouble: LlmError) -> ApiError {
-        ApiError::Down(trouble.to_string())
+    fn from(error: LlmError) -> ApiError {
+        ApiError::Down(error.to_string())
     }
 }

@@ -15,4 +15,5 @@ pub mod download;
 pub mod error;
 pub mod websocket;
 
+mod released_methods;
 pub mod write;

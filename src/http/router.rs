@@ -36,11 +36,11 @@ pub struct Route {
     /// Whether API tokens are refused.
     pub(crate) in_person: bool,
     /// Whether the credentials are in the body, so that cookies are ignored.
-    pub(crate) proves_itself: bool,
+    pub(crate) has_own_credentials: bool,
     /// The rate limit class; `None` if it is unlimited.
     pub class: Option<RateClass>,
     /// Whether each node handles it locally instead of forwarding it to the leader.
-    pub(crate) here: bool,
+    pub(crate) node_local: bool,
     /// One line for the OpenAPI document.
     pub summary: &'static str,
     /// The name of the body's schema in the OpenAPI document.
@@ -62,7 +62,7 @@ pub struct Route {
 pub type Routes = Router;
 
 /// Builds the router from a route table, with `otherwise` as the fallback.
-pub fn router<H, T>(app: &SharedApp, table: Vec<Route>, otherwise: H) -> Routes
+pub fn router<H, T>(app: &SharedApp, table: Vec<Route>, fallback: H) -> Routes
 where
     H: Handler<T, SharedApp>,
     T: 'static,
@@ -75,34 +75,35 @@ where
             Permission::Public => limit::BODY_OF_STRANGER_BYTES_MAX,
             _ => route.body_bytes_max,
         };
-        let guarded = GuardConfig {
+        let guard_config = GuardConfig {
             app: app.clone(),
             permission: route.permission,
             before_setup: route.before_setup,
             in_person: route.in_person,
-            proves_itself: route.proves_itself,
+            has_own_credentials: route.has_own_credentials,
             class: route.class,
             vital: route.vital,
             body_bytes_max,
         };
         // A route layer, so that an unsupported method is 405 even without credentials.
-        let guard = from_fn_with_state(guarded, guard);
+        let guard = from_fn_with_state(guard_config, guard);
         let mut handler = route.handler.route_layer(guard);
-        if !route.here {
+        if !route.node_local {
             let keyed = !matches!(route.keyed, IdempotencyMode::Never(_));
-            let door = ForwardConfig {
+            let forward_config = ForwardConfig {
                 app: app.clone(),
                 peers: peers.clone(),
                 body_bytes_max,
                 keyed,
                 vital: route.vital,
             };
-            handler = handler.route_layer(from_fn_with_state(door, forward::door));
+            handler =
+                handler.route_layer(from_fn_with_state(forward_config, forward::forward_to_leader));
         }
         router = router.route(route.path, handler);
     }
     router
-        .fallback(otherwise)
+        .fallback(fallback)
         // The guard enforces the body size limit.
         .layer(DefaultBodyLimit::disable())
         .layer(from_fn_with_state(app.clone(), request_context::around))
@@ -111,7 +112,7 @@ where
 
 impl Route {
     /// Makes the route available before setup.
-    pub fn early(mut self) -> Route {
+    pub fn allow_before_setup(mut self) -> Route {
         self.before_setup = true;
         self
     }
@@ -123,14 +124,14 @@ impl Route {
     }
 
     /// Authenticates by a password or token in the body, ignoring the session cookie.
-    pub fn proves_itself(mut self) -> Route {
-        self.proves_itself = true;
+    pub fn has_own_credentials(mut self) -> Route {
+        self.has_own_credentials = true;
         self
     }
 
     /// Handles the route on the receiving node instead of the leader.
-    pub fn here(mut self) -> Route {
-        self.here = true;
+    pub fn node_local(mut self) -> Route {
+        self.node_local = true;
         self
     }
 
@@ -141,7 +142,7 @@ impl Route {
     }
 
     /// Keeps idempotent results in the node's memory, as `how` describes.
-    pub fn kept_here(mut self, how: &'static str) -> Route {
+    pub fn idempotent_on_node(mut self, how: &'static str) -> Route {
         self.keyed = IdempotencyMode::Passing(how);
         self
     }
@@ -208,9 +209,9 @@ macro_rules! methods {
                 permission,
                 before_setup: false,
                 in_person: false,
-                proves_itself: false,
+                has_own_credentials: false,
                 class: class_of(&Method::$method, path),
-                here: false,
+                node_local: false,
                 summary,
                 body: None,
                 successes: <H::Returns as Documented>::successes,

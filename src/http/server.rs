@@ -57,7 +57,7 @@ pub struct ListenerConfig {
 
 impl ListenerConfig {
     /// The configuration for a listener that only redirects to HTTPS.
-    pub fn sends_on(&self) -> ListenerConfig {
+    pub fn redirect_only(&self) -> ListenerConfig {
         ListenerConfig { router: self.plain.clone(), tls: None, ..self.clone() }
     }
 
@@ -66,7 +66,7 @@ impl ListenerConfig {
         settings: &Settings,
         port: u16,
         tls: Option<ServerTls>,
-        crowd: Arc<ConnectionLimiter>,
+        limiter: Arc<ConnectionLimiter>,
         routes: &Router,
     ) -> ListenerConfig {
         let public_url = settings.public_url.clone();
@@ -75,7 +75,7 @@ impl ListenerConfig {
         let trusted = settings.trusted_proxies.clone();
         let guides = tls.as_ref().is_some_and(|tls| tls.authority().is_some());
         let router = match guides || tls.is_none() && public_url.is_some() {
-            true => https_redirect::guided(
+            true => https_redirect::with_redirect(
                 routes.clone(),
                 HttpsGuide { tls: tls.clone(), public_url, trusted },
             ),
@@ -85,59 +85,59 @@ impl ListenerConfig {
             ListenSchemes::Secure => to_https,
             ListenSchemes::Plain | ListenSchemes::Both => router.clone(),
         };
-        ListenerConfig { router, tls, plain, crowd }
+        ListenerConfig { router, tls, plain, crowd: limiter }
     }
 }
 
 /// Serves a TCP listener until shutdown.
-pub async fn tcp(listener: TcpListener, door: ListenerConfig, mut stop: watch::Receiver<bool>) {
-    let places = Arc::new(Semaphore::new(CONNECTIONS_MAX));
+pub async fn tcp(listener: TcpListener, config: ListenerConfig, mut stop: watch::Receiver<bool>) {
+    let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     loop {
         let accepted = tokio::select! {
             accepted = listener.accept() => accepted,
-            () = told(&mut stop) => break,
+            () = stop_requested(&mut stop) => break,
         };
         match accepted {
             Ok((stream, address)) => {
                 // Disable Nagle's algorithm, so that small frames are sent at once.
                 let _ = stream.set_nodelay(true);
                 // Over a limit, drop the connection at once, so that the client can retry.
-                let Ok(place) = places.clone().try_acquire_owned() else { continue };
-                let Ok(counted) = door.crowd.enter(address.ip()) else { continue };
-                tokio::spawn(welcome(
+                let Ok(permit) = permits.clone().try_acquire_owned() else { continue };
+                let Ok(counted) = config.crowd.enter(address.ip()) else { continue };
+                tokio::spawn(handshake(
                     stream,
                     address,
-                    door.clone(),
+                    config.clone(),
                     stop.clone(),
-                    (place, counted.into()),
+                    (permit, counted.into()),
                 ));
             }
-            Err(error) => breathe(&error).await,
+            Err(error) => back_off(&error).await,
         }
     }
-    finish(&places, CONNECTIONS_MAX).await;
+    drain(&permits, CONNECTIONS_MAX).await;
 }
 
 /// Serves the operator through the socket in the data directory.
 pub async fn unix(listener: UnixListener, router: Router, mut stop: watch::Receiver<bool>) {
-    let places = Arc::new(Semaphore::new(OPERATORS_MAX));
+    let permits = Arc::new(Semaphore::new(OPERATORS_MAX));
     loop {
         let accepted = tokio::select! {
             accepted = listener.accept() => accepted,
-            () = told(&mut stop) => break,
+            () = stop_requested(&mut stop) => break,
         };
         match accepted {
             Ok((stream, _)) => {
-                let Ok(place) = places.clone().try_acquire_owned() else { continue };
+                let Ok(permit) = permits.clone().try_acquire_owned() else { continue };
                 let (router, stop) = (router.clone(), stop.clone());
-                let places = (place, None.into());
+                let permits = (permit, None.into());
                 let from = (RemoteAddr(None), LocalEndpoint::default());
-                tokio::spawn(connect(stream, from, true, router, stop, places));
+                tokio::spawn(connect(stream, from, true, router, stop, permits));
             }
-            Err(error) => breathe(&error).await,
+            Err(error) => back_off(&error).await,
         }
     }
-    finish(&places, OPERATORS_MAX).await;
+    drain(&permits, OPERATORS_MAX).await;
 }
 
 /// Serves one connection from another node. Its certificate has been verified, so its forwarding
@@ -148,9 +148,9 @@ where
 {
     let service = service_fn(move |request: hyper::Request<Incoming>| {
         let mut request = request.map(Body::new);
-        forwarding_headers::arrive(&mut request, node);
-        let answer = router.clone().oneshot(request);
-        async move { answer.await.map(forwarding_headers::depart) }
+        forwarding_headers::accept_forwarded(&mut request, node);
+        let response = router.clone().oneshot(request);
+        async move { response.await.map(forwarding_headers::encode_forwarded_response) }
     });
     let connection = hyper::server::conn::http1::Builder::new()
         .timer(TokioTimer::new())
@@ -177,40 +177,40 @@ pub fn bind_unix(path: &Path) -> Result<UnixListener, Fault> {
 }
 
 /// Detects whether a new connection uses TLS, then serves it.
-async fn welcome(
+async fn handshake(
     stream: TcpStream,
     address: SocketAddr,
-    door: ListenerConfig,
+    config: ListenerConfig,
     mut stop: watch::Receiver<bool>,
-    places: ConnectionPermits,
+    permits: ConnectionPermits,
 ) {
     let peer = RemoteAddr(Some(address));
     let own = stream.local_addr().ok().map(|own| own.ip().to_canonical());
     let plain = (peer, LocalEndpoint { tls: false, own });
-    let Some(tls) = &door.tls else {
-        return connect(stream, plain, false, door.router, stop, places).await;
+    let Some(tls) = &config.tls else {
+        return connect(stream, plain, false, config.router, stop, permits).await;
     };
     if let Some(own) = own {
-        tls.answer_to(&own.to_string());
+        tls.add_host_name(&own.to_string());
     }
-    let patience = Duration::from_secs(limit::REQUEST_HEAD_SECONDS);
-    let shaken = async {
+    let timeout = Duration::from_secs(limit::REQUEST_HEAD_SECONDS);
+    let handshake_result = async {
         let mut first = [0];
         if stream.peek(&mut first).await? > 0 && first != [TLS_HANDSHAKE] {
             return Ok(Err(stream));
         }
         tls.acceptor().accept(stream).await.map(Ok)
     };
-    let shaken = tokio::select! {
-        shaken = tokio::time::timeout(patience, shaken) => shaken,
-        () = told(&mut stop) => return,
+    let handshake_result = tokio::select! {
+        handshake_result = tokio::time::timeout(timeout, handshake_result) => handshake_result,
+        () = stop_requested(&mut stop) => return,
     };
-    match shaken {
+    match handshake_result {
         Ok(Ok(Ok(stream))) => {
-            let safe = (peer, LocalEndpoint { tls: true, own });
-            connect(stream, safe, false, door.router, stop, places).await;
+            let secure = (peer, LocalEndpoint { tls: true, own });
+            connect(stream, secure, false, config.router, stop, permits).await;
         }
-        Ok(Ok(Err(stream))) => connect(stream, plain, false, door.plain, stop, places).await,
+        Ok(Ok(Err(stream))) => connect(stream, plain, false, config.plain, stop, permits).await,
         Ok(Err(error)) => tracing::debug!(%error, "a TLS handshake failed"),
         Err(_) => tracing::debug!("a TLS handshake timed out"),
     }
@@ -219,24 +219,24 @@ async fn welcome(
 /// Serves one connection and then releases its permits.
 async fn connect<S>(
     stream: S,
-    (peer, line): (RemoteAddr, LocalEndpoint),
+    (peer, endpoint): (RemoteAddr, LocalEndpoint),
     operator: bool,
     router: Router,
     mut stop: watch::Receiver<bool>,
-    places: ConnectionPermits,
+    permits: ConnectionPermits,
 ) where
     S: AsyncRead + AsyncWrite + Send + Unpin + 'static,
 {
-    let (place, held) = places;
-    let longest = Duration::from_secs(limit::ANSWER_PAUSE_SECONDS);
-    let stream = WriteTimeout::within(longest, stream);
+    let (permit, shared_permit) = permits;
+    let stall_timeout = Duration::from_secs(limit::ANSWER_PAUSE_SECONDS);
+    let stream = WriteTimeout::within(stall_timeout, stream);
     let service = service_fn(move |request: hyper::Request<Incoming>| {
         let (head, body) = request.into_parts();
         let body = Body::new(TimeoutBody::with(&head.headers, body, peer));
         let mut request = Request::from_parts(head, body);
         request.extensions_mut().insert(ConnectInfo(peer));
-        request.extensions_mut().insert(line);
-        request.extensions_mut().insert(held.clone());
+        request.extensions_mut().insert(endpoint);
+        request.extensions_mut().insert(shared_permit.clone());
         if operator {
             request.extensions_mut().insert(ThroughOperatorSocket);
         }
@@ -252,7 +252,7 @@ async fn connect<S>(
     let mut connection = std::pin::pin!(connection);
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
-        () = told(&mut stop) => {
+        () = stop_requested(&mut stop) => {
             // Finish the current request, then close.
             connection.as_mut().graceful_shutdown();
             connection.await
@@ -261,25 +261,25 @@ async fn connect<S>(
     if let Err(error) = ended {
         tracing::debug!(%error, "a connection ended");
     }
-    drop(place);
+    drop(permit);
 }
 
 /// Pauses after a failed accept, usually for lack of file descriptors, to avoid a busy loop.
-async fn breathe(error: &std::io::Error) {
+async fn back_off(error: &std::io::Error) {
     tracing::warn!(%error, "a connection could not be accepted");
     tokio::time::sleep(Duration::from_millis(100)).await;
 }
 
 /// Waits until shutdown starts or the sender is dropped.
-async fn told(stop: &mut watch::Receiver<bool>) {
+async fn stop_requested(stop: &mut watch::Receiver<bool>) {
     let _ = stop.wait_for(|stop| *stop).await;
 }
 
 /// Waits until all connections have closed or the drain timeout expires.
-async fn finish(places: &Semaphore, all: usize) {
+async fn drain(permits: &Semaphore, all: usize) {
     let limit = Duration::from_secs(limit::DRAIN_SECONDS);
     let all = u32::try_from(all).unwrap_or(u32::MAX);
-    if tokio::time::timeout(limit, places.acquire_many(all)).await.is_err() {
+    if tokio::time::timeout(limit, permits.acquire_many(all)).await.is_err() {
         tracing::warn!("dropping requests that did not finish in time");
     }
 }

@@ -29,7 +29,7 @@ use tokio_rustls::TlsAcceptor;
 use x509_parser::prelude::{FromDer, X509Certificate};
 
 /// How many days before a certificate expires the warning is logged.
-const COMPLAINT_DAYS: i64 = 14;
+const EXPIRY_WARNING_DAYS: i64 = 14;
 
 const DAY_SECONDS: i64 = 24 * 60 * 60;
 
@@ -37,7 +37,7 @@ const DAY_SECONDS: i64 = 24 * 60 * 60;
 #[derive(Clone)]
 pub struct ServerTls {
     acceptor: TlsAcceptor,
-    keeper: Arc<CertResolver>,
+    resolver: Arc<CertResolver>,
 }
 
 /// Where certificates come from.
@@ -58,15 +58,15 @@ type CertFileBytes = Vec<u8>;
 
 /// A certificate with its key and its expiry in Unix seconds.
 struct LoadedCert {
-    shown: Arc<CertifiedKey>,
+    certified_key: Arc<CertifiedKey>,
     not_after: i64,
-    seen: CertFileBytes,
+    file_bytes: CertFileBytes,
 }
 
 struct CertResolver {
     source: CertSource,
     provider: Arc<CryptoProvider>,
-    papers: RwLock<LoadedCert>,
+    loaded: RwLock<LoadedCert>,
     metrics: Arc<Metrics>,
 }
 
@@ -86,32 +86,33 @@ impl ServerTls {
     /// Loads or issues the first certificate; `None` if the listener uses plain HTTP.
     pub fn open(
         settings: &Settings,
-        site: &LocalCaInputs<'_>,
+        inputs: &LocalCaInputs<'_>,
         metrics: Arc<Metrics>,
     ) -> Result<Option<ServerTls>, String> {
         let source = match choose(settings)? {
             CertSetting::Nothing => return Ok(None),
             CertSetting::Files { certificate, key } => CertSource::Files { certificate, key },
             CertSetting::Local => {
-                CertSource::Local(Box::new(LocalCa::open(site, &settings.tls.names)?))
+                CertSource::Local(Box::new(LocalCa::open(inputs, &settings.tls.names)?))
             }
         };
         let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
-        let papers = source.read(&provider)?;
-        metrics.tls_certificate_end.set(papers.not_after);
+        let loaded = source.read(&provider)?;
+        metrics.tls_certificate_end.set(loaded.not_after);
         let by =
             if matches!(source, CertSource::Files { .. }) { "file" } else { "local_authority" };
         let _ = metrics.tls_certificate_by.set(by);
-        complain(&papers);
-        let papers = RwLock::new(papers);
-        let keeper = Arc::new(CertResolver { source, provider: provider.clone(), papers, metrics });
+        warn_if_expiring(&loaded);
+        let loaded = RwLock::new(loaded);
+        let resolver =
+            Arc::new(CertResolver { source, provider: provider.clone(), loaded, metrics });
         let mut config = ServerConfig::builder_with_provider(provider)
             .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])
             .map_err(|error| error.to_string())?
             .with_no_client_auth()
-            .with_cert_resolver(keeper.clone());
+            .with_cert_resolver(resolver.clone());
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
-        Ok(Some(ServerTls { acceptor: TlsAcceptor::from(Arc::new(config)), keeper }))
+        Ok(Some(ServerTls { acceptor: TlsAcceptor::from(Arc::new(config)), resolver }))
     }
 
     /// Checks the settings and files that [`ServerTls::open`] needs.
@@ -127,30 +128,31 @@ impl ServerTls {
 
     /// The local CA certificate, if the node issues its own certificates.
     pub(crate) fn authority(&self) -> Option<&CaCertificate> {
-        match &self.keeper.source {
+        match &self.resolver.source {
             CertSource::Files { .. } => None,
             CertSource::Local(authority) => Some(authority.certificate()),
         }
     }
 
     /// Adds a private host name or address that a client used to the locally issued certificate.
-    pub(crate) fn answer_to(&self, host: &str) {
-        self.keeper.answer_to(host);
+    pub(crate) fn add_host_name(&self, host: &str) {
+        self.resolver.add_host_name(host);
     }
 
     /// Reloads the certificate whenever `asked` completes. It also polls, because renewal tools
     /// often do not send a signal.
-    pub async fn keep(self, mut asked: impl AsyncFnMut()) {
+    pub async fn keep(self, mut reload_requested: impl AsyncFnMut()) {
         loop {
             let pause = tokio::time::sleep(Duration::from_secs(limit::TLS_LOOK_SECONDS));
-            let by_hand = tokio::select! {
+            let forced = tokio::select! {
                 () = pause => false,
-                () = asked() => true,
+                () = reload_requested() => true,
             };
-            let keeper = self.keeper.clone();
+            let resolver = self.resolver.clone();
             // Keep file I/O off the runtime's threads.
-            let looked = tokio::task::spawn_blocking(move || keeper.look(by_hand)).await;
-            if let Err(error) = looked {
+            let checked =
+                tokio::task::spawn_blocking(move || resolver.reload_if_changed(forced)).await;
+            if let Err(error) = checked {
                 tracing::error!(%error, "cannot check the TLS certificate for changes");
             }
         }
@@ -159,17 +161,17 @@ impl ServerTls {
 
 impl CertResolver {
     /// Reloads the certificate if it changed or `by_hand` is set.
-    fn look(&self, by_hand: bool) {
-        let fresh = {
-            let papers = self.papers.read().unwrap_or_else(PoisonError::into_inner);
-            !self.source.has_changed(&papers)
+    fn reload_if_changed(&self, forced: bool) {
+        let is_current = {
+            let loaded = self.loaded.read().unwrap_or_else(PoisonError::into_inner);
+            !self.source.has_changed(&loaded)
         };
-        if (!fresh || by_hand) && self.renew() {
+        if (!is_current || forced) && self.renew() {
             tracing::info!("reloaded the TLS certificate");
         }
     }
 
-    fn answer_to(&self, host: &str) {
+    fn add_host_name(&self, host: &str) {
         if let CertSource::Local(authority) = &self.source
             && authority.learn(host)
         {
@@ -180,12 +182,12 @@ impl CertResolver {
     /// Reloads or reissues the certificate. Returns true on success.
     fn renew(&self) -> bool {
         // Hold the lock throughout, or an earlier renewal could overwrite a newly added name.
-        let mut papers = self.papers.write().unwrap_or_else(PoisonError::into_inner);
+        let mut loaded = self.loaded.write().unwrap_or_else(PoisonError::into_inner);
         match self.source.read(&self.provider) {
             Ok(new) => {
-                complain(&new);
+                warn_if_expiring(&new);
                 self.metrics.tls_certificate_end.set(new.not_after);
-                *papers = new;
+                *loaded = new;
                 true
             }
             Err(why) => {
@@ -202,10 +204,10 @@ impl CertResolver {
 impl ResolvesServerCert for CertResolver {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         if let Some(name) = hello.server_name() {
-            self.answer_to(name);
+            self.add_host_name(name);
         }
-        let papers = self.papers.read().unwrap_or_else(PoisonError::into_inner);
-        Some(papers.shown.clone())
+        let loaded = self.loaded.read().unwrap_or_else(PoisonError::into_inner);
+        Some(loaded.certified_key.clone())
     }
 }
 
@@ -217,11 +219,11 @@ impl fmt::Debug for CertResolver {
 
 impl CertSource {
     fn read(&self, provider: &CryptoProvider) -> Result<LoadedCert, String> {
-        let (chain, key, seen) = match self {
+        let (chain, key, file_bytes) = match self {
             CertSource::Files { certificate, key } => {
                 let (chain, key) = (read(certificate)?, read(key)?);
-                let seen = [chain.as_slice(), key.as_slice()].concat();
-                (certificates(&chain, certificate)?, private_key(&key)?, seen)
+                let file_bytes = [chain.as_slice(), key.as_slice()].concat();
+                (certificates(&chain, certificate)?, private_key(&key)?, file_bytes)
             }
             CertSource::Local(authority) => {
                 let (chain, key) = authority.certify()?;
@@ -230,25 +232,26 @@ impl CertSource {
         };
         let first = chain.first().ok_or("there is no certificate in tls.certificate_file")?;
         let not_after = not_after(first)?;
-        let shown = CertifiedKey::from_der(chain, key, provider).map_err(|error| match error {
-            rustls::Error::InconsistentKeys(_) => {
-                "tls.key_file is not the key of the first certificate in tls.certificate_file"
-                    .to_owned()
-            }
-            error => format!("the certificate and its key cannot be used: {error}"),
-        })?;
-        Ok(LoadedCert { shown: Arc::new(shown), not_after, seen })
+        let certified_key =
+            CertifiedKey::from_der(chain, key, provider).map_err(|error| match error {
+                rustls::Error::InconsistentKeys(_) => {
+                    "tls.key_file is not the key of the first certificate in tls.certificate_file"
+                        .to_owned()
+                }
+                error => format!("the certificate and its key cannot be used: {error}"),
+            })?;
+        Ok(LoadedCert { certified_key: Arc::new(certified_key), not_after, file_bytes })
     }
 
     /// Whether the files changed or a local certificate is due for renewal.
-    fn has_changed(&self, papers: &LoadedCert) -> bool {
+    fn has_changed(&self, loaded: &LoadedCert) -> bool {
         match self {
             CertSource::Files { certificate, key } => match (read(certificate), read(key)) {
-                (Ok(chain), Ok(key)) => [chain, key].concat() != papers.seen,
+                (Ok(chain), Ok(key)) => [chain, key].concat() != loaded.file_bytes,
                 // The files may be being replaced, so do not log an error every minute.
                 _ => false,
             },
-            CertSource::Local(_) => papers.not_after - now() < local_ca::RENEWAL_DAYS * DAY_SECONDS,
+            CertSource::Local(_) => loaded.not_after - now() < local_ca::RENEWAL_DAYS * DAY_SECONDS,
         }
     }
 }
@@ -276,11 +279,12 @@ fn choose(settings: &Settings) -> Result<CertSetting, String> {
 
 /// Reads a file of limited size.
 fn read(path: &Path) -> Result<Vec<u8>, String> {
-    let bytes =
-        std::fs::metadata(path).and_then(|facts| match facts.len() > limit::TLS_FILE_BYTES_MAX {
+    let bytes = std::fs::metadata(path).and_then(|metadata| {
+        match metadata.len() > limit::TLS_FILE_BYTES_MAX {
             true => Err(std::io::Error::other("the file is too large for a certificate or key")),
             false => std::fs::read(path),
-        });
+        }
+    });
     bytes.map_err(|error| format!("cannot read {}: {error}", path.display()))
 }
 
@@ -307,11 +311,11 @@ fn now() -> i64 {
     jiff::Timestamp::now().as_second()
 }
 
-fn complain(papers: &LoadedCert) {
-    let days = (papers.not_after - now()).div_euclid(DAY_SECONDS);
+fn warn_if_expiring(loaded: &LoadedCert) {
+    let days = (loaded.not_after - now()).div_euclid(DAY_SECONDS);
     if days < 0 {
         tracing::error!("the TLS certificate has expired; browsers will reject it");
-    } else if days < COMPLAINT_DAYS {
+    } else if days < EXPIRY_WARNING_DAYS {
         tracing::warn!(days, "the TLS certificate expires soon");
     }
 }

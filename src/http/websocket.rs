@@ -19,7 +19,7 @@ pub type SocketSink = SplitSink<WebSocket, Message>;
 pub async fn send(sink: &mut SocketSink, outgoing: OutgoingFrame) {
     match outgoing {
         OutgoingFrame::Frame(text) => {
-            in_time(sink.send(Message::Text((&*text).into()))).await;
+            send_in_time(sink.send(Message::Text((&*text).into()))).await;
         }
         OutgoingFrame::Close(last, code) => {
             end(sink, last.map(|text| (*text).to_owned()), code).await
@@ -30,16 +30,16 @@ pub async fn send(sink: &mut SocketSink, outgoing: OutgoingFrame) {
 /// Sends an optional last frame, then the close frame.
 pub async fn end(sink: &mut SocketSink, last: Option<String>, code: u16) {
     if let Some(text) = last
-        && !in_time(sink.send(Message::Text(text.into()))).await
+        && !send_in_time(sink.send(Message::Text(text.into()))).await
     {
         return;
     }
     let frame = CloseFrame { code, reason: Default::default() };
-    in_time(sink.send(Message::Close(Some(frame)))).await;
+    send_in_time(sink.send(Message::Close(Some(frame)))).await;
 }
 
 /// Returns false if the write fails or stalls past the timeout.
-pub async fn in_time<E>(sending: impl Future<Output = Result<(), E>>) -> bool {
+pub async fn send_in_time<E>(sending: impl Future<Output = Result<(), E>>) -> bool {
     let mut sending = pin!(sending);
     // Most writes complete at once, and a timer per frame would cost more than the write.
     if let Poll::Ready(sent) = futures_util::poll!(sending.as_mut()) {

@@ -23,17 +23,17 @@ use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::idempotency::{CachedResult, InFlightGuard};
 use idempotency_key::{FingerprintInput, ScopedKey, mismatch, read_key};
-use propose::{Pending, Writer, kept};
+use propose::{Pending, Writer, stored_outcome};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 
 use crate::audit::AuditOrigin;
 use crate::auth::caller::{Caller, scope_of};
-use crate::auth::credentials::says_json;
+use crate::auth::credentials::is_json_content;
 use crate::connection::client_ip;
 use crate::connection::request_info::RequestId;
 use crate::error::ApiError;
-use crate::extract::body_reader::unread;
+use crate::extract::body_reader::body_read_error;
 
 /// A write request: its body, caller and idempotency key.
 pub struct WriteRequest<T> {
@@ -47,9 +47,9 @@ pub struct WriteRequest<T> {
     /// The client's network.
     from: Option<String>,
     /// The `Idempotency-Key` header, before its owner is known.
-    given: Option<UnscopedKey>,
+    unscoped_key: Option<UnscopedKey>,
     key: Option<ScopedKey>,
-    flight: Option<InFlightGuard>,
+    in_flight: Option<InFlightGuard>,
 }
 
 /// An idempotency key with the input of the request's fingerprint.
@@ -79,7 +79,7 @@ impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<T> {
     type Rejection = ApiError;
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<WriteRequest<T>, ApiError> {
-        let WriteRequest { body, caller, staged, request_id, from, given, key, flight } =
+        let WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight } =
             unparsed(request, app).boxed().await?;
         Ok(WriteRequest {
             body: parse(&body)?,
@@ -87,9 +87,9 @@ impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<T> {
             staged,
             request_id,
             from,
-            given,
+            unscoped_key,
             key,
-            flight,
+            in_flight,
         })
     }
 }
@@ -102,10 +102,10 @@ async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Byte
     let from = client_ip::network(&parts.extensions);
     let key = read_key(&parts.headers)?;
     let keyed = key.map(|key| (key, format!("{} {}", parts.method, parts.uri.path())));
-    let json = says_json(&parts.headers).unwrap_or(true);
+    let json = is_json_content(&parts.headers).unwrap_or(true);
     // The guard has already buffered the body.
     let body = Bytes::from_request(Request::from_parts(parts, body), app).await;
-    let body = body.map_err(|_| unread(false, limit::BODY_BYTES_MAX))?;
+    let body = body.map_err(|_| body_read_error(false, limit::BODY_BYTES_MAX))?;
     if !json && !body.is_empty() {
         return Err(Refusal::new(
             RefusalCode::InputUnsupportedType,
@@ -113,9 +113,9 @@ async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Byte
         )
         .into());
     }
-    let given = keyed
+    let unscoped_key = keyed
         .map(|(key, target)| UnscopedKey { key, material: FingerprintInput::of(&target, &body) });
-    let (key, flight) = enter(app, &caller, given.as_ref())?;
+    let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
     let request_id = request_id.unwrap_or_default();
     Ok(WriteRequest {
         body,
@@ -123,9 +123,9 @@ async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Byte
         staged: StagedCommands::default(),
         request_id,
         from,
-        given,
+        unscoped_key,
         key,
-        flight,
+        in_flight,
     })
 }
 
@@ -133,18 +133,20 @@ async fn unparsed(request: Request, app: &SharedApp) -> Result<WriteRequest<Byte
 fn enter(
     app: &SharedApp,
     caller: &Caller,
-    given: Option<&UnscopedKey>,
+    unscoped_key: Option<&UnscopedKey>,
 ) -> Result<(Option<ScopedKey>, Option<InFlightGuard>), Refusal> {
-    let (Some(scope), Some(given)) = (caller.scope(), given) else { return Ok((None, None)) };
-    let key = ScopedKey::new(scope, &given.key, given.material.clone());
-    let flight = app.keys.enter(key.name())?;
-    Ok((Some(key), Some(flight)))
+    let (Some(scope), Some(unscoped_key)) = (caller.scope(), unscoped_key) else {
+        return Ok((None, None));
+    };
+    let key = ScopedKey::new(scope, &unscoped_key.key, unscoped_key.material.clone());
+    let in_flight = app.keys.enter(key.name())?;
+    Ok((Some(key), Some(in_flight)))
 }
 
 impl<T> WriteRequest<T> {
     /// Drops the idempotency key, for requests that must authenticate again when repeated.
     pub fn without_key(self) -> WriteRequest<T> {
-        WriteRequest { given: None, key: None, flight: None, ..self }
+        WriteRequest { unscoped_key: None, key: None, in_flight: None, ..self }
     }
 
     /// Scopes the key to a person identified by a token in the body instead of a session.
@@ -154,11 +156,11 @@ impl<T> WriteRequest<T> {
 
     /// Scopes the key to an arbitrary name.
     pub fn under(mut self, app: &SharedApp, scope: String) -> Result<WriteRequest<T>, Refusal> {
-        let Some(given) = &self.given else { return Ok(self) };
+        let Some(unscoped_key) = &self.unscoped_key else { return Ok(self) };
         // Release the in-flight guard first, because the new key may be the same.
-        (self.key, self.flight) = (None, None);
-        let key = ScopedKey::new(scope, &given.key, given.material.clone());
-        self.flight = Some(app.keys.enter(key.name())?);
+        (self.key, self.in_flight) = (None, None);
+        let key = ScopedKey::new(scope, &unscoped_key.key, unscoped_key.material.clone());
+        self.in_flight = Some(app.keys.enter(key.name())?);
         self.key = Some(key);
         Ok(self)
     }
@@ -170,12 +172,12 @@ impl<T> WriteRequest<T> {
 
     /// Whether the request has an idempotency key.
     pub fn has_key(&self) -> bool {
-        self.given.is_some()
+        self.unscoped_key.is_some()
     }
 
     /// Takes the in-flight guard, for work that outlives the request.
-    pub fn take_flight(&mut self) -> Option<InFlightGuard> {
-        self.flight.take()
+    pub fn take_in_flight(&mut self) -> Option<InFlightGuard> {
+        self.in_flight.take()
     }
 
     /// Builds and proposes the command. A repeated request gets its first outcome instead, and
@@ -194,28 +196,28 @@ impl<T> WriteRequest<T> {
 
     /// Runs work that is not a command. This node keeps the result in memory for `lasts` and
     /// replays it for a repeated request.
-    pub async fn pass(
+    pub async fn run_cached(
         &self,
         app: &SharedApp,
-        lasts: Duration,
+        ttl: Duration,
         work: impl AsyncFnOnce() -> Result<Value, ApiError>,
     ) -> Result<(Value, bool), ApiError> {
         let Some(key) = &self.key else { return Ok((work().await?, false)) };
         let fingerprint = key.fingerprint(app).await?;
-        if let Some(kept) = app.keys.find(key.name(), Instant::now()) {
-            return match kept.fingerprint == fingerprint {
-                true => Ok((kept.body, true)),
+        if let Some(cached) = app.keys.find(key.name(), Instant::now()) {
+            return match cached.fingerprint == fingerprint {
+                true => Ok((cached.body, true)),
                 false => Err(mismatch().into()),
             };
         }
         // Results in the state always come from a command, so this is a different request.
-        if kept(app, key).await?.is_some() {
+        if stored_outcome(app, key).await?.is_some() {
             return Err(mismatch().into());
         }
-        let place = app.keys.place(Instant::now())?;
+        let permit = app.keys.reserve(Instant::now())?;
         let body = work().await?;
-        let kept = CachedResult { fingerprint, body: body.clone() };
-        app.keys.keep(key.name().clone(), place, kept, (Instant::now(), lasts));
+        let cached = CachedResult { fingerprint, body: body.clone() };
+        app.keys.keep(key.name().clone(), permit, cached, (Instant::now(), ttl));
         Ok((body, false))
     }
 
@@ -258,7 +260,11 @@ impl WriteOutcome {
 }
 
 /// Builds a response, with `Idempotency-Replayed` if it is a replay.
-pub(crate) fn answer(status: StatusCode, body: impl IntoResponse, replayed: bool) -> Response {
+pub(crate) fn build_response(
+    status: StatusCode,
+    body: impl IntoResponse,
+    replayed: bool,
+) -> Response {
     let mut response = (status, body).into_response();
     if replayed {
         let name = header::HeaderName::from_static("idempotency-replayed");

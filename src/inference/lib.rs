@@ -2,6 +2,7 @@
 
 pub mod entailment;
 pub mod models;
+mod released_methods;
 pub mod scheduler;
 pub mod speech;
 mod tensor;

@@ -35,12 +35,12 @@ use crate::speech::{Passage, RATE, Transcription, TranscriptionOptions, vad};
 pub struct TranscriptionScheduler {
     folder: Arc<Path>,
     settings: Arc<SpeechSettings>,
-    outside: Option<RemoteTranscriber>,
+    remote: Option<RemoteTranscriber>,
     places: Pool,
-    crew: SpeechWorkers,
+    workers: SpeechWorkers,
     /// Cancels running previews when a finished passage is waiting.
     waits: Arc<Notify>,
-    behind: BacklogMap,
+    backlog: BacklogMap,
     figures: Arc<SpeechMetrics>,
 }
 
@@ -95,7 +95,7 @@ type BacklogMap = Arc<Mutex<HashMap<Requester, usize>>>;
 /// Counts samples in the backlog until it is dropped.
 struct BacklogGuard {
     all: BacklogMap,
-    who: Requester,
+    requester: Requester,
     samples: usize,
     /// Whether the requester has no other pending passage.
     alone: bool,
@@ -103,7 +103,7 @@ struct BacklogGuard {
 
 /// How long an idle model stays in memory. Pauses in an interview last a few minutes; after it, the
 /// model's hundreds of megabytes should be freed.
-const KEPT: Duration = Duration::from_secs(10 * 60);
+const MODEL_IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
 
 impl TranscriptionScheduler {
     /// Uses the model in this folder ([`speech::folder`]), on all cores but the reserved ones.
@@ -114,11 +114,11 @@ impl TranscriptionScheduler {
         TranscriptionScheduler {
             folder: folder.into(),
             settings: Arc::new(settings.clone()),
-            outside: None,
+            remote: None,
             places: Pool::new(PoolLimits { units, ..pools::SPEECH }),
-            crew: SpeechWorkers::new(KEPT, figures.clone()),
+            workers: SpeechWorkers::new(MODEL_IDLE_TIMEOUT, figures.clone()),
             waits: Arc::default(),
-            behind: BacklogMap::default(),
+            backlog: BacklogMap::default(),
             figures,
         }
     }
@@ -127,9 +127,9 @@ impl TranscriptionScheduler {
     /// client the local model is always used.
     pub fn with_way_out(self, ask: SendTranscription) -> TranscriptionScheduler {
         match RemoteTranscriber::new(&self.settings, ask) {
-            Some(outside) => {
+            Some(remote) => {
                 let places = Pool::new(pools::SPEECH_OUTSIDE);
-                TranscriptionScheduler { outside: Some(outside), places, ..self }
+                TranscriptionScheduler { remote: Some(remote), places, ..self }
             }
             None => self,
         }
@@ -137,9 +137,9 @@ impl TranscriptionScheduler {
 
     /// Whether transcription is available. Not cached, so a new model is seen at once.
     pub fn state(&self) -> TranscriberState {
-        if let Some(outside) = &self.outside {
+        if let Some(remote) = &self.remote {
             return TranscriberState::Ready {
-                reader: outside.model().to_owned(),
+                reader: remote.model().to_owned(),
                 multilingual: true,
             };
         }
@@ -153,13 +153,13 @@ impl TranscriptionScheduler {
     }
 
     /// Whether a remote server transcribes.
-    pub fn is_outside(&self) -> bool {
-        self.outside.is_some()
+    pub fn is_remote(&self) -> bool {
+        self.remote.is_some()
     }
 
     /// The client for the remote server, if one is configured.
     pub fn remote(&self) -> Option<&RemoteTranscriber> {
-        self.outside.as_ref()
+        self.remote.as_ref()
     }
 
     /// The configured language, if any.
@@ -177,76 +177,80 @@ impl TranscriptionScheduler {
     /// future cancels the work.
     pub async fn read(
         &self,
-        who: Requester,
+        requester: Requester,
         passage: Passage,
-        wish: TranscriptionOptions,
+        options: TranscriptionOptions,
     ) -> Result<Transcription, TranscriptionError> {
-        self.read_with_terms(who, passage, wish, "").await
+        self.read_with_terms(requester, passage, options, "").await
     }
 
     /// Like [`Self::read`], with a prompt from [`crate::speech::terms::prompt`]. A preview ignores it.
     pub async fn read_with_terms(
         &self,
-        who: Requester,
+        requester: Requester,
         passage: Passage,
-        wish: TranscriptionOptions,
+        options: TranscriptionOptions,
         terms: &str,
     ) -> Result<Transcription, TranscriptionError> {
-        if wish.quick {
-            let seen = self.look(who, passage, wish).await;
+        if options.quick {
+            let seen = self.preview(requester, passage, options).await;
             if seen == Err(TranscriptionError::Busy) {
                 self.figures.refused.fetch_add(1, Ordering::Relaxed);
             }
             return seen;
         }
         let samples = passage.samples.len();
-        let behind = BacklogGuard::new(&self.behind, who, samples);
-        let place = self.turn(who, behind.alone).await?;
-        let heard = self.hear(place, passage, wish, terms).await?;
-        let sound_ms = samples as u64 * 1_000 / u64::from(RATE);
+        let backlog = BacklogGuard::new(&self.backlog, requester, samples);
+        let place = self.turn(requester, backlog.alone).await?;
+        let transcription = self.transcribe(place, passage, options, terms).await?;
+        let audio_ms = samples as u64 * 1_000 / u64::from(RATE);
         self.figures.passages.fetch_add(1, Ordering::Relaxed);
-        self.figures.sound_ms.fetch_add(sound_ms, Ordering::Relaxed);
-        Ok(heard)
+        self.figures.sound_ms.fetch_add(audio_ms, Ordering::Relaxed);
+        Ok(transcription)
     }
 
     /// Transcribes a recording passage by passage, so that other requesters get turns in between.
     /// The passages are returned without their samples.
     pub async fn read_all(
         &self,
-        who: Requester,
+        requester: Requester,
         samples: Vec<f32>,
-        wish: TranscriptionOptions,
+        options: TranscriptionOptions,
     ) -> Result<Vec<(Passage, Transcription)>, TranscriptionError> {
-        let place = self.turn(who, true).await?;
-        let passages = self.crew.run(place, move |_, _| vad::passages(&samples)).await?;
-        let mut wish = TranscriptionOptions { quick: false, ..wish };
+        let place = self.turn(requester, true).await?;
+        let passages = self.workers.run(place, move |_, _| vad::passages(&samples)).await?;
+        let mut options = TranscriptionOptions { quick: false, ..options };
         let mut all = Vec::with_capacity(passages.len());
         for passage in passages {
             let times = passage.without_samples();
-            let heard = self.read(who, passage, wish.clone()).await?;
-            wish.follow(&heard.text);
-            all.push((times, heard));
+            let transcription = self.read(requester, passage, options.clone()).await?;
+            options.follow(&transcription.text);
+            all.push((times, transcription));
         }
         Ok(all)
     }
 
     /// Seconds of this requester's audio that are queued or being transcribed.
-    pub fn behind_s(&self, who: Requester) -> f64 {
-        let samples = open(&self.behind).get(&who).copied().unwrap_or(0);
+    pub fn backlog_s(&self, requester: Requester) -> f64 {
+        let samples = open(&self.backlog).get(&requester).copied().unwrap_or(0);
         samples as f64 / f64::from(RATE)
     }
 
     /// The number of requesters with a backlog, and its total length in seconds.
     pub fn waiting(&self) -> (usize, f64) {
-        let behind = open(&self.behind);
-        let samples: usize = behind.values().sum();
-        (behind.len(), samples as f64 / f64::from(RATE))
+        let backlog = open(&self.backlog);
+        let samples: usize = backlog.values().sum();
+        (backlog.len(), samples as f64 / f64::from(RATE))
     }
 
     /// Waits for a slot. Cancels running previews, unless the requester is only waiting behind
     /// their own earlier passage.
-    async fn turn(&self, who: Requester, alone: bool) -> Result<PoolPermit, TranscriptionError> {
-        let mut turn = pin!(self.places.place_for(who));
+    async fn turn(
+        &self,
+        requester: Requester,
+        alone: bool,
+    ) -> Result<PoolPermit, TranscriptionError> {
+        let mut turn = pin!(self.places.acquire_for(requester));
         let place = match turn.as_mut().now_or_never() {
             Some(place) => place,
             None => {
@@ -259,65 +263,65 @@ impl TranscriptionScheduler {
         place.map_err(|_| TranscriptionError::Busy)
     }
 
-    async fn look(
+    async fn preview(
         &self,
-        who: Requester,
+        requester: Requester,
         passage: Passage,
-        wish: TranscriptionOptions,
+        options: TranscriptionOptions,
     ) -> Result<Transcription, TranscriptionError> {
         // Subscribe before taking the slot, so that no notification is missed.
-        let somebody_waits = self.waits.notified();
-        let place = self.places.take(who, 1).map_err(|_| TranscriptionError::Busy)?;
+        let preempted = self.waits.notified();
+        let place = self.places.take(requester, 1).map_err(|_| TranscriptionError::Busy)?;
         tokio::select! {
-            heard = self.hear(place, passage, wish, "") => heard,
-            () = somebody_waits => Err(TranscriptionError::Busy),
+            transcription = self.transcribe(place, passage, options, "") => transcription,
+            () = preempted => Err(TranscriptionError::Busy),
         }
     }
 
-    async fn hear(
+    async fn transcribe(
         &self,
         place: PoolPermit,
         passage: Passage,
-        mut wish: TranscriptionOptions,
+        mut options: TranscriptionOptions,
         terms: &str,
     ) -> Result<Transcription, TranscriptionError> {
-        wish.language = wish.language.or_else(|| self.settings.language.clone());
-        if let Some(outside) = &self.outside {
+        options.language = options.language.or_else(|| self.settings.language.clone());
+        if let Some(remote) = &self.remote {
             let _place = place;
             if !terms.is_empty() {
-                wish.before = format!("{terms}. {}", wish.before).trim_end().to_owned();
+                options.before = format!("{terms}. {}", options.before).trim_end().to_owned();
             }
-            let heard = outside.read(passage, wish).await?;
-            let is_recited = crate::speech::terms::is_recited(&heard.text, terms);
-            return Ok(if is_recited { Transcription::default() } else { heard });
+            let transcription = remote.read(passage, options).await?;
+            let is_recited = crate::speech::terms::is_recited(&transcription.text, terms);
+            return Ok(if is_recited { Transcription::default() } else { transcription });
         }
         let (folder, terms) = (self.folder.clone(), terms.to_owned());
-        let read = move |shelf: &ModelCache,
+        let read = move |cache: &ModelCache,
                          stop: &StopSignal|
               -> Result<Transcription, TranscriptionError> {
-            Ok(shelf.model(&folder)?.read_with_terms(&passage, &wish, &terms, stop))
+            Ok(cache.model(&folder)?.read_with_terms(&passage, &options, &terms, stop))
         };
-        self.crew.run(place, read).await?
+        self.workers.run(place, read).await?
     }
 }
 
 impl BacklogGuard {
-    fn new(all: &BacklogMap, who: Requester, samples: usize) -> BacklogGuard {
+    fn new(all: &BacklogMap, requester: Requester, samples: usize) -> BacklogGuard {
         let mut waiting = open(all);
-        let waits = waiting.entry(who).or_default();
+        let waits = waiting.entry(requester).or_default();
         let alone = *waits == 0;
         *waits += samples;
-        BacklogGuard { all: all.clone(), who, samples, alone }
+        BacklogGuard { all: all.clone(), requester, samples, alone }
     }
 }
 
 impl Drop for BacklogGuard {
     fn drop(&mut self) {
         let mut all = open(&self.all);
-        if let Some(left) = all.get_mut(&self.who) {
+        if let Some(left) = all.get_mut(&self.requester) {
             *left -= self.samples;
             if *left == 0 {
-                all.remove(&self.who);
+                all.remove(&self.requester);
             }
         }
     }

@@ -23,7 +23,7 @@ use modes::ModeOverlay;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-use super::scoring::model::{PredictedGrade, TOLD_BY};
+use super::scoring::model::{ATTRIBUTED_SIGNALS, PredictedGrade};
 
 /// A validated calibration with its version and hash.
 #[derive(Clone, Debug)]
@@ -88,7 +88,7 @@ pub const FILE_BYTES_MAX: usize = 256 << 10;
 pub const UNWEIGHTED: [&str; 4] = ["filler_rate", "pause_share", "trade_off", "words_per_minute"];
 
 /// The maximum score, in thousandths.
-const WHOLE: i64 = 100_000;
+const SCORE_MAX: i64 = 100_000;
 
 impl fmt::Display for CalibrationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -178,7 +178,7 @@ impl Calibration {
 
     /// What a mode or a mix changes, in plain words; empty if nothing.
     pub fn changes(&self, mode: &str) -> Vec<String> {
-        modes::told(&self.file.signal, &self.weights(Some(mode)))
+        modes::describe_changes(&self.file.signal, &self.weights(Some(mode)))
     }
 
     /// The weights of a mode or a mix; an unknown mode changes nothing.
@@ -192,24 +192,24 @@ impl Calibration {
     pub(super) fn weigh(&self, grade: &PredictedGrade, mode: Option<&str>) -> ScoreBreakdown {
         // Points per grade step above 1.
         const STEP: i64 = 25;
-        let baseline = ((grade.usual - 1000) * STEP).clamp(0, WHOLE);
+        let baseline = ((grade.usual - 1000) * STEP).clamp(0, SCORE_MAX);
         let weights = self.file.signal.iter().zip(self.weights(mode));
         let mut drivers: Vec<Driver> = weights
             .map(|(signal, weight)| {
-                let at = TOLD_BY.iter().position(|name| *name == signal.name);
+                let at = ATTRIBUTED_SIGNALS.iter().position(|name| *name == signal.name);
                 let part = at.map_or(0, |at| grade.parts[at]);
                 Driver { signal: signal.name.clone(), points: Milli(part * STEP * weight / 100) }
             })
             .filter(|driver| driver.points != Milli::ZERO)
             .collect();
         let sum: i64 = drivers.iter().map(|driver| driver.points.0).sum();
-        let score = (baseline + sum).clamp(0, WHOLE);
+        let score = (baseline + sum).clamp(0, SCORE_MAX);
         if score != baseline + sum {
-            draw_in(&mut drivers, sum, score - baseline);
+            scale_down(&mut drivers, sum, score - baseline);
         }
-        let apart = grade.apart * STEP;
-        let end = |by: i64| Milli((score + by).clamp(0, WHOLE));
-        let between = [end(-apart), end(apart)];
+        let margin = grade.apart * STEP;
+        let end = |by: i64| Milli((score + by).clamp(0, SCORE_MAX));
+        let between = [end(-margin), end(margin)];
         ScoreBreakdown { score: Milli(score), baseline: Milli(baseline), drivers, between }
     }
 }
@@ -224,11 +224,11 @@ pub fn weights_as_written(text: &str) -> BTreeMap<String, i64> {
     signals.filter_map(weight).collect()
 }
 
-/// Scales the drivers down in proportion so that they add up to `room`.
-fn draw_in(drivers: &mut [Driver], sum: i64, room: i64) {
-    let mut left = room;
+/// Scales the drivers down in proportion so that they add up to `target`.
+fn scale_down(drivers: &mut [Driver], sum: i64, target: i64) {
+    let mut left = target;
     for driver in drivers.iter_mut() {
-        driver.points = Milli(driver.points.0 * room / sum);
+        driver.points = Milli(driver.points.0 * target / sum);
         left -= driver.points.0;
     }
     if let Some(largest) = drivers.iter_mut().max_by_key(|driver| driver.points.0.abs()) {

@@ -297,23 +297,23 @@ mod tests {
     }
 
     #[test]
-    fn a_shift_is_told_by_its_mean_and_its_ranks() {
+    fn shift_reports_mean_and_percentiles() {
         let moves = (-10..=10).map(Milli::whole).collect();
-        let told = shift(moves);
-        assert_eq!(told.mean, Some(Milli::ZERO));
-        assert_eq!((told.p05, told.p50), (Some(Milli::whole(-9)), Some(Milli::ZERO)));
-        assert_eq!((told.p95, told.largest), (Some(Milli::whole(9)), Some(Milli::whole(10))));
+        let summary = shift(moves);
+        assert_eq!(summary.mean, Some(Milli::ZERO));
+        assert_eq!((summary.p05, summary.p50), (Some(Milli::whole(-9)), Some(Milli::ZERO)));
+        assert_eq!((summary.p95, summary.largest), (Some(Milli::whole(9)), Some(Milli::whole(10))));
         assert_eq!(shift(Vec::new()), ShiftStats::default());
     }
 
     #[test]
-    fn bands_name_who_moves() {
+    fn band_changes_are_counted() {
         let moved = bands(&pairs(&[(19, 21), (5, 15), (90, 79), (39, 41), (100, 95)]));
-        let told: Vec<_> =
+        let actual: Vec<_> =
             moved.iter().map(|m| (m.from.as_str(), m.to.as_str(), m.answers)).collect();
         let expected =
             [("0 to 20", "20 to 40", 1), ("20 to 40", "40 to 60", 1), ("80 to 100", "60 to 80", 1)];
-        assert_eq!(told, expected);
+        assert_eq!(actual, expected);
     }
 
     fn stored(engine: &Engine) -> Vec<DriftSample> {
@@ -326,11 +326,11 @@ mod tests {
             answer: text.to_owned(),
             ..AnswerInput::default()
         };
-        let told = |text: &&str| {
+        let to_stored = |text: &&str| {
             let input = input(text);
             DriftSample { then: Some(engine.analyse(&input)), input }
         };
-        texts.iter().map(told).collect()
+        texts.iter().map(to_stored).collect()
     }
 
     fn compare(from: &Engine, to: &Engine, truncated: bool) -> Drift {
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_weight_moves_is_told_signal_by_signal_and_adds_up() {
+    fn weight_drift_is_reported_per_signal_and_adds_up() {
         let engine = Engine::built_in();
         let text = built_in::NEWEST.replace("\"core-11\"", "\"own-1\"").replacen(
             "name = \"structure\"\nweight = 100",

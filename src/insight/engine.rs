@@ -71,7 +71,7 @@ pub struct Engine {
     /// Parsed on first use, since a node may never score with a given calibration.
     learned: Arc<OnceLock<ScoringModels>>,
     skills: Arc<SkillIndex>,
-    kept: StatementCache,
+    statement_cache: StatementCache,
     calibration: Arc<Calibration>,
 }
 
@@ -95,7 +95,7 @@ impl Engine {
             Engine::new(calibration.expect("invariant: the built-in calibration is valid"))
         });
         // Each engine gets its own cache.
-        Engine { kept: StatementCache::default(), ..ENGINE.clone() }
+        Engine { statement_cache: StatementCache::default(), ..ENGINE.clone() }
     }
 
     /// The engine with the calibration that applies if none was activated.
@@ -110,7 +110,7 @@ impl Engine {
             learned: Arc::default(),
             lexicon: Lexicon::new(),
             skills: Arc::new(SkillIndex::new()),
-            kept: StatementCache::default(),
+            statement_cache: StatementCache::default(),
             calibration: Arc::new(calibration),
         }
     }
@@ -148,7 +148,13 @@ impl Engine {
 
     /// Every conflict across a CV and answers, oldest first, with its current state.
     pub fn ledger(&self, cv: Option<&str>, answers: &[&str]) -> Ledger {
-        consistency::ledger(&self.call().lexicon, &self.kept, &self.calibration, cv, answers)
+        consistency::ledger(
+            &self.call().lexicon,
+            &self.statement_cache,
+            &self.calibration,
+            cv,
+            answers,
+        )
     }
 
     /// A resolver that checks whether these answers settle earlier conflicts.
@@ -209,7 +215,7 @@ impl Engine {
         let answered = if is_foreign { Responsiveness::default() } else { self.answered(&whole) };
         let sentences = signals::label_sentences(reading, &read.labels);
         let (mut conflicts, compared) =
-            consistency::find(lexicon, &self.kept, &self.calibration, reading, input);
+            consistency::find(lexicon, &self.statement_cache, &self.calibration, reading, input);
         if let (Some(cv), Some(career), false) = (&input.cv, &input.career, conflicts.is_empty()) {
             let corrected = self.corrected(cv, career);
             conflicts.retain(|conflict| !corrected.holds(conflict));
@@ -264,10 +270,10 @@ impl Engine {
             ("clear", AnsweredLabel::Clear),
         ];
         // "I had cancer" answers why there is a gap.
-        let few = hints::is_few(&whole.reading.document);
+        let few = hints::is_too_short(&whole.reading.document);
         let mut labels = labels.iter().filter(|(name, _)| !few || *name == "clear");
-        let sure = labels.find(|(name, _)| self.learned().says(&whole.read, name));
-        Responsiveness { label: sure.map(|(_, label)| *label), ..Responsiveness::default() }
+        let confident = labels.find(|(name, _)| self.learned().can_report(&whole.read, name));
+        Responsiveness { label: confident.map(|(_, label)| *label), ..Responsiveness::default() }
     }
 
     /// Converts a grade to a score, baseline and drivers.
@@ -283,7 +289,8 @@ impl Engine {
     /// Only the contradictions with earlier texts, without a full analysis.
     pub(super) fn conflicts(&self, input: &AnswerInput) -> Vec<Conflict> {
         let reading = AnswerDocument::new(&self.lexicon, &input.answer);
-        consistency::find(&self.lexicon, &self.kept, &self.calibration, &reading, input).0
+        consistency::find(&self.lexicon, &self.statement_cache, &self.calibration, &reading, input)
+            .0
     }
 
     /// Live meters for an unfinished answer. Signals that do not apply to this kind of question are

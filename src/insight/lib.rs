@@ -24,6 +24,7 @@ pub mod cv;
 mod engine;
 pub mod golden_set;
 pub mod interviewer;
+mod released_methods;
 pub mod reports;
 mod score_command_io;
 pub mod scoring;

@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn a_good_line_gives_the_analysis_behind_its_id_as_it_came() {
+    fn valid_line_returns_the_analysis_with_its_id_unchanged() {
         for id in [r#""7\"""#, "7", "1.50", "12345678901234567890123", "null", r#"{"a": [1]}"#] {
             let line = format!(r#"{{"id":{id},"question":null,"answer":""}}"#);
             let (text, ok) = score_line(&Engine::built_in(), &line);

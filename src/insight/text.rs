@@ -189,7 +189,7 @@ impl Document {
     /// Whether a sentence is a verbatim repeat that deserves a hint. Paraphrases also count once
     /// but are not flagged, since they may be new. Short ones such as "He said no" may recur
     /// legitimately.
-    pub(crate) fn is_said_again(&self, range: &Range<usize>) -> bool {
+    pub(crate) fn is_verbatim_repeat(&self, range: &Range<usize>) -> bool {
         const WORDS_MIN: usize = 5;
         range.len() >= WORDS_MIN
             && self.is_repeat(range)

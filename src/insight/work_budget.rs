@@ -17,19 +17,19 @@ pub struct StopSignal(Arc<StopState>);
 
 #[derive(Debug, Default)]
 struct StopState {
-    told: AtomicBool,
+    cancelled: AtomicBool,
     steps: AtomicU64,
 }
 
 impl StopSignal {
     /// Cancels the work.
-    pub fn tell(&self) {
-        self.0.told.store(true, Ordering::Relaxed);
+    pub fn cancel(&self) {
+        self.0.cancelled.store(true, Ordering::Relaxed);
     }
 
     /// Whether the work was cancelled.
-    pub fn is_told(&self) -> bool {
-        self.0.told.load(Ordering::Relaxed)
+    pub fn is_cancelled(&self) -> bool {
+        self.0.cancelled.load(Ordering::Relaxed)
     }
 
     /// The total steps of all finished calls.
@@ -79,7 +79,7 @@ impl StepBudget {
 
     /// Whether the budget is spent or the call was cancelled.
     pub(super) fn is_over(&self) -> bool {
-        self.steps() >= limit::STEPS_MAX || self.0.stop.is_told()
+        self.steps() >= limit::STEPS_MAX || self.0.stop.is_cancelled()
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) struct ActiveSpeaker {
 
 impl ActiveSpeaker {
     /// Records one audio packet's level.
-    pub(super) fn hear(&mut self, seat: usize, level: i8) {
+    pub(super) fn record_level(&mut self, seat: usize, level: i8) {
         self.scores[seat] += f32::from(level.saturating_sub(NOISE_FLOOR).max(0));
     }
 

@@ -72,7 +72,7 @@ impl Call {
         if let (Track::Microphone, true, Some(level)) =
             (track, sender.sending.microphone, packet.header.ext_vals.audio_level)
         {
-            self.speaker.hear(seat, level);
+            self.speaker.record_level(seat, level);
         }
         for viewer in self.seats.iter_mut().flatten().filter(|peer| peer.source(slot) == source) {
             viewer.forward(slot, packet, now);
@@ -103,7 +103,7 @@ impl Call {
             let roster = self.roster(seat, now);
             if let (Some(roster), Some(peer)) = (roster, &mut self.seats[seat]) {
                 peer.request_keyframes(now);
-                peer.tell(roster, now);
+                peer.send_roster(roster, now);
             }
         }
     }

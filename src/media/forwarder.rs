@@ -82,7 +82,7 @@ impl Forwarder {
         if call.peers().next().is_none() {
             self.calls.remove(&interview);
         }
-        peer.say_bye(reason, &self.transport, Instant::now());
+        peer.send_bye(reason, &self.transport, Instant::now());
         self.by_username.remove(&peer.username());
         for remote in &peer.remotes {
             // The address may have moved to a newer connection.

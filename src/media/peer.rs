@@ -66,9 +66,9 @@ pub(super) struct Peer {
     downlink: CongestionControl,
     last_rtt: Option<Duration>,
     joined_at: Instant,
-    heard_at: Instant,
-    told: Option<Roster>,
-    told_at: Instant,
+    last_received_at: Instant,
+    last_roster: Option<Roster>,
+    last_sent_at: Instant,
     due_at: Instant,
 }
 
@@ -107,9 +107,9 @@ impl Peer {
             downlink: CongestionControl::new(),
             last_rtt: None,
             joined_at: now,
-            heard_at: now,
-            told: None,
-            told_at: now,
+            last_received_at: now,
+            last_roster: None,
+            last_sent_at: now,
             due_at: now,
         }
     }
@@ -136,7 +136,7 @@ impl Peer {
             return false;
         }
         self.remotes.extend(is_new.then_some(from));
-        (self.heard_at, self.due_at) = (now, now);
+        (self.last_received_at, self.due_at) = (now, now);
         if let Err(error) = self.connection.rtc.handle_input(input) {
             self.last_error = Some(error.to_string());
         }
@@ -309,10 +309,10 @@ impl Peer {
     }
 
     /// Sends the roster if it has changed, or else a heartbeat if one is due.
-    pub(super) fn tell(&mut self, roster: Roster, now: Instant) {
-        if self.told.as_ref() != Some(&roster) {
-            self.told = self.send(&ServerMessage::Roster(&roster), now).then_some(roster);
-        } else if now >= self.told_at + limits::HEARTBEAT {
+    pub(super) fn send_roster(&mut self, roster: Roster, now: Instant) {
+        if self.last_roster.as_ref() != Some(&roster) {
+            self.last_roster = self.send(&ServerMessage::Roster(&roster), now).then_some(roster);
+        } else if now >= self.last_sent_at + limits::HEARTBEAT {
             self.send(&ServerMessage::Heartbeat, now);
         }
     }
@@ -322,13 +322,13 @@ impl Peer {
         let (Some(mut channel), Ok(json)) = (channel, serde_json::to_vec(message)) else {
             return false;
         };
-        (self.told_at, self.due_at) = (now, now);
+        (self.last_sent_at, self.due_at) = (now, now);
         channel.write(false, &json).unwrap_or(false)
     }
 
     /// Tells the client why the connection ends. If that is lost, the client joins again and gets
     /// the reason then.
-    pub(super) fn say_bye(&mut self, reason: LeaveReason, transport: &Transport, now: Instant) {
+    pub(super) fn send_bye(&mut self, reason: LeaveReason, transport: &Transport, now: Instant) {
         self.send(&ServerMessage::Bye { reason }, now);
         while self.poll(transport, now).is_some() {}
     }
@@ -340,7 +340,7 @@ impl Peer {
     /// Whether the connection has closed or timed out.
     pub(super) fn is_gone(&self, now: Instant) -> bool {
         let deadline = match self.channel {
-            Some(_) => self.heard_at + limits::SILENCE_TIMEOUT,
+            Some(_) => self.last_received_at + limits::SILENCE_TIMEOUT,
             None => self.joined_at + limits::CONNECT_TIMEOUT,
         };
         !self.connection.rtc.is_alive() || now >= deadline
@@ -357,7 +357,7 @@ impl Peer {
     }
 
     pub(super) fn quality(&self, now: Instant) -> Quality {
-        match self.is_connected() && now < self.heard_at + limits::SILENCE_SHOWN {
+        match self.is_connected() && now < self.last_received_at + limits::SILENCE_SHOWN {
             true => self.uplink.quality().max(self.downlink.quality()),
             false => Quality::Connecting,
         }

@@ -19,7 +19,7 @@ use greenroom_store::{Fault, query};
 #[derive(Clone)]
 pub struct AnalysisPool {
     replica: Replica,
-    places: Pool,
+    pool: Pool,
 }
 
 /// Cancels the work when its caller is dropped.
@@ -27,7 +27,7 @@ struct CancelOnDrop(StopSignal);
 
 impl Drop for CancelOnDrop {
     fn drop(&mut self) {
-        self.0.tell();
+        self.0.cancel();
     }
 }
 
@@ -36,48 +36,48 @@ impl AnalysisPool {
     pub fn new(replica: Replica) -> AnalysisPool {
         let cores = available_parallelism().map_or(1, NonZero::get);
         let units = cores.saturating_sub(limit::CORES_SPARED).max(1);
-        AnalysisPool { replica, places: Pool::new(PoolLimits { units, ..pools::TEXTS }) }
+        AnalysisPool { replica, pool: Pool::new(PoolLimits { units, ..pools::TEXTS }) }
     }
 
     /// Runs `work` for `who`, or for the node if `None`. It is cancelled if the caller stops
     /// waiting.
     pub async fn compute<T: Send + 'static>(
         &self,
-        who: Option<PersonId>,
+        person_id: Option<PersonId>,
         work: impl FnOnce(&StopSignal) -> T + Send + 'static,
     ) -> Result<T, Fault> {
-        run(self.place(who).await?, work).await
+        run(self.acquire(person_id).await?, work).await
     }
 
     /// Reads rows, releases the connection, then runs `work` on them.
     pub async fn compute_from<R: Send + 'static, T: Send + 'static>(
         &self,
-        who: Option<PersonId>,
+        person_id: Option<PersonId>,
         read: impl FnOnce(&query::Connection) -> Result<R, Fault> + Send + 'static,
         work: impl FnOnce(R, &StopSignal) -> T + Send + 'static,
     ) -> Result<T, Fault> {
         // Acquire the slot before reading, so that waiting callers hold no rows in memory.
-        let place = self.place(who).await?;
+        let permit = self.acquire(person_id).await?;
         let rows = self.replica.read(read).await?;
-        run(place, move |stop| work(rows, stop)).await
+        run(permit, move |stop| work(rows, stop)).await
     }
 
-    async fn place(&self, who: Option<PersonId>) -> Result<PoolPermit, Fault> {
-        let asker =
-            who.map_or(Requester::NODE, |person| Requester::of(RequesterId::Person(person)));
-        let place = self.places.place_for(asker).await;
-        place.map_err(|full| Fault::new("too many texts are waiting for analysis", full))
+    async fn acquire(&self, person_id: Option<PersonId>) -> Result<PoolPermit, Fault> {
+        let requester =
+            person_id.map_or(Requester::NODE, |person| Requester::of(RequesterId::Person(person)));
+        let permit = self.pool.acquire_for(requester).await;
+        permit.map_err(|full| Fault::new("too many texts are waiting for analysis", full))
     }
 }
 
 async fn run<T: Send + 'static>(
-    place: PoolPermit,
+    permit: PoolPermit,
     work: impl FnOnce(&StopSignal) -> T + Send + 'static,
 ) -> Result<T, Fault> {
     let stop = StopSignal::default();
     let _caller = CancelOnDrop(stop.clone());
     let work = move || {
-        let _place = place;
+        let _permit = permit;
         work(&stop)
     };
     let done = tokio::task::spawn_blocking(work).await;

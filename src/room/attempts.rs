@@ -55,24 +55,33 @@ impl QuestionAttempts {
 
     /// The answers that count: without replaced attempts and their follow-ups.
     pub fn latest(&self, mut answers: Vec<StoredAnswer>) -> Vec<StoredAnswer> {
-        let last: BTreeMap<QuestionId, QuestionId> =
-            answers.iter().map(|one| (self.original(one.question_id), one.question_id)).collect();
+        let last: BTreeMap<QuestionId, QuestionId> = answers
+            .iter()
+            .map(|stored| (self.original(stored.question_id), stored.question_id))
+            .collect();
         let counts = |question| last.get(&self.original(question)) == Some(&question);
-        answers.retain(|one| {
-            counts(one.question_id) && self.point(one.question_id).is_none_or(|(of, _)| counts(of))
+        answers.retain(|stored| {
+            counts(stored.question_id)
+                && self.point(stored.question_id).is_none_or(|(of, _)| counts(of))
         });
         answers
     }
 
     /// Credits each follow-up answer to the answer that it follows, and rescores that one.
     pub fn credit_follow_ups(&self, answers: &mut [StoredAnswer], calibration: &Calibration) {
-        let follow_up = |one: &StoredAnswer| {
-            Some((self.point(one.question_id)?, one.id, one.analysis.as_ref()?.content.clone()?))
+        let follow_up = |stored: &StoredAnswer| {
+            Some((
+                self.point(stored.question_id)?,
+                stored.id,
+                stored.analysis.as_ref()?.content.clone()?,
+            ))
         };
         let follow_ups: Vec<_> = answers.iter().filter_map(follow_up).collect();
         for ((question, point), answer, found) in follow_ups {
-            let first = answers.iter_mut().find(|one| one.question_id == question);
-            let Some(analysis) = first.and_then(|one| one.analysis.as_mut()) else { continue };
+            let first = answers.iter_mut().find(|stored| stored.question_id == question);
+            let Some(analysis) = first.and_then(|stored| stored.analysis.as_mut()) else {
+                continue;
+            };
             let Some(mut content) = analysis.content.clone() else { continue };
             content.add_follow_up(point, answer, &found);
             *analysis = calibration.rescore(analysis, content);

@@ -97,42 +97,44 @@ impl AnswerAnalyser {
             return Ok(command);
         };
         let (calibrations, metrics) = (self.calibrations.clone(), self.metrics.clone());
-        let brief = QuestionContext::of(room, by, question_id);
-        let (rubrics, whole) = (self.rubrics.clone(), room.clone());
+        let question_context = QuestionContext::of(room, by, question_id);
+        let (rubrics, room_snapshot) = (self.rubrics.clone(), room.clone());
         let read = move |db: &query::Connection| {
-            let (text, words) = match filled(text) {
+            let (text, words) = match non_empty(text) {
                 Some(text) => (text, words),
                 None => {
-                    let query::event::AssembledAnswer { text, words: heard } = brief.said(db)?;
-                    (text, words.or(heard))
+                    let query::event::AssembledAnswer { text, words: timed_words } =
+                        question_context.said(db)?;
+                    (text, words.or(timed_words))
                 }
             };
             // Drop the timings of a candidate who opted out of delivery measures.
-            let silent = brief.kind == InterviewKind::Live
-                && query::guest_request::adjustments(db, brief.interview, by)?.no_delivery;
+            let no_delivery = question_context.kind == InterviewKind::Live
+                && query::guest_request::adjustments(db, question_context.interview, by)?
+                    .no_delivery;
             let spoken = words.is_some();
-            let (words, duration_s) = if silent { (None, None) } else { (words, duration_s) };
+            let (words, duration_s) = if no_delivery { (None, None) } else { (words, duration_s) };
             // Below this schema version the cluster may have nodes that do not store `content`.
             let stores_content = query::schema_version::current(db)? >= RUBRICS;
             let rubric = match stores_content {
-                true => rubrics.find(db, &whole, question_id)?.rubric(),
+                true => rubrics.find(db, &room_snapshot, question_id)?.rubric(),
                 false => Rubric::default(),
             };
-            let transcribed = brief.is_transcribed(db)?;
-            let input = input(db, brief, text, words, duration_s)?;
+            let transcribed = question_context.is_transcribed(db)?;
+            let input = input(db, question_context, text, words, duration_s)?;
             let input = input.map(|input| AnswerInput { spoken, rubric, ..input });
             Ok((input, calibrations.in_force(db)?, stores_content, transcribed))
         };
         let work = move |inputs: AnalysisInputs, stop: &StopSignal| {
             let (input, engine, stores_content, transcribed) = inputs;
             let input = input?;
-            let began = Instant::now();
+            let started_at = Instant::now();
             let mut analysis = engine.until(stop).analyse(&input);
             analysis.content.take_if(|_| !stores_content);
             if transcribed {
                 unmeasure_fillers(&mut analysis);
             }
-            metrics.analysis.observe(began.elapsed().as_secs_f64());
+            metrics.analysis.observe(started_at.elapsed().as_secs_f64());
             Ok((input.answer, input.words, input.duration_s, analysis))
         };
         let analysed =
@@ -147,7 +149,7 @@ impl AnswerAnalyser {
 /// Builds the engine's input from an answer and its speaker's data. Refuses empty or overlong text.
 fn input(
     db: &query::Connection,
-    brief: QuestionContext,
+    question_context: QuestionContext,
     text: String,
     words: Option<Vec<TimedWord>>,
     duration_s: Option<Milli>,
@@ -164,29 +166,34 @@ fn input(
         return Ok(Err(Refusal::field("text", detail)));
     }
     // A candidate's practice CV is never used in a live interview.
-    let (context, career) = match brief.kind {
+    let (context, career) = match question_context.kind {
         InterviewKind::Practice => (
-            query::person::context(db, brief.by)?.unwrap_or_default(),
-            query::person::career(db, brief.by)?,
+            query::person::context(db, question_context.by)?.unwrap_or_default(),
+            query::person::career(db, question_context.by)?,
         ),
         InterviewKind::Live => Default::default(),
     };
-    let job = query::job_ad::ad_text(db, brief.interview)?.unwrap_or(context.job_description);
-    let earlier =
-        query::interview::own_answers(db, brief.by, brief.kind, limit::EARLIER_ANSWERS_MAX)?;
+    let job =
+        query::job_ad::ad_text(db, question_context.interview)?.unwrap_or(context.job_description);
+    let earlier = query::interview::own_answers(
+        db,
+        question_context.by,
+        question_context.kind,
+        limit::EARLIER_ANSWERS_MAX,
+    )?;
     // Read newest first, so that the limit keeps the newest; the engine wants oldest first.
     let earlier = earlier.into_iter().rev().map(|answer| answer.text).collect();
     Ok(Ok(AnswerInput {
-        question: Some(brief.question),
-        asks: brief.asks,
+        question: Some(question_context.question),
+        asks: question_context.asks,
         answer: text,
-        role: brief.role,
-        mode: effective_mode(brief.kind, brief.mode.as_deref()),
+        role: question_context.role,
+        mode: effective_mode(question_context.kind, question_context.mode.as_deref()),
         duration_s,
         words,
-        cv: filled(context.cv_text),
+        cv: non_empty(context.cv_text),
         career,
-        job_description: filled(job),
+        job_description: non_empty(job),
         earlier: Some(earlier),
         spoken: false,
         rubric: Rubric::default(),
@@ -241,7 +248,7 @@ fn unmeasure_fillers(analysis: &mut Analysis) {
     }
 }
 
-fn filled(text: String) -> Option<String> {
+fn non_empty(text: String) -> Option<String> {
     (!text.trim().is_empty()).then_some(text)
 }
 

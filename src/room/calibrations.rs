@@ -10,7 +10,7 @@ use greenroom_store::{Fault, query};
 /// Provides the engine with the active calibration.
 #[derive(Clone)]
 pub struct Calibrations {
-    usual: Engine,
+    default_engine: Engine,
     /// The last engine used, cached by version; a version never changes.
     latest: Arc<Mutex<Option<(String, Engine)>>>,
 }
@@ -28,15 +28,15 @@ pub struct CalibrationChange {
 const HIRING: &str = "hiring";
 
 impl Calibrations {
-    /// `usual` is the engine that scores until a calibration is activated.
-    pub fn new(usual: Engine) -> Calibrations {
-        Calibrations { usual, latest: Arc::default() }
+    /// `default_engine` is the engine that scores until a calibration is activated.
+    pub fn new(default_engine: Engine) -> Calibrations {
+        Calibrations { default_engine, latest: Arc::default() }
     }
 
     /// The engine with the active calibration.
     pub fn in_force(&self, db: &query::Connection) -> Result<Engine, Fault> {
         let Some(version) = query::calibration::in_force(db)? else {
-            return Ok(self.usual.clone());
+            return Ok(self.default_engine.clone());
         };
         let latest = self.latest.lock().unwrap_or_else(PoisonError::into_inner).clone();
         if let Some((_, engine)) = latest.filter(|(known, _)| *known == version) {
@@ -46,12 +46,12 @@ impl Calibrations {
             Some(engine) => engine,
             None => {
                 // Keep scoring after an upgrade; each result names its calibration.
-                let usual = &self.usual.calibration().id().version;
+                let default_engine = &self.default_engine.calibration().id().version;
                 tracing::warn!(
                     "the active calibration {version} was written for another engine; scoring \
-                     with {usual} until another one is activated"
+                     with {default_engine} until another one is activated"
                 );
-                self.usual.clone()
+                self.default_engine.clone()
             }
         };
         *self.latest.lock().unwrap_or_else(PoisonError::into_inner) =
@@ -78,7 +78,7 @@ impl Calibrations {
             Some(stored) => Calibration::parse(&stored.toml).ok(),
             None => built_in::find(version),
         };
-        Ok(calibration.map(|calibration| self.usual.under(calibration)))
+        Ok(calibration.map(|calibration| self.default_engine.under(calibration)))
     }
 }
 
@@ -87,7 +87,7 @@ pub fn effective_mode(kind: InterviewKind, mode: Option<&str>) -> Option<String>
     match (kind, mode) {
         (InterviewKind::Practice, mode) => mode.map(str::to_owned),
         (InterviewKind::Live, None) => Some(HIRING.to_owned()),
-        (InterviewKind::Live, Some(mode)) if mode.split('+').any(|one| one == HIRING) => {
+        (InterviewKind::Live, Some(mode)) if mode.split('+').any(|part| part == HIRING) => {
             Some(mode.to_owned())
         }
         (InterviewKind::Live, Some(mode)) => Some(format!("{mode}+{HIRING}")),
@@ -99,7 +99,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_live_interview_is_always_weighed_as_hiring() {
+    fn live_interview_always_uses_the_hiring_mode() {
         let live = |mode| effective_mode(InterviewKind::Live, mode).unwrap();
         assert_eq!(live(None), "hiring");
         assert_eq!(live(Some("sap+sales")), "sap+sales+hiring");

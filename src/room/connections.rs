@@ -12,7 +12,7 @@ use greenroom_domain::interview::MemberRole;
 use greenroom_domain::refusal::Refusal;
 use tokio::sync::oneshot;
 
-use super::disconnect::closing;
+use super::disconnect::close_frame;
 use super::frame_rate_limit::PersonFrameRate;
 use super::protocol::CloseReason;
 use super::send_queue::{EnqueueError, FrameTopic, SendQueue};
@@ -28,7 +28,7 @@ pub(super) struct RosterEntry {
     /// Its assistance level.
     pub(super) assist_intensity: u8,
     /// Stops its audio stream, if it has one.
-    pub(super) listens: Option<oneshot::Sender<Refusal>>,
+    pub(super) stop_audio: Option<oneshot::Sender<Refusal>>,
     pub(super) outbox: SendQueue,
     /// The person's frame rate, shared by all their sockets.
     pub(super) rate: PersonFrameRate,
@@ -84,9 +84,13 @@ impl Roster {
     }
 
     /// Stops the audio streams of the selected connections.
-    pub(super) fn hush(&mut self, why: &Refusal, pick: impl Fn(&RosterEntry) -> bool) {
-        for connection in self.connections.values_mut().filter(|c| pick(c)) {
-            if let Some(stop) = connection.listens.take() {
+    pub(super) fn stop_audio_streams(
+        &mut self,
+        why: &Refusal,
+        filter: impl Fn(&RosterEntry) -> bool,
+    ) {
+        for connection in self.connections.values_mut().filter(|c| filter(c)) {
+            if let Some(stop) = connection.stop_audio.take() {
                 // The stream may have ended already.
                 let _ = stop.send(why.clone());
             }
@@ -94,7 +98,7 @@ impl Roster {
     }
 
     /// Queues an event for every live connection, and returns those whose queue is full.
-    pub(super) fn hand_out(&mut self, seq: u64, frame: &Arc<str>) -> Vec<ConnectionId> {
+    pub(super) fn broadcast(&mut self, seq: u64, frame: &Arc<str>) -> Vec<ConnectionId> {
         let mut full = Vec::new();
         for (id, connection) in &mut self.connections {
             if !connection.live {
@@ -114,14 +118,14 @@ impl Roster {
     }
 
     /// Sends an ephemeral frame to the selected connections; a slow one may miss it.
-    pub(super) fn whisper(
+    pub(super) fn send_ephemeral(
         &self,
         subject: FrameTopic,
         frame: &Arc<str>,
-        pick: impl Fn(ConnectionId, &RosterEntry) -> bool,
+        filter: impl Fn(ConnectionId, &RosterEntry) -> bool,
     ) {
         for (id, connection) in &self.connections {
-            if pick(*id, connection) {
+            if filter(*id, connection) {
                 connection.outbox.ephemeral(subject, frame.clone());
             }
         }
@@ -129,19 +133,23 @@ impl Roster {
 
     /// Sends a durable frame without a `seq` to the selected connections. One whose queue is full
     /// is closed, and fetches what it missed after reconnecting.
-    pub(super) fn tell(&self, frame: &Arc<str>, pick: impl Fn(ConnectionId, &RosterEntry) -> bool) {
-        for (id, _) in self.connections.iter().filter(|(id, c)| pick(**id, c)) {
-            self.answer(*id, frame.clone());
+    pub(super) fn send_matching(
+        &self,
+        frame: &Arc<str>,
+        filter: impl Fn(ConnectionId, &RosterEntry) -> bool,
+    ) {
+        for (id, _) in self.connections.iter().filter(|(id, c)| filter(**id, c)) {
+            self.send_reply(*id, frame.clone());
         }
     }
 
     /// Replies to one connection. If the reply does not fit, the connection is closed, so that the
     /// client does not assume that its frame was lost.
-    pub(super) fn answer(&self, id: ConnectionId, frame: impl Into<Arc<str>>) {
+    pub(super) fn send_reply(&self, id: ConnectionId, frame: impl Into<Arc<str>>) {
         if let Some(connection) = self.connections.get(&id)
-            && connection.outbox.answer(frame.into()) == Err(EnqueueError::Full)
+            && connection.outbox.send_reply(frame.into()) == Err(EnqueueError::Full)
         {
-            connection.outbox.close(closing(CloseReason::SlowReader, Some(1_000)));
+            connection.outbox.close(close_frame(CloseReason::SlowReader, Some(1_000)));
         }
     }
 
@@ -150,23 +158,24 @@ impl Roster {
         &mut self,
         why: CloseReason,
         retry_after_ms: impl Fn() -> Option<u64>,
-        pick: impl Fn(&RosterEntry) -> bool,
+        filter: impl Fn(&RosterEntry) -> bool,
     ) -> bool {
         let before = self.connections.len();
         self.connections.retain(|_, connection| {
-            if !pick(connection) {
+            if !filter(connection) {
                 return true;
             }
-            connection.outbox.close(closing(why, retry_after_ms()));
+            connection.outbox.close(close_frame(why, retry_after_ms()));
             false
         });
         self.connections.len() < before
     }
 
     /// Closes all of a person's connections, except those of one session.
-    pub(super) fn dismiss_person(&mut self, person: PersonId, but: Option<SessionId>) -> bool {
-        let goes = |c: &RosterEntry| c.person == person && (but.is_none() || c.session != but);
-        self.dismiss(CloseReason::SessionEnded, || None, goes)
+    pub(super) fn dismiss_person(&mut self, person: PersonId, except: Option<SessionId>) -> bool {
+        let is_closed =
+            |c: &RosterEntry| c.person == person && (except.is_none() || c.session != except);
+        self.dismiss(CloseReason::SessionEnded, || None, is_closed)
     }
 
     /// The connected members, with each one's role and number of sockets.

@@ -6,13 +6,13 @@ use super::protocol::{self, CloseReason};
 use super::send_queue::OutgoingFrame;
 
 /// A `bye` frame with its close code.
-pub fn closing(why: CloseReason, retry_after_ms: Option<u64>) -> OutgoingFrame {
+pub fn close_frame(why: CloseReason, retry_after_ms: Option<u64>) -> OutgoingFrame {
     OutgoingFrame::Close(Some(protocol::bye(why, retry_after_ms).into()), why.close_code())
 }
 
 /// The reconnect delay after a leader change: an election takes about a second, and jitter spreads
 /// the reconnects.
-pub fn come_back_ms() -> u64 {
+pub fn reconnect_delay_ms() -> u64 {
     500 + jitter_ms(1_000)
 }
 

@@ -6,7 +6,7 @@ use greenroom_domain::limit;
 use greenroom_store::query;
 use tokio::sync::mpsc;
 
-use super::disconnect::closing;
+use super::disconnect::close_frame;
 use super::protocol::CloseReason;
 use super::send_queue::SendQueue;
 use super::task_messages::RoomInput;
@@ -29,7 +29,7 @@ pub(super) async fn run(
             Ok(page) => page,
             Err(fault) => {
                 tracing::error!(%fault, %interview, "cannot replay events from the store");
-                outbox.close(closing(CloseReason::LeaderChanged, Some(1_000)));
+                outbox.close(close_frame(CloseReason::LeaderChanged, Some(1_000)));
                 return;
             }
         };
@@ -38,7 +38,7 @@ pub(super) async fn run(
         }
         for event in page.iter().take_while(|event| event.seq <= upto) {
             let frame = event.json("\"type\":\"event\",").into();
-            if outbox.event_when_room(frame).await.is_err() {
+            if outbox.event_when_ready(frame).await.is_err() {
                 return;
             }
             cursor = event.seq;

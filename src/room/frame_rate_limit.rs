@@ -93,11 +93,11 @@ impl FrameLimiter {
     pub fn receive_binary(
         &mut self,
         bytes: usize,
-        listens: bool,
+        has_audio_stream: bool,
         now: Instant,
     ) -> Option<FrameDecision> {
         let detail = match bytes {
-            _ if !listens => {
+            _ if !has_audio_stream => {
                 "binary frames carry audio, but no audio stream is open; send `listen` first"
             }
             0 => "this audio frame is empty",
@@ -149,11 +149,12 @@ impl TokenBucket {
     }
 
     fn take(&mut self, now: Instant) -> BucketResult {
-        let whole = now.saturating_duration_since(self.second).as_secs();
-        if whole > 0 {
+        let elapsed_seconds = now.saturating_duration_since(self.second).as_secs();
+        if elapsed_seconds > 0 {
             let over = self.frames >= self.per_second.saturating_mul(2);
-            self.seconds_over = if over && whole == 1 { self.seconds_over + 1 } else { 0 };
-            self.second += Duration::from_secs(whole);
+            self.seconds_over =
+                if over && elapsed_seconds == 1 { self.seconds_over + 1 } else { 0 };
+            self.second += Duration::from_secs(elapsed_seconds);
             self.frames = 0;
         }
         self.frames += 1;
@@ -179,7 +180,7 @@ mod tests {
 
     const PING: &str = r#"{"type":"ping","at":1}"#;
 
-    fn gate(person: &PersonFrameRate, now: Instant) -> FrameLimiter {
+    fn new_limiter(person: &PersonFrameRate, now: Instant) -> FrameLimiter {
         FrameLimiter::new(limit::FRAMES_PER_SECOND, person.clone(), now)
     }
 
@@ -192,44 +193,47 @@ mod tests {
     }
 
     #[test]
-    fn the_third_bad_frame_within_a_minute_closes() {
+    fn third_bad_frame_within_a_minute_closes_the_socket() {
         let start = Instant::now();
-        let mut gate = gate(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
-        assert_eq!(code(gate.receive("[]", start)), (Some(RefusalCode::FrameBad), None));
-        assert_eq!(code(gate.receive("{}", start)), (Some(RefusalCode::FrameBad), None));
+        let mut limiter =
+            new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
+        assert_eq!(code(limiter.receive("[]", start)), (Some(RefusalCode::FrameBad), None));
+        assert_eq!(code(limiter.receive("{}", start)), (Some(RefusalCode::FrameBad), None));
         let later = start + Duration::from_secs(61);
-        assert_eq!(code(gate.receive("x", later)), (Some(RefusalCode::FrameBad), None));
-        let unasked = gate.receive_binary(2, false, later).unwrap();
+        assert_eq!(code(limiter.receive("x", later)), (Some(RefusalCode::FrameBad), None));
+        let unasked = limiter.receive_binary(2, false, later).unwrap();
         assert_eq!(code(unasked), (Some(RefusalCode::FrameBad), None));
-        assert_eq!(code(gate.receive("1", later)), (Some(RefusalCode::FrameBad), Some(4400)));
+        assert_eq!(code(limiter.receive("1", later)), (Some(RefusalCode::FrameBad), Some(4400)));
     }
 
     #[test]
-    fn sound_is_whole_samples_that_somebody_waits_for() {
+    fn audio_frame_needs_whole_samples_and_an_open_stream() {
         let now = Instant::now();
         for (bytes, passes) in [(0, false), (1, false), (2, true), (32_768, true), (32_770, false)]
         {
-            let mut gate = gate(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
-            assert_eq!(gate.receive_binary(bytes, true, now).is_none(), passes, "{bytes}");
-            assert!(gate.receive_binary(bytes, false, now).is_some(), "{bytes}");
+            let mut limiter =
+                new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
+            assert_eq!(limiter.receive_binary(bytes, true, now).is_none(), passes, "{bytes}");
+            assert!(limiter.receive_binary(bytes, false, now).is_some(), "{bytes}");
         }
-        let mut gate = gate(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
+        let mut limiter = new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
         let many = 10 * limit::FRAMES_PER_SECOND;
-        assert!((0..many).all(|_| gate.receive_binary(640, true, now).is_none()));
-        assert_eq!(code(gate.receive(PING, now)), (None, None), "no frame of text was counted");
+        assert!((0..many).all(|_| limiter.receive_binary(640, true, now).is_none()));
+        assert_eq!(code(limiter.receive(PING, now)), (None, None), "no frame of text was counted");
     }
 
     #[test]
     fn a_burst_passes_a_flood_is_refused_and_then_closed() {
         let start = Instant::now();
-        let mut gate = gate(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
+        let mut limiter =
+            new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
         for _ in 0..limit::BURST_SECONDS * limit::FRAMES_PER_SECOND {
-            assert_eq!(code(gate.receive(PING, start)), (None, None));
+            assert_eq!(code(limiter.receive(PING, start)), (None, None));
         }
-        assert_eq!(code(gate.receive(PING, start)), (Some(RefusalCode::RateLimited), None));
+        assert_eq!(code(limiter.receive(PING, start)), (Some(RefusalCode::RateLimited), None));
         let mut closed = None;
         for ms in (0..7_000).step_by(5) {
-            let (_, close) = code(gate.receive(PING, start + Duration::from_millis(ms)));
+            let (_, close) = code(limiter.receive(PING, start + Duration::from_millis(ms)));
             closed = closed.or(close.map(|close| (ms, close)));
         }
         let (ms, close) = closed.unwrap();
@@ -241,22 +245,23 @@ mod tests {
     fn one_persons_sockets_share_a_rate_and_another_person_has_their_own() {
         let start = Instant::now();
         let person = PersonFrameRate::new(limit::FRAMES_PER_SECOND, start);
-        let mut gates: Vec<FrameLimiter> = (0..32).map(|_| gate(&person, start)).collect();
+        let mut limiters: Vec<FrameLimiter> =
+            (0..32).map(|_| new_limiter(&person, start)).collect();
         let other = PersonFrameRate::new(limit::FRAMES_PER_SECOND, start);
-        let mut beside = gate(&other, start);
+        let mut other_limiter = new_limiter(&other, start);
         let (mut passed, mut closed) = (0, 0);
         // Each socket keeps its own rate for ten seconds; together they are four times too fast.
         for ms in (0..10_000).step_by(20) {
             let now = start + Duration::from_millis(ms);
-            for gate in &mut gates {
-                match code(gate.receive(PING, now)) {
+            for limiter in &mut limiters {
+                match code(limiter.receive(PING, now)) {
                     (None, None) => passed += 1,
                     (Some(RefusalCode::RateLimited), None) => {}
                     (Some(RefusalCode::RateLimited), Some(4429)) => closed += 1,
                     other => panic!("{other:?}"),
                 }
             }
-            assert_eq!(code(beside.receive(PING, now)), (None, None));
+            assert_eq!(code(other_limiter.receive(PING, now)), (None, None));
         }
         let rate = limit::PERSON_RATE_FACTOR * limit::FRAMES_PER_SECOND;
         assert!((rate * 2..=rate * 13).contains(&passed), "{passed}");

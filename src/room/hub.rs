@@ -18,7 +18,7 @@ use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::sync::{mpsc, oneshot};
 
 use super::build_command::AnswerAnalyser;
-use super::disconnect::{closing, come_back_ms};
+use super::disconnect::{close_frame, reconnect_delay_ms};
 use super::frame_rate_limit::{FrameLimiter, PersonFrameRate};
 use super::protocol::{ClientFrame, CloseReason};
 pub use super::registry::RoomSettings;
@@ -60,10 +60,10 @@ const JOIN_TRIES: usize = 5;
 
 impl Hub {
     /// Creates a hub that observes every command applied from now on.
-    pub fn new(analyst: AnswerAnalyser, rules: RoomSettings) -> Hub {
+    pub fn new(analyser: AnswerAnalyser, rules: RoomSettings) -> Hub {
         let hub = Hub {
             inner: Arc::new(HubInner {
-                registry: Arc::new(Registry::new(analyst, rules)),
+                registry: Arc::new(Registry::new(analyser, rules)),
                 on_finished: OnceLock::new(),
             }),
         };
@@ -86,17 +86,17 @@ impl Hub {
     ) -> Option<RoomConnection> {
         for _ in 0..JOIN_TRIES {
             // Only the leader hosts rooms; otherwise a room would be split across two nodes.
-            if self.replica().seat() != greenroom_cluster::LeaderLocation::Here {
-                outbox.close(closing(CloseReason::LeaderChanged, Some(come_back_ms())));
+            if self.replica().leader_location() != greenroom_cluster::LeaderLocation::Here {
+                outbox.close(close_frame(CloseReason::LeaderChanged, Some(reconnect_delay_ms())));
                 return None;
             }
-            let room = self.door(holder.interview).inputs;
-            let (joined, answer) = oneshot::channel();
+            let room = self.room_handle(holder.interview).inputs;
+            let (joined, join_result) = oneshot::channel();
             let join = JoinRoom { holder, after, outbox: outbox.clone(), joined };
             if room.send(RoomInput::Join(join)).await.is_err() {
                 continue;
             }
-            match answer.await {
+            match join_result.await {
                 Ok(Some((connection, rate))) => {
                     let per_second = self.inner.registry.rules().frames_per_second;
                     return Some(RoomConnection { connection, room, outbox, rate, per_second });
@@ -110,15 +110,15 @@ impl Hub {
     }
 
     /// Registers the callback for finished interviews. Only the first call has an effect.
-    pub fn on_finished(&self, tell: OnFinished) {
-        let _ = self.inner.on_finished.set(tell);
+    pub fn on_finished(&self, callback: OnFinished) {
+        let _ = self.inner.on_finished.set(callback);
     }
 
     /// Disconnects all members, because the node is stopping.
     pub async fn drain(&self) {
-        let doors: Vec<RoomHandle> = self.open().values().cloned().collect();
-        for door in doors {
-            let _ = door.inputs.send(RoomInput::Drain).await;
+        let handles: Vec<RoomHandle> = self.lock_rooms().values().cloned().collect();
+        for handle in handles {
+            let _ = handle.inputs.send(RoomInput::Drain).await;
         }
     }
 
@@ -130,59 +130,60 @@ impl Hub {
         self.inner.registry.metrics()
     }
 
-    fn door(&self, interview: InterviewId) -> RoomHandle {
-        let mut rooms = self.open();
-        if let Some(door) = rooms.get(&interview)
-            && !door.inputs.is_closed()
+    fn room_handle(&self, interview: InterviewId) -> RoomHandle {
+        let mut rooms = self.lock_rooms();
+        if let Some(handle) = rooms.get(&interview)
+            && !handle.inputs.is_closed()
         {
-            return door.clone();
+            return handle.clone();
         }
         let (inputs, received) = mpsc::channel(limit::MAILBOX_INPUTS_MAX);
-        let (commits, told) = mpsc::channel(COMMITS_WAITING_MAX);
-        let door = RoomHandle { inputs: inputs.clone(), commits };
-        rooms.insert(interview, door.clone());
+        let (commits, commit_receiver) = mpsc::channel(COMMITS_WAITING_MAX);
+        let handle = RoomHandle { inputs: inputs.clone(), commits };
+        rooms.insert(interview, handle.clone());
         self.metrics().rooms.set(rooms.len() as i64);
         let hub = self.clone();
         tokio::spawn(async move {
             let registry = hub.inner.registry.clone();
-            let loaded = RoomLoop::load(registry, interview, received, inputs.clone(), told);
+            let loaded =
+                RoomLoop::load(registry, interview, received, inputs.clone(), commit_receiver);
             match Requester::of(RequesterId::Room(interview)).during(loaded).await {
-                Ok(Some(task)) => task.asker().during(task.run()).await,
+                Ok(Some(task)) => task.requester().during(task.run()).await,
                 Ok(None) => {}
                 Err(fault) => tracing::error!(%fault, %interview, "a room could not be loaded"),
             }
             hub.forget(interview, &inputs);
         });
-        door
+        handle
     }
 
     /// Drops the entry of a loop that has ended.
     fn forget(&self, interview: InterviewId, mailbox: &mpsc::Sender<RoomInput>) {
-        let mut rooms = self.open();
-        if rooms.get(&interview).is_some_and(|door| door.inputs.same_channel(mailbox)) {
+        let mut rooms = self.lock_rooms();
+        if rooms.get(&interview).is_some_and(|handle| handle.inputs.same_channel(mailbox)) {
             rooms.remove(&interview);
             self.metrics().rooms.set(rooms.len() as i64);
         }
     }
 
-    fn tell_all(&self, input: impl Fn() -> RoomInput) {
-        for door in self.open().values() {
-            tell(door.inputs.clone(), input());
+    fn send_to_all(&self, input: impl Fn() -> RoomInput) {
+        for handle in self.lock_rooms().values() {
+            send_input(handle.inputs.clone(), input());
         }
     }
 
     /// How many rooms are in memory.
     pub fn rooms(&self) -> usize {
-        self.open().len()
+        self.lock_rooms().len()
     }
 
-    fn open(&self) -> MutexGuard<'_, HashMap<InterviewId, RoomHandle>> {
-        self.inner.registry.open()
+    fn lock_rooms(&self) -> MutexGuard<'_, HashMap<InterviewId, RoomHandle>> {
+        self.inner.registry.lock_rooms()
     }
 }
 
 /// Delivers a rare input that must not be lost, from its own task in case the room is busy.
-fn tell(inputs: mpsc::Sender<RoomInput>, input: RoomInput) {
+fn send_input(inputs: mpsc::Sender<RoomInput>, input: RoomInput) {
     tokio::spawn(async move {
         let _ = inputs.send(input).await;
     });
@@ -195,18 +196,18 @@ impl RoomConnection {
     }
 
     /// Creates the limiter for this connection's frames.
-    pub fn gate(&self, now: Instant) -> FrameLimiter {
+    pub fn frame_limiter(&self, now: Instant) -> FrameLimiter {
         FrameLimiter::new(self.per_second, self.rate.clone(), now)
     }
 
     /// Replies directly, to refuse a frame. Waits for queue space, which slows only this
     /// connection.
     pub async fn reply(&self, frame: String) {
-        let _ = self.outbox.event_when_room(frame.into()).await;
+        let _ = self.outbox.event_when_ready(frame.into()).await;
     }
 
     /// The handle for this connection's speech.
-    pub fn voice(&self) -> SpeechHandle {
+    pub fn speech_handle(&self) -> SpeechHandle {
         SpeechHandle::new(self.connection, self.room.clone(), self.outbox.clone())
     }
 
@@ -217,12 +218,12 @@ impl RoomConnection {
 
     /// Sends `bye` and closes.
     pub fn dismiss(&self, why: CloseReason) {
-        self.outbox.close(closing(why, None));
+        self.outbox.close(close_frame(why, None));
     }
 
     /// Leaves the room.
-    pub async fn leave(self, parting: Disconnect) {
-        let _ = self.room.send(RoomInput::Leave(self.connection, parting)).await;
+    pub async fn leave(self, disconnect: Disconnect) {
+        let _ = self.room.send(RoomInput::Leave(self.connection, disconnect)).await;
     }
 
     /// The connection's id.

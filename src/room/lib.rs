@@ -24,5 +24,6 @@ mod task_messages;
 pub mod disconnect;
 pub mod frame_rate_limit;
 pub mod hub;
+mod released_methods;
 pub mod send_queue;
 pub mod speech_channel;

@@ -21,7 +21,7 @@ use super::protocol;
 /// The coaching state of one practice: earlier answers and hints already shown.
 pub(super) struct LiveCoach {
     /// The origin of hint timestamps.
-    began: Instant,
+    started_at: Instant,
     /// The person's assistance level, unless a connection overrides it.
     pub(super) intensity: u8,
     /// The newest answers, oldest first.
@@ -56,7 +56,7 @@ pub(super) struct PartialFeedback {
 
 impl CoachRequest {
     /// Measures the text and looks for the next hint.
-    pub(super) fn look(self, engine: &Engine) -> PartialFeedback {
+    pub(super) fn analyse_partial(self, engine: &Engine) -> PartialFeedback {
         let mut frame = json!({"type": "meters", "signals": engine.meters(&self.input)});
         if let Some(question) = self.on {
             frame["question_id"] = json!(question);
@@ -82,7 +82,7 @@ impl LiveCoach {
     /// Loads the coaching state of a practice. Nothing is read for a live interview.
     pub(super) fn read(db: &query::Connection, room: &Room) -> Result<LiveCoach, Fault> {
         let mut coach = LiveCoach {
-            began: Instant::now(),
+            started_at: Instant::now(),
             intensity: CandidateContext::blank().assist_intensity,
             earlier: Arc::default(),
             shown: BTreeMap::new(),
@@ -92,14 +92,14 @@ impl LiveCoach {
                 coach.intensity = context.assist_intensity;
             }
             for answer in query::interview::answers(db, room.plan.id)? {
-                coach.heard(&answer.text);
+                coach.add_answer(&answer.text);
             }
         }
         Ok(coach)
     }
 
     /// Remembers an answer, to check later ones for consistency.
-    pub(super) fn heard(&mut self, answer: &str) {
+    pub(super) fn add_answer(&mut self, answer: &str) {
         let earlier = Arc::make_mut(&mut self.earlier);
         if earlier.len() == limit::HINT_EARLIER_MAX {
             earlier.remove(0);
@@ -108,7 +108,7 @@ impl LiveCoach {
     }
 
     /// Captures a partial answer for analysis.
-    pub(super) fn sketch(
+    pub(super) fn request_for(
         &self,
         room: &Room,
         (by, on): (PersonId, Option<QuestionId>),
@@ -133,19 +133,19 @@ impl LiveCoach {
             earlier: self.earlier.clone(),
             shown: self.shown.get(&question).cloned().unwrap_or_default(),
             intensity,
-            now_ms: self.began.elapsed().as_millis() as u64,
+            now_ms: self.started_at.elapsed().as_millis() as u64,
         }
     }
 
     /// The hint as a frame, unless its question was answered in the meantime.
-    pub(super) fn hint(&mut self, room: &Room, seen: &PartialFeedback) -> Option<String> {
-        let prompt = seen.prompt.as_ref()?;
-        let question = seen.question.and_then(|id| room.question(id));
+    pub(super) fn hint(&mut self, room: &Room, feedback: &PartialFeedback) -> Option<String> {
+        let prompt = feedback.prompt.as_ref()?;
+        let question = feedback.question.and_then(|id| room.question(id));
         if question.is_some_and(|question| question.answer_id.is_some()) {
             return None;
         }
-        let shown = self.shown.entry(seen.question).or_default();
-        shown.push(ShownHint { rule: prompt.rule, at_ms: seen.now_ms });
-        Some(protocol::hint(seen.question, prompt))
+        let shown = self.shown.entry(feedback.question).or_default();
+        shown.push(ShownHint { rule: prompt.rule, at_ms: feedback.now_ms });
+        Some(protocol::hint(feedback.question, prompt))
     }
 }

@@ -28,13 +28,13 @@ pub(super) struct RoomHandle {
 
 pub(super) struct Registry {
     rules: RoomSettings,
-    analyst: AnswerAnalyser,
+    analyser: AnswerAnalyser,
     rooms: Mutex<HashMap<InterviewId, RoomHandle>>,
 }
 
 impl Registry {
-    pub(super) fn new(analyst: AnswerAnalyser, rules: RoomSettings) -> Registry {
-        Registry { rules, analyst, rooms: Mutex::default() }
+    pub(super) fn new(analyser: AnswerAnalyser, rules: RoomSettings) -> Registry {
+        Registry { rules, analyser, rooms: Mutex::default() }
     }
 
     pub(super) fn rules(&self) -> RoomSettings {
@@ -42,21 +42,21 @@ impl Registry {
     }
 
     pub(super) fn replica(&self) -> &Replica {
-        &self.analyst.replica
+        &self.analyser.replica
     }
 
     pub(super) fn metrics(&self) -> &Metrics {
-        &self.analyst.metrics
+        &self.analyser.metrics
     }
 
     pub(super) fn analyst(&self) -> &AnswerAnalyser {
-        &self.analyst
+        &self.analyser
     }
 
     /// Unloads a room. Returns false if it still has queued input.
     pub(super) fn retire(&self, interview: InterviewId, mailbox: &mpsc::Sender<RoomInput>) -> bool {
-        let mut rooms = self.open();
-        let ours = rooms.get(&interview).is_some_and(|door| door.inputs.same_channel(mailbox));
+        let mut rooms = self.lock_rooms();
+        let ours = rooms.get(&interview).is_some_and(|handle| handle.inputs.same_channel(mailbox));
         if ours {
             if mailbox.capacity() < mailbox.max_capacity() {
                 return false;
@@ -67,7 +67,7 @@ impl Registry {
         true
     }
 
-    pub(super) fn open(&self) -> MutexGuard<'_, HashMap<InterviewId, RoomHandle>> {
+    pub(super) fn lock_rooms(&self) -> MutexGuard<'_, HashMap<InterviewId, RoomHandle>> {
         self.rooms.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

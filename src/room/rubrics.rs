@@ -38,7 +38,7 @@ impl Rubrics {
             InterviewKind::Live => None,
         };
         let asked = room.question(point.map_or(question, |(first, _)| first));
-        let found = self.by_text(db, &room.plan, asked.map_or("", |one| &one.text))?;
+        let found = self.by_text(db, &room.plan, asked.map_or("", |item| &item.text))?;
         let Some((_, point)) = point else { return Ok(found) };
         let looks_for = found.looks_for.get(point).cloned().into_iter().collect();
         Ok(KitQuestion { looks_for, red_flags: found.red_flags, ..KitQuestion::default() })
@@ -53,14 +53,14 @@ impl Rubrics {
         let is_asked = |text: &str| text.trim() == question.trim();
         let in_kit = self.kit(db, plan)?.into_iter().flat_map(|kit| kit.questions);
         let for_job = query::job_ad::practice(db, plan.id)?.into_iter();
-        let for_job = for_job.flat_map(|practice| practice.questions).map(|one| one.question);
-        let in_bank = self.bank.iter().filter(|one| is_asked(&one.text)).map(|one| {
+        let for_job = for_job.flat_map(|practice| practice.questions).map(|item| item.question);
+        let in_bank = self.bank.iter().filter(|item| is_asked(&item.text)).map(|item| {
             let BankQuestion { looks_for, follow_ups, example, reference, red_flags, .. } =
-                one.clone();
+                item.clone();
             let rest = KitQuestion::default();
             KitQuestion { looks_for, follow_ups, example, reference, red_flags, ..rest }
         });
-        let planned = in_kit.chain(for_job).filter(|one| is_asked(&one.text));
+        let planned = in_kit.chain(for_job).filter(|item| is_asked(&item.text));
         Ok(planned.chain(in_bank).next().unwrap_or_default())
     }
 

@@ -67,7 +67,7 @@ pub fn outbox() -> (SendQueue, SendQueueReader) {
 struct SharedQueue {
     queue: Mutex<FrameQueue>,
     /// Signals a new frame, or that the last sender was dropped.
-    came: Notify,
+    pushed: Notify,
     /// Signals that frames were dequeued.
     taken: Notify,
 }
@@ -96,12 +96,12 @@ struct EphemeralUsage {
 struct QueuedFrame {
     what: OutgoingFrame,
     /// `None` if the frame must not be dropped.
-    subject: Option<FrameTopic>,
+    topic: Option<FrameTopic>,
 }
 
 impl SendQueue {
     /// Queues the connection's first frame regardless of its size, because it cannot be replayed.
-    pub fn greet(&self, frame: Arc<str>) {
+    pub fn handshake(&self, frame: Arc<str>) {
         // This fails only if the reader is gone.
         let _ = self.put(frame, usize::MAX, usize::MAX);
     }
@@ -112,13 +112,13 @@ impl SendQueue {
     }
 
     /// Queues a reply to one of the connection's own frames, using the reserve if needed.
-    pub fn answer(&self, frame: Arc<str>) -> Result<(), EnqueueError> {
+    pub fn send_reply(&self, frame: Arc<str>) -> Result<(), EnqueueError> {
         let frames = limit::OUTBOX_FRAMES_MAX + limit::OUTBOX_ANSWERS_MAX;
         self.put(frame, frames, 2 * limit::OUTBOX_BYTES_MAX)
     }
 
     /// Queues a frame that must not be lost, waiting for space.
-    pub async fn event_when_room(&self, frame: Arc<str>) -> Result<(), EnqueueError> {
+    pub async fn event_when_ready(&self, frame: Arc<str>) -> Result<(), EnqueueError> {
         loop {
             let taken = self.0.taken.notified();
             match self.event(frame.clone()) {
@@ -129,14 +129,14 @@ impl SendQueue {
     }
 
     /// Queues a frame that may be dropped.
-    pub fn ephemeral(&self, subject: FrameTopic, frame: Arc<str>) {
-        let mut queue = self.0.open();
+    pub fn ephemeral(&self, topic: FrameTopic, frame: Arc<str>) {
+        let mut queue = self.0.lock();
         if queue.closed || frame.len() > limit::OUTBOX_EPHEMERAL_BYTES_MAX {
             return;
         }
         // A reader that keeps up gets every one of them.
         if queue.waiting.len() >= limit::OUTBOX_BEHIND_FRAMES {
-            queue.forget(subject);
+            queue.forget(topic);
         }
         while queue.ephemeral.frames >= limit::OUTBOX_EPHEMERAL_MAX
             || queue.ephemeral.bytes + frame.len() > limit::OUTBOX_EPHEMERAL_BYTES_MAX
@@ -145,26 +145,26 @@ impl SendQueue {
         }
         queue.ephemeral.frames += 1;
         queue.ephemeral.bytes += frame.len();
-        queue.push(QueuedFrame { what: OutgoingFrame::Frame(frame), subject: Some(subject) });
+        queue.push(QueuedFrame { what: OutgoingFrame::Frame(frame), topic: Some(topic) });
         drop(queue);
-        self.0.came.notify_one();
+        self.0.pushed.notify_one();
     }
 
     /// Queues the close, which always fits. Nothing is accepted after it.
-    pub fn close(&self, goodbye: OutgoingFrame) {
-        let mut queue = self.0.open();
+    pub fn close(&self, close_frame: OutgoingFrame) {
+        let mut queue = self.0.lock();
         if queue.closed {
             return;
         }
         queue.closed = true;
-        queue.push(QueuedFrame { what: goodbye, subject: None });
+        queue.push(QueuedFrame { what: close_frame, topic: None });
         drop(queue);
-        self.0.came.notify_one();
+        self.0.pushed.notify_one();
         self.0.taken.notify_waiters();
     }
 
     fn put(&self, frame: Arc<str>, frames: usize, bytes: usize) -> Result<(), EnqueueError> {
-        let mut queue = self.0.open();
+        let mut queue = self.0.lock();
         if queue.closed {
             return Err(EnqueueError::Closed);
         }
@@ -179,29 +179,29 @@ impl SendQueue {
         if !fits(&queue) {
             return Err(EnqueueError::Full);
         }
-        queue.push(QueuedFrame { what: OutgoingFrame::Frame(frame), subject: None });
+        queue.push(QueuedFrame { what: OutgoingFrame::Frame(frame), topic: None });
         drop(queue);
-        self.0.came.notify_one();
+        self.0.pushed.notify_one();
         Ok(())
     }
 }
 
 impl Clone for SendQueue {
     fn clone(&self) -> SendQueue {
-        self.0.open().more_senders += 1;
+        self.0.lock().more_senders += 1;
         SendQueue(self.0.clone())
     }
 }
 
 impl Drop for SendQueue {
     fn drop(&mut self) {
-        let mut queue = self.0.open();
+        let mut queue = self.0.lock();
         match queue.more_senders.checked_sub(1) {
             Some(senders) => queue.more_senders = senders,
             None => {
                 queue.abandoned = true;
                 drop(queue);
-                self.0.came.notify_one();
+                self.0.pushed.notify_one();
             }
         }
     }
@@ -211,14 +211,14 @@ impl SendQueueReader {
     /// Waits for frames and dequeues a batch; false once no more can come.
     pub async fn take(&mut self, batch: &mut Vec<OutgoingFrame>, frames_max: usize) -> bool {
         loop {
-            let came = self.0.came.notified();
+            let pushed = self.0.pushed.notified();
             let ended = {
-                let mut queue = self.0.open();
+                let mut queue = self.0.lock();
                 let frames = queue.waiting.len().min(frames_max);
                 for _ in 0..frames {
                     batch.extend(queue.pop());
                 }
-                if queue.waiting.is_empty() && queue.waiting.capacity() > QUEUE_KEPT {
+                if queue.waiting.is_empty() && queue.waiting.capacity() > RETAINED_CAPACITY {
                     queue.waiting = VecDeque::new();
                 }
                 queue.abandoned
@@ -230,17 +230,17 @@ impl SendQueueReader {
             if ended {
                 return false;
             }
-            came.await;
+            pushed.await;
         }
     }
 }
 
 /// The capacity that an idle connection keeps; most never queue more frames.
-const QUEUE_KEPT: usize = 16;
+const RETAINED_CAPACITY: usize = 16;
 
 impl Drop for SendQueueReader {
     fn drop(&mut self) {
-        let mut queue = self.0.open();
+        let mut queue = self.0.lock();
         queue.closed = true;
         queue.waiting = VecDeque::new();
         drop(queue);
@@ -249,7 +249,7 @@ impl Drop for SendQueueReader {
 }
 
 impl SharedQueue {
-    fn open(&self) -> MutexGuard<'_, FrameQueue> {
+    fn lock(&self) -> MutexGuard<'_, FrameQueue> {
         self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -262,33 +262,33 @@ impl FrameQueue {
 
     fn pop(&mut self) -> Option<OutgoingFrame> {
         let waiting = self.waiting.pop_front()?;
-        self.count_out(&waiting);
+        self.uncount(&waiting);
         Some(waiting.what)
     }
 
     /// Drops the oldest frame on a topic.
-    fn forget(&mut self, subject: FrameTopic) {
-        if self.ephemeral.frames > 0 && subject != FrameTopic::Single {
-            self.remove_first(|waiting| waiting.subject == Some(subject));
+    fn forget(&mut self, topic: FrameTopic) {
+        if self.ephemeral.frames > 0 && topic != FrameTopic::Single {
+            self.remove_first(|waiting| waiting.topic == Some(topic));
         }
     }
 
     fn drop_oldest_ephemeral(&mut self) {
-        self.remove_first(|waiting| waiting.subject.is_some());
+        self.remove_first(|waiting| waiting.topic.is_some());
     }
 
     fn remove_first(&mut self, which: impl Fn(&QueuedFrame) -> bool) {
-        if let Some(place) = self.waiting.iter().position(which)
-            && let Some(waiting) = self.waiting.remove(place)
+        if let Some(index) = self.waiting.iter().position(which)
+            && let Some(waiting) = self.waiting.remove(index)
         {
-            self.count_out(&waiting);
+            self.uncount(&waiting);
         }
     }
 
-    fn count_out(&mut self, waiting: &QueuedFrame) {
+    fn uncount(&mut self, waiting: &QueuedFrame) {
         let bytes = waiting.what.bytes();
         self.bytes -= bytes;
-        if waiting.subject.is_some() {
+        if waiting.topic.is_some() {
             self.ephemeral.frames -= 1;
             self.ephemeral.bytes -= bytes;
         }

@@ -7,7 +7,7 @@ use greenroom_domain::id::{ConnectionId, QuestionId};
 use greenroom_domain::refusal::Refusal;
 use tokio::sync::{mpsc, oneshot};
 
-use super::disconnect::{closing, come_back_ms};
+use super::disconnect::{close_frame, reconnect_delay_ms};
 use super::protocol::{ClientFrame, CloseReason};
 use super::send_queue::{FrameTopic, SendQueue};
 pub use super::task_messages::{InterimText, SpeakingPermit};
@@ -37,14 +37,14 @@ impl SpeechHandle {
 
     /// Asks whether the person may speak now; `None` if the room has dropped the connection.
     pub async fn begin(&self, on: Option<QuestionId>) -> Option<Result<SpeakingPermit, Refusal>> {
-        let (may, answer) = oneshot::channel();
-        self.tell(SpeechInput::Begin(on, may)).await;
-        answer.await.ok()
+        let (sender, receiver) = oneshot::channel();
+        self.send_input(SpeechInput::Begin(on, sender)).await;
+        receiver.await.ok()
     }
 
     /// Shows interim text to the other members.
-    pub async fn murmur(&self, murmur: InterimText) {
-        self.tell(SpeechInput::Murmur(murmur)).await;
+    pub async fn send_interim(&self, interim: InterimText) {
+        self.send_input(SpeechInput::Murmur(interim)).await;
     }
 
     /// Sends a frame to the room on behalf of the connection.
@@ -54,20 +54,20 @@ impl SpeechHandle {
 
     /// Sends the speaker a frame that must not be lost.
     pub async fn reply(&self, frame: String) {
-        let _ = self.outbox.event_when_room(frame.into()).await;
+        let _ = self.outbox.event_when_ready(frame.into()).await;
     }
 
     /// Sends the speaker an ephemeral frame.
-    pub fn whisper(&self, subject: FrameTopic, frame: String) {
+    pub fn send_ephemeral(&self, subject: FrameTopic, frame: String) {
         self.outbox.ephemeral(subject, frame.into());
     }
 
     /// Tells the client to reconnect; it resumes after its last durable passage.
-    pub fn part(&self) {
-        self.outbox.close(closing(CloseReason::LeaderChanged, Some(come_back_ms())));
+    pub fn disconnect(&self) {
+        self.outbox.close(close_frame(CloseReason::LeaderChanged, Some(reconnect_delay_ms())));
     }
 
-    async fn tell(&self, speech: SpeechInput) {
+    async fn send_input(&self, speech: SpeechInput) {
         let _ = self.room.send(RoomInput::Speech(self.connection, speech)).await;
     }
 }

@@ -34,12 +34,12 @@ use greenroom_store::{Fault, query};
 use presence::Presence;
 use propose::{PendingProposal, PreparedRequest, QueuedRequest};
 use serde_json::json;
-use timers::{deposed, prepared, sleep_until};
+use timers::{leadership_lost, prepared, sleep_until};
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
 use super::connections::{Roster, RosterEntry};
-use super::disconnect::{closing, come_back_ms, jitter_ms};
+use super::disconnect::{close_frame, jitter_ms, reconnect_delay_ms};
 use super::event_buffer::EventRing;
 use super::frame_rate_limit::PersonFrameRate;
 use super::live_feedback::{CoachRequest, LiveCoach, PartialFeedback};
@@ -66,14 +66,14 @@ pub(super) struct RoomLoop {
     roster: Roster,
     coach: LiveCoach,
     /// The newest partial answer that is waiting for analysis.
-    sketch: Option<CoachRequest>,
-    looking: Option<BoxedFuture<Result<PartialFeedback, Fault>>>,
+    pending_feedback: Option<CoachRequest>,
+    running_feedback: Option<BoxedFuture<Result<PartialFeedback, Fault>>>,
     presence: Presence,
     ring: EventRing,
     inputs: mpsc::Receiver<RoomInput>,
     mailbox: mpsc::Sender<RoomInput>,
     commits: CommitReceiver,
-    seats: watch::Receiver<LeaderLocation>,
+    leaders: watch::Receiver<LeaderLocation>,
     waiting: VecDeque<QueuedRequest>,
     preparing: Option<BoxedFuture<(QueuedRequest, PreparedRequest)>>,
     proposing:
@@ -117,7 +117,7 @@ impl RoomLoop {
             return Ok(None);
         };
         Ok(Some(RoomLoop {
-            seats: registry.replica().watch_seat(),
+            leaders: registry.replica().watch_leader_location(),
             registry,
             room,
             names,
@@ -127,8 +127,8 @@ impl RoomLoop {
             epoch,
             roster: Roster::default(),
             coach,
-            sketch: None,
-            looking: None,
+            pending_feedback: None,
+            running_feedback: None,
             presence: Presence::default(),
             ring: EventRing::default(),
             inputs,
@@ -145,19 +145,19 @@ impl RoomLoop {
     }
 
     /// The requester that the room's work is charged to.
-    pub(super) fn asker(&self) -> Requester {
+    pub(super) fn requester(&self) -> Requester {
         Requester::in_room(&self.room)
     }
 
     /// Runs until the room is idle or this node loses leadership, which would split the room.
     pub(super) async fn run(mut self) {
-        self.rest();
+        self.arm_idle_timer();
         loop {
             let (deadline, presence) = (self.deadline, self.presence.due());
             tokio::select! {
                 biased;
-                () = deposed(&mut self.seats) => {
-                    let wait = || Some(come_back_ms());
+                () = leadership_lost(&mut self.leaders) => {
+                    let wait = || Some(reconnect_delay_ms());
                     self.roster.dismiss(CloseReason::LeaderChanged, wait, |_| true);
                     return;
                 }
@@ -174,10 +174,10 @@ impl RoomLoop {
                     self.preparing = None;
                     self.submit(waiting, prepared);
                     self.pump();
-                    self.say_goodbye_if_over();
+                    self.close_if_over();
                 }
-                seen = prepared(&mut self.looking) => self.seen(seen),
-                () = sleep_until(presence) => self.tell_presence(),
+                feedback = prepared(&mut self.running_feedback) => self.on_feedback(feedback),
+                () = sleep_until(presence) => self.broadcast_presence(),
                 Some(input) = self.inputs.recv() => {
                     self.handle(input);
                     if self.stale {
@@ -196,12 +196,12 @@ impl RoomLoop {
     fn handle(&mut self, input: RoomInput) {
         match input {
             RoomInput::Join(join) => self.join(join),
-            RoomInput::Leave(id, parting) => {
+            RoomInput::Leave(id, disconnect) => {
                 // A connection that the room closed is already removed.
                 if let Some(connection) = self.roster.remove(id) {
-                    self.left(connection.person, parting);
+                    self.on_left(connection.person, disconnect);
                 }
-                self.rest();
+                self.arm_idle_timer();
             }
             RoomInput::Frame(from, frame) => self.frame(from, frame),
             RoomInput::Speech(from, speech) => self.speech(from, speech),
@@ -212,8 +212,8 @@ impl RoomLoop {
                     self.presence_changed();
                 }
             }
-            RoomInput::PersonGone(person, but) => {
-                if self.roster.dismiss_person(person, but) {
+            RoomInput::PersonGone(person, except) => {
+                if self.roster.dismiss_person(person, except) {
                     self.presence_changed();
                 }
             }
@@ -227,8 +227,8 @@ impl RoomLoop {
             }
             RoomInput::Consent(person, false) => {
                 self.declined.insert(person);
-                self.roster.hush(&declined(), |c| c.person == person);
-                self.roster.hush(&speech::nearby(), |_| true);
+                self.roster.stop_audio_streams(&declined(), |c| c.person == person);
+                self.roster.stop_audio_streams(&speech::other_participant_declined(), |_| true);
             }
             RoomInput::Erased(now) => self.erased(now.as_deref()),
             RoomInput::Drain => {
@@ -246,19 +246,19 @@ impl RoomLoop {
     fn join(&mut self, join: JoinRoom) {
         let JoinRoom { holder, after, outbox, joined } = join;
         let Some(part) = self.room.part(holder.person) else {
-            outbox.close(closing(CloseReason::Removed, None));
+            outbox.close(close_frame(CloseReason::Removed, None));
             let _ = joined.send(None);
             return;
         };
         if self.roster.of_person(holder.person) >= limit::SOCKETS_PER_PERSON_MAX {
-            outbox.close(closing(CloseReason::TooManySockets, None));
+            outbox.close(close_frame(CloseReason::TooManySockets, None));
             let _ = joined.send(None);
             return;
         }
         let id = ConnectionId(fresh());
         let head = self.room.last_seq;
         let missed = after.is_some_and(|seq| seq > head);
-        let seen = view::interview(&self.room, &self.names, &self.begun, holder.person);
+        let interview_view = view::interview(&self.room, &self.names, &self.begun, holder.person);
         let frames_per_second = self.registry.rules().frames_per_second;
         let rate = self
             .roster
@@ -268,20 +268,20 @@ impl RoomLoop {
             connection: id,
             person: holder.person,
             part,
-            interview: &json!(seen),
+            interview: &json!(interview_view),
             seq: head,
             epoch: &self.epoch,
             frames_per_second,
             missed,
         });
-        outbox.greet(welcome.into());
+        outbox.handshake(welcome.into());
         let connection = RosterEntry {
             person: holder.person,
             session: holder.session,
             cursor: after.unwrap_or(head).min(head),
             live: false,
             assist_intensity: self.coach.intensity,
-            listens: None,
+            stop_audio: None,
             outbox,
             rate: rate.clone(),
         };
@@ -304,16 +304,16 @@ impl RoomLoop {
         let Some(connection) = self.roster.get(from) else { return };
         let by = connection.person;
         match frame {
-            ClientFrame::Act { id, wish } => {
+            ClientFrame::Act { id, wish: request } => {
                 if self.waiting.len() >= limit::ACTS_WAITING_MAX {
                     let refusal = Refusal::new(
                         RefusalCode::RateLimited,
                         "this room has too many pending writes; send it again in a moment",
                     );
-                    self.roster.answer(from, protocol::refused(Some(&id), &refusal));
+                    self.roster.send_reply(from, protocol::refused(Some(&id), &refusal));
                     return;
                 }
-                self.waiting.push_back(QueuedRequest { from, by, id, wish: Some(wish) });
+                self.waiting.push_back(QueuedRequest { from, by, id, wish: Some(request) });
                 self.pump();
             }
             ClientFrame::Partial { question_id, text } => {
@@ -325,36 +325,38 @@ impl RoomLoop {
                     connection.assist_intensity = assist_intensity;
                 }
             }
-            ClientFrame::Ping { at } => self.roster.answer(from, protocol::pong(&at)),
+            ClientFrame::Ping { at } => self.roster.send_reply(from, protocol::pong(&at)),
             // The socket task handles audio and sends the room `RoomInput::Speech`.
             ClientFrame::Listen(_) | ClientFrame::Hush { .. } => {}
         }
     }
 
-    fn part_from(&mut self, id: ConnectionId) {
+    fn disconnect(&mut self, id: ConnectionId) {
         if let Some(connection) = self.roster.remove(id) {
-            connection.outbox.close(closing(CloseReason::LeaderChanged, Some(come_back_ms())));
+            connection
+                .outbox
+                .close(close_frame(CloseReason::LeaderChanged, Some(reconnect_delay_ms())));
         }
     }
 
     /// Once no more events can come, closes the connections that are up to date.
-    fn say_goodbye_if_over(&mut self) {
-        let nothing_comes = match self.room.state {
+    fn close_if_over(&mut self) {
+        let is_complete = match self.room.state {
             InterviewState::Cancelled => true,
             InterviewState::Finished => self.room.report_ready || self.waited,
             _ => false,
         };
         let settled = self.preparing.is_none() && self.proposing.is_empty();
-        if nothing_comes && settled && self.waiting.is_empty() {
+        if is_complete && settled && self.waiting.is_empty() {
             self.roster.dismiss(CloseReason::RoomFinished, || None, |c| c.live);
-            self.rest();
+            self.arm_idle_timer();
         } else if self.room.state.is_over() && self.deadline.is_none() && !self.waited {
             self.deadline = Some(Instant::now() + Duration::from_secs(limit::GOODBYE_SECONDS));
         }
     }
 
     /// Starts the idle timer of an empty room.
-    fn rest(&mut self) {
+    fn arm_idle_timer(&mut self) {
         if self.roster.is_empty() {
             self.deadline = Some(Instant::now() + Duration::from_secs(limit::ROOM_IDLE_SECONDS));
         }
@@ -370,11 +372,11 @@ impl RoomLoop {
             if !busy && self.registry.retire(self.room.plan.id, &self.mailbox) {
                 return true;
             }
-            self.rest();
+            self.arm_idle_timer();
         } else {
             self.deadline = None;
             self.waited = true;
-            self.say_goodbye_if_over();
+            self.close_if_over();
         }
         false
     }

@@ -3,6 +3,7 @@
 pub mod child_process;
 mod fault;
 pub mod pool;
+mod released_methods;
 pub mod telemetry;
 
 pub use fault::Fault;

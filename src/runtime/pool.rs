@@ -4,8 +4,8 @@
 //! by requester, not first come, first served. A reserve is kept for vital operations: signing in
 //! and out, disabling, erasing and ending. The limits are in `domain/limit/pools.rs`.
 
-mod fair_queue;
-mod requester;
+pub mod fair_queue;
+pub mod requester;
 
 pub use fair_queue::{Pool, PoolFull, PoolPermit};
 pub use requester::{ClientNetwork, Requester, RequesterId};

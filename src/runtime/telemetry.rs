@@ -74,7 +74,7 @@ pub fn crash_on_panic() {
         // A panic in the hook or on a second thread must not hide the first one.
         static CRASHING: AtomicBool = AtomicBool::new(false);
         if !CRASHING.swap(true, Ordering::SeqCst) {
-            leave_note(info);
+            report_crash(info);
         }
         std::process::abort();
     }));
@@ -132,8 +132,8 @@ fn without_spans(filter: &str) -> String {
     let first = parts.next().unwrap_or_default();
     let rest: String = parts.map(|part| part.split_once(']').map_or(part, |(_, on)| on)).collect();
     let whole = format!("{first}{rest}");
-    let directives = whole.split(',').map(|one| one.trim().trim_matches('='));
-    directives.filter(|one| !one.is_empty()).collect::<Vec<_>>().join(",")
+    let directives = whole.split(',').map(|directive| directive.trim().trim_matches('='));
+    directives.filter(|directive| !directive.is_empty()).collect::<Vec<_>>().join(",")
 }
 
 fn is_level(word: &str) -> bool {
@@ -145,7 +145,7 @@ fn forbids_colour(no_color: Option<&OsStr>) -> bool {
     no_color.is_some_and(|value| !value.is_empty())
 }
 
-fn leave_note(info: &PanicHookInfo<'_>) {
+fn report_crash(info: &PanicHookInfo<'_>) {
     let place =
         info.location().map_or_else(|| "an unknown location".to_owned(), ToString::to_string);
     let what = info.payload_as_str().unwrap_or("a panic without a message");
@@ -155,11 +155,11 @@ fn leave_note(info: &PanicHookInfo<'_>) {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis());
     let version = env!("CARGO_PKG_VERSION");
     let trace = std::backtrace::Backtrace::force_capture();
-    let note = format!(
+    let report = format!(
         "Greenroom {version} stopped because one of its own invariants broke.\n\
         What:   {what}\nWhere:  {place}\nThread: {thread}\n\n{trace}\n"
     );
-    match write_note(dir, now, &note) {
+    match write_crash_report(dir, now, &report) {
         Ok(path) => tracing::error!(path = %path.display(), "wrote a crash report"),
         Err(error) => {
             tracing::error!(%error, dir = %dir.display(), "cannot write a crash report")
@@ -168,10 +168,10 @@ fn leave_note(info: &PanicHookInfo<'_>) {
 }
 
 /// Writes and syncs the crash report, readable only by the service's user.
-fn write_note(dir: &Path, unix_ms: u128, note: &str) -> io::Result<PathBuf> {
+fn write_crash_report(dir: &Path, unix_ms: u128, report: &str) -> io::Result<PathBuf> {
     let path = dir.join(format!("crash-{unix_ms}.txt"));
     let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&path)?;
-    file.write_all(note.as_bytes())?;
+    file.write_all(report.as_bytes())?;
     file.sync_all()?;
     Ok(path)
 }
@@ -209,7 +209,7 @@ mod tests {
     }
 
     #[test]
-    fn log_lines_have_the_fields_that_the_code_gives() {
+    fn log_lines_include_structured_fields_in_both_formats() {
         let text = logged(LogFormat::Text, "info", false);
         assert!(
             text.contains("INFO") && text.contains("answered request_id=\"r-1\" took_ms=7"),
@@ -229,7 +229,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_filter_is_an_error_and_no_colour_is_obeyed() {
+    fn invalid_filter_is_an_error_and_no_color_is_respected() {
         assert!(matches!(check_filter("info,room=loud"), Err(LogError::Filter(_))));
         for released in ["greenroom", "info,greenroom[request{a=1,b=2}]=debug", "[room]=debug,"] {
             assert!(logged(LogFormat::Text, released, false).contains("quiet"), "{released}");
@@ -259,16 +259,19 @@ mod tests {
             .unwrap();
         const SIGABRT: i32 = 6;
         assert_eq!(child.status.signal(), Some(SIGABRT), "{child:?}");
-        let notes: Vec<_> = dir.path().read_dir().unwrap().map(|entry| entry.unwrap()).collect();
-        let [note] = notes.as_slice() else { panic!("one note: {notes:?}") };
-        let file = note.file_name().into_string().unwrap();
+        let reports: Vec<_> = dir.path().read_dir().unwrap().map(|entry| entry.unwrap()).collect();
+        let [report] = reports.as_slice() else { panic!("one note: {reports:?}") };
+        let file = report.file_name().into_string().unwrap();
         let stamp = file.strip_prefix("crash-").and_then(|rest| rest.strip_suffix(".txt")).unwrap();
         assert!(stamp.parse::<u64>().unwrap() > 1_600_000_000_000, "{file}");
-        let text = std::fs::read_to_string(note.path()).unwrap();
+        let text = std::fs::read_to_string(report.path()).unwrap();
         assert!(
             text.contains("the sum of drivers is off") && text.contains("telemetry.rs:"),
             "{text}"
         );
-        assert_eq!(std::os::unix::fs::MetadataExt::mode(&note.metadata().unwrap()) & 0o777, 0o600);
+        assert_eq!(
+            std::os::unix::fs::MetadataExt::mode(&report.metadata().unwrap()) & 0o777,
+            0o600
+        );
     }
 }

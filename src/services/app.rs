@@ -125,11 +125,11 @@ pub struct App {
     /// Proxies whose forwarding headers are trusted.
     pub trusted_proxies: Vec<IpNetwork>,
     /// When this node last reloaded the rate limit policies set by admins.
-    pub limits_looked_at: Mutex<Option<Instant>>,
+    pub limits_checked_at: Mutex<Option<Instant>>,
     /// One permit per WebSocket on this node.
     pub sockets: Arc<Semaphore>,
     /// One permit per authenticated WebSocket.
-    pub seats: Pool,
+    pub socket_permits: Pool,
     /// One permit per tunnel that is connecting.
     pub tunnel_dials: Semaphore,
     /// API tokens recently used on this node.
@@ -222,7 +222,7 @@ impl App {
         let identity = identity.ok_or_else(|| Fault::plain("the cluster is not initialised"))?;
         let secrets =
             Secrets::of(&identity).map_err(|e| Fault::new("cannot read the cluster's keys", e))?;
-        let analyst = AnswerAnalyser {
+        let analyser = AnswerAnalyser {
             replica: parts.replica.clone(),
             desk: AnalysisPool::new(parts.replica.clone()),
             calibrations: Calibrations::new(Engine::clone(&parts.engine)),
@@ -231,11 +231,11 @@ impl App {
         };
         let (node, metrics) = (parts.replica.node(), parts.metrics.clone());
         let spans = parts.otlp_url.as_ref().map(|url| SpanExporter::to(url, node, metrics));
-        let chat = parts.chat.map(|chat| chat.counted_in(parts.metrics.clone()));
+        let llm = parts.chat.map(|llm| llm.with_metrics(parts.metrics.clone()));
         Ok(Arc::new(App {
-            hub: Hub::new(analyst.clone(), parts.rules),
-            takeout: DataExporter::new(analyst.desk.clone(), parts.directory.root().join(WORK)),
-            analyst,
+            hub: Hub::new(analyser.clone(), parts.rules),
+            takeout: DataExporter::new(analyser.desk.clone(), parts.directory.root().join(WORK)),
+            analyst: analyser,
             media: OnceLock::new(),
             consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
             replica: parts.replica,
@@ -248,7 +248,7 @@ impl App {
             engine: parts.engine,
             kits: parts.kits,
             bank: Arc::new(parts.bank),
-            chat,
+            chat: llm,
             speech: parts.speech,
             post: parts.post,
             public_url: parts.public_url,
@@ -267,12 +267,12 @@ impl App {
             outside: parts.outside,
             sign_ins: parts.sign_ins,
             trusted_proxies: parts.trusted_proxies,
-            limits_looked_at: Mutex::default(),
+            limits_checked_at: Mutex::default(),
             directory: parts.directory,
             backups: parts.backups,
             setup_token: Mutex::new(parts.setup_token),
             sockets: Arc::new(Semaphore::new(limit::SOCKETS_MAX)),
-            seats: Pool::new(pools::SEATS),
+            socket_permits: Pool::new(pools::SEATS),
             tunnel_dials: Semaphore::new(limit::TUNNEL_DIALS_MAX),
             uses: Arc::default(),
             failures: FailedSignIns::default(),
@@ -296,19 +296,19 @@ impl App {
     }
 
     /// Like [`App::is_set_up`], but reads the state first, because another node may have run setup.
-    pub async fn look_whether_set_up(&self) -> Result<bool, Fault> {
+    pub async fn check_set_up(&self) -> Result<bool, Fault> {
         if self.is_set_up() {
             return Ok(true);
         }
         let identity = self.replica.read(query::cluster::identity).await?;
         if identity.is_some_and(|identity| identity.organisation.is_some()) {
-            self.note_set_up();
+            self.mark_set_up();
         }
         Ok(self.is_set_up())
     }
 
     /// Records that setup is complete and discards the setup token.
-    pub fn note_set_up(&self) {
+    pub fn mark_set_up(&self) {
         self.set_up.store(true, Ordering::Release);
         self.setup_token.lock().unwrap_or_else(PoisonError::into_inner).take();
         if let Err(error) = std::fs::remove_file(self.directory.setup_token())
@@ -324,13 +324,13 @@ impl App {
     }
 
     /// The scoring engine with the active calibration.
-    pub async fn engine_in_force(&self) -> Result<Engine, Fault> {
+    pub async fn active_engine(&self) -> Result<Engine, Fault> {
         let calibrations = self.analyst.calibrations.clone();
         self.replica.read(move |db| calibrations.in_force(db)).await
     }
 
     /// Reloads the signing keys if the state has changed them, as another node may have asked.
-    pub async fn renew_keys(&self) -> Result<(), Fault> {
+    pub async fn refresh_keys(&self) -> Result<(), Fault> {
         if *self.key_changes_seen.lock().await != Some(self.replica.key_changes()) {
             self.reload_keys().await?;
         }
@@ -342,16 +342,16 @@ impl App {
         let mut seen = self.key_changes_seen.lock().await;
         let changes = self.replica.key_changes();
         let keys = self.replica.read(query::tokens_and_keys::keys).await?;
-        keys.as_ref().map(|keys| self.take_over(keys)).transpose()?;
+        keys.as_ref().map(|keys| self.install_keys(keys)).transpose()?;
         *seen = Some(changes);
         Ok(keys)
     }
 
     /// Installs signing keys that were read from the state.
-    fn take_over(&self, keys: &StoredKeys) -> Result<(), Fault> {
+    fn install_keys(&self, keys: &StoredKeys) -> Result<(), Fault> {
         let next = keys.next.as_ref().map(|next| next.public_key.as_str());
-        let turned = self.secrets.turn(&keys.signing_key, &keys.former, next);
-        turned.map_err(|e| Fault::new("cannot read the cluster's keys", e))
+        let rotated = self.secrets.set_signing_keys(&keys.signing_key, &keys.former, next);
+        rotated.map_err(|e| Fault::new("cannot read the cluster's keys", e))
     }
 
     /// Whether the node is shutting down.
@@ -373,8 +373,8 @@ impl App {
     /// Waits until all WebSockets are closed or the drain timeout expires.
     pub async fn sockets_closed(&self) {
         let all = u32::try_from(limit::SOCKETS_MAX).unwrap_or(u32::MAX);
-        let patience = Duration::from_secs(limit::DRAIN_SECONDS);
-        if tokio::time::timeout(patience, self.sockets.acquire_many(all)).await.is_err() {
+        let timeout = Duration::from_secs(limit::DRAIN_SECONDS);
+        if tokio::time::timeout(timeout, self.sockets.acquire_many(all)).await.is_err() {
             tracing::warn!("dropping WebSockets that did not close in time");
         }
     }

@@ -10,5 +10,5 @@ use crate::app::App;
 
 /// The LLM, if the operator lets it read answers.
 pub fn llm(app: &App) -> Option<&LlmClient> {
-    app.chat.as_ref().filter(|chat| chat.reads)
+    app.chat.as_ref().filter(|llm| llm.reads)
 }

@@ -7,4 +7,5 @@ pub mod guest_links;
 pub mod jobs;
 pub mod models;
 pub mod notify;
+mod released_methods;
 pub mod transcription;

@@ -36,12 +36,12 @@ pub fn update_metrics(app: &App) {
 }
 
 /// Converts a transcription error into a refusal that is safe to show to the caller.
-pub fn refusal(unread: TranscriptionError) -> Refusal {
-    match unread {
+pub fn refusal(error: TranscriptionError) -> Refusal {
+    match error {
         TranscriptionError::Missing => {
-            Refusal::new(RefusalCode::SpeechUnavailable, unread.to_string())
+            Refusal::new(RefusalCode::SpeechUnavailable, error.to_string())
         }
-        TranscriptionError::Busy => Refusal::new(RefusalCode::RateLimited, unread.to_string()),
+        TranscriptionError::Busy => Refusal::new(RefusalCode::RateLimited, error.to_string()),
         TranscriptionError::Broken(why) => {
             tracing::warn!(why, "a recording was not transcribed");
             broken()

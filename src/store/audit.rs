@@ -13,7 +13,7 @@ use super::schema::hexadecimal;
 type HashedFields<'a> = (i64, i64, Option<&'a str>, Option<&'a str>, &'a str, &'a str);
 
 /// Separates an entry's subject from the client's network.
-const ORIGIN: char = '\t';
+const ORIGIN_SEPARATOR: char = '\t';
 
 /// The result of verifying the hash chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -65,11 +65,11 @@ pub(crate) fn record(
     let by = envelope.by.map(|person| person.to_string());
     // Both go in one column, so that the hash covers them in every schema version.
     let subject = match &envelope.from {
-        Some(from) => &*format!("{subject}{ORIGIN}{from}"),
+        Some(from) => &*format!("{subject}{ORIGIN_SEPARATOR}{from}"),
         None => subject,
     };
     let row = (seq, envelope.at.0, by.as_deref(), envelope.request_id.as_deref(), action, subject);
-    let hash = link(&before, row)?;
+    let hash = chain_hash(&before, row)?;
     db.prepare_cached(
         "INSERT INTO audit (seq, at, by, request_id, action, subject, hash)
          VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
@@ -79,7 +79,7 @@ pub(crate) fn record(
 }
 
 /// Verifies the chain by recomputing every hash.
-pub(crate) fn follow(db: &Connection) -> Result<AuditChain, Fault> {
+pub(crate) fn verify_chain(db: &Connection) -> Result<AuditChain, Fault> {
     let mut chain = AuditChain::default();
     let mut cursor = 0;
     loop {
@@ -117,10 +117,10 @@ pub fn newest(
     items_max: usize,
 ) -> Result<Vec<AuditEntry>, Fault> {
     // Two statements, because a condition that fits both cases cannot use the index.
-    let which = if action.is_some() { "action = ?2" } else { "?2 IS NULL" };
+    let filter = if action.is_some() { "action = ?2" } else { "?2 IS NULL" };
     let mut statement = db.prepare_cached(&format!(
         "SELECT seq, at, by, request_id, action, subject, hash FROM audit
-         WHERE seq < ?1 AND {which} ORDER BY seq DESC LIMIT ?3"
+         WHERE seq < ?1 AND {filter} ORDER BY seq DESC LIMIT ?3"
     ))?;
     let rows = statement.query_map(params![before, action, items_max as i64], entry)?;
     Ok(rows.collect::<Result<_, _>>()?)
@@ -128,7 +128,7 @@ pub fn newest(
 
 fn entry(row: &rusqlite::Row<'_>) -> Result<AuditEntry, rusqlite::Error> {
     let subject: String = row.get(5)?;
-    let (subject, from) = match subject.split_once(ORIGIN) {
+    let (subject, from) = match subject.split_once(ORIGIN_SEPARATOR) {
         Some((subject, from)) => (subject.to_owned(), Some(from.to_owned())),
         None => (subject, None),
     };
@@ -149,13 +149,13 @@ impl AuditChain {
     /// a hash mismatch.
     pub fn take(&mut self, entry: &AuditEntry) -> Result<bool, Fault> {
         let subject = match &entry.from {
-            Some(from) => &*format!("{}{ORIGIN}{from}", entry.subject),
+            Some(from) => &*format!("{}{ORIGIN_SEPARATOR}{from}", entry.subject),
             None => &*entry.subject,
         };
         let by = entry.by.as_deref();
         let request_id = entry.request_id.as_deref();
         let covered = (entry.seq, entry.at.0, by, request_id, &*entry.action, subject);
-        if entry.seq != self.rows + 1 || link(&self.head, covered)? != entry.hash {
+        if entry.seq != self.rows + 1 || chain_hash(&self.head, covered)? != entry.hash {
             self.broken_at = Some(entry.seq);
             return Ok(false);
         }
@@ -164,7 +164,7 @@ impl AuditChain {
     }
 }
 
-fn link(before: &str, row: HashedFields<'_>) -> Result<String, Fault> {
+fn chain_hash(before: &str, row: HashedFields<'_>) -> Result<String, Fault> {
     let mut hash = Sha256::new();
     hash.update(before.as_bytes());
     hash.update(serde_json::to_vec(&row)?);

@@ -59,7 +59,7 @@ pub(super) fn file(from: &Path, to: &Path) -> Result<(), Fault> {
 }
 
 /// Whether a database's structure is intact. Row content is not checked.
-pub(super) fn sound(path: &Path) -> Result<bool, Fault> {
+pub(super) fn is_intact(path: &Path) -> Result<bool, Fault> {
     let flags = OpenFlags::SQLITE_OPEN_READ_WRITE | OpenFlags::SQLITE_OPEN_NO_MUTEX;
     let check = || -> Result<String, rusqlite::Error> {
         let db = Connection::open_with_flags(path, flags)?;
@@ -67,7 +67,7 @@ pub(super) fn sound(path: &Path) -> Result<bool, Fault> {
         db.query_row("PRAGMA quick_check(1)", [], |row| row.get(0))
     };
     match check().map_err(Fault::from) {
-        Ok(words) => Ok(words == "ok"),
+        Ok(result) => Ok(result == "ok"),
         Err(fault) if fault.is_damage() => Ok(false),
         Err(fault) => Err(fault),
     }

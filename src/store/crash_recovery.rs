@@ -21,28 +21,28 @@ pub(super) fn recover<T>(
     if !path.exists() {
         return open(path).map(|state| (state, None));
     }
-    let suspect = beside(path, "suspect");
-    let rested = beside(path, "rested");
-    if rested.exists() {
+    let suspect = marker_path(path, "suspect");
+    let clean_shutdown = marker_path(path, "rested");
+    if clean_shutdown.exists() {
         // Remove the markers in this order: both together mean that the state is durable.
-        take(&beside(path, UNSYNCED))?;
+        take_marker(&marker_path(path, UNSYNCED))?;
     }
-    let rested = take(&rested)?;
+    let clean_shutdown = take_marker(&clean_shutdown)?;
     if is_lost(path)? {
         tracing::warn!(
             "the state was not synced before the machine went down or the data was moved; \
              rebuilding it from the snapshot and journal"
         );
         remove_all(path).map_err(|e| Fault::new(format!("cannot remove {}", path.display()), e))?;
-        take(&suspect)?;
+        take_marker(&suspect)?;
         return open(path).map(|state| (state, None));
     }
     // After a clean shutdown nothing is half written, so the full check is skipped.
-    let sound = !suspect.exists() && (rested || chunked_write::sound(path)?);
-    match if sound { open(path) } else { Err(Fault::damaged("it is corrupt")) } {
+    let intact = !suspect.exists() && (clean_shutdown || chunked_write::is_intact(path)?);
+    match if intact { open(path) } else { Err(Fault::damaged("it is corrupt")) } {
         Err(fault) if fault.is_damage() => {
             let aside = set_aside(path)?;
-            take(&suspect)?;
+            take_marker(&suspect)?;
             tracing::error!(
                 %fault, aside = %aside.display(),
                 "the state is damaged; it was set aside and is being rebuilt from the snapshot \
@@ -61,65 +61,67 @@ const UNSYNCED: &str = "unsynced";
 /// Marks the state as not synced. From now on a snapshot and the journal must suffice to rebuild
 /// it.
 pub fn note_unsynced(path: &Path) -> Result<(), Fault> {
-    match place(path)? {
-        Some(place) => put(&beside(path, UNSYNCED), &place),
-        None => take(&beside(path, UNSYNCED)).map(drop),
+    match file_identity(path)? {
+        Some(identity) => write_marker(&marker_path(path, UNSYNCED), &identity),
+        None => take_marker(&marker_path(path, UNSYNCED)).map(drop),
     }
 }
 
 /// If the state is marked as not synced, moves the mark to the file that is about to replace it.
-pub(super) fn note_unsynced_next(path: &Path, next: &Path) -> Result<(), Fault> {
-    match place(next)? {
-        Some(place) if beside(path, UNSYNCED).exists() => put(&beside(path, UNSYNCED), &place),
+pub(super) fn mark_replacement_unsynced(path: &Path, next: &Path) -> Result<(), Fault> {
+    match file_identity(next)? {
+        Some(identity) if marker_path(path, UNSYNCED).exists() => {
+            write_marker(&marker_path(path, UNSYNCED), &identity)
+        }
         _ => Ok(()),
     }
 }
 
 /// Whether the state was not synced when the machine restarted or the file was copied.
 fn is_lost(path: &Path) -> Result<bool, Fault> {
-    match fs::read_to_string(beside(path, UNSYNCED)) {
-        Ok(noted) => Ok(place(path)?.as_deref() != Some(noted.as_str())),
+    match fs::read_to_string(marker_path(path, UNSYNCED)) {
+        Ok(recorded) => Ok(file_identity(path)?.as_deref() != Some(recorded.as_str())),
         Err(error) if error.kind() == ErrorKind::NotFound => Ok(false),
         Err(error) => Err(Fault::new("cannot read the state's sync marker", error)),
     }
 }
 
 /// Identifies this boot and the file. `None` if the system has no boot id.
-fn place(path: &Path) -> Result<Option<String>, Fault> {
-    let Some(boot) = boot() else { return Ok(None) };
+fn file_identity(path: &Path) -> Result<Option<String>, Fault> {
+    let Some(boot) = boot_id() else { return Ok(None) };
     let file =
         fs::metadata(path).map_err(|e| Fault::new(format!("cannot stat {}", path.display()), e))?;
     Ok(Some(format!("{boot} {} {}", file.dev(), file.ino())))
 }
 
 /// The machine's boot id.
-pub(super) fn boot() -> Option<String> {
+pub(super) fn boot_id() -> Option<String> {
     let id = fs::read_to_string("/proc/sys/kernel/random/boot_id").ok()?;
     Some(id.trim().to_owned()).filter(|id| !id.is_empty())
 }
 
 /// Marks a clean shutdown, with the state synced.
-pub(super) fn note_rest(path: &Path) -> Result<(), Fault> {
-    put(&beside(path, "rested"), "")?;
-    take(&beside(path, UNSYNCED)).map(drop)
+pub(super) fn mark_clean_shutdown(path: &Path) -> Result<(), Fault> {
+    write_marker(&marker_path(path, "rested"), "")?;
+    take_marker(&marker_path(path, UNSYNCED)).map(drop)
 }
 
 /// Marks the state as corrupt, so that the next start does not use it.
-pub(super) fn note_suspicion(path: &Path) {
-    if let Err(fault) = put(&beside(path, "suspect"), "") {
+pub(super) fn mark_damaged(path: &Path) {
+    if let Err(fault) = write_marker(&marker_path(path, "suspect"), "") {
         tracing::error!(%fault, "cannot mark the state as damaged");
     }
 }
 
 /// Deletes a corrupt state that was set aside, because it may hold erased data.
 pub fn remove_damaged(path: &Path) -> Result<(), Fault> {
-    let aside = beside(path, "damaged");
+    let aside = marker_path(path, "damaged");
     let files = [with_suffix(&aside, "-wal"), with_suffix(&aside, "-shm"), aside];
     files.iter().try_for_each(|file| chunked_write::remove(file))
 }
 
 fn set_aside(path: &Path) -> Result<PathBuf, Fault> {
-    let aside = beside(path, "damaged");
+    let aside = marker_path(path, "damaged");
     let steps = || -> std::io::Result<()> {
         for suffix in ["-wal", "-shm"] {
             remove(&with_suffix(&aside, suffix))?;
@@ -138,26 +140,26 @@ fn set_aside(path: &Path) -> Result<PathBuf, Fault> {
 }
 
 /// Removes a marker file and returns whether it existed.
-fn take(note: &Path) -> Result<bool, Fault> {
-    if !note.exists() {
+fn take_marker(marker: &Path) -> Result<bool, Fault> {
+    if !marker.exists() {
         return Ok(false);
     }
-    fs::remove_file(note)
-        .and_then(|()| sync_folder(note))
-        .map_err(|e| Fault::new(format!("cannot remove {}", note.display()), e))?;
+    fs::remove_file(marker)
+        .and_then(|()| sync_folder(marker))
+        .map_err(|e| Fault::new(format!("cannot remove {}", marker.display()), e))?;
     Ok(true)
 }
 
-fn put(note: &Path, words: &str) -> Result<(), Fault> {
-    let fresh = with_suffix(note, ".new");
-    let put = || -> std::io::Result<()> {
+fn write_marker(marker: &Path, contents: &str) -> Result<(), Fault> {
+    let fresh = with_suffix(marker, ".new");
+    let write_marker = || -> std::io::Result<()> {
         let mut file = File::create(&fresh)?;
-        file.write_all(words.as_bytes())?;
+        file.write_all(contents.as_bytes())?;
         file.sync_all()?;
-        fs::rename(&fresh, note)?;
-        sync_folder(note)
+        fs::rename(&fresh, marker)?;
+        sync_folder(marker)
     };
-    put().map_err(|e| Fault::new(format!("cannot write {}", note.display()), e))
+    write_marker().map_err(|e| Fault::new(format!("cannot write {}", marker.display()), e))
 }
 
 /// Deletes a database with its `-wal` and `-shm` files.
@@ -180,7 +182,7 @@ pub(super) fn sync_folder(path: &Path) -> std::io::Result<()> {
     File::open(path.parent().unwrap_or(Path::new(".")))?.sync_all()
 }
 
-fn beside(path: &Path, what: &str) -> PathBuf {
+fn marker_path(path: &Path, what: &str) -> PathBuf {
     with_suffix(path, &format!(".{what}"))
 }
 
@@ -198,7 +200,7 @@ mod tests {
     use crate::state::open_or_recover;
 
     #[test]
-    fn what_is_no_sound_database_is_set_aside() {
+    fn corrupt_database_is_set_aside() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("state.db");
         drop(StateDb::open(&path).unwrap());
@@ -224,15 +226,15 @@ mod tests {
     }
 
     #[test]
-    fn a_suspicion_outlives_a_restart_and_a_rest_ends_at_the_next_start() {
+    fn damage_marker_survives_a_restart_and_clean_shutdown_marker_is_consumed() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("state.db");
         drop(StateDb::open(&path).unwrap());
-        note_rest(&path).unwrap();
+        mark_clean_shutdown(&path).unwrap();
         assert!(open_or_recover(&path).unwrap().1.is_none());
-        assert!(!beside(&path, "rested").exists());
-        note_rest(&path).unwrap();
-        note_suspicion(&path);
+        assert!(!marker_path(&path, "rested").exists());
+        mark_clean_shutdown(&path).unwrap();
+        mark_damaged(&path);
         assert!(open_or_recover(&path).unwrap().1.is_some());
         assert!(open_or_recover(&path).unwrap().1.is_none());
     }

@@ -133,12 +133,12 @@ impl DataDir {
     }
 
     /// The copy of the state from before an upgrade to this schema version.
-    pub fn before_level(&self, level: u32) -> PathBuf {
-        self.root.join(format!("before-level-{level}.db"))
+    pub fn pre_upgrade_copy(&self, version: u32) -> PathBuf {
+        self.root.join(format!("before-level-{version}.db"))
     }
 
     /// A marker written by `upgrade undo`: the schema version is not raised automatically.
-    pub fn level_hold(&self) -> PathBuf {
+    pub fn schema_version_hold(&self) -> PathBuf {
         self.root.join("level-hold")
     }
 
@@ -178,19 +178,20 @@ const NOBODY: u32 = 65_534;
 /// root's files afterwards. An owner with no user name is taken for a container volume.
 fn check_owner(root: &Path) -> Result<(), DirectoryError> {
     // If a node has run here, the journal's owner counts.
-    let mut places = [root.join("journal.db"), root.to_owned()].into_iter();
-    let Some(owner) = places.find_map(|path| std::fs::metadata(path).ok()).map(|facts| facts.uid())
+    let mut paths = [root.join("journal.db"), root.to_owned()].into_iter();
+    let Some(owner) =
+        paths.find_map(|path| std::fs::metadata(path).ok()).map(|metadata| metadata.uid())
     else {
         return Ok(());
     };
     let own = geteuid().as_raw();
     let wanted = Access::READ_OK | Access::WRITE_OK | Access::EXEC_OK;
-    let is_shut = match own {
+    let is_denied = match own {
         0 => owner != NOBODY && find_user(|id, _| id == owner).is_some(),
         _ => rustix::fs::access(root, wanted) == Err(Errno::ACCESS),
     };
     // Files owned by root are a mistake that has its own error.
-    if owner == own || owner == 0 || !is_shut {
+    if owner == own || owner == 0 || !is_denied {
         return Ok(());
     }
     Err(DirectoryError::Others { path: root.to_owned(), owner: user(owner), own: user(own) })
@@ -222,7 +223,7 @@ pub fn check_folder(folder: &Path) -> Result<(), DirectoryError> {
 
 fn check_access(path: &Path, wanted: Access, all: &Path) -> Result<(), DirectoryError> {
     let Err(error) = rustix::fs::access(path, wanted) else { return Ok(()) };
-    let (owner, own) = (std::fs::metadata(path).map(|facts| facts.uid()), geteuid().as_raw());
+    let (owner, own) = (std::fs::metadata(path).map(|metadata| metadata.uid()), geteuid().as_raw());
     match owner {
         // The file has been deleted in the meantime.
         _ if error == Errno::NOENT => Ok(()),
@@ -237,9 +238,9 @@ fn check_access(path: &Path, wanted: Access, all: &Path) -> Result<(), Directory
 }
 
 /// The user who can access a path: its owner or, if that is root, a user of its group.
-pub fn keeper(path: &Path) -> String {
-    let facts = path.ancestors().find_map(|path| std::fs::metadata(path).ok());
-    let (owner, group) = facts.map_or((0, 0), |facts| (facts.uid(), facts.gid()));
+pub fn responsible_user(path: &Path) -> String {
+    let metadata = path.ancestors().find_map(|path| std::fs::metadata(path).ok());
+    let (owner, group) = metadata.map_or((0, 0), |metadata| (metadata.uid(), metadata.gid()));
     match owner {
         0 => find_user(|_, own| own == group).unwrap_or_else(|| user(0)),
         _ => user(owner),
@@ -252,13 +253,13 @@ fn user(id: u32) -> String {
 }
 
 /// The first user in `/etc/passwd` whose uid and gid match.
-fn find_user(holds: impl Fn(u32, u32) -> bool) -> Option<String> {
+fn find_user(predicate: impl Fn(u32, u32) -> bool) -> Option<String> {
     let users = std::fs::read_to_string("/etc/passwd").unwrap_or_default();
     users.lines().find_map(|line| {
         let mut fields = line.split(':');
         let name = fields.next()?;
         let (id, group) = (fields.nth(1)?.parse().ok()?, fields.next()?.parse().ok()?);
-        holds(id, group).then(|| name.to_owned())
+        predicate(id, group).then(|| name.to_owned())
     })
 }
 
@@ -278,7 +279,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_directory_has_one_user_at_a_time() {
+    fn locked_directory_cannot_be_opened_twice() {
         let dir = tempfile::tempdir().unwrap();
         let first = DataDir::open(dir.path()).unwrap();
         assert!(matches!(DataDir::open(dir.path()), Err(DirectoryError::InUse(_))));
@@ -287,12 +288,12 @@ mod tests {
     }
 
     #[test]
-    fn what_root_keeps_for_a_group_is_for_the_user_of_that_group() {
+    fn responsible_user_is_found_from_file_ownership() {
         assert_eq!(user(0), "root");
-        assert_eq!(keeper(Path::new("/etc/passwd")), "root");
-        assert_eq!(keeper(Path::new("/nowhere/at/all")), "root");
+        assert_eq!(responsible_user(Path::new("/etc/passwd")), "root");
+        assert_eq!(responsible_user(Path::new("/nowhere/at/all")), "root");
         assert_eq!(user(4_000_000_000), "4000000000", "nobody says");
         let dir = tempfile::tempdir().unwrap();
-        assert_eq!(keeper(dir.path()), user(geteuid().as_raw()));
+        assert_eq!(responsible_user(dir.path()), user(geteuid().as_raw()));
     }
 }

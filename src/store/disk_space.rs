@@ -12,7 +12,7 @@ use super::Fault;
 /// Tracks whether a disk has enough free space for writes.
 pub struct DiskMonitor {
     folder: PathBuf,
-    looked: Mutex<Option<(Instant, FreeSpace)>>,
+    last_check: Mutex<Option<(Instant, FreeSpace)>>,
 }
 
 /// The level of free space.
@@ -27,12 +27,12 @@ pub enum FreeSpace {
 }
 
 /// How long a result is cached: a check costs a microsecond locally, but a round trip remotely.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+const CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 impl DiskMonitor {
     /// Monitors the disk that holds this directory.
     pub fn new(folder: &Path) -> DiskMonitor {
-        DiskMonitor { folder: folder.to_owned(), looked: Mutex::new(None) }
+        DiskMonitor { folder: folder.to_owned(), last_check: Mutex::new(None) }
     }
 
     /// Whether less than [`limit::DISK_FREE_BYTES_MIN`] is left.
@@ -42,9 +42,9 @@ impl DiskMonitor {
 
     /// The current level. If it cannot be determined, space is assumed until a write fails.
     pub fn space(&self) -> FreeSpace {
-        let mut looked = self.looked.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((at, space)) = *looked
-            && at.elapsed() < LOOK_EVERY
+        let mut last_check = self.last_check.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((at, space)) = *last_check
+            && at.elapsed() < CHECK_INTERVAL
         {
             return space;
         }
@@ -55,7 +55,7 @@ impl DiskMonitor {
             () => FreeSpace::Enough,
         };
         let before =
-            looked.replace((Instant::now(), space)).map_or(FreeSpace::Enough, |(_, was)| was);
+            last_check.replace((Instant::now(), space)).map_or(FreeSpace::Enough, |(_, was)| was);
         match space {
             _ if space == before => {}
             FreeSpace::None => {
@@ -77,17 +77,17 @@ impl DiskMonitor {
 
 /// The size of the disk that holds this directory.
 pub fn size_bytes(folder: &Path) -> Result<u64, Fault> {
-    let disk = ask(folder)?;
+    let disk = disk_stats(folder)?;
     Ok(disk.f_blocks.saturating_mul(disk.f_frsize))
 }
 
 /// The bytes available to this process on the disk that holds this directory.
 pub fn free_bytes(folder: &Path) -> Result<u64, Fault> {
-    let disk = ask(folder)?;
+    let disk = disk_stats(folder)?;
     Ok(disk.f_bavail.saturating_mul(disk.f_frsize))
 }
 
-fn ask(folder: &Path) -> Result<rustix::fs::StatVfs, Fault> {
+fn disk_stats(folder: &Path) -> Result<rustix::fs::StatVfs, Fault> {
     rustix::fs::statvfs(folder).map_err(|e| {
         Fault::new(format!("cannot read the free disk space of {}", folder.display()), e)
     })
@@ -107,8 +107,8 @@ pub fn file_bytes(path: &Path) -> Result<u64, Fault> {
 pub fn folder_bytes(folder: &Path) -> u64 {
     let Ok(entries) = std::fs::read_dir(folder) else { return 0 };
     let bytes = entries.flatten().map(|entry| match entry.metadata() {
-        Ok(about) if about.is_dir() => folder_bytes(&entry.path()),
-        about => about.map_or(0, |about| about.len()),
+        Ok(metadata) if metadata.is_dir() => folder_bytes(&entry.path()),
+        metadata => metadata.map_or(0, |metadata| metadata.len()),
     });
     bytes.sum()
 }
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_disk_has_room_and_a_place_that_is_not_there_has_a_reason() {
+    fn sizes_are_reported_and_an_error_names_the_missing_path() {
         let dir = tempfile::tempdir().unwrap();
         assert!(free_bytes(dir.path()).unwrap() > 0);
         let nowhere = dir.path().join("nowhere");

@@ -95,10 +95,10 @@ impl Journal {
     /// Opens or creates the log.
     pub fn open(path: &Path, on_written: OnWritten) -> Result<Journal, Fault> {
         let (journal, committer) = Journal::prepare(path, on_written)?;
-        let mover = Checkpointer::start(path)?;
+        let checkpointer = Checkpointer::start(path)?;
         let thread = std::thread::Builder::new()
             .name("journal".to_owned())
-            .spawn(move || committer.run(mover))
+            .spawn(move || committer.run(checkpointer))
             .map_err(|e| Fault::new("cannot start the journal's thread", e))?;
         *guard(&journal.writer.thread) = Some(thread);
         Ok(journal)
@@ -195,7 +195,7 @@ impl Journal {
         };
         loop {
             // Memory first: an entry may move to the disk meanwhile, but never the other way.
-            let (bounds, waiting) = guard(&self.pending).look(from, to);
+            let (bounds, waiting) = guard(&self.pending).read_range(from, to);
             let Some((first, last)) = bounds else { return Ok(Vec::new()) };
             let (from, to) = (from.max(first), to.min(last + 1));
             let on_disk = waiting.first().map_or(to, |(index, _)| *index);
@@ -259,7 +259,7 @@ impl PendingLog {
     }
 
     /// The bounds, and the entries of a range that are not on disk yet.
-    fn look(&self, from: u64, to: u64) -> (IndexRange, UnsyncedEntries) {
+    fn read_range(&self, from: u64, to: u64) -> (IndexRange, UnsyncedEntries) {
         let Some((first, last)) = self.bounds else { return (None, Vec::new()) };
         let (from, to) = (from.max(first), to.min(last + 1));
         if from >= to {
@@ -320,8 +320,8 @@ fn guard<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 
 /// Downgrades a journal file to the format of the last release at a schema version. Nothing may
 /// write to it meanwhile.
-pub fn lower(path: &Path, level: u32) -> Result<(), Fault> {
-    super::schema::lower_journal_file(path, level, prepare_lowering)
+pub fn lower(path: &Path, version: u32) -> Result<(), Fault> {
+    super::schema::lower_journal_file(path, version, prepare_lowering)
 }
 
 #[cfg(test)]

@@ -21,6 +21,7 @@ pub mod snapshot;
 pub mod state;
 
 pub mod crash_recovery;
+mod released_methods;
 
 pub use greenroom_runtime::Fault;
 pub use snapshot::pin::pin;

@@ -187,13 +187,13 @@ pub struct DowngradeLoss {
 }
 
 /// The upgrades above a schema version that this build knows.
-pub fn steps_above(level: u32) -> Vec<UpgradeStep> {
-    let steps = (1..).zip(STATE).map(|(level, migration): (u32, _)| UpgradeStep {
-        level,
+pub fn steps_above(version: u32) -> Vec<UpgradeStep> {
+    let steps = (1..).zip(STATE).map(|(version, migration): (u32, _)| UpgradeStep {
+        level: version,
         about: migration.about,
         can_undo: migration.down.is_some(),
     });
-    steps.filter(|step| step.level > level).collect()
+    steps.filter(|step| step.level > version).collect()
 }
 
 /// Migrates a journal to the newest schema, in one transaction.
@@ -221,7 +221,7 @@ pub(super) fn check_state(db: &Connection) -> Result<(), Fault> {
 }
 
 /// The schema version of a state.
-pub(super) fn level(db: &Connection) -> Result<u32, rusqlite::Error> {
+pub(super) fn current_version(db: &Connection) -> Result<u32, rusqlite::Error> {
     db.prepare_cached("SELECT count(*) FROM migration")?.query_row([], |row| row.get(0))
 }
 
@@ -239,11 +239,11 @@ pub(super) fn lower_state(db: &Connection, from: u32, to: u32) -> Result<(), Fau
 /// no concurrent writer.
 pub(super) fn lower_journal_file(
     path: &std::path::Path,
-    level: u32,
+    version: u32,
     prepare: fn(&Connection, &std::path::Path) -> Result<(), Fault>,
 ) -> Result<(), Fault> {
     let mut db = Connection::open(path)?;
-    let Some(to) = JOURNAL_AT.get(level as usize - 1) else { return Ok(()) };
+    let Some(to) = JOURNAL_AT.get(version as usize - 1) else { return Ok(()) };
     // Wait for the last write of a node that is still stopping.
     let tx = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let from = verified(&tx, JOURNAL)?;
@@ -267,7 +267,7 @@ pub(super) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fau
         losses.push(DowngradeLoss { what, rows });
         Ok(())
     };
-    if (to + 1..=level(db)?).contains(&RUBRICS) {
+    if (to + 1..=current_version(db)?).contains(&RUBRICS) {
         // Rubrics are fields of a JSON document, so comparing columns does not find them.
         let fields = ["follow_ups", "example", "reference", "red_flags"];
         let has = fields.map(|field| format!("instr(body, '\"{field}\":')")).join(" OR ");
@@ -321,8 +321,8 @@ fn verified(db: &Connection, migrations: &[Migration]) -> Result<usize, Fault> {
             migrations.len()
         )));
     }
-    for (migration, (name, sum)) in migrations.iter().zip(&done) {
-        if name != migration.name || *sum != checksum(migration.sql) {
+    for (migration, (name, stored_checksum)) in migrations.iter().zip(&done) {
+        if name != migration.name || *stored_checksum != checksum(migration.sql) {
             return Err(Fault::plain(format!(
                 "migration {name} in this data differs from this Greenroom's; it was made by \
                  another build"

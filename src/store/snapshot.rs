@@ -32,7 +32,7 @@ pub struct Snapshot {
 }
 
 const NAME: &str = "state-snapshot.db";
-const SUM: &str = "state-snapshot.sha256";
+const CHECKSUM_FILE: &str = "state-snapshot.sha256";
 const DAMAGED: &str = "state-snapshot.db.damaged";
 const UNFINISHED: &str = "unfinished.db";
 
@@ -41,17 +41,17 @@ pub fn build(state: &StateDb, folder: &Path) -> Result<Snapshot, Fault> {
     let _turn = state.building.lock().unwrap_or_else(PoisonError::into_inner);
     let unfinished = folder.join(UNFINISHED);
     remove(&unfinished)?;
-    if let Err(fault) = state.sync_sometimes() {
+    if let Err(fault) = state.sync_if_due() {
         tracing::error!(%fault, "the state could not be synced to disk");
-        return Err(state.is_damaged());
+        return Err(state.damage_error());
     }
     copy_pages(state.path(), &unfinished)?;
     // Never replace the previous snapshot with a corrupt copy.
-    if !chunked_write::sound(&unfinished)? {
+    if !chunked_write::is_intact(&unfinished)? {
         remove(&unfinished)?;
-        return Err(state.is_damaged());
+        return Err(state.damage_error());
     }
-    keep(folder)
+    publish(folder)
 }
 
 /// Atomically copies the state into a file that only the operator can read.
@@ -72,7 +72,7 @@ pub fn copy(state: &StateDb, path: &Path) -> Result<(), Fault> {
 pub fn receive(file: &Path, folder: &Path) -> Result<Snapshot, Fault> {
     if file != folder.join(NAME) {
         chunked_write::file(file, &folder.join(UNFINISHED))?;
-        return keep(folder);
+        return publish(folder);
     }
     current(folder)?.ok_or_else(|| Fault::plain("the snapshot to install is missing"))
 }
@@ -102,13 +102,13 @@ pub fn current(folder: &Path) -> Result<Option<Snapshot>, Fault> {
     if !path.exists() {
         return Ok(None);
     }
-    let sums = match std::fs::read(folder.join(SUM)) {
-        Ok(sums) => String::from_utf8_lossy(&sums).into_owned(),
+    let checksums = match std::fs::read(folder.join(CHECKSUM_FILE)) {
+        Ok(checksums) => String::from_utf8_lossy(&checksums).into_owned(),
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(Fault::new("cannot read the snapshot's checksum", error)),
     };
     let found = checksum(&path)?;
-    if sums.split_whitespace().any(|sum| sum == found) {
+    if checksums.split_whitespace().any(|sha256| sha256 == found) {
         return describe(path).map(Some);
     }
     let aside = folder.join(DAMAGED);
@@ -123,21 +123,21 @@ pub fn current(folder: &Path) -> Result<Option<Snapshot>, Fault> {
 
 /// Renames the unfinished file to the snapshot. Its checksum is first stored beside the old one, so
 /// that after a crash at any point the snapshot matches one of them.
-fn keep(folder: &Path) -> Result<Snapshot, Fault> {
+fn publish(folder: &Path) -> Result<Snapshot, Fault> {
     let unfinished = folder.join(UNFINISHED);
     let path = folder.join(NAME);
-    let sum = checksum(&unfinished)?;
+    let sha256 = checksum(&unfinished)?;
     let steps = || -> std::io::Result<()> {
         let folder_file = File::open(folder)?;
-        let before = std::fs::read(folder.join(SUM)).unwrap_or_default();
+        let before = std::fs::read(folder.join(CHECKSUM_FILE)).unwrap_or_default();
         let before = String::from_utf8_lossy(&before);
         // Interrupted attempts may have left several checksums.
         let before: Vec<&str> = before.split_whitespace().take(8).collect();
-        put_sums(folder, &format!("{sum}\n{}", before.join("\n")))?;
+        write_checksums(folder, &format!("{sha256}\n{}", before.join("\n")))?;
         folder_file.sync_all()?;
         std::fs::rename(&unfinished, &path)?;
         folder_file.sync_all()?;
-        put_sums(folder, &sum)?;
+        write_checksums(folder, &sha256)?;
         pin::unpin(folder)?;
         folder_file.sync_all()
     };
@@ -145,12 +145,12 @@ fn keep(folder: &Path) -> Result<Snapshot, Fault> {
     describe(path)
 }
 
-fn put_sums(folder: &Path, sums: &str) -> std::io::Result<()> {
+fn write_checksums(folder: &Path, checksums: &str) -> std::io::Result<()> {
     let fresh = folder.join("unfinished.sha256");
     let mut file = File::create(&fresh)?;
-    file.write_all(sums.as_bytes())?;
+    file.write_all(checksums.as_bytes())?;
     file.sync_all()?;
-    std::fs::rename(&fresh, folder.join(SUM))
+    std::fs::rename(&fresh, folder.join(CHECKSUM_FILE))
 }
 
 pub(super) fn describe(path: PathBuf) -> Result<Snapshot, Fault> {
@@ -183,27 +183,28 @@ mod tests {
     use crate::state::{StateEntry, StatePayload};
 
     /// A state at this log position.
-    fn at(place: u8) -> (TempDir, StateDb) {
+    fn at(index: u8) -> (TempDir, StateDb) {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        state.apply(&[StateEntry { log_id: vec![place], what: StatePayload::Blank }]).unwrap();
+        state.apply(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }]).unwrap();
         (dir, state)
     }
 
-    fn place(folder: &Path) -> Option<Vec<u8>> {
+    fn snapshot_log_id(folder: &Path) -> Option<Vec<u8>> {
         current(folder).unwrap().and_then(|found| found.log_id)
     }
 
     #[test]
-    fn whenever_keeping_ends_one_of_the_two_is_there() {
+    fn crash_while_saving_leaves_the_old_or_the_new_snapshot() {
         let (dir, state) = at(1);
         let folder = dir.path();
-        let [name, sum, unfinished] = [NAME, SUM, UNFINISHED].map(|name| folder.join(name));
+        let [name, sha256, unfinished] =
+            [NAME, CHECKSUM_FILE, UNFINISHED].map(|name| folder.join(name));
         build(&state, folder).unwrap();
-        let old = (fs::read(&name).unwrap(), fs::read_to_string(&sum).unwrap());
+        let old = (fs::read(&name).unwrap(), fs::read_to_string(&sha256).unwrap());
         state.apply(&[StateEntry { log_id: vec![2], what: StatePayload::Blank }]).unwrap();
         build(&state, folder).unwrap();
-        let new = (fs::read(&name).unwrap(), fs::read_to_string(&sum).unwrap());
+        let new = (fs::read(&name).unwrap(), fs::read_to_string(&sha256).unwrap());
         assert_ne!(old.1, new.1);
         let both = format!("{}\n{}", new.1, old.1);
         let steps = [
@@ -214,52 +215,52 @@ mod tests {
             (&new.0, &both, None, 2),
             (&new.0, &new.1, None, 2),
         ];
-        for (file, sums, rest, expected) in steps {
+        for (file, checksums, rest, expected) in steps {
             let _ = fs::remove_file(&unfinished);
             fs::write(&name, file).unwrap();
-            fs::write(&sum, sums).unwrap();
+            fs::write(&sha256, checksums).unwrap();
             if let Some(rest) = rest {
                 fs::write(&unfinished, rest).unwrap();
             }
-            assert_eq!(place(folder), Some(vec![expected]));
+            assert_eq!(snapshot_log_id(folder), Some(vec![expected]));
             // The next snapshot is still built.
             state.apply(&[StateEntry { log_id: vec![3], what: StatePayload::Blank }]).unwrap();
             build(&state, folder).unwrap();
-            assert_eq!(place(folder), Some(vec![3]));
+            assert_eq!(snapshot_log_id(folder), Some(vec![3]));
         }
     }
 
     #[test]
-    fn what_was_changed_is_not_used() {
+    fn snapshot_with_a_wrong_checksum_is_set_aside() {
         let (dir, state) = at(1);
         let folder = dir.path();
-        assert_eq!(place(folder), None);
+        assert_eq!(snapshot_log_id(folder), None);
         let whole = fs::read(build(&state, folder).unwrap().path).unwrap();
-        let sum = fs::read(folder.join(SUM)).unwrap();
+        let sha256 = fs::read(folder.join(CHECKSUM_FILE)).unwrap();
         let mut flipped = whole.clone();
         flipped[whole.len() / 3] ^= 4;
-        let mut other_sum = sum.clone();
-        other_sum[7] ^= 1;
+        let mut other_checksum = sha256.clone();
+        other_checksum[7] ^= 1;
         let damaged = [
-            (&flipped[..], Some(&sum)),
-            (&whole[..whole.len() - 1], Some(&sum)),
-            (&[], Some(&sum)),
-            (&whole, Some(&other_sum)),
+            (&flipped[..], Some(&sha256)),
+            (&whole[..whole.len() - 1], Some(&sha256)),
+            (&[], Some(&sha256)),
+            (&whole, Some(&other_checksum)),
             (&whole, None),
         ];
-        for (file, sum) in damaged {
+        for (file, sha256) in damaged {
             fs::write(folder.join(NAME), file).unwrap();
-            let _ = fs::remove_file(folder.join(SUM));
-            if let Some(sum) = sum {
-                fs::write(folder.join(SUM), sum).unwrap();
+            let _ = fs::remove_file(folder.join(CHECKSUM_FILE));
+            if let Some(sha256) = sha256 {
+                fs::write(folder.join(CHECKSUM_FILE), sha256).unwrap();
             }
-            assert_eq!(place(folder), None);
+            assert_eq!(snapshot_log_id(folder), None);
             assert_eq!(fs::read(folder.join(DAMAGED)).unwrap(), file);
         }
     }
 
     #[test]
-    fn a_damaged_state_does_not_replace_a_sound_snapshot() {
+    fn corrupt_state_does_not_replace_a_valid_snapshot() {
         let (dir, state) = at(1);
         build(&state, dir.path()).unwrap();
         drop(state);
@@ -273,7 +274,7 @@ mod tests {
         fs::write(&path, bytes).unwrap();
         let state = StateDb::open(&path).unwrap();
         assert!(build(&state, dir.path()).unwrap_err().is_damage());
-        assert_eq!(place(dir.path()), Some(vec![1]));
+        assert_eq!(snapshot_log_id(dir.path()), Some(vec![1]));
         assert!(crate::state::open_or_recover(&path).unwrap().1.is_some(), "the next start knows");
     }
 }

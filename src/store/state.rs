@@ -53,9 +53,9 @@ pub struct StateDb {
     /// The writer's room cache; lock it after `writer`.
     rooms: Mutex<RoomCache>,
     /// The connection for background checkpoints.
-    mover: Mutex<Connection>,
+    checkpointer: Mutex<Connection>,
     /// Entries applied since the last checkpoint.
-    unmoved: AtomicUsize,
+    entries_since_checkpoint: AtomicUsize,
     /// The number of entries that triggers the next checkpoint.
     due: AtomicUsize,
     /// When the state was last synced.
@@ -90,7 +90,7 @@ const CHECKPOINT_PAGES_MAX: u32 = 8_192;
 const SYNC_AFTER: Duration = Duration::from_secs(60);
 
 /// How long a shutdown waits for active readers.
-const REST_WAIT: Duration = Duration::from_secs(1);
+const SHUTDOWN_BUSY_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The writer's page cache. A batch of a thousand commands in as many rooms touches about 2,500
 /// pages; with less, SQLite spills them and reads them back before the commit.
@@ -109,8 +109,8 @@ impl StateDb {
             path: path.to_owned(),
             writer: Mutex::new(writer),
             rooms: Mutex::default(),
-            mover: Mutex::new(open_writer(path)?),
-            unmoved: AtomicUsize::new(0),
+            checkpointer: Mutex::new(open_writer(path)?),
+            entries_since_checkpoint: AtomicUsize::new(0),
             due: AtomicUsize::new(CHECKPOINT_ENTRIES),
             synced: Mutex::new(Instant::now()),
             readers: Mutex::new(readers),
@@ -146,41 +146,41 @@ impl StateDb {
                 self.key_changes.fetch_add(1, Ordering::SeqCst);
             }
         }
-        self.watched(applied)
+        self.mark_if_damaged(applied)
     }
 
     /// On a corruption error, marks the state for the next start.
-    fn watched<T>(&self, result: Result<T, Fault>) -> Result<T, Fault> {
+    fn mark_if_damaged<T>(&self, result: Result<T, Fault>) -> Result<T, Fault> {
         if result.as_ref().is_err_and(Fault::is_damage) {
-            crash_recovery::note_suspicion(&self.path);
+            crash_recovery::mark_damaged(&self.path);
         }
         result
     }
 
     /// Marks the state as corrupt for the next start, and returns the fault.
-    pub(super) fn is_damaged(&self) -> Fault {
-        crash_recovery::note_suspicion(&self.path);
+    pub(super) fn damage_error(&self) -> Fault {
+        crash_recovery::mark_damaged(&self.path);
         Fault::damaged("the state is damaged; it will be rebuilt at the next start")
     }
 
     /// Syncs the file and marks a clean shutdown, so that the next start skips its check. Call it
     /// last.
-    pub fn rest(&self) -> Result<(), Fault> {
+    pub fn close_cleanly(&self) -> Result<(), Fault> {
         let writer = guard(&self.writer);
         // Queries take milliseconds. If a reader takes longer, the next start checks the file.
-        writer.busy_timeout(REST_WAIT)?;
+        writer.busy_timeout(SHUTDOWN_BUSY_TIMEOUT)?;
         let busy: i64 =
             writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
         if busy != 0 {
             return Ok(());
         }
         self.sync()?;
-        crash_recovery::note_rest(&self.path)
+        crash_recovery::mark_clean_shutdown(&self.path)
     }
 
     /// Syncs periodically to detect disk errors. Not every time, because it delays the journal's
     /// fsync.
-    pub(super) fn sync_sometimes(&self) -> Result<(), Fault> {
+    pub(super) fn sync_if_due(&self) -> Result<(), Fault> {
         let mut synced = guard(&self.synced);
         if synced.elapsed() >= SYNC_AFTER {
             self.sync()?;
@@ -205,12 +205,12 @@ impl StateDb {
     fn apply_all(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
         let mut db = guard(&self.writer);
         let mut rooms = guard(&self.rooms);
-        for care in [RollbackMode::Usual, RollbackMode::Savepoints] {
-            match self.apply_to(&mut db, &mut rooms, entries, care) {
+        for rollback_mode in [RollbackMode::Usual, RollbackMode::Savepoints] {
+            match self.apply_to(&mut db, &mut rooms, entries, rollback_mode) {
                 Ok(Some(results)) => return Ok(results),
-                Ok(None) => rooms.forget(),
+                Ok(None) => rooms.clear(),
                 Err(fault) => {
-                    rooms.forget();
+                    rooms.clear();
                     return Err(fault);
                 }
             }
@@ -224,7 +224,7 @@ impl StateDb {
         db: &mut Connection,
         rooms: &mut RoomCache,
         entries: &[StateEntry<'_>],
-        care: RollbackMode,
+        rollback_mode: RollbackMode,
     ) -> Result<Option<Vec<Applied>>, Fault> {
         let tx = db.transaction()?;
         let mut results = Vec::with_capacity(entries.len());
@@ -244,7 +244,7 @@ impl StateDb {
                         store_clock(&tx, stored_at, newest_at)?;
                         stored_at = newest_at;
                     }
-                    let Some(applied) = apply::apply(&tx, rooms, &envelope, care)? else {
+                    let Some(applied) = apply::apply(&tx, rooms, &envelope, rollback_mode)? else {
                         return Ok(None);
                     };
                     newest_at = time_after(newest_at, &envelope, &applied);
@@ -257,7 +257,7 @@ impl StateDb {
         }
         store_clock(&tx, stored_at, newest_at)?;
         tx.commit()?;
-        self.unmoved.fetch_add(entries.len(), Ordering::Relaxed);
+        self.entries_since_checkpoint.fetch_add(entries.len(), Ordering::Relaxed);
         Ok(Some(results))
     }
 
@@ -269,16 +269,16 @@ impl StateDb {
 
     /// Whether [`StateDb::checkpoint`] has something to do.
     pub fn is_checkpoint_due(&self) -> bool {
-        self.unmoved.load(Ordering::Relaxed) >= self.due.load(Ordering::Relaxed)
+        self.entries_since_checkpoint.load(Ordering::Relaxed) >= self.due.load(Ordering::Relaxed)
     }
 
     /// Checkpoints the write-ahead log without blocking the writer. A concurrent call returns at
     /// once.
     pub fn checkpoint(&self) -> Result<(), Fault> {
-        let Ok(mover) = self.mover.try_lock() else { return Ok(()) };
-        let entries = self.unmoved.swap(0, Ordering::Relaxed);
+        let Ok(checkpointer) = self.checkpointer.try_lock() else { return Ok(()) };
+        let entries = self.entries_since_checkpoint.swap(0, Ordering::Relaxed);
         let pages: i64 =
-            mover.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |row| row.get("log"))?;
+            checkpointer.query_row("PRAGMA wal_checkpoint(PASSIVE)", [], |row| row.get("log"))?;
         // Pages that a reader held back count again, so the next checkpoint comes sooner.
         let pages = usize::try_from(pages).unwrap_or(0).max(1);
         let due = entries.saturating_mul(CHECKPOINT_PAGES) / pages;
@@ -295,7 +295,7 @@ impl StateDb {
         };
         guard(&self.readers).push(db);
         self.returned.notify_one();
-        self.watched(result)
+        self.mark_if_damaged(result)
     }
 
     fn take(&self) -> Connection {
@@ -345,7 +345,7 @@ fn open_writer(path: &Path) -> Result<Connection, Fault> {
         .map_err(|e| Fault::new(format!("cannot open {}", path.display()), e))?;
     db.pragma_update(None, "journal_mode", "wal")?;
     // Without a boot id a machine crash cannot be detected, so the state must be synced.
-    let synchronous = if crash_recovery::boot().is_some() { "off" } else { "normal" };
+    let synchronous = if crash_recovery::boot_id().is_some() { "off" } else { "normal" };
     db.pragma_update(None, "synchronous", synchronous)?;
     db.pragma_update(None, "wal_autocheckpoint", CHECKPOINT_PAGES_MAX)?;
     db.pragma_update(None, "cache_size", -CACHE_KIB)?;

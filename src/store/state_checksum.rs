@@ -21,20 +21,20 @@ pub fn digest(db: &Connection) -> Result<String, Fault> {
 
 /// The same rows as text, one per line, for diffing.
 pub fn dump(db: &Connection) -> Result<String, Fault> {
-    let mut page = String::new();
-    visit(db, &mut |line| page.push_str(line))?;
-    Ok(page)
+    let mut text = String::new();
+    visit(db, &mut |line| text.push_str(line))?;
+    Ok(text)
 }
 
 /// Visits tables by name, and rows by primary key.
-fn visit(db: &Connection, tell: &mut dyn FnMut(&str)) -> Result<(), Fault> {
+fn visit(db: &Connection, emit: &mut dyn FnMut(&str)) -> Result<(), Fault> {
     for table in texts(db, "SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY name")? {
         let key = format!("SELECT name FROM pragma_table_info('{table}') WHERE pk > 0 ORDER BY pk");
         let key = texts(db, &key)?.join(", ");
         if key.is_empty() {
             return Err(Fault::plain(format!("the table {table} has no primary key to order by")));
         }
-        tell(&format!("{table}\n"));
+        emit(&format!("{table}\n"));
         let mut rows = db.prepare(&format!("SELECT * FROM {table} ORDER BY {key}"))?;
         let columns = rows.column_count();
         let mut rows = rows.query([])?;
@@ -44,7 +44,7 @@ fn visit(db: &Connection, tell: &mut dyn FnMut(&str)) -> Result<(), Fault> {
                 show(&mut line, row.get_ref(column)?);
             }
             line.push('\n');
-            tell(&line);
+            emit(&line);
         }
     }
     Ok(())
@@ -71,7 +71,7 @@ fn texts(db: &Connection, sql: &str) -> Result<Vec<String>, Fault> {
 mod tests {
     use super::*;
 
-    fn sum(sql: &str) -> String {
+    fn checksum(sql: &str) -> String {
         let db = Connection::open_in_memory().unwrap();
         db.execute_batch("CREATE TABLE t (a INTEGER PRIMARY KEY, b ANY) STRICT").unwrap();
         db.execute_batch(sql).unwrap();
@@ -79,12 +79,12 @@ mod tests {
     }
 
     #[test]
-    fn the_sum_tells_rows_and_not_how_they_came_about() {
-        let one = sum("INSERT INTO t VALUES (1, 'x'), (2, NULL)");
-        assert_eq!(one, sum("INSERT INTO t VALUES (2, NULL); INSERT INTO t VALUES (1, 'x')"));
+    fn checksum_depends_on_rows_but_not_on_insertion_order() {
+        let one = checksum("INSERT INTO t VALUES (1, 'x'), (2, NULL)");
+        assert_eq!(one, checksum("INSERT INTO t VALUES (2, NULL); INSERT INTO t VALUES (1, 'x')"));
         for other in ["(1, 'x')", "(1, 'x'), (2, '-')", "(1, x'78'), (2, NULL)", "(1, 1), (2, 1.0)"]
         {
-            assert_ne!(one, sum(&format!("INSERT INTO t VALUES {other}")), "{other}");
+            assert_ne!(one, checksum(&format!("INSERT INTO t VALUES {other}")), "{other}");
         }
     }
 }

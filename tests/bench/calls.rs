@@ -12,14 +12,14 @@ mod api;
 mod client;
 #[path = "../it/deadline.rs"]
 mod deadline;
+#[path = "../it/fixtures.rs"]
+mod fixtures;
 #[path = "../it/calls/interview.rs"]
 mod interview;
 #[path = "../it/node.rs"]
 mod node;
 #[path = "../it/org.rs"]
 mod org;
-#[path = "../it/scene.rs"]
-mod scene;
 #[path = "../it/socket.rs"]
 mod socket;
 
@@ -57,8 +57,8 @@ async fn main() {
     let mut browsers = tokio::runtime::Builder::new_multi_thread();
     browsers.on_thread_start(|| rustix::process::setpriority_process(None, 19).unwrap());
     let browsers = browsers.worker_threads(1).enable_all().build().unwrap();
-    let within = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&within, "127.0.0.1:0")).await;
+    let wrapper = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
+    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
     let mut interviews = Vec::new();
     for _ in 0..CALLS {
         interviews.push(Interview::with(&org, &["candidate", "interviewer"]).await);

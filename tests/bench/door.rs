@@ -32,7 +32,7 @@ use serde_json::{Value, json};
 use tokio::net::{TcpListener, TcpStream};
 
 /// The duration and number of rounds. The median is printed.
-const TAKEN: Duration = Duration::from_secs(2);
+const ROUND_TIME: Duration = Duration::from_secs(2);
 const ROUNDS: usize = 5;
 
 const PASSWORD: &str = "a long sentence that nobody guesses";
@@ -43,7 +43,7 @@ const LIMIT: &str = "rate_limit.max_requests = 1000000000\nrate_limit.window_sec
 const NO_LIMIT: &str = "rate_limit.enabled = false\n";
 
 /// A node with its admin, and the bare server on the same state.
-struct Place {
+struct Servers {
     running: serve::RunningNode,
     ours: SocketAddr,
     bare: SocketAddr,
@@ -53,7 +53,7 @@ struct Place {
 
 /// A request to repeat.
 #[derive(Clone)]
-struct Ask {
+struct RequestSpec {
     at: SocketAddr,
     method: &'static str,
     path: &'static str,
@@ -63,23 +63,24 @@ struct Ask {
 
 #[tokio::main]
 async fn main() {
-    let (limited, free) = (Place::open(LIMIT).await, Place::open(NO_LIMIT).await);
+    let (limited, free) = (Servers::open(LIMIT).await, Servers::open(NO_LIMIT).await);
     println!("{:38} {:>10} {:>10} {:>6}", "requests a second", "ours", "control", "ratio");
     for connections in [1, 16] {
         for (what, method) in [("read", "GET"), ("write", "PUT")] {
             let name = format!("{what}, {connections} connections, to bare");
-            row(&name, &limited.ask(method), &limited.bare(method), connections).await;
+            row(&name, &limited.node_request(method), &limited.bare(method), connections).await;
         }
     }
-    row("read, 16, limits on to off", &limited.ask("GET"), &free.ask("GET"), 16).await;
+    row("read, 16, limits on to off", &limited.node_request("GET"), &free.node_request("GET"), 16)
+        .await;
     login(&limited).await;
     limiter();
     limited.running.stop().await;
     free.running.stop().await;
 }
 
-impl Place {
-    async fn open(settings: &str) -> Place {
+impl Servers {
+    async fn open(settings: &str) -> Servers {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("greenroom.toml");
         std::fs::write(&file, settings).unwrap();
@@ -93,22 +94,27 @@ impl Place {
         let ours = running.address;
         let body = json!({"token": running.setup_token, "organisation": "Bench",
             "email": "ada@example.org", "display_name": "Ada", "password": PASSWORD});
-        let setup =
-            Ask { at: ours, method: "POST", path: "/api/v1/setup", token: String::new(), body };
+        let setup = RequestSpec {
+            at: ours,
+            method: "POST",
+            path: "/api/v1/setup",
+            token: String::new(),
+            body,
+        };
         let login = setup.connect().await.once(&setup).await;
         let person: PersonId = login["person"]["id"].as_str().unwrap().parse().unwrap();
         let token = login["access_token"].as_str().unwrap().to_owned();
         let bare = bare(running.replica().clone(), person).await;
-        Place { running, ours, bare, token, _folder: folder }
+        Servers { running, ours, bare, token, _folder: folder }
     }
 
-    fn ask(&self, method: &'static str) -> Ask {
+    fn node_request(&self, method: &'static str) -> RequestSpec {
         let body = if method == "PUT" { json!(context()) } else { Value::Null };
-        Ask { at: self.ours, method, path: CONTEXT, token: self.token.clone(), body }
+        RequestSpec { at: self.ours, method, path: CONTEXT, token: self.token.clone(), body }
     }
 
-    fn bare(&self, method: &'static str) -> Ask {
-        Ask { at: self.bare, ..self.ask(method) }
+    fn bare(&self, method: &'static str) -> RequestSpec {
+        RequestSpec { at: self.bare, ..self.node_request(method) }
     }
 }
 
@@ -151,13 +157,13 @@ async fn bare(replica: Replica, person: PersonId) -> SocketAddr {
 
 struct Connection(hyper::client::conn::http1::SendRequest<Full<Bytes>>);
 
-impl Ask {
+impl RequestSpec {
     async fn connect(&self) -> Connection {
         let stream = TcpStream::connect(self.at).await.unwrap();
         stream.set_nodelay(true).unwrap();
-        let (sender, driving) =
+        let (sender, connection_task) =
             hyper::client::conn::http1::handshake(TokioIo::new(stream)).await.unwrap();
-        tokio::spawn(driving);
+        tokio::spawn(connection_task);
         Connection(sender)
     }
 
@@ -177,12 +183,12 @@ impl Ask {
     async fn rate(&self, connections: usize) -> f64 {
         let began = Instant::now();
         let all = (0..connections).map(|_| {
-            let ask = self.clone();
+            let spec = self.clone();
             tokio::spawn(async move {
-                let mut connection = ask.connect().await;
+                let mut connection = spec.connect().await;
                 let mut done = 0_u64;
-                while began.elapsed() < TAKEN {
-                    connection.once(&ask).await;
+                while began.elapsed() < ROUND_TIME {
+                    connection.once(&spec).await;
                     done += 1;
                 }
                 done
@@ -197,9 +203,9 @@ impl Ask {
 }
 
 impl Connection {
-    async fn once(&mut self, ask: &Ask) -> Value {
+    async fn once(&mut self, spec: &RequestSpec) -> Value {
         self.0.ready().await.unwrap();
-        let reply = self.0.send_request(ask.request()).await.unwrap();
+        let reply = self.0.send_request(spec.request()).await.unwrap();
         let status = reply.status();
         let body = reply.into_body().collect().await.unwrap().to_bytes();
         assert!(status.is_success(), "{status}: {}", String::from_utf8_lossy(&body));
@@ -208,62 +214,62 @@ impl Connection {
 }
 
 /// Alternates the two in each round, so that background load affects both.
-async fn row(name: &str, ours: &Ask, control: &Ask, connections: usize) {
+async fn row(name: &str, ours: &RequestSpec, control: &RequestSpec, connections: usize) {
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
         rounds.push((ours.rate(connections).await, control.rate(connections).await));
     }
     let (rate, beside) =
-        (middle(rounds.iter().map(|round| round.0)), middle(rounds.iter().map(|round| round.1)));
-    let ratio = middle(rounds.iter().map(|(ours, control)| ours / control));
+        (median(rounds.iter().map(|round| round.0)), median(rounds.iter().map(|round| round.1)));
+    let ratio = median(rounds.iter().map(|(ours, control)| ours / control));
     println!("{name:38} {rate:10.0} {beside:10.0} {ratio:6.2}");
 }
 
 /// Compares a sign-in with the one password hash that it needs.
-async fn login(place: &Place) {
+async fn login(servers: &Servers) {
     let body = json!({"email": "ada@example.org", "password": PASSWORD});
     let path = "/api/v1/auth/login";
-    let ask = Ask { at: place.ours, method: "POST", path, token: String::new(), body };
-    let (passwords, mut connection) = (Passwords::new(), ask.connect().await);
+    let spec = RequestSpec { at: servers.ours, method: "POST", path, token: String::new(), body };
+    let (passwords, mut connection) = (Passwords::new(), spec.connect().await);
     let hash = passwords.hash(PASSWORD.to_owned()).await.unwrap();
     let (mut logins, mut hashes) = (Vec::new(), Vec::new());
     for _ in 0..4 * ROUNDS {
         let began = Instant::now();
-        connection.once(&ask).await;
+        connection.once(&spec).await;
         logins.push(began.elapsed().as_secs_f64() * 1e3);
         let began = Instant::now();
         passwords.verify(PASSWORD.to_owned(), Some(hash.clone())).await.unwrap();
         hashes.push(began.elapsed().as_secs_f64() * 1e3);
     }
-    let (login, hash) = (middle(logins.into_iter()), middle(hashes.into_iter()));
+    let (login, hash) = (median(logins.into_iter()), median(hashes.into_iter()));
     println!("a sign-in {login:.1} ms, its hash alone {hash:.1} ms, ratio {:.2}", login / hash);
 }
 
 /// Compares one rate limiter check with one clock read.
 fn limiter() {
-    const LOOKS: u32 = 200_000;
+    const ITERATIONS: u32 = 200_000;
     let policy = RatePolicy { requests: u32::MAX, window_seconds: 3_600 };
     let limiter = Limiter::new(true, Some(policy));
     let people: Vec<RequesterId> =
         (1..=10_000).map(|n| RequesterId::Person(PersonId(uuid::Uuid::from_u128(n)))).collect();
-    let nanoseconds = |look: &dyn Fn(usize)| {
+    let nanoseconds = |operation: &dyn Fn(usize)| {
         let began = Instant::now();
-        (0..LOOKS as usize).for_each(look);
-        began.elapsed().as_nanos() as f64 / f64::from(LOOKS)
+        (0..ITERATIONS as usize).for_each(operation);
+        began.elapsed().as_nanos() as f64 / f64::from(ITERATIONS)
     };
-    let look = |n: usize| {
+    let operation = |n: usize| {
         let who = people[n % people.len()];
         black_box(limiter.count(who, RateTier::Candidate, RateClass::Read, Instant::now()));
     };
-    let counted = middle((0..ROUNDS).map(|_| nanoseconds(&look)));
-    let look_at_the_clock = |_| {
+    let counted = median((0..ROUNDS).map(|_| nanoseconds(&operation)));
+    let read_clock = |_| {
         black_box(Instant::now());
     };
-    let clock = middle((0..ROUNDS).map(|_| nanoseconds(&look_at_the_clock)));
+    let clock = median((0..ROUNDS).map(|_| nanoseconds(&read_clock)));
     println!("the limiter {counted:.0} ns a request, the clock alone {clock:.0} ns");
 }
 
-fn middle(figures: impl Iterator<Item = f64>) -> f64 {
+fn median(figures: impl Iterator<Item = f64>) -> f64 {
     let mut figures: Vec<f64> = figures.collect();
     figures.sort_by(f64::total_cmp);
     figures[figures.len() / 2]

@@ -38,7 +38,7 @@ const KILLS: usize = 20;
 const HANDOVERS: usize = 10;
 
 /// The number of writes measured before and after a transfer.
-const WRITES_BESIDE: usize = 100;
+const WRITES_AROUND_TRANSFER: usize = 100;
 
 struct Cluster {
     org: Org,
@@ -111,9 +111,9 @@ impl Cluster {
         let mut longest = Duration::ZERO;
         let mut last = Instant::now();
         let mut ending = None;
-        let mut left = 2 * WRITES_BESIDE;
+        let mut left = 2 * WRITES_AROUND_TRANSFER;
         while left > 0 {
-            if left == WRITES_BESIDE && hand_over && ending.is_none() {
+            if left == WRITES_AROUND_TRANSFER && hand_over && ending.is_none() {
                 let mut command = self.node(leader).command();
                 ending = Some(std::thread::spawn(move || {
                     let done = run(command.args(["cluster", "stepdown"]), b"");
@@ -145,7 +145,7 @@ fn show(what: &str, mut times: Vec<Duration>) {
 
 #[tokio::main]
 async fn main() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let others = (1..3).map(|_| Node::join(&org.node)).collect();
     let mut cluster = Cluster { org, others, written: 0 };
     let mut kills = Vec::new();
@@ -153,11 +153,11 @@ async fn main() {
         kills.push(cluster.kill(round).await);
     }
     show("SIGKILL of the leader to the next write", kills);
-    let (mut alone, mut handed) = (Vec::new(), Vec::new());
+    let (mut alone, mut transfers) = (Vec::new(), Vec::new());
     for _ in 0..HANDOVERS {
         alone.push(cluster.pause(false).await);
-        handed.push(cluster.pause(true).await);
+        transfers.push(cluster.pause(true).await);
     }
     show("longest pause of 200 writes", alone);
-    show("longest pause of 200 writes and a hand-over", handed);
+    show("longest pause of 200 writes and a hand-over", transfers);
 }

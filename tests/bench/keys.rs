@@ -43,7 +43,7 @@ const WRITERS: [usize; 2] = [1, 16];
 
 /// How a request is sent.
 #[derive(Clone, Copy)]
-enum Way {
+enum KeyMode {
     Plain,
     /// Each with a new key.
     Keyed,
@@ -52,7 +52,7 @@ enum Way {
 }
 
 /// A connection of the admin.
-struct Line {
+struct AdminConnection {
     sender: SendRequest<Full<Bytes>>,
     head: String,
     name: String,
@@ -61,19 +61,21 @@ struct Line {
 #[tokio::main]
 async fn main() {
     // Rate limits would stop the run after a few seconds.
-    let within = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&within, "127.0.0.1:0")).await;
+    let wrapper = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
+    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
     for writers in WRITERS {
         let mut lines = Vec::new();
         for n in 0..writers {
-            lines.push(Line::open(&org, format!("{writers}-{n}")).await);
+            lines.push(AdminConnection::open(&org, format!("{writers}-{n}")).await);
         }
         let (mut keyed, mut repeated, mut times) = (vec![], vec![], [vec![], vec![], vec![]]);
         for round in 0..ROUNDS {
             let mut took = [Duration::ZERO; 3];
-            for (n, way) in [Way::Plain, Way::Keyed, Way::Repeated].into_iter().enumerate() {
+            for (n, mode) in
+                [KeyMode::Plain, KeyMode::Keyed, KeyMode::Repeated].into_iter().enumerate()
+            {
                 let began = Instant::now();
-                join_all(lines.iter_mut().map(|line| line.run(round, way))).await;
+                join_all(lines.iter_mut().map(|line| line.run(round, mode))).await;
                 took[n] = began.elapsed();
                 times[n].push(took[n]);
             }
@@ -90,36 +92,36 @@ async fn main() {
         println!(
             "{writers} at once, the same with a key       {:.3} ms (ratio {:.2}, {:.2} to {:.2})",
             each(with_key),
-            middle(&mut keyed),
+            median(&mut keyed),
             keyed[0],
             keyed[ROUNDS - 1]
         );
         println!(
             "{writers} at once, a repeated one            {:.3} ms (ratio {:.2}, {:.2} to {:.2})",
             each(again),
-            middle(&mut repeated),
+            median(&mut repeated),
             repeated[0],
             repeated[ROUNDS - 1]
         );
     }
 }
 
-fn middle(values: &mut [f64]) -> f64 {
+fn median(values: &mut [f64]) -> f64 {
     values.sort_by(f64::total_cmp);
     values[values.len() / 2]
 }
 
-impl Line {
-    async fn open(org: &Org, name: String) -> Line {
+impl AdminConnection {
+    async fn open(org: &Org, name: String) -> AdminConnection {
         let stream = TcpStream::connect(org.node.address()).await.unwrap();
         stream.set_nodelay(true).unwrap();
         let (sender, connection) = handshake(TokioIo::new(stream)).await.unwrap();
         tokio::spawn(connection);
         let token = org.admin.login["access_token"].as_str().unwrap();
-        Line { sender, head: format!("Bearer {token}"), name }
+        AdminConnection { sender, head: format!("Bearer {token}"), name }
     }
 
-    async fn run(&mut self, round: usize, way: Way) {
+    async fn run(&mut self, round: usize, mode: KeyMode) {
         let body = json!({"kind": "practice", "title": "Bench", "questions": ["Why?"]});
         let body = Bytes::from(body.to_string());
         for n in 0..REQUESTS {
@@ -127,7 +129,7 @@ impl Line {
                 .header("host", "localhost")
                 .header("authorization", &self.head)
                 .header("content-type", "application/json");
-            if !matches!(way, Way::Plain) {
+            if !matches!(mode, KeyMode::Plain) {
                 request = request.header("idempotency-key", format!("{}-{round}-{n}", self.name));
             }
             let request = request.body(Full::new(body.clone())).unwrap();
@@ -135,7 +137,7 @@ impl Line {
             let reply = self.sender.send_request(request).await.unwrap();
             assert_eq!(reply.status(), 201);
             let replayed = reply.headers().contains_key("idempotency-replayed");
-            assert_eq!(replayed, matches!(way, Way::Repeated));
+            assert_eq!(replayed, matches!(mode, KeyMode::Repeated));
             reply.into_body().collect().await.unwrap();
         }
     }

@@ -16,6 +16,9 @@ mod api;
 #[path = "../it/deadline.rs"]
 #[allow(dead_code)]
 mod deadline;
+#[path = "../it/fixtures.rs"]
+#[allow(dead_code)]
+mod fixtures;
 #[path = "../it/node.rs"]
 #[allow(dead_code)]
 mod node;
@@ -24,9 +27,6 @@ mod node;
 mod org;
 #[path = "reads/pipeline.rs"]
 mod pipeline;
-#[path = "../it/scene.rs"]
-#[allow(dead_code)]
-mod scene;
 #[path = "../it/scale/seed.rs"]
 #[allow(dead_code)]
 mod seed;
@@ -109,8 +109,9 @@ impl Subject {
         let live = team.finished(&team.enter(&candidate.email).await, "first").await;
         team.rate(&live).await;
         team.decide(&live, "offer").await;
-        let practice = scene::reported(&candidate.api).await;
-        let share = candidate.api.post(&scene::path(&practice, "/shares"), json!({})).await.ok(201);
+        let practice = fixtures::reported(&candidate.api).await;
+        let share =
+            candidate.api.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
         let cv = "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"cv.txt\"\r\n\
             \r\nBaker, 2019 to 2024\r\n--b--\r\n";
         let upload = candidate.api.call(Method::POST, "/api/v1/me/cv");
@@ -123,7 +124,7 @@ impl Subject {
         host.put("/api/v1/kits/own/draft", json!({"kit": kit})).await.ok(200);
         let last = |path: &str| path.rsplit('/').next().unwrap().to_owned();
         let values = vec![
-            ("/interviews/{id}", vec![last(&live), scene::id(&practice)]),
+            ("/interviews/{id}", vec![last(&live), fixtures::id(&practice)]),
             ("/positions/{id}", vec![team.position.clone()]),
             ("position_id={position}", vec![team.position]),
             ("/candidates/{person}", vec![candidate.id.clone()]),

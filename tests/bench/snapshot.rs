@@ -61,7 +61,7 @@ fn main() {
         building.push(writer.during(|| {
             took.push(timed(|| drop(snapshot::build(&state, dir.path()).unwrap())));
         }));
-        at_once.push(writer.during(|| in_one_go(&path, &dir.path().join("control.db"))));
+        at_once.push(writer.during(|| copy_in_one_step(&path, &dir.path().join("control.db"))));
     }
     show("alone", &mut alone);
     show("while a snapshot is made", &mut building);
@@ -147,10 +147,10 @@ impl Writer<'_> {
     fn write(&mut self) {
         let envelope = Envelope::own(Time(2), context(self.person, WRITE_BYTES, self.index));
         let payload = serde_json::to_vec(&envelope).unwrap();
-        let (tell, told) = channel();
-        let done = Box::new(move |result| tell.send(result).unwrap());
+        let (sender, receiver) = channel();
+        let done = Box::new(move |result| sender.send(result).unwrap());
         self.journal.append(vec![(self.index, payload)], done);
-        told.recv().unwrap().unwrap();
+        receiver.recv().unwrap().unwrap();
         let log_id = self.index.to_string().into_bytes();
         self.state.apply(&[StateEntry { log_id, what: StatePayload::Command(&envelope) }]).unwrap();
         self.index += 1;
@@ -158,7 +158,7 @@ impl Writer<'_> {
 }
 
 /// The control: copies all pages in one step, then syncs once.
-fn in_one_go(from: &Path, to: &Path) {
+fn copy_in_one_step(from: &Path, to: &Path) {
     let _ = std::fs::remove_file(to);
     let source = rusqlite::Connection::open(from).unwrap();
     let mut copy = rusqlite::Connection::open(to).unwrap();
@@ -169,9 +169,9 @@ fn in_one_go(from: &Path, to: &Path) {
     File::open(to).unwrap().sync_all().unwrap();
 }
 
-fn longest_read(state: &StateDb, goes_on: &AtomicBool) -> Duration {
+fn longest_read(state: &StateDb, running: &AtomicBool) -> Duration {
     let mut longest = Duration::ZERO;
-    while goes_on.load(Ordering::Relaxed) {
+    while running.load(Ordering::Relaxed) {
         let read = timed(|| {
             state.read(greenroom_store::query::cluster::newest_time).unwrap();
         });

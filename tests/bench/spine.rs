@@ -13,15 +13,15 @@ mod api;
 #[path = "../it/deadline.rs"]
 #[allow(dead_code)]
 mod deadline;
+#[path = "../it/fixtures.rs"]
+#[allow(dead_code)]
+mod fixtures;
 #[path = "../it/node.rs"]
 #[allow(dead_code)]
 mod node;
 #[path = "../it/org.rs"]
 #[allow(dead_code)]
 mod org;
-#[path = "../it/scene.rs"]
-#[allow(dead_code)]
-mod scene;
 #[path = "../it/socket.rs"]
 #[allow(dead_code)]
 mod socket;
@@ -88,7 +88,7 @@ fn starts() {
 async fn answers() {
     let (mut p50s, mut p99s, mut sync50s, mut sync99s) = (vec![], vec![], vec![], vec![]);
     for _ in 0..RUNS {
-        let org = Org::found().await;
+        let org = Org::start().await;
         let mut times = Vec::new();
         for _ in 0..INTERVIEWS {
             times.extend(one_interview(&org).await);

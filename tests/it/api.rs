@@ -157,7 +157,7 @@ impl Call {
         let stream = TcpStream::connect(self.address).await?;
         let (mut sender, connection) =
             hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
-        let driving = tokio::spawn(connection);
+        let connection_task = tokio::spawn(connection);
         let mut request = Request::builder()
             .method(self.method)
             .uri(&self.path)
@@ -167,7 +167,7 @@ impl Call {
         request.headers_mut().extend(self.headers);
         let (parts, body) = sender.send_request(request).await?.into_parts();
         let body = body.collect().await?.to_bytes();
-        driving.abort();
+        connection_task.abort();
         Ok(Reply { status: parts.status.as_u16(), headers: parts.headers, body, what })
     }
 }

@@ -10,24 +10,24 @@ use tempfile::TempDir;
 
 use crate::api::{Api, items, text};
 use crate::deadline::until;
-use crate::durability::Chance;
+use crate::durability::Rng;
+use crate::fixtures;
 use crate::http::cv::upload;
 use crate::node::{Node, greenroom, run};
 use crate::org::{ADMIN, Org, PASSWORD, Person, fresh_email};
-use crate::scene;
 
 const BACKUPS: &str = "/api/v1/admin/backups";
 
 /// A file in its own temporary folder.
-struct Place {
+struct BackupFile {
     dir: TempDir,
     file: PathBuf,
 }
 
-fn place() -> Place {
+fn temp_file() -> BackupFile {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("all.backup");
-    Place { dir, file }
+    BackupFile { dir, file }
 }
 
 /// `greenroom backup ACTION FILE` for a node.
@@ -48,7 +48,7 @@ fn restore(file: &Path, data_dir: &Path) -> Output {
 }
 
 #[track_caller]
-fn ended(output: &Output, code: i32) -> String {
+fn assert_exit(output: &Output, code: i32) -> String {
     let words = String::from_utf8_lossy(&output.stderr).into_owned();
     let out = String::from_utf8_lossy(&output.stdout);
     assert_eq!(output.status.code(), Some(code), "{words}\n{out}");
@@ -56,10 +56,10 @@ fn ended(output: &Output, code: i32) -> String {
 }
 
 /// An organisation with a reported practice, and a backup of it.
-async fn kept(place: &Place) -> Org {
-    let org = Org::found().await;
-    scene::reported(&org.admin.api).await;
-    ended(&backup(&org.node, "create", &place.file, &[]).await, 0);
+async fn org_with_backup(target: &BackupFile) -> Org {
+    let org = Org::start().await;
+    fixtures::reported(&org.admin.api).await;
+    assert_exit(&backup(&org.node, "create", &target.file, &[]).await, 0);
     org
 }
 
@@ -93,38 +93,38 @@ fn contents(dir: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 }
 
 #[tokio::test]
-async fn a_backup_made_under_writes_is_the_whole_organisation_elsewhere() {
-    let mut org = Org::found().await;
-    let practice = scene::reported(&org.admin.api).await;
+async fn backup_taken_during_writes_restores_the_whole_organisation() {
+    let mut org = Org::start().await;
+    let practice = fixtures::reported(&org.admin.api).await;
     let cv = cv(&org.admin.api).await;
-    let report = org.admin.api.get(&scene::path(&practice, "/report")).await.ok(200);
-    let events = scene::events(&org.admin.api, &practice).await;
+    let report = org.admin.api.get(&fixtures::path(&practice, "/report")).await.ok(200);
+    let events = fixtures::events(&org.admin.api, &practice).await;
     // A client keeps writing throughout.
     let done = Arc::new(AtomicBool::new(false));
     let (api, until_done) = (org.admin.api.clone(), done.clone());
     let writing = tokio::spawn(async move {
         let mut written = 0;
         while !until_done.load(Ordering::Relaxed) {
-            scene::practice(&api, &["Why?"]).await;
+            fixtures::practice(&api, &["Why?"]).await;
             written += 1;
         }
         written
     });
-    let place = place();
-    let created = backup(&org.node, "create", &place.file, &["--json"]).await;
-    ended(&created, 0);
+    let target = temp_file();
+    let created = backup(&org.node, "create", &target.file, &["--json"]).await;
+    assert_exit(&created, 0);
     done.store(true, Ordering::Relaxed);
     assert!(writing.await.unwrap() > 0);
-    let made: Value = serde_json::from_slice(&created.stdout).unwrap();
-    assert_eq!(made["manifest"]["organisation"], "Lighthouse");
+    let manifest: Value = serde_json::from_slice(&created.stdout).unwrap();
+    assert_eq!(manifest["manifest"]["organisation"], "Lighthouse");
 
-    let verified = verify(&place.file, &["--json"]);
-    ended(&verified, 0);
+    let verified = verify(&target.file, &["--json"]);
+    assert_exit(&verified, 0);
     let verdict: Value = serde_json::from_slice(&verified.stdout).unwrap();
-    assert_eq!((&verdict["ok"], &verdict["manifest"]), (&json!(true), &made["manifest"]));
+    assert_eq!((&verdict["ok"], &verdict["manifest"]), (&json!(true), &manifest["manifest"]));
     let names: Vec<String> =
         verdict["checks"].as_array().unwrap().iter().map(|check| text(&check["name"])).collect();
-    let wanted = [
+    let expected = [
         "payload",
         "integrity",
         "schema",
@@ -134,61 +134,61 @@ async fn a_backup_made_under_writes_is_the_whole_organisation_elsewhere() {
         "documents",
         "identity",
     ];
-    assert_eq!(names, wanted);
+    assert_eq!(names, expected);
 
     let mut other = Node::on(|data_dir| {
-        assert!(ended(&restore(&place.file, data_dir), 0).contains("greenroom --data-dir"));
+        assert!(assert_exit(&restore(&target.file, data_dir), 0).contains("greenroom --data-dir"));
     });
     other.restart();
     let admin = sign_in(&other.api()).await;
-    assert_eq!(admin.api.get(&scene::path(&practice, "/report")).await.ok(200), report);
-    assert_eq!(scene::events(&admin.api, &practice).await, events);
+    assert_eq!(admin.api.get(&fixtures::path(&practice, "/report")).await.ok(200), report);
+    assert_eq!(fixtures::events(&admin.api, &practice).await, events);
     assert_eq!(admin.api.get("/api/v1/me/cv").await.body, cv);
     // The restored node is a separate cluster and accepts writes.
     org.admin.api.at(other.address()).get("/api/v1/me").await.refused(401, "auth.invalid");
-    scene::reported(&admin.api).await;
+    fixtures::reported(&admin.api).await;
     other.kill();
     other.restart();
     let admin = sign_in(&other.api()).await;
-    assert_eq!(admin.api.get(&scene::path(&practice, "/report")).await.ok(200), report);
+    assert_eq!(admin.api.get(&fixtures::path(&practice, "/report")).await.ok(200), report);
     other.kill();
     org.node.kill();
     let (before, after) = (audit(&org.node.data_dir()), audit(&other.data_dir()));
-    let rows = made["manifest"]["audit"]["rows"].as_u64().unwrap() as usize;
+    let rows = manifest["manifest"]["audit"]["rows"].as_u64().unwrap() as usize;
     assert_eq!(after[..rows], before[..rows]);
-    let anew = after[rows..].iter().map(|row| row.1.as_str()).take(2);
-    assert_eq!(anew.collect::<Vec<_>>(), ["cluster.locks", "cluster.restore"]);
+    let added_actions = after[rows..].iter().map(|row| row.1.as_str()).take(2);
+    assert_eq!(added_actions.collect::<Vec<_>>(), ["cluster.locks", "cluster.restore"]);
 }
 
 #[tokio::test]
-async fn what_was_taken_back_opens_nothing_after_a_restore() {
-    let org = Org::found().await;
+async fn revoked_credentials_stay_invalid_after_a_restore() {
+    let org = Org::start().await;
     let (person, api) = (org.person("manager").await, org.admin.api.clone());
     let token = json!({"name": "Nightly"});
     let token = person.api.post("/api/v1/me/tokens", token).await.ok(201);
-    let practice = scene::reported(&person.api).await;
-    let shares = scene::path(&practice, "/shares");
+    let practice = fixtures::reported(&person.api).await;
+    let shares = fixtures::path(&practice, "/shares");
     let share = person.api.post(&shares, json!({})).await.ok(201);
     let (invited, invite) = org.invited("admin").await;
     let interview = json!({"kind": "live", "title": "Porter"});
     let interview = person.api.post("/api/v1/interviews", interview).await.ok(201);
-    let (members, guest) = (scene::path(&interview, "/members"), fresh_email("guest"));
+    let (members, guest) = (fixtures::path(&interview, "/members"), fresh_email("guest"));
     let guest = json!({"email": guest, "part": "candidate"});
     let link = person.api.post(&members, guest.clone()).await.ok(201)["invite_url"].clone();
-    let place = place();
-    ended(&backup(&org.node, "create", &place.file, &[]).await, 0);
+    let target = temp_file();
+    assert_exit(&backup(&org.node, "create", &target.file, &[]).await, 0);
     let key = api.get("/.well-known/jwks.json").await.ok(200)["keys"][0]["kid"].clone();
 
     let mut other = Node::on(|data_dir| {
-        let words = ended(&restore(&place.file, data_dir), 0);
-        for told in ["API tokens (1)", "report links (1)", "invites (1)"] {
-            assert!(words.contains(told), "{told}: {words}");
+        let words = assert_exit(&restore(&target.file, data_dir), 0);
+        for expected in ["API tokens (1)", "report links (1)", "invites (1)"] {
+            assert!(words.contains(expected), "{expected}: {words}");
         }
     });
     other.restart();
     let there = other.api();
-    let program = there.clone().bearer(&text(&token["token"]));
-    program.get("/api/v1/me").await.refused(401, "auth.invalid");
+    let api_client = there.clone().bearer(&text(&token["token"]));
+    api_client.get("/api/v1/me").await.refused(401, "auth.invalid");
     person.api.at(other.address()).get("/api/v1/me").await.refused(401, "auth.invalid");
     let refresh = json!({"refresh_token": person.login["refresh_token"]});
     there.post("/api/v1/auth/refresh", refresh).await.refused(401, "auth.invalid");
@@ -214,33 +214,33 @@ async fn what_was_taken_back_opens_nothing_after_a_restore() {
 }
 
 #[tokio::test]
-async fn a_byte_that_was_changed_is_found_wherever_it_is() {
-    let place = place();
-    let _org = kept(&place).await;
-    let good = std::fs::read(&place.file).unwrap();
+async fn changed_byte_is_detected_anywhere_in_a_backup() {
+    let target = temp_file();
+    let _org = org_with_backup(&target).await;
+    let good = std::fs::read(&target.file).unwrap();
     let lines = good.iter().enumerate().filter(|(_, byte)| **byte == b'\n');
     let header = lines.map(|(at, _)| at as u64 + 1).nth(2).unwrap();
-    let mut chance = Chance::new();
+    let mut rng = Rng::new();
     let all = good.len() as u64;
-    let mut places = vec![0, header - 1, header, all - 1];
-    places.extend((0..10).map(|_| chance.below(header)));
-    places.extend((0..20).map(|_| header + chance.below(all - header)));
-    let broken = place.dir.path().join("broken.backup");
-    for at in places {
+    let mut offsets = vec![0, header - 1, header, all - 1];
+    offsets.extend((0..10).map(|_| rng.below(header)));
+    offsets.extend((0..20).map(|_| header + rng.below(all - header)));
+    let broken = target.dir.path().join("broken.backup");
+    for at in offsets {
         let mut bytes = good.clone();
-        bytes[at as usize] ^= 1 << chance.below(8);
+        bytes[at as usize] ^= 1 << rng.below(8);
         std::fs::write(&broken, bytes).unwrap();
-        let words = ended(&verify(&broken, &[]), 1);
+        let words = assert_exit(&verify(&broken, &[]), 1);
         assert!(words.contains("broken.backup"), "{at}: {words}");
     }
-    ended(&verify(&place.file, &[]), 0);
+    assert_exit(&verify(&target.file, &[]), 0);
 }
 
 #[tokio::test]
-async fn what_is_no_whole_backup_of_ours_is_refused_in_words() {
-    let place = place();
-    let _org = kept(&place).await;
-    let good = std::fs::read(&place.file).unwrap();
+async fn invalid_or_truncated_backup_is_rejected_with_a_reason() {
+    let target = temp_file();
+    let _org = org_with_backup(&target).await;
+    let good = std::fs::read(&target.file).unwrap();
     let newer = [b"greenroom-backup 2".as_slice(), &good[18..]].concat();
     let longer = [&good, b"more".as_slice()].concat();
     let cases: [(&[u8], &str); 8] = [
@@ -253,59 +253,59 @@ async fn what_is_no_whole_backup_of_ours_is_refused_in_words() {
         (&longer, "extra data"),
         (&newer, "newer Greenroom"),
     ];
-    let broken = place.dir.path().join("broken.backup");
+    let broken = target.dir.path().join("broken.backup");
     for (bytes, why) in cases {
         std::fs::write(&broken, bytes).unwrap();
-        let words = ended(&verify(&broken, &[]), 1);
+        let words = assert_exit(&verify(&broken, &[]), 1);
         assert!(words.contains(why), "{why}: {words}");
         // A failed restore leaves nothing behind.
-        let data_dir = place.dir.path().join("data");
-        assert!(ended(&restore(&broken, &data_dir), 1).contains(why), "{why}");
+        let data_dir = target.dir.path().join("data");
+        assert!(assert_exit(&restore(&broken, &data_dir), 1).contains(why), "{why}");
         assert!(!data_dir.exists(), "{why}");
     }
-    let words = ended(&verify(&place.dir.path().join("nothing"), &[]), 1);
+    let words = assert_exit(&verify(&target.dir.path().join("nothing"), &[]), 1);
     assert!(words.contains("cannot be opened"), "{words}");
 }
 
 #[tokio::test]
 async fn a_restore_never_writes_over_data() {
-    let place = place();
-    let mut org = kept(&place).await;
+    let target = temp_file();
+    let mut org = org_with_backup(&target).await;
     org.node.kill();
     let before = contents(&org.node.data_dir());
-    let words = ended(&restore(&place.file, &org.node.data_dir()), 1);
+    let words = assert_exit(&restore(&target.file, &org.node.data_dir()), 1);
     assert!(words.contains("is not empty") && words.contains("--data-dir"), "{words}");
     assert_eq!(contents(&org.node.data_dir()), before);
     // An existing empty directory is kept when the restore is refused.
-    let empty = place.dir.path().join("empty");
+    let empty = target.dir.path().join("empty");
     std::fs::create_dir(&empty).unwrap();
-    let mut bytes = std::fs::read(&place.file).unwrap();
+    let mut bytes = std::fs::read(&target.file).unwrap();
     let last = bytes.len() - 1;
     bytes[last] ^= 1;
-    let broken = place.dir.path().join("broken.backup");
+    let broken = target.dir.path().join("broken.backup");
     std::fs::write(&broken, bytes).unwrap();
-    ended(&restore(&broken, &empty), 1);
+    assert_exit(&restore(&broken, &empty), 1);
     assert_eq!(std::fs::read_dir(&empty).unwrap().count(), 0);
-    ended(&restore(&place.file, &empty), 0);
+    assert_exit(&restore(&target.file, &empty), 0);
 }
 
 #[tokio::test]
-async fn a_file_that_is_there_is_replaced_only_by_force_and_nobody_else_reads_it() {
+async fn backup_file_is_private_and_overwritten_only_with_force() {
     use std::os::unix::fs::PermissionsExt;
-    let place = place();
-    let org = Org::found().await;
-    std::fs::write(&place.file, "mine").unwrap();
-    let words = ended(&backup(&org.node, "create", &place.file, &[]).await, 1);
+    let target = temp_file();
+    let org = Org::start().await;
+    std::fs::write(&target.file, "mine").unwrap();
+    let words = assert_exit(&backup(&org.node, "create", &target.file, &[]).await, 1);
     assert!(words.contains("--force"), "{words}");
-    assert_eq!(std::fs::read(&place.file).unwrap(), b"mine");
-    ended(&backup(&org.node, "create", &place.file, &["--force"]).await, 0);
-    let mode = std::fs::metadata(&place.file).unwrap().permissions().mode();
+    assert_eq!(std::fs::read(&target.file).unwrap(), b"mine");
+    assert_exit(&backup(&org.node, "create", &target.file, &["--force"]).await, 0);
+    let mode = std::fs::metadata(&target.file).unwrap().permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
-    ended(&verify(&place.file, &[]), 0);
-    assert_eq!(std::fs::read_dir(place.dir.path()).unwrap().count(), 1, "nothing else is left");
+    assert_exit(&verify(&target.file, &[]), 0);
+    assert_eq!(std::fs::read_dir(target.dir.path()).unwrap().count(), 1, "nothing else is left");
     // A remote backup needs an admin.
     let url = format!("http://{}", org.node.address());
-    let elsewhere = place.dir.path().join("elsewhere.backup");
+    let elsewhere = target.dir.path().join("elsewhere.backup");
     let create = |token: &str| {
         let mut command = greenroom();
         command.args(["--url", &url, "--token", token, "backup", "create"]).arg(&elsewhere);
@@ -313,21 +313,21 @@ async fn a_file_that_is_there_is_replaced_only_by_force_and_nobody_else_reads_it
     };
     let candidate = org.person("candidate").await;
     let token = text(&candidate.login["access_token"]);
-    let words = ended(&create(&token).await.unwrap(), 1);
+    let words = assert_exit(&create(&token).await.unwrap(), 1);
     assert!(words.contains("access.denied") && !elsewhere.exists(), "{words}");
     candidate.api.get(BACKUPS).await.refused(403, "access.denied");
     candidate.api.post(BACKUPS, json!({})).await.refused(403, "access.denied");
-    ended(&create(&text(&org.admin.login["access_token"])).await.unwrap(), 0);
-    ended(&verify(&elsewhere, &[]), 0);
+    assert_exit(&create(&text(&org.admin.login["access_token"])).await.unwrap(), 0);
+    assert_exit(&verify(&elsewhere, &[]), 0);
     // It also needs a running node.
-    let nobody = place.dir.path().join("nobody");
+    let nobody = target.dir.path().join("nobody");
     let mut command = greenroom();
     command
         .arg("--data-dir")
         .arg(&nobody)
         .args(["backup", "create"])
         .arg(nobody.with_extension("x"));
-    ended(&run(&mut command, b""), 3);
+    assert_exit(&run(&mut command, b""), 3);
 }
 
 /// Uploads a CV that is large enough to be stored in several parts.
@@ -345,7 +345,7 @@ async fn listed(org: &Org) -> Vec<(String, bool)> {
 }
 
 /// A node that stores backups in `folder` and keeps the newest `last`.
-async fn keeping(folder: &Path, last: usize) -> Org {
+async fn start_with_retention(folder: &Path, last: usize) -> Org {
     let settings = format!("backup.dir = {folder:?}\nbackup.keep_last = {last}\n");
     let config = folder.with_extension("toml");
     std::fs::write(&config, format!("{settings}backup.keep_weekly = 0\n")).unwrap();
@@ -354,34 +354,34 @@ async fn keeping(folder: &Path, last: usize) -> Org {
 }
 
 #[tokio::test]
-async fn scheduled_backups_come_and_go_by_the_policy() {
-    let place = place();
-    let folder = place.dir.path().join("kept");
-    let mut org = keeping(&folder, 2).await;
+async fn scheduled_backups_are_created_and_pruned_by_the_policy() {
+    let target = temp_file();
+    let folder = target.dir.path().join("kept");
+    let mut org = start_with_retention(&folder, 2).await;
     let first = until("the first one, right after setup", async || {
         let now = listed(&org).await;
         (!now.is_empty()).then_some(now)
     })
     .await;
-    let mut made = first;
-    assert!(made.len() == 1 && made[0].1, "{made:?}");
+    let mut latest = first;
+    assert!(latest.len() == 1 && latest[0].1, "{latest:?}");
     for _ in 0..3 {
         let one = org.admin.api.post(BACKUPS, json!({})).await.ok(201);
         assert_eq!(one["verified"], true);
-        made.insert(0, (text(&one["file"]), true));
+        latest.insert(0, (text(&one["file"]), true));
     }
-    made.truncate(2);
-    assert_eq!(listed(&org).await, made, "the newest first, and the oldest is gone");
+    latest.truncate(2);
+    assert_eq!(listed(&org).await, latest, "the newest first, and the oldest is gone");
     let list = run(org.node.command().args(["backup", "list"]), b"");
-    ended(&list, 0);
+    assert_exit(&list, 0);
     let list = String::from_utf8(list.stdout).unwrap();
-    assert!(list.lines().count() == 3 && list.contains(&made[0].0), "{list}");
-    ended(&verify(&folder.join(&made[0].0), &[]), 0);
+    assert!(list.lines().count() == 3 && list.contains(&latest[0].0), "{list}");
+    assert_exit(&verify(&folder.join(&latest[0].0), &[]), 0);
     // A node whose newest backup file is years old makes a new one, whatever it has recorded.
     assert_eq!(org.node.terminate(), 0);
-    std::fs::remove_file(folder.join(&made[1].0)).unwrap();
+    std::fs::remove_file(folder.join(&latest[1].0)).unwrap();
     let old = "greenroom-2020-01-01T00-00-00.000Z.backup".to_owned();
-    std::fs::rename(folder.join(&made[0].0), folder.join(&old)).unwrap();
+    std::fs::rename(folder.join(&latest[0].0), folder.join(&old)).unwrap();
     org.node.restart();
     org.admin.api = org.admin.api.at(org.node.address());
     let now = until("a scheduled backup", async || {
@@ -398,14 +398,14 @@ async fn scheduled_backups_come_and_go_by_the_policy() {
 }
 
 #[tokio::test]
-async fn a_backup_that_fails_its_check_is_kept_aside_and_counts_for_nothing() {
-    let place = place();
-    let folder = place.dir.path().join("kept");
-    let org = keeping(&folder, 1).await;
+async fn backup_that_fails_verification_is_set_aside_and_not_counted() {
+    let target = temp_file();
+    let folder = target.dir.path().join("kept");
+    let org = start_with_retention(&folder, 1).await;
     let good = org.admin.api.post(BACKUPS, json!({})).await.ok(201);
     // Tamper with the audit log directly in the database.
     let db = rusqlite::Connection::open(org.node.data_dir().join("state.db")).unwrap();
-    db.busy_timeout(crate::deadline::PATIENCE).unwrap();
+    db.busy_timeout(crate::deadline::TIMEOUT).unwrap();
     db.execute("UPDATE audit SET action = 'nothing' WHERE seq = 2", []).unwrap();
     drop(db);
     for _ in 0..5 {
@@ -417,10 +417,10 @@ async fn a_backup_that_fails_its_check_is_kept_aside_and_counts_for_nothing() {
     assert!(now[..3].iter().all(|(file, ok)| !ok && file.ends_with(".unverified")), "{now:?}");
     let log = org.node.stderr();
     assert!(log.contains("hash chain is broken at row 2"), "{log}");
-    let words = ended(&verify(&folder.join(&now[0].0), &[]), 1);
+    let words = assert_exit(&verify(&folder.join(&now[0].0), &[]), 1);
     assert!(words.contains("audit chain"), "{words}");
     // That backup cannot be restored either.
-    let data_dir = place.dir.path().join("data");
-    ended(&restore(&folder.join(&now[0].0), &data_dir), 1);
+    let data_dir = target.dir.path().join("data");
+    assert_exit(&restore(&folder.join(&now[0].0), &data_dir), 1);
     assert!(!data_dir.exists());
 }

@@ -21,7 +21,7 @@ fn err(output: &Output) -> String {
 
 /// Runs a command and asserts its exit code.
 #[track_caller]
-fn ends(command: &mut Command, code: i32) -> Output {
+fn assert_exit(command: &mut Command, code: i32) -> Output {
     let output = run(command, b"");
     assert_eq!(output.status.code(), Some(code), "{}{}", out(&output), err(&output));
     output
@@ -48,7 +48,7 @@ fn scoring_is_the_same_on_every_run_and_inside_the_server() {
 }
 
 #[test]
-fn a_bad_line_has_its_error_and_the_rest_is_scored() {
+fn invalid_line_gets_an_error_and_the_other_lines_are_scored() {
     let bad = lines("refused.ndjson");
     let good = lines("golden.ndjson");
     let good = good.lines().next().unwrap();
@@ -76,7 +76,7 @@ fn a_bad_line_has_its_error_and_the_rest_is_scored() {
 }
 
 #[test]
-fn settings_say_where_they_come_from() {
+fn settings_show_their_source() {
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("own.toml");
     std::fs::write(&file, "# Ours.\nlog.format = \"json\"\nlisten = \"127.0.0.1:1\"\n").unwrap();
@@ -85,48 +85,48 @@ fn settings_say_where_they_come_from() {
         command.current_dir(dir.path()).arg("--config").arg(&file).args(["config", "show"]);
         command
     };
-    let output = ends(show().arg("--origin").env("GREENROOM_LISTEN", "127.0.0.1:2"), 0);
+    let output = assert_exit(show().arg("--origin").env("GREENROOM_LISTEN", "127.0.0.1:2"), 0);
     let page = out(&output);
     let line = |key: &str| page.lines().find(|line| line.starts_with(key)).unwrap().to_owned();
     assert!(line("listen").contains("127.0.0.1:2") && line("listen").contains("GREENROOM_LISTEN"));
     assert!(line("log.format").contains("own.toml:2"), "{page}");
     assert!(line("data_dir").contains("default"), "{page}");
-    let output = ends(show().args(["--json"]), 0);
+    let output = assert_exit(show().args(["--json"]), 0);
     let json: Value = serde_json::from_str(&out(&output)).unwrap();
     let settings = json["settings"].as_array().unwrap();
     let listen = settings.iter().find(|setting| setting["key"] == "listen").unwrap();
     assert_eq!(listen["value"], "127.0.0.1:1");
 
-    let output = ends(show().env("GREENROOM_LISTN", "x"), 2);
+    let output = assert_exit(show().env("GREENROOM_LISTN", "x"), 2);
     assert!(err(&output).contains("did you mean GREENROOM_LISTEN?"), "{}", err(&output));
     assert!(out(&output).is_empty());
     std::fs::write(&file, "lisen = \"127.0.0.1:1\"\n").unwrap();
-    let output = ends(&mut show(), 2);
+    let output = assert_exit(&mut show(), 2);
     assert!(err(&output).contains("did you mean `listen`"), "{}", err(&output));
     let data = dir.path().join("data");
     let mut serve = greenroom();
     serve.current_dir(dir.path()).arg("--data-dir").arg(&data).arg("--config").arg(&file);
-    ends(serve.arg("serve"), 2);
+    assert_exit(serve.arg("serve"), 2);
     assert!(!data.exists(), "nothing was begun with wrong settings");
 }
 
 #[test]
-fn a_settings_file_is_made_checked_and_not_overwritten() {
+fn settings_file_is_created_validated_and_not_overwritten() {
     let dir = tempfile::tempdir().unwrap();
     let config = |args: &[&str]| {
         let mut command = greenroom();
         command.current_dir(dir.path()).arg("config").args(args);
         command
     };
-    ends(&mut config(&["init"]), 0);
-    ends(&mut config(&["check"]), 0);
-    let output = ends(&mut config(&["init"]), 1);
+    assert_exit(&mut config(&["init"]), 0);
+    assert_exit(&mut config(&["check"]), 0);
+    let output = assert_exit(&mut config(&["init"]), 1);
     assert!(err(&output).contains("greenroom.toml"), "{}", err(&output));
-    ends(&mut config(&["init", "--force"]), 0);
+    assert_exit(&mut config(&["init", "--force"]), 0);
 }
 
 #[test]
-fn a_check_opens_what_a_start_opens_and_leaves_nothing_behind() {
+fn config_check_opens_the_same_files_as_startup_and_creates_nothing() {
     let dir = tempfile::tempdir().unwrap();
     std::fs::write(dir.path().join("empty.json"), "{}").unwrap();
     std::fs::write(dir.path().join("bad.pem"), "no key").unwrap();
@@ -164,36 +164,37 @@ fn a_check_opens_what_a_start_opens_and_leaves_nothing_behind() {
         assert_eq!(run(&mut serve, b"").status.code(), code, "a start says the same: {settings}");
     }
     // An unassigned address (RFC 5737), and an unwritable directory.
-    let output = ends(&mut check("listen = \"192.0.2.77:8080\"\n"), 1);
+    let output = assert_exit(&mut check("listen = \"192.0.2.77:8080\"\n"), 1);
     assert!(err(&output).contains("cannot listen on 192.0.2.77:8080"), "{}", err(&output));
-    ends(&mut check(&format!("{listen}data_dir = \"/proc/nowhere\"\n")), 1);
+    assert_exit(&mut check(&format!("{listen}data_dir = \"/proc/nowhere\"\n")), 1);
     // Both mistakes are reported at once.
     let two = format!("{listen}metrics.token_file = \"no.txt\"\ntls.key_file = \"no.pem\"\n");
-    let output = ends(&mut check(&two), 2);
+    let output = assert_exit(&mut check(&two), 2);
     assert!(err(&output).contains("no.txt") && err(&output).contains("require each other"));
-    ends(&mut check(listen), 0);
+    assert_exit(&mut check(listen), 0);
     assert!(!dir.path().join("greenroom-data").exists(), "a check makes nothing");
     // The check also passes while a node runs with these settings.
     let node = Node::start();
     let address = node.address().to_string();
-    ends(node.command().env("GREENROOM_LISTEN", address).args(["config", "check"]), 0);
+    assert_exit(node.command().env("GREENROOM_LISTEN", address).args(["config", "check"]), 0);
 }
 
 /// After one run as root, an unprivileged user is told how to fix the file ownership.
 #[test]
-fn files_of_somebody_else_are_named_with_the_command_that_mends_it() {
+fn files_of_another_user_are_reported_with_the_command_that_fixes_them() {
     let dir = tempfile::tempdir().unwrap();
     let drop = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
     let binary = greenroom().get_program().to_owned();
-    let able = |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
-    if !able(Command::new(drop[0]).args(&drop[1..]).arg(&binary).arg("--version")) {
+    let succeeds =
+        |command: &mut Command| command.output().is_ok_and(|output| output.status.success());
+    if !succeeds(Command::new(drop[0]).args(&drop[1..]).arg(&binary).arg("--version")) {
         println!("skipped: only root can become somebody else, who must reach the binary");
         return;
     }
     let data = dir.path().join("data");
     std::fs::create_dir_all(&data).unwrap();
     std::fs::write(data.join("state.db"), "").unwrap();
-    assert!(able(Command::new("chmod").arg("755").arg(dir.path())));
+    assert!(succeeds(Command::new("chmod").arg("755").arg(dir.path())));
     let serve = || {
         let mut command = Command::new(drop[0]);
         command.args(&drop[1..]).arg(&binary).current_dir(dir.path()).arg("--data-dir").arg(&data);
@@ -207,13 +208,13 @@ fn files_of_somebody_else_are_named_with_the_command_that_mends_it() {
         assert!(err(&output).contains(&owner), "{}", err(&output));
         assert!(err(&output).contains(&command), "{}", err(&output));
         // Fix only the folder, so that the file is reported next.
-        assert!(able(Command::new("chown").arg("65534").arg(&data)));
-        assert!(able(Command::new("chmod").arg("600").arg(data.join("state.db"))));
+        assert!(succeeds(Command::new("chown").arg("65534").arg(&data)));
+        assert!(succeeds(Command::new("chmod").arg("600").arg(data.join("state.db"))));
     }
 }
 
 #[test]
-fn usage_errors_end_with_2_and_a_missing_node_with_3() {
+fn usage_errors_exit_with_2_and_a_missing_node_with_3() {
     let dir = tempfile::tempdir().unwrap();
     let here = || {
         let mut command = greenroom();
@@ -221,18 +222,18 @@ fn usage_errors_end_with_2_and_a_missing_node_with_3() {
         command
     };
     for args in [&["srve"][..], &["serve", "--lisen", ":0"], &[], &["person"], &["setup"]] {
-        let output = ends(here().args(args), 2);
+        let output = assert_exit(here().args(args), 2);
         assert!(out(&output).is_empty(), "{args:?}");
         assert!(!err(&output).is_empty(), "{args:?}");
     }
-    ends(here().args(["--token", "t", "person", "list"]), 2);
+    assert_exit(here().args(["--token", "t", "person", "list"]), 2);
     for args in [&["person", "list"][..], &["person", "disable", "a@b.c"]] {
-        let output = ends(here().args(args), 3);
+        let output = assert_exit(here().args(args), 3);
         assert!(err(&output).contains("greenroom serve"), "{}", err(&output));
     }
-    ends(here().args(["--url", "http://127.0.0.1:1", "--token", "t", "person", "list"]), 3);
+    assert_exit(here().args(["--url", "http://127.0.0.1:1", "--token", "t", "person", "list"]), 3);
     for args in [["--version"], ["--help"], ["openapi"]] {
-        let output = ends(here().args(args), 0);
+        let output = assert_exit(here().args(args), 0);
         assert!(!out(&output).is_empty() && err(&output).is_empty());
     }
 }
@@ -250,25 +251,25 @@ async fn a_node_is_set_up_without_a_browser_once() {
     };
     let weak = node.data_dir().with_file_name("weak");
     std::fs::write(&weak, "short\n").unwrap();
-    assert!(err(&ends(&mut setup(&weak), 1)).contains("password"));
-    assert!(err(&ends(&mut setup(Path::new("none")), 1)).contains("none"));
-    let output = ends(setup(&password).arg("--json"), 0);
+    assert!(err(&assert_exit(&mut setup(&weak), 1)).contains("password"));
+    assert!(err(&assert_exit(&mut setup(Path::new("none")), 1)).contains("none"));
+    let output = assert_exit(setup(&password).arg("--json"), 0);
     let person: Value = serde_json::from_str(&out(&output)).unwrap();
     assert_eq!((&person["email"], &person["role"]), (&json!("ada@example.org"), &json!("admin")));
     let login = json!({"email": "ada@example.org", "password": PASSWORD});
     let login = node.api().post("/api/v1/auth/login", login).await.ok(200);
     let me = node.api().bearer(&text(&login["access_token"])).get("/api/v1/me").await.ok(200);
     assert_eq!(me["organisation"], "example.org");
-    let output = ends(&mut setup(&password), 1);
+    let output = assert_exit(&mut setup(&password), 1);
     assert!(err(&output).contains("setup.done"), "{}", err(&output));
 }
 
 #[tokio::test]
-async fn calibrations_are_checked_taken_in_compared_and_taken_back() {
-    let org = Org::found().await;
+async fn calibrations_are_validated_imported_compared_and_rolled_back() {
+    let org = Org::start().await;
     let dir = tempfile::tempdir().unwrap();
     let file = dir.path().join("house-1.toml");
-    std::fs::write(&file, crate::scene::calibration("house-1")).unwrap();
+    std::fs::write(&file, crate::fixtures::calibration("house-1")).unwrap();
     let file = file.to_str().unwrap();
     let calibration = |args: &[&str]| {
         let mut command = org.node.command();
@@ -276,63 +277,64 @@ async fn calibrations_are_checked_taken_in_compared_and_taken_back() {
         command
     };
     // A file can be checked without a running node.
-    let check = ends(greenroom().args(["calibration", "check", file, "--json"]), 0);
+    let check = assert_exit(greenroom().args(["calibration", "check", file, "--json"]), 0);
     let check: Value = serde_json::from_str(&out(&check)).unwrap();
     assert_eq!(check["version"], "house-1");
     assert!(!check["golden"]["differences"].as_array().unwrap().is_empty());
     let broken = dir.path().join("broken.toml");
-    let text = crate::scene::calibration("house-1").replacen("weight = 150", "weight = 301", 1);
+    let text = crate::fixtures::calibration("house-1").replacen("weight = 150", "weight = 301", 1);
     std::fs::write(&broken, text).unwrap();
-    let output = ends(greenroom().args(["calibration", "check", broken.to_str().unwrap()]), 1);
+    let output =
+        assert_exit(greenroom().args(["calibration", "check", broken.to_str().unwrap()]), 1);
     assert!(err(&output).contains("weight: 0 to 300"), "{}", err(&output));
 
-    ends(&mut calibration(&["add", file]), 0);
-    ends(&mut calibration(&["add", file]), 1);
-    let page = out(&ends(&mut calibration(&["list"]), 0));
+    assert_exit(&mut calibration(&["add", file]), 0);
+    assert_exit(&mut calibration(&["add", file]), 1);
+    let page = out(&assert_exit(&mut calibration(&["list"]), 0));
     let lines: Vec<&str> = page.lines().collect();
     assert!(lines[1].starts_with("core-2 "), "{page}");
     assert!(lines[10].starts_with("core-11  active "), "{page}");
     assert!(lines[11].starts_with("core-1 "), "{page}");
     assert!(lines[12].starts_with("house-1 "), "{page}");
     let candidate = org.person("candidate").await;
-    crate::scene::reported(&candidate.api).await;
-    let page = out(&ends(&mut calibration(&["drift", "core-11", "house-1"]), 0));
+    crate::fixtures::reported(&candidate.api).await;
+    let page = out(&assert_exit(&mut calibration(&["drift", "core-11", "house-1"]), 0));
     assert!(page.contains("structure            100 -> 150"), "{page}");
-    let json = out(&ends(&mut calibration(&["drift", "core-11", "house-1", "--json"]), 0));
+    let json = out(&assert_exit(&mut calibration(&["drift", "core-11", "house-1", "--json"]), 0));
     let drift: Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&drift["answers"], &drift["to"]["version"]), (&json!(1), &json!("house-1")));
-    ends(&mut calibration(&["activate", "house-1"]), 0);
+    assert_exit(&mut calibration(&["activate", "house-1"]), 0);
     assert_eq!(
-        out(&ends(&mut calibration(&["show", "house-1"]), 0)),
-        crate::scene::calibration("house-1")
+        out(&assert_exit(&mut calibration(&["show", "house-1"]), 0)),
+        crate::fixtures::calibration("house-1")
     );
-    let page = out(&ends(&mut calibration(&["rollback"]), 0));
+    let page = out(&assert_exit(&mut calibration(&["rollback"]), 0));
     assert!(page.contains("core-11  active"), "{page}");
-    ends(&mut calibration(&["activate", "house-9"]), 1);
+    assert_exit(&mut calibration(&["activate", "house-9"]), 1);
 }
 
 #[tokio::test]
 async fn people_are_managed_through_the_data_directory_or_with_a_token() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let person = |args: &[&str]| {
         let mut command = org.node.command();
         command.arg("person").args(args);
         command
     };
     let add = ["add", "--email", "li@example.org", "--name", "Li", "--role", "candidate"];
-    let output = ends(person(&add).arg("--json"), 0);
+    let output = assert_exit(person(&add).arg("--json"), 0);
     let added: Value = serde_json::from_str(&out(&output)).unwrap();
     let first = token_of(&added["invite_url"]);
-    let again = ends(&mut person(&add), 1);
+    let again = assert_exit(&mut person(&add), 1);
     assert!(err(&again).contains("conflict.state") || err(&again).contains("already"));
-    let output = ends(&mut person(&["list", "--json"]), 0);
+    let output = assert_exit(&mut person(&["list", "--json"]), 0);
     let list = items(&serde_json::from_str(&out(&output)).unwrap());
     let emails: Vec<String> = list.iter().map(|person| text(&person["email"])).collect();
     assert_eq!(emails, ["ada@example.org", "li@example.org"]);
-    let page = out(&ends(&mut person(&["list"]), 0));
+    let page = out(&assert_exit(&mut person(&["list"]), 0));
     assert!(page.contains("li@example.org") && !page.contains('\u{1b}'), "{page}");
 
-    let output = ends(&mut person(&["reset-link", "li@example.org", "--json"]), 0);
+    let output = assert_exit(&mut person(&["reset-link", "li@example.org", "--json"]), 0);
     let renewed: Value = serde_json::from_str(&out(&output)).unwrap();
     let body = json!({"token": first, "password": PASSWORD});
     org.node.api().post("/api/v1/auth/accept", body).await.refused(404, "not_found");
@@ -340,15 +342,15 @@ async fn people_are_managed_through_the_data_directory_or_with_a_token() {
     let login = org.node.api().post("/api/v1/auth/accept", body).await.ok(200);
     let li = org.node.api().bearer(&text(&login["access_token"]));
     li.get("/api/v1/me").await.ok(200);
-    ends(&mut person(&["disable", &text(&added["id"])]), 0);
+    assert_exit(&mut person(&["disable", &text(&added["id"])]), 0);
     li.get("/api/v1/me").await.refused(401, "auth.expired");
-    ends(&mut person(&["disable", "nobody@example.org"]), 1);
-    ends(&mut person(&["disable", "ada@example.org"]), 1);
+    assert_exit(&mut person(&["disable", "nobody@example.org"]), 1);
+    assert_exit(&mut person(&["disable", "ada@example.org"]), 1);
 
     let url = format!("http://{}", org.node.address());
     // Another node acts as the proxy: it would refuse the token if the request went there.
     let proxy = format!("http://{}", shared().await.node.address());
-    let from_afar = |token: &str| {
+    let run_remotely = |token: &str| {
         let mut command = greenroom();
         command.env("HTTP_PROXY", &proxy).env_remove("NO_PROXY").env_remove("no_proxy");
         command.current_dir(org.node.data_dir());
@@ -356,22 +358,22 @@ async fn people_are_managed_through_the_data_directory_or_with_a_token() {
         command
     };
     let token = text(&org.admin.login["access_token"]);
-    let output = ends(&mut from_afar(&token), 0);
+    let output = assert_exit(&mut run_remotely(&token), 0);
     let list = items(&serde_json::from_str(&out(&output)).unwrap());
     assert_eq!(list.len(), 2);
-    assert!(err(&ends(&mut from_afar("garbage"), 1)).contains("auth.invalid"));
+    assert!(err(&assert_exit(&mut run_remotely("garbage"), 1)).contains("auth.invalid"));
     let candidate = shared().await.person("candidate").await;
     let url = format!("http://{}", shared().await.node.address());
     let token = text(&candidate.login["access_token"]);
     let mut command = greenroom();
     command.args(["--url", &url, "--token", &token, "person", "list"]);
-    ends(&mut command, 1);
+    assert_exit(&mut command, 1);
 }
 
 #[test]
 fn the_demo_replays_an_interview_and_leaves_nothing_behind() {
     let dir = tempfile::tempdir().unwrap();
-    let output = ends(greenroom().args(["demo", "--once"]).env("TMPDIR", dir.path()), 0);
+    let output = assert_exit(greenroom().args(["demo", "--once"]).env("TMPDIR", dir.path()), 0);
     let page = out(&output);
     for words in ["of 100", "What moved the score", "Answers", "core-"] {
         assert!(page.contains(words), "{words}: {page}");
@@ -379,11 +381,11 @@ fn the_demo_replays_an_interview_and_leaves_nothing_behind() {
     assert!(!page.contains('\u{1b}'), "no colours in a pipe");
     assert_eq!(std::fs::read_dir(dir.path()).unwrap().count(), 0, "its directory is gone");
     let json = ["demo", "--once", "--json"];
-    let output = ends(greenroom().args(json).env("TMPDIR", dir.path()), 0);
+    let output = assert_exit(greenroom().args(json).env("TMPDIR", dir.path()), 0);
     let report: Value = serde_json::from_str(&out(&output)).unwrap();
     let answers = report["answers"].as_array().unwrap();
     assert!(!answers.is_empty());
     for answer in answers.iter().filter(|answer| answer["analysis"]["status"] == "scored") {
-        crate::scene::check_analysis(&answer["analysis"]);
+        crate::fixtures::check_analysis(&answer["analysis"]);
     }
 }

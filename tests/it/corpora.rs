@@ -16,11 +16,11 @@ use greenroom_insight::calibration::Calibration;
 use greenroom_media::negotiation::answer_for_fuzzing;
 use serde_json::Value;
 
-use crate::durability::Chance;
+use crate::durability::Rng;
 use crate::node::{greenroom, run};
 
 /// The number of mutated files per corpus and run.
-const BENT: usize = 3_000;
+const MUTATIONS: usize = 3_000;
 
 /// The files of a corpus by their names, in order.
 pub(crate) fn corpus(target: &str) -> Vec<(String, Vec<u8>)> {
@@ -37,18 +37,18 @@ pub(crate) fn corpus(target: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 #[track_caller]
-fn as_named(name: &str, taken: bool) {
+fn assert_outcome_matches_name(name: &str, accepted: bool) {
     let fits = match name.split('-').next() {
-        Some("good") => taken,
-        Some("bad") => !taken,
+        Some("good") => accepted,
+        Some("bad") => !accepted,
         Some("any") => true,
         _ => panic!("{name}: a name begins with good-, bad- or any-"),
     };
-    assert!(fits, "{name} was {}", if taken { "taken" } else { "refused" });
+    assert!(fits, "{name} was {}", if accepted { "taken" } else { "refused" });
 }
 
 #[test]
-fn settings_are_read_whole_or_refused_with_a_line() {
+fn settings_parse_completely_or_are_rejected_with_a_line_number() {
     for (name, bytes) in corpus("settings") {
         let Ok(text) = std::str::from_utf8(&bytes) else { continue };
         let read = Settings::of_text("f.toml", text);
@@ -60,7 +60,7 @@ fn settings_are_read_whole_or_refused_with_a_line() {
                 assert!(problem.line.is_none_or(|line| line <= lines), "{name}: {problem:?}");
             }
         }
-        as_named(&name, read.is_ok());
+        assert_outcome_matches_name(&name, read.is_ok());
     }
 }
 
@@ -76,16 +76,16 @@ fn is_answered(offer: &[u8]) -> bool {
 #[test]
 fn toml_files_and_call_offers_are_accepted_or_refused() {
     for (name, bytes) in corpus("toml") {
-        as_named(&name, is_kit_or_calibration(&bytes));
+        assert_outcome_matches_name(&name, is_kit_or_calibration(&bytes));
     }
     for (name, bytes) in corpus("offer") {
-        as_named(&name, is_answered(&bytes));
+        assert_outcome_matches_name(&name, is_answered(&bytes));
     }
-    assert!((1..BENT).contains(&bent("toml", is_kit_or_calibration)));
+    assert!((1..MUTATIONS).contains(&feed_mutations("toml", is_kit_or_calibration)));
 }
 
 #[test]
-fn tokens_are_taken_by_the_keys_that_signed_them_only() {
+fn tokens_verify_only_with_the_keys_that_signed_them() {
     let all = "RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 EdDSA HS256 HS384 HS512";
     let all: Vec<String> = all.split(' ').map(str::to_owned).collect();
     let expected = ExpectedClaims { issuer: "https://id.example.org", audience: "greenroom" };
@@ -94,19 +94,19 @@ fn tokens_are_taken_by_the_keys_that_signed_them_only() {
         let Ok(text) = std::str::from_utf8(&bytes) else { continue };
         let (set, token) = text.split_once('\n').unwrap_or((text, text));
         let _ = peek(token);
-        let taken = match IssuerKeys::parse(set, &all) {
+        let accepted = match IssuerKeys::parse(set, &all) {
             Ok(keys) => keys.verify(token, &expected, now).is_ok(),
             Err(why) => {
                 assert!(!why.is_empty(), "{name}: a reason");
                 false
             }
         };
-        as_named(&name, taken);
+        assert_outcome_matches_name(&name, accepted);
     }
 }
 
 #[tokio::test]
-async fn uploads_are_sorted_or_refused_with_a_status_of_the_callers() {
+async fn uploads_are_classified_or_rejected_with_a_4xx_status() {
     for (name, bytes) in corpus("form") {
         let end = bytes.iter().position(|byte| *byte == b'\n').unwrap_or(bytes.len());
         let Ok(content_type) = std::str::from_utf8(&bytes[..end]) else { continue };
@@ -115,31 +115,31 @@ async fn uploads_are_sorted_or_refused_with_a_status_of_the_callers() {
         if let Err(status) = &sorted {
             assert!(matches!(status, 400 | 413 | 415 | 422), "{name}: {status}");
         }
-        as_named(&name, sorted.is_ok());
+        assert_outcome_matches_name(&name, sorted.is_ok());
     }
 }
 
 /// Uses the sandboxed parser process. For any file the process must end, and either return the text
 /// or fail in a way that is distinguishable from success.
 #[test]
-fn documents_are_read_refused_or_end_their_own_process() {
+fn documents_parse_are_rejected_or_crash_only_the_parser_process() {
     for (name, bytes) in corpus("document") {
         let Some(kind) = DocumentKind::of(&bytes) else {
-            as_named(&name, false);
+            assert_outcome_matches_name(&name, false);
             continue;
         };
         let output = run(greenroom().args([documents::COMMAND, kind.as_str()]), &bytes);
-        let said: Option<Value> = serde_json::from_slice(&output.stdout).ok();
-        let said = said.filter(|_| output.status.success()).unwrap_or_default();
-        if let Some(why) = said.get("Err") {
+        let parsed: Option<Value> = serde_json::from_slice(&output.stdout).ok();
+        let parsed = parsed.filter(|_| output.status.success()).unwrap_or_default();
+        if let Some(why) = parsed.get("Err") {
             assert!(!why.as_str().unwrap().is_empty(), "{name}: a reason");
         }
-        as_named(&name, said.get("Ok").is_some());
+        assert_outcome_matches_name(&name, parsed.get("Ok").is_some());
     }
 }
 
 /// Whether a recording decodes. If it does, the samples must be valid.
-fn hears(name: &str, bytes: &[u8]) -> bool {
+fn decodes(name: &str, bytes: &[u8]) -> bool {
     match audio::wav(bytes) {
         Ok(samples) => {
             assert!((1..=2 * bytes.len()).contains(&samples.len()), "{name}: {}", samples.len());
@@ -154,66 +154,66 @@ fn hears(name: &str, bytes: &[u8]) -> bool {
 }
 
 #[test]
-fn recordings_are_read_as_sound_or_refused_in_words() {
+fn recordings_decode_or_are_rejected_with_a_reason() {
     for (name, bytes) in corpus("sound") {
-        as_named(&name, hears(&name, &bytes));
+        assert_outcome_matches_name(&name, decodes(&name, &bytes));
     }
 }
 
 /// Mutates a file with one to three small changes, or splices in the end of another one.
-fn bend(chance: &mut Chance, file: &[u8], other: &[u8]) -> Vec<u8> {
-    let mut bent = file.to_vec();
-    for _ in 0..=chance.below(2) {
-        let at = chance.below(bent.len() as u64 + 1) as usize;
-        let to = bent.len().min(at + chance.below(8) as usize);
-        match chance.below(6) {
-            0 if at < bent.len() => bent[at] ^= 1 << chance.below(8),
-            1 if at < bent.len() => bent[at] = chance.below(256) as u8,
-            2 => drop(bent.drain(at..to)),
-            3 => drop(bent.splice(at..at, bent[at..to].to_vec())),
-            4 => bent.truncate(at),
+fn mutate(rng: &mut Rng, file: &[u8], other: &[u8]) -> Vec<u8> {
+    let mut mutated = file.to_vec();
+    for _ in 0..=rng.below(2) {
+        let at = rng.below(mutated.len() as u64 + 1) as usize;
+        let to = mutated.len().min(at + rng.below(8) as usize);
+        match rng.below(6) {
+            0 if at < mutated.len() => mutated[at] ^= 1 << rng.below(8),
+            1 if at < mutated.len() => mutated[at] = rng.below(256) as u8,
+            2 => drop(mutated.drain(at..to)),
+            3 => drop(mutated.splice(at..at, mutated[at..to].to_vec())),
+            4 => mutated.truncate(at),
             _ => {
-                let from = chance.below(other.len() as u64 + 1) as usize;
-                drop(bent.splice(at.., other[from..].iter().copied()));
+                let from = rng.below(other.len() as u64 + 1) as usize;
+                drop(mutated.splice(at.., other[from..].iter().copied()));
             }
         }
     }
-    bent
+    mutated
 }
 
 /// Feeds mutated files of a corpus to a parser, and returns how many it accepted.
-fn bent(target: &str, reader: impl Fn(&[u8]) -> bool) -> usize {
-    let mut chance = Chance::new();
+fn feed_mutations(target: &str, reader: impl Fn(&[u8]) -> bool) -> usize {
+    let mut rng = Rng::new();
     let files: Vec<Vec<u8>> = corpus(target)
         .into_iter()
         .map(|(_, bytes)| bytes)
         .filter(|bytes| bytes.len() < 8_192)
         .collect();
-    let mut some = || chance.below(files.len() as u64) as usize;
-    let pairs: Vec<(usize, usize)> = (0..BENT).map(|_| (some(), some())).collect();
-    let mut taken = 0;
+    let mut some = || rng.below(files.len() as u64) as usize;
+    let pairs: Vec<(usize, usize)> = (0..MUTATIONS).map(|_| (some(), some())).collect();
+    let mut accepted = 0;
     for (file, other) in pairs {
-        taken += usize::from(reader(&bend(&mut chance, &files[file], &files[other])));
+        accepted += usize::from(reader(&mutate(&mut rng, &files[file], &files[other])));
     }
-    taken
+    accepted
 }
 
 #[test]
-fn bent_files_stop_no_reader() {
-    let taken = bent("settings", |bytes| {
+fn mutated_files_crash_no_parser() {
+    let accepted = feed_mutations("settings", |bytes| {
         Settings::of_text("f.toml", &String::from_utf8_lossy(bytes)).is_ok()
     });
-    assert!((BENT / 50..BENT / 2).contains(&taken), "settings: {taken}");
+    assert!((MUTATIONS / 50..MUTATIONS / 2).contains(&accepted), "settings: {accepted}");
     let hs256 = ["HS256".to_owned(), "RS256".to_owned(), "ES256".to_owned(), "EdDSA".to_owned()];
     let expected = ExpectedClaims { issuer: "https://id.example.org", audience: "greenroom" };
-    let taken = bent("token", |bytes| {
+    let accepted = feed_mutations("token", |bytes| {
         let text = String::from_utf8_lossy(bytes);
         let (set, token) = text.split_once('\n').unwrap_or((&text, &text));
         let now = Time(1_795_000_000_120);
         IssuerKeys::parse(set, &hs256).is_ok_and(|keys| keys.verify(token, &expected, now).is_ok())
     });
-    assert!(taken < BENT / 4, "a bent token is seldom taken: {taken}");
-    let taken = bent("form", |bytes| {
+    assert!(accepted < MUTATIONS / 4, "a bent token is seldom taken: {accepted}");
+    let accepted = feed_mutations("form", |bytes| {
         let end = bytes.iter().position(|byte| *byte == b'\n').unwrap_or(bytes.len());
         let Ok(content_type) = std::str::from_utf8(&bytes[..end]) else { return false };
         let body = Bytes::copy_from_slice(bytes.get(end + 1..).unwrap_or_default());
@@ -221,13 +221,13 @@ fn bent_files_stop_no_reader() {
         assert!(sorted.is_ok() || matches!(sorted, Err(400 | 413 | 415 | 422)), "{sorted:?}");
         sorted.is_ok()
     });
-    assert!((BENT / 50..BENT).contains(&taken), "forms: {taken}");
-    let taken = bent("document", |bytes| {
+    assert!((MUTATIONS / 50..MUTATIONS).contains(&accepted), "forms: {accepted}");
+    let accepted = feed_mutations("document", |bytes| {
         // The third-party PDF parser is tested in a child process, above.
         DocumentKind::of(bytes) == Some(DocumentKind::Docx)
             && documents::text_of(DocumentKind::Docx, bytes).is_ok()
     });
-    assert!((1..BENT / 2).contains(&taken), "documents: {taken}");
-    let taken = bent("sound", |bytes| hears("a bent one", bytes));
-    assert!((BENT / 50..BENT).contains(&taken), "recordings: {taken}");
+    assert!((1..MUTATIONS / 2).contains(&accepted), "documents: {accepted}");
+    let accepted = feed_mutations("sound", |bytes| decodes("a bent one", bytes));
+    assert!((MUTATIONS / 50..MUTATIONS).contains(&accepted), "recordings: {accepted}");
 }

@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 use zip::ZipArchive;
 
 use crate::api::text;
+use crate::fixtures;
 use crate::node::{greenroom, run};
 use crate::org::{Org, shared};
-use crate::scene;
 
 /// Each check's result. The exit code must reflect whether any failed.
 #[track_caller]
@@ -30,7 +30,7 @@ fn checks(command: &mut Command) -> BTreeMap<String, Value> {
 }
 
 #[track_caller]
-fn are(checks: &BTreeMap<String, Value>, ids: &[&str], status: &str) {
+fn assert_status(checks: &BTreeMap<String, Value>, ids: &[&str], status: &str) {
     for id in ids {
         assert_eq!(checks[*id]["status"], status, "{}", checks[*id]);
     }
@@ -46,8 +46,8 @@ fn mode(path: &Path) -> u32 {
 
 #[tokio::test]
 async fn every_check_has_a_result_beside_a_running_node() {
-    let org = Org::found().await;
-    org.has_backup().await;
+    let org = Org::start().await;
+    org.wait_for_backup().await;
     let url = format!("http://{}", org.node.address());
     let checks = checks(org.node.command().env("GREENROOM_PUBLIC_URL", url).arg("doctor"));
     assert!(checks.len() >= 30, "{}", checks.len());
@@ -58,26 +58,26 @@ async fn every_check_has_a_result_beside_a_running_node() {
         let bad = check["status"] == "fail" || check["status"] == "warn";
         assert_eq!(bad, check["fix"].is_string(), "{check}");
     }
-    are(&checks, &["101", "102", "201", "202", "203", "401", "402", "403", "406"], "ok");
-    are(&checks, &["502", "503", "507", "508", "509", "601", "703", "705"], "ok");
+    assert_status(&checks, &["101", "102", "201", "202", "203", "401", "402", "403", "406"], "ok");
+    assert_status(&checks, &["502", "503", "507", "508", "509", "601", "703", "705"], "ok");
     // Passwords would be sent unencrypted, which is never right for a public name.
-    are(&checks, &["501"], "fail");
-    are(&checks, &["602", "607"], "skipped");
+    assert_status(&checks, &["501"], "fail");
+    assert_status(&checks, &["602", "607"], "skipped");
 }
 
 #[test]
-fn without_a_node_the_rest_is_looked_at_and_nothing_is_made() {
+fn without_a_node_the_offline_checks_run_and_create_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let mut command = greenroom();
     command.current_dir(dir.path()).env("GREENROOM_LISTEN", "127.0.0.1:0");
     let checks = checks(command.args(["--data-dir", "data", "doctor"]));
-    are(&checks, &["101", "102", "201"], "ok");
-    are(&checks, &["202", "401", "402", "503", "601", "703"], "skipped");
+    assert_status(&checks, &["101", "102", "201"], "ok");
+    assert_status(&checks, &["202", "401", "402", "503", "601", "703"], "skipped");
     assert_eq!(std::fs::read_dir(dir.path()).unwrap().count(), 0);
 }
 
 #[test]
-fn settings_that_cannot_be_read_are_the_first_thing_to_mend() {
+fn unreadable_settings_are_reported_as_the_first_thing_to_fix() {
     let dir = tempfile::tempdir().unwrap();
     std::fs::write(dir.path().join("greenroom.toml"), "lisen = \"x\"").unwrap();
     let doctor = || {
@@ -86,7 +86,7 @@ fn settings_that_cannot_be_read_are_the_first_thing_to_mend() {
         command
     };
     let checks = checks(&mut doctor());
-    are(&checks, &["101"], "fail");
+    assert_status(&checks, &["101"], "fail");
     assert!(text(&checks["101"]["what"]).contains("did you mean `listen`"), "{}", checks["101"]);
     assert!(checks.values().skip(1).all(|check| check["status"] == "skipped"));
     let output = run(&mut doctor(), b"");
@@ -96,7 +96,7 @@ fn settings_that_cannot_be_read_are_the_first_thing_to_mend() {
 }
 
 #[test]
-fn only_modes_and_folders_are_mended_and_each_is_said() {
+fn fix_repairs_only_permissions_and_folders_and_reports_each() {
     let dir = tempfile::tempdir().unwrap();
     let (data, token, backups) =
         (dir.path().join("data"), dir.path().join("token"), dir.path().join("backups"));
@@ -110,37 +110,37 @@ fn only_modes_and_folders_are_mended_and_each_is_said() {
         command.env("GREENROOM_METRICS_TOKEN_FILE", &token).env("GREENROOM_BACKUP_DIR", &backups);
         command
     };
-    are(&checks(&mut doctor()), &["104", "202"], "fail");
+    assert_status(&checks(&mut doctor()), &["104", "202"], "fail");
     assert_eq!((mode(&data), mode(&token)), (0o755, 0o644), "looking changes nothing");
     let output = run(doctor().arg("--fix"), b"");
-    let said = err(&output);
-    assert_eq!(said.lines().filter(|line| line.starts_with("done: ")).count(), 3, "{said}");
+    let stderr = err(&output);
+    assert_eq!(stderr.lines().filter(|line| line.starts_with("done: ")).count(), 3, "{stderr}");
     assert_eq!((mode(&data), mode(&token), mode(&backups)), (0o700, 0o640, 0o700));
-    are(&checks(&mut doctor()), &["104", "202", "701"], "ok");
+    assert_status(&checks(&mut doctor()), &["104", "202", "701"], "ok");
 }
 
 #[tokio::test]
-async fn the_way_of_a_request_is_told_to_whoever_looks_after_the_node() {
+async fn connection_info_reports_the_client_address_and_proxy() {
     let org = shared().await;
     let report = org.admin.api.get("/api/v1/admin/doctor").await.ok(200);
     let path = format!("/api/v1/way/{}", text(&report["way"]));
     let api = org.node.api();
-    let came = api.get(&path).await.ok(200);
-    assert_eq!((&came["client"], &came["proxy"]), (&json!("127.0.0.1"), &Value::Null));
-    let came = api.with("x-forwarded-for", "203.0.113.9").get(&path).await.ok(200);
+    let connection = api.get(&path).await.ok(200);
+    assert_eq!((&connection["client"], &connection["proxy"]), (&json!("127.0.0.1"), &Value::Null));
+    let connection = api.with("x-forwarded-for", "203.0.113.9").get(&path).await.ok(200);
     let proxy = json!({"at": "127.0.0.1", "trusted": false, "client": "203.0.113.9"});
-    assert_eq!((&came["client"], &came["proxy"]), (&json!("127.0.0.1"), &proxy));
+    assert_eq!((&connection["client"], &connection["proxy"]), (&json!("127.0.0.1"), &proxy));
     org.node.api().get("/api/v1/way/nothing").await.refused(404, "not_found");
 }
 
 #[tokio::test]
-async fn what_goes_to_a_helper_names_nobody() {
-    let org = Org::found().await;
+async fn support_bundle_contains_no_personal_data_or_secrets() {
+    let org = Org::start().await;
     let somebody = json!({"email": "xanthippe.quill@example.org", "role": "candidate",
         "display_name": "Xanthippe Quill"});
     org.admin.api.post("/api/v1/people", somebody).await.ok(201);
     let candidate = org.person("candidate").await;
-    scene::reported(&candidate.api).await;
+    fixtures::reported(&candidate.api).await;
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_millis();
     let note = "Greenroom 1 stopped.\nWhat:   byte 3 is inside 'é' of `Zénobie led the team`\n\
         Where:  src/room.rs:1:2\nThread: main\n\n0: frame\n";
@@ -187,7 +187,7 @@ async fn what_goes_to_a_helper_names_nobody() {
             assert!(!content.contains(secret), "{secret} is in {name}: {content}");
         }
     }
-    for (name, wanted) in [
+    for (name, expected) in [
         ("checks.json", "\"405\""),
         ("settings.json", "info,openraft=error"),
         ("versions.json", env!("CARGO_PKG_VERSION")),
@@ -195,7 +195,7 @@ async fn what_goes_to_a_helper_names_nobody() {
         ("metrics.txt", "greenroom_journal_fsync_seconds"),
         (note_name.as_str(), "src/room.rs:1:2"),
     ] {
-        assert!(all[name].contains(wanted), "{name}: {}", all[name]);
+        assert!(all[name].contains(expected), "{name}: {}", all[name]);
     }
     let again = run(&mut command, b"");
     assert_eq!(again.status.code(), Some(1), "a file that is there is kept");

@@ -8,9 +8,9 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use serde_json::{Value, json};
 
 use crate::api::text;
+use crate::fixtures;
 use crate::node::run;
 use crate::org::Org;
-use crate::scene;
 use crate::socket::Socket;
 
 /// The number of crashes in one test.
@@ -20,16 +20,16 @@ const ROUNDS: usize = 20;
 const FRAMES: usize = 40;
 
 /// A small seeded pseudo-random number generator.
-pub(crate) struct Chance(u64);
+pub(crate) struct Rng(u64);
 
-impl Chance {
+impl Rng {
     /// Seeds from `SEED` or the clock, and prints the seed so that a failure can be reproduced.
-    pub(crate) fn new() -> Chance {
+    pub(crate) fn new() -> Rng {
         let clock = || SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_nanos() as u64;
         let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok());
         let seed = seed.unwrap_or_else(clock);
         println!("SEED={seed}");
-        Chance(seed | 1)
+        Rng(seed | 1)
     }
 
     /// A number below `n`.
@@ -43,7 +43,7 @@ impl Chance {
 
 /// What a client knows across the crashes.
 #[derive(Default)]
-struct Memory {
+struct ClientState {
     /// Acknowledged ids with their acknowledgements.
     acked: BTreeMap<String, Value>,
     /// Everything that was ever sent.
@@ -54,7 +54,13 @@ struct Memory {
 
 /// One run between crashes. Resends unacknowledged frames, sends new ones, waits for `acks`
 /// acknowledgements and leaves the rest in flight.
-async fn live(org: &Org, practice: &Value, memory: &mut Memory, round: usize, acks: u64) {
+async fn run_until_crash(
+    org: &Org,
+    practice: &Value,
+    memory: &mut ClientState,
+    round: usize,
+    acks: u64,
+) {
     let after = memory.seen.len() as u64;
     let mut socket = Socket::join(&org.admin.api, practice, Some(after)).await;
     let open: Vec<String> =
@@ -65,7 +71,7 @@ async fn live(org: &Org, practice: &Value, memory: &mut Memory, round: usize, ac
     memory.sent.extend(ids.iter().cloned());
     let frame = |id: &String| match id.strip_prefix("answer ") {
         Some(n) => json!({"type": "answer", "id": id, "text": format!("{id} is mine."),
-            "question_id": scene::question(practice, n.parse().unwrap())}),
+            "question_id": fixtures::question(practice, n.parse().unwrap())}),
         None => json!({"type": "say", "id": id, "text": id}),
     };
     socket.send_all(ids.iter().map(frame)).await;
@@ -86,41 +92,41 @@ async fn live(org: &Org, practice: &Value, memory: &mut Memory, round: usize, ac
 }
 
 #[tokio::test]
-async fn nothing_acknowledged_is_lost_or_doubled_by_twenty_crashes() {
-    let mut chance = Chance::new();
-    let mut org = Org::found().await;
+async fn twenty_crashes_lose_and_duplicate_no_acknowledged_write() {
+    let mut rng = Rng::new();
+    let mut org = Org::start().await;
     let questions: Vec<String> = (0..ROUNDS).map(|n| format!("Question {n}?")).collect();
     let questions: Vec<&str> = questions.iter().map(String::as_str).collect();
-    let practice = scene::practice(&org.admin.api, &questions).await;
-    org.admin.api.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
-    let mut memory = Memory::default();
+    let practice = fixtures::practice(&org.admin.api, &questions).await;
+    org.admin.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+    let mut memory = ClientState::default();
     for round in 0..ROUNDS {
-        let acks = chance.below(FRAMES as u64);
-        live(&org, &practice, &mut memory, round, acks).await;
+        let acks = rng.below(FRAMES as u64);
+        run_until_crash(&org, &practice, &mut memory, round, acks).await;
         org.crash();
     }
     assert!(memory.acked.len() > ROUNDS, "{} acknowledgements", memory.acked.len());
-    let events = scene::events(&org.admin.api, &practice).await;
+    let events = fixtures::events(&org.admin.api, &practice).await;
     for (seen, kept) in memory.seen.iter().zip(&events) {
         assert_eq!((&seen["seq"], &seen["data"]), (&kept["seq"], &kept["data"]));
     }
-    let mut said = BTreeMap::new();
+    let mut seq_by_id = BTreeMap::new();
     for event in &events {
         let words = event["data"]["text"].as_str().unwrap_or_default();
         let id = words.trim_end_matches(" is mine.").to_owned();
-        if event["kind"] != "question.asked" && said.insert(id, &event["seq"]).is_some() {
+        if event["kind"] != "question.asked" && seq_by_id.insert(id, &event["seq"]).is_some() {
             assert!(words.is_empty(), "twice: {event}");
         }
     }
     for (id, ack) in &memory.acked {
-        assert_eq!(said.get(id), Some(&&ack["seq"]), "{id} was acknowledged");
+        assert_eq!(seq_by_id.get(id), Some(&&ack["seq"]), "{id} was acknowledged");
     }
     // Each resent frame gets its original acknowledgement.
     let mut socket = Socket::join(&org.admin.api, &practice, None).await;
     for (id, ack) in memory.acked.iter().filter(|(id, _)| id.starts_with("say")).take(50) {
         assert_eq!(&socket.act(json!({"type": "say", "id": id, "text": id})).await, ack);
     }
-    assert_eq!(scene::events(&org.admin.api, &practice).await.len(), events.len());
+    assert_eq!(fixtures::events(&org.admin.api, &practice).await.len(), events.len());
 }
 
 /// Copies the state's files to another folder.
@@ -135,28 +141,28 @@ fn copy_state(from: &Path, to: &Path) {
 
 #[tokio::test]
 async fn a_state_that_fell_behind_catches_up_from_the_journal() {
-    let mut org = Org::found().await;
-    let practice = scene::begun(&org.admin.api).await;
+    let mut org = Org::start().await;
+    let practice = fixtures::started(&org.admin.api).await;
     org.node.kill();
     let aside = tempfile::tempdir().unwrap();
     copy_state(&org.node.data_dir(), aside.path());
     org.node.restart();
     let api = org.admin.api.at(org.node.address());
-    scene::answer(&api, &practice, 0, scene::ANSWER).await;
-    let finished = api.post(&scene::path(&practice, "/finish"), json!({})).await.ok(200);
-    let before = scene::events(&api, &finished).await;
+    fixtures::answer(&api, &practice, 0, fixtures::ANSWER).await;
+    let finished = api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
+    let before = fixtures::events(&api, &finished).await;
     org.node.kill();
     // Simulate a power cut, which loses unsynced writes.
     copy_state(aside.path(), &org.node.data_dir());
     org.crash();
-    let after = scene::events(&org.admin.api, &practice).await;
+    let after = fixtures::events(&org.admin.api, &practice).await;
     assert!(after.len() >= before.len());
     assert_eq!(after[..before.len()], before);
 }
 
 #[tokio::test]
-async fn one_directory_has_one_node() {
-    let mut org = Org::found().await;
+async fn second_node_on_the_same_data_directory_is_refused() {
+    let mut org = Org::start().await;
     let output = run(org.node.command().args(["serve", "--listen", "127.0.0.1:0"]), b"");
     assert_eq!(output.status.code(), Some(1));
     let words = String::from_utf8(output.stderr).unwrap();
@@ -164,9 +170,9 @@ async fn one_directory_has_one_node() {
     assert!(words.contains("--data-dir"), "it says what to do: {words}");
     assert!(output.stdout.is_empty());
     // The first node is unaffected, and the directory lock is released when it dies.
-    scene::practice(&org.admin.api, &[]).await;
+    fixtures::practice(&org.admin.api, &[]).await;
     org.crash();
-    scene::practice(&org.admin.api, &[]).await;
+    fixtures::practice(&org.admin.api, &[]).await;
     let address = org.node.address().to_string();
     let dir = tempfile::tempdir().unwrap();
     let mut second: Command = crate::node::greenroom();
@@ -177,8 +183,8 @@ async fn one_directory_has_one_node() {
 }
 
 #[tokio::test]
-async fn data_that_is_not_ours_is_refused_in_words() {
-    let mut org = Org::found().await;
+async fn foreign_data_directory_is_rejected_with_a_reason() {
+    let mut org = Org::start().await;
     assert_eq!(org.node.terminate(), 0);
     let journal = rusqlite::Connection::open(org.node.data_dir().join("journal.db")).unwrap();
     journal.execute("INSERT INTO migration VALUES (99, '0099_later', 'x')", []).unwrap();

@@ -6,8 +6,8 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
 use crate::deadline::until_idle;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 pub(crate) const ADS: &str = "/api/v1/me/job-ads";
 
@@ -66,7 +66,7 @@ async fn questions_follow_the_ad_and_the_cv_and_their_rubrics_reach_the_report()
     assert_eq!(api.delete(&ad).await.status, 204);
     api.post(&interview(&plan, "/start"), json!({})).await.ok(200);
     let answer = async |question: &Value| {
-        let body = json!({"question_id": question["question_id"], "text": scene::ANSWER});
+        let body = json!({"question_id": question["question_id"], "text": fixtures::ANSWER});
         let saved = api.post(&interview(&plan, "/answers"), body).await.ok(201);
         interview(&plan, &format!("/answers/{}", text(&saved["answer_id"])))
     };

@@ -11,13 +11,13 @@ use std::thread::JoinHandle;
 use tempfile::TempDir;
 
 use crate::api::Api;
-use crate::deadline::PATIENCE;
+use crate::deadline::TIMEOUT;
 
 /// A node, running or stopped.
 pub(crate) struct Node {
     dir: TempDir,
     /// The wrapper command that starts the binary, if any.
-    within: Vec<String>,
+    wrapper: Vec<String>,
     args: Vec<String>,
     address: SocketAddr,
     running: Option<Running>,
@@ -28,7 +28,7 @@ struct Running {
     /// Behind a lock only so that the node can be shared between tests.
     stdout: Mutex<Receiver<String>>,
     stderr: Arc<Mutex<String>>,
-    stderr_ends: Option<JoinHandle<()>>,
+    stderr_reader: Option<JoinHandle<()>>,
     guard: Guard,
 }
 
@@ -99,13 +99,13 @@ impl Node {
         let dir = TempDir::with_prefix("greenroom-it-").unwrap();
         let args = args.iter().map(|arg| (*arg).to_owned()).collect();
         let address = SocketAddr::from(([127, 0, 0, 1], 0));
-        Node { dir, within: Vec::new(), args, address, running: None }
+        Node { dir, wrapper: Vec::new(), args, address, running: None }
     }
 
     /// The same with a wrapper command and a listen address.
-    pub(crate) fn start_in(within: &[String], listen: &str) -> Node {
+    pub(crate) fn start_in(wrapper: &[String], listen: &str) -> Node {
         let mut node = Node::new(&["--listen", listen]);
-        node.within = within.to_vec();
+        node.wrapper = wrapper.to_vec();
         node.restart();
         node
     }
@@ -116,12 +116,12 @@ impl Node {
     }
 
     /// The same with a wrapper command and a listen address.
-    pub(crate) fn join_in(member: &Node, within: &[String], listen: &str) -> Node {
+    pub(crate) fn join_in(member: &Node, wrapper: &[String], listen: &str) -> Node {
         let token = run(member.command().args(["cluster", "token"]), b"");
         assert!(token.status.success(), "{}", String::from_utf8_lossy(&token.stderr));
         let token = String::from_utf8(token.stdout).unwrap();
         let mut node = Node::new(&["--listen", listen]);
-        node.within = within.to_vec();
+        node.wrapper = wrapper.to_vec();
         let url = format!("http://{}", member.address);
         let join = ["cluster", "join", &url, "--token", token.trim()];
         let joined = run(node.command().args(join), b"");
@@ -135,30 +135,30 @@ impl Node {
         let dir = TempDir::with_prefix("greenroom-it-").unwrap();
         let args = ["--listen", "127.0.0.1:0"].map(str::to_owned).to_vec();
         let address = SocketAddr::from(([127, 0, 0, 1], 0));
-        let node = Node { dir, within: Vec::new(), args, address, running: None };
+        let node = Node { dir, wrapper: Vec::new(), args, address, running: None };
         std::fs::create_dir(node.data_dir()).unwrap();
         fill(&node.data_dir());
         node
     }
 
     /// A node on an empty directory, with a wrapper command that is built from that directory.
-    pub(crate) fn start_within(within: impl FnOnce(&Path) -> Vec<String>) -> Node {
+    pub(crate) fn start_wrapped(wrapper: impl FnOnce(&Path) -> Vec<String>) -> Node {
         let mut node = Node::on(|_| {});
-        node.within = within(&node.data_dir());
+        node.wrapper = wrapper(&node.data_dir());
         node.restart();
         node
     }
 
     /// Sets the wrapper command for later starts. Empty means none.
-    pub(crate) fn set_within(&mut self, within: &[&str]) {
-        self.within = within.iter().map(|word| (*word).to_owned()).collect();
+    pub(crate) fn set_wrapper(&mut self, wrapper: &[&str]) {
+        self.wrapper = wrapper.iter().map(|word| (*word).to_owned()).collect();
     }
 
     /// Restarts the node, or returns the exit code and message with which it refused.
     pub(crate) fn try_restart(&mut self) -> Result<(), (i32, String)> {
         assert!(self.running.is_none(), "stop it before it is started again");
         let mut running =
-            Running::start(self.data_dir(), self.dir.path(), &self.within, &self.args);
+            Running::start(self.data_dir(), self.dir.path(), &self.wrapper, &self.args);
         match running.next_line() {
             Ok(line) => {
                 self.address = address_in(&line).unwrap();
@@ -168,7 +168,7 @@ impl Node {
             Err(RecvTimeoutError::Timeout) => panic!("neither up nor down:\n{}", running.stderr()),
             Err(RecvTimeoutError::Disconnected) => {
                 let code = running.child.wait().unwrap().code().expect("it was not killed");
-                running.stderr_ends.take().unwrap().join().unwrap();
+                running.stderr_reader.take().unwrap().join().unwrap();
                 Err((code, running.stderr()))
             }
         }
@@ -184,7 +184,7 @@ impl Node {
     pub(crate) fn restart_without_waiting(&mut self) {
         assert!(self.running.is_none(), "stop it before it is started again");
         self.running =
-            Some(Running::start(self.data_dir(), self.dir.path(), &self.within, &self.args));
+            Some(Running::start(self.data_dir(), self.dir.path(), &self.wrapper, &self.args));
     }
 
     /// Waits for its `listening` line.
@@ -326,14 +326,14 @@ impl Running {
     fn start(
         data_dir: std::path::PathBuf,
         dir: &Path,
-        within: &[String],
+        wrapper: &[String],
         args: &[String],
     ) -> Running {
         let mut command = greenroom();
-        if let [program, words @ ..] = within {
+        if let [program, wrapper_args @ ..] = wrapper {
             let binary = command.get_program().to_owned();
             command = Command::new(program);
-            command.args(words).arg(binary);
+            command.args(wrapper_args).arg(binary);
         }
         let mut child = command
             .current_dir(dir)
@@ -346,29 +346,29 @@ impl Running {
             .stderr(Stdio::piped())
             .spawn()
             .unwrap();
-        let guard = Guard::over(child.id(), dir);
-        let (tell, stdout) = channel();
+        let guard = Guard::spawn(child.id(), dir);
+        let (sender, stdout) = channel();
         let lines = BufReader::new(child.stdout.take().unwrap()).lines();
         std::thread::spawn(move || {
             for line in lines.map_while(Result::ok) {
                 // The receiver is gone once the node is dropped.
-                let _ = tell.send(line);
+                let _ = sender.send(line);
             }
         });
         let stderr = Arc::new(Mutex::new(String::new()));
-        let kept = stderr.clone();
+        let buffer = stderr.clone();
         let mut pipe = child.stderr.take().unwrap();
-        let stderr_ends = Some(std::thread::spawn(move || {
+        let stderr_reader = Some(std::thread::spawn(move || {
             let mut chunk = [0; 4_096];
             while let Ok(n @ 1..) = pipe.read(&mut chunk) {
-                kept.lock().unwrap().push_str(&String::from_utf8_lossy(&chunk[..n]));
+                buffer.lock().unwrap().push_str(&String::from_utf8_lossy(&chunk[..n]));
             }
         }));
-        Running { child, stdout: Mutex::new(stdout), stderr, stderr_ends, guard }
+        Running { child, stdout: Mutex::new(stdout), stderr, stderr_reader, guard }
     }
 
     fn next_line(&self) -> Result<String, RecvTimeoutError> {
-        self.stdout.lock().unwrap().recv_timeout(PATIENCE)
+        self.stdout.lock().unwrap().recv_timeout(TIMEOUT)
     }
 
     fn stderr(&self) -> String {
@@ -388,7 +388,7 @@ impl Drop for Running {
 }
 
 impl Guard {
-    fn over(id: u32, dir: &Path) -> Guard {
+    fn spawn(id: u32, dir: &Path) -> Guard {
         let script = r#"read -r _ || { kill -9 "$0"; rm -rf "$1"; }"#;
         let mut child = Command::new("sh")
             .args(["-c", script, &id.to_string()])

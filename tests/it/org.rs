@@ -47,7 +47,7 @@ pub(crate) async fn shared() -> &'static Org {
     match *shared {
         Some((since, org)) if since.elapsed() < SHARED_FOR => org,
         _ => {
-            let org: &'static Org = Box::leak(Box::new(Org::found().await));
+            let org: &'static Org = Box::leak(Box::new(Org::start().await));
             *shared = Some((Instant::now(), org));
             org
         }
@@ -56,7 +56,7 @@ pub(crate) async fn shared() -> &'static Org {
 
 impl Org {
     /// An organisation on its own node.
-    pub(crate) async fn found() -> Org {
+    pub(crate) async fn start() -> Org {
         Org::on(Node::start()).await
     }
 
@@ -102,7 +102,7 @@ impl Org {
     }
 
     /// Waits for the backup that follows setup, for tests that count backups.
-    pub(crate) async fn has_backup(&self) {
+    pub(crate) async fn wait_for_backup(&self) {
         until("the first backup", async || {
             let list = self.admin.api.get("/api/v1/admin/backups").await.ok(200);
             (!items(&list).is_empty()).then_some(())

@@ -11,7 +11,7 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 
 use crate::api::{Api, text};
 use crate::deadline::soon;
-use crate::scene;
+use crate::fixtures;
 
 /// A connection to a room.
 pub(crate) struct Socket {
@@ -27,7 +27,7 @@ pub(crate) struct Socket {
 }
 
 /// The headers of the upgrade request.
-pub(crate) struct Door<'a> {
+pub(crate) struct UpgradeHeaders<'a> {
     /// The `Origin` header.
     pub(crate) origin: Option<&'a str>,
     /// The subprotocol.
@@ -35,25 +35,30 @@ pub(crate) struct Door<'a> {
 }
 
 /// The headers that an API client sends.
-pub(crate) const PLAIN: Door<'static> = Door { origin: None, subprotocol: Some("greenroom.v1") };
+pub(crate) const PLAIN: UpgradeHeaders<'static> =
+    UpgradeHeaders { origin: None, subprotocol: Some("greenroom.v1") };
 
 /// The socket buffer size of a reader that fills up quickly.
-const NARROW_BYTES: u32 = 4_096;
+const SMALL_BUFFER_BYTES: u32 = 4_096;
 
 impl Socket {
     /// Opens a socket without sending `hello`. Returns the status if the upgrade is refused.
-    pub(crate) async fn open(api: &Api, interview: &str, door: &Door<'_>) -> Result<Socket, u16> {
+    pub(crate) async fn open(
+        api: &Api,
+        interview: &str,
+        upgrade_headers: &UpgradeHeaders<'_>,
+    ) -> Result<Socket, u16> {
         let stream = soon("a connection", TcpStream::connect(api.address())).await.unwrap();
-        Socket::upgrade(stream, api, interview, door).await
+        Socket::upgrade(stream, api, interview, upgrade_headers).await
     }
 
     async fn upgrade(
         stream: TcpStream,
         api: &Api,
         interview: &str,
-        door: &Door<'_>,
+        upgrade_headers: &UpgradeHeaders<'_>,
     ) -> Result<Socket, u16> {
-        match Socket::try_upgrade(stream, api, interview, door).await {
+        match Socket::try_upgrade(stream, api, interview, upgrade_headers).await {
             Ok(opened) => opened,
             Err(error) => panic!("the socket of {interview} did not open: {error}"),
         }
@@ -64,11 +69,14 @@ impl Socket {
         stream: TcpStream,
         api: &Api,
         interview: &str,
-        door: &Door<'_>,
+        upgrade_headers: &UpgradeHeaders<'_>,
     ) -> Result<Result<Socket, u16>, Error> {
         let url = format!("ws://{}/api/v1/rooms/{interview}/socket", api.address());
         let mut request = url.into_client_request().unwrap();
-        let headers = [("origin", door.origin), ("sec-websocket-protocol", door.subprotocol)];
+        let headers = [
+            ("origin", upgrade_headers.origin),
+            ("sec-websocket-protocol", upgrade_headers.subprotocol),
+        ];
         for (name, value) in headers {
             if let Some(value) = value {
                 request.headers_mut().insert(name, value.parse().unwrap());
@@ -89,18 +97,22 @@ impl Socket {
 
     /// Joins the room and receives the events after `after`.
     pub(crate) async fn join(api: &Api, interview: &Value, after: Option<u64>) -> Socket {
-        let room = scene::id(interview);
+        let room = fixtures::id(interview);
         let mut socket = Socket::open(api, &room, &PLAIN).await.unwrap();
         socket.hello(api, interview, after).await;
         socket
     }
 
     /// The same with a tiny receive buffer.
-    pub(crate) async fn join_narrow(api: &Api, interview: &Value, after: Option<u64>) -> Socket {
+    pub(crate) async fn join_with_small_buffer(
+        api: &Api,
+        interview: &Value,
+        after: Option<u64>,
+    ) -> Socket {
         let tcp = TcpSocket::new_v4().unwrap();
-        tcp.set_recv_buffer_size(NARROW_BYTES).unwrap();
+        tcp.set_recv_buffer_size(SMALL_BUFFER_BYTES).unwrap();
         let stream = soon("a connection", tcp.connect(api.address())).await.unwrap();
-        let room = scene::id(interview);
+        let room = fixtures::id(interview);
         let mut socket = Socket::upgrade(stream, api, &room, &PLAIN).await.unwrap();
         socket.hello(api, interview, after).await;
         socket
@@ -164,9 +176,9 @@ impl Socket {
     }
 
     /// The next matching frame. Earlier frames are kept for later.
-    pub(crate) async fn find(&mut self, what: String, fits: impl Fn(&Value) -> bool) -> Value {
+    pub(crate) async fn find(&mut self, what: String, predicate: impl Fn(&Value) -> bool) -> Value {
         loop {
-            if let Some(at) = self.inbox.iter().position(&fits) {
+            if let Some(at) = self.inbox.iter().position(&predicate) {
                 return self.inbox.remove(at);
             }
             if !soon(&what, self.read()).await {
@@ -221,11 +233,11 @@ impl Socket {
 
     /// Joins the room, if this node currently accepts the connection.
     pub(crate) async fn try_join(api: &Api, interview: &Value, after: u64) -> Option<Socket> {
-        let path = scene::path(interview, "/ticket");
-        let drawn = api.call(axum::http::Method::POST, &path).json(&json!({}));
-        let ticket = drawn.try_send().await.filter(|reply| reply.status == 201)?;
+        let path = fixtures::path(interview, "/ticket");
+        let request = api.call(axum::http::Method::POST, &path).json(&json!({}));
+        let ticket = request.try_send().await.filter(|reply| reply.status == 201)?;
         let stream = TcpStream::connect(api.address()).await.ok()?;
-        let room = scene::id(interview);
+        let room = fixtures::id(interview);
         let mut socket = Socket::try_upgrade(stream, api, &room, &PLAIN).await.ok()?.ok()?;
         socket.say_hello(&text(&ticket.json()["ticket"]), Some(after)).await;
         if !socket.welcomed().await {
@@ -257,7 +269,7 @@ impl Socket {
 
     /// Reads until the event with this `seq` has arrived. Returns `false` if the socket closes
     /// first.
-    pub(crate) async fn reads_on(&mut self, seq: u64) -> bool {
+    pub(crate) async fn try_wait_seq(&mut self, seq: u64) -> bool {
         while self.events.last().and_then(|event| event["seq"].as_u64()).unwrap_or(0) < seq {
             if !soon("an event or the end", self.read()).await {
                 return false;
@@ -267,12 +279,12 @@ impl Socket {
     }
 
     /// The next frame of this type, with a custom timeout.
-    pub(crate) async fn wait_long(&mut self, kind: &str, patience: Duration) -> Value {
+    pub(crate) async fn wait_long(&mut self, kind: &str, timeout: Duration) -> Value {
         loop {
             if let Some(at) = self.inbox.iter().position(|frame| frame["type"] == kind) {
                 return self.inbox.remove(at);
             }
-            let read = tokio::time::timeout(patience, self.read()).await;
+            let read = tokio::time::timeout(timeout, self.read()).await;
             assert_eq!(read, Ok(true), "closed with {:?} before {kind}", self.closed);
         }
     }
@@ -297,9 +309,9 @@ impl Socket {
     /// Waits for the socket to close with this code, after this `bye` if one is given.
     pub(crate) async fn ends(&mut self, bye: Option<&str>, code: u16) -> Value {
         assert_eq!(self.over().await, Some(code), "came: {:?}", self.inbox);
-        let Some(wanted) = bye else { return Value::Null };
+        let Some(expected) = bye else { return Value::Null };
         let last = self.inbox.pop().expect("a last frame");
-        assert_eq!((&last["type"], &last["code"]), (&json!("bye"), &json!(wanted)), "{last}");
+        assert_eq!((&last["type"], &last["code"]), (&json!("bye"), &json!(expected)), "{last}");
         last
     }
 
@@ -316,7 +328,7 @@ impl Socket {
                 Some(Ok(Message::Text(text))) => {
                     let frame: Value = serde_json::from_str(&text).unwrap();
                     if frame["type"] == "event" {
-                        self.note(&frame);
+                        self.record_event(&frame);
                     }
                     self.inbox.push(frame);
                     return true;
@@ -333,7 +345,7 @@ impl Socket {
         }
     }
 
-    fn note(&mut self, event: &Value) {
+    fn record_event(&mut self, event: &Value) {
         let seq = event["seq"].as_u64().expect("a seq");
         if let Some(last) = self.events.last() {
             assert_eq!(Some(seq - 1), last["seq"].as_u64(), "a gap or a repetition");
@@ -344,6 +356,6 @@ impl Socket {
 
 /// A ticket for a room.
 pub(crate) async fn ticket(api: &Api, interview: &Value) -> String {
-    let path = scene::path(interview, "/ticket");
+    let path = fixtures::path(interview, "/ticket");
     text(&api.post(&path, json!({})).await.ok(201)["ticket"])
 }

@@ -1,11 +1,11 @@
 //! The state is a function of the journal: rows and outcomes are the same for any batching of the
 //! commands, on any node.
 
-mod draws;
+mod generator;
 
 use std::path::Path;
 
-use draws::{Draw, journal};
+use generator::{Draw, journal};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_store::journal::{Journal, WriteCallback};
 use greenroom_store::state::{StateDb, StateEntry, StatePayload};
@@ -72,9 +72,9 @@ impl Copy {
     }
 
     fn written(&self, write: impl FnOnce(&Journal, WriteCallback)) {
-        let (tell, told) = std::sync::mpsc::channel();
-        write(self.journal.as_ref().unwrap(), Box::new(move |done| tell.send(done).unwrap()));
-        told.recv().unwrap().unwrap();
+        let (sender, receiver) = std::sync::mpsc::channel();
+        write(self.journal.as_ref().unwrap(), Box::new(move |done| sender.send(done).unwrap()));
+        receiver.recv().unwrap().unwrap();
     }
 
     fn append(&self, first: usize, envelopes: &[Envelope]) {
@@ -100,9 +100,9 @@ impl Copy {
     }
 
     /// Injects a fault between two writes.
-    fn suffer(&mut self, fate: u8) {
+    fn inject_fault(&mut self, fault: u8) {
         let snapshots = self.dir.path().to_owned();
-        match fate % 4 {
+        match fault % 4 {
             0 => self.restart(),
             1 => {
                 snapshot::build(self.state(), &snapshots).unwrap();
@@ -147,7 +147,7 @@ proptest! {
     })]
 
     #[test]
-    fn batches_make_no_difference(
+    fn state_is_the_same_for_any_batching(
         draws in prop::collection::vec(any::<Draw>(), 1..120),
         cuts in prop::collection::vec(1_usize..12, 1..40),
     ) {
@@ -162,10 +162,10 @@ proptest! {
         prop_assert_eq!(&dump(single.path()), &rows);
         prop_assert_eq!(&dump(cut.path()), &rows);
         // Other nodes receive the journal in serialised form.
-        let told: Vec<Envelope> =
+        let round_tripped: Vec<Envelope> =
             serde_json::from_str(&serde_json::to_string(&journal).unwrap()).unwrap();
         let (_four, copy) = fresh();
-        prop_assert_eq!(&apply(&copy, &told, &mut cuts.iter().copied().cycle()), &outcomes);
+        prop_assert_eq!(&apply(&copy, &round_tripped, &mut cuts.iter().copied().cycle()), &outcomes);
         prop_assert_eq!(&dump(copy.path()), &rows);
         // A snapshot restores the same rows, into an empty state or over a used one.
         let (folder, empty) = fresh();
@@ -188,21 +188,21 @@ proptest! {
     })]
 
     #[test]
-    fn restarts_snapshots_and_losses_make_no_difference(
+    fn state_is_the_same_after_restarts_snapshots_and_data_loss(
         draws in prop::collection::vec(any::<Draw>(), 1..100),
-        fates in prop::collection::vec((1_usize..16, any::<u8>()), 4..12),
+        faults in prop::collection::vec((1_usize..16, any::<u8>()), 4..12),
     ) {
         let journal = journal(&draws);
         let (_dir, straight) = fresh();
         apply(&straight, &journal, &mut std::iter::repeat(9));
         let mut copy = Copy::new();
-        let (mut done, mut fates) = (0, fates.iter().cycle());
+        let (mut done, mut faults) = (0, faults.iter().cycle());
         while done < journal.len() {
-            let (count, fate) = fates.next().unwrap();
+            let (count, fault) = faults.next().unwrap();
             let end = (done + count).min(journal.len());
             copy.append(done, &journal[done..end]);
             copy.catch_up();
-            copy.suffer(*fate);
+            copy.inject_fault(*fault);
             done = end;
         }
         prop_assert_eq!(copy.applied(), journal.len() as u64);
@@ -225,7 +225,7 @@ fn a_migration_reads_the_same_clock_in_any_batch() {
 }
 
 #[test]
-fn the_journals_of_the_property_are_worth_it() {
+fn generated_journals_cover_the_relevant_outcomes() {
     let draws: Vec<Draw> = (0_u32..6_000)
         .map(|n| n.wrapping_mul(2_654_435_761).to_be_bytes())
         .map(|[a, b, c, d]| (a, b, c, d))

@@ -12,10 +12,10 @@ use rusqlite::Connection;
 use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
-use crate::deadline::{PATIENCE, until};
+use crate::deadline::{TIMEOUT, until};
+use crate::fixtures;
 use crate::http::cv::upload;
 use crate::node::{Node, run};
-use crate::scene;
 
 /// People of the golden directories with their passwords.
 const ADMIN: (&str, &str) = ("ngozi.adeyemi@example.org", "Ul8NY2PZgywG4Tmp");
@@ -26,9 +26,9 @@ const INTERVIEWER: (&str, &str) = ("linh.pham@example.org", "InuUX09M8wJeiwBe");
 const NOT_DATA: [&str; 7] =
     ["backups", "lock", "greenroom.sock", "setup-token", "before-level-*", "backup-work", "*-shm"];
 
-fn golden(level: u32) -> PathBuf {
+fn golden(version: u32) -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/data");
-    folder.join(format!("level-{level}.tar.gz"))
+    folder.join(format!("level-{version}.tar.gz"))
 }
 
 fn tar(args: &[&str], archive: &Path, folder: &Path) {
@@ -38,8 +38,8 @@ fn tar(args: &[&str], archive: &Path, folder: &Path) {
 }
 
 /// A stopped node on the data of a schema version.
-fn node_of(level: u32) -> Node {
-    Node::on(|data| tar(&["-xz"], &golden(level), data))
+fn node_of(version: u32) -> Node {
+    Node::on(|data| tar(&["-xz"], &golden(version), data))
 }
 
 async fn sign_in(node: &Node, (email, password): (&str, &str)) -> Api {
@@ -49,7 +49,7 @@ async fn sign_in(node: &Node, (email, password): (&str, &str)) -> Api {
 }
 
 /// Everything that a person can read of their interviews, by path.
-async fn all_of(api: &Api) -> BTreeMap<String, Value> {
+async fn read_interviews(api: &Api) -> BTreeMap<String, Value> {
     let mut all = BTreeMap::new();
     for path in ["/api/v1/me/context", "/api/v1/me/profile", "/api/v1/me/progress", "/api/v1/kits"]
     {
@@ -61,21 +61,24 @@ async fn all_of(api: &Api) -> BTreeMap<String, Value> {
     }
     let list = items(&api.get("/api/v1/interviews?limit=200").await.ok(200));
     for interview in &list {
-        all.insert(scene::path(interview, ""), api.get(&scene::path(interview, "")).await.ok(200));
-        let events = scene::events(api, interview).await;
+        all.insert(
+            fixtures::path(interview, ""),
+            api.get(&fixtures::path(interview, "")).await.ok(200),
+        );
+        let events = fixtures::events(api, interview).await;
         assert!(!events.is_empty(), "{interview}");
-        all.insert(scene::path(interview, "/events"), json!(events));
+        all.insert(fixtures::path(interview, "/events"), json!(events));
         if interview["state"] == "finished" {
-            let path = scene::path(interview, "/report");
+            let path = fixtures::path(interview, "/report");
             let report = api.get(&path).await.ok(200);
             for answer in report["answers"].as_array().unwrap() {
                 if answer["analysis"]["status"] == "scored" {
-                    scene::check_analysis(&answer["analysis"]);
+                    fixtures::check_analysis(&answer["analysis"]);
                 }
             }
             all.insert(path, report);
             for format in ["json", "csv", "md", "html"] {
-                let path = scene::path(interview, &format!("/export?format={format}"));
+                let path = fixtures::path(interview, &format!("/export?format={format}"));
                 let file = api.get(&path).await;
                 assert_eq!(file.status, 200, "{path}");
                 assert!(!file.body.is_empty(), "{path}");
@@ -92,7 +95,7 @@ async fn everything(node: &Node) -> Value {
     let calibrations = admin.get("/api/v1/calibrations").await.ok(200);
     let mut all = vec![people];
     for person in [CANDIDATE, INTERVIEWER] {
-        all.push(json!(all_of(&sign_in(node, person).await).await));
+        all.push(json!(read_interviews(&sign_in(node, person).await).await));
     }
     for path in [
         "/api/v1/admin/limits",
@@ -116,7 +119,7 @@ fn upgrade(node: &Node, args: &[&str]) -> (i32, Value, String) {
 }
 
 /// Reads a copy of a database, so that the original is unchanged.
-fn look<T>(node: &Node, name: &str, read: impl FnOnce(&Connection) -> T) -> T {
+fn inspect_copy<T>(node: &Node, name: &str, read: impl FnOnce(&Connection) -> T) -> T {
     let aside = tempfile::tempdir().unwrap();
     for file in [name.to_owned(), format!("{name}-wal")] {
         let from = node.data_dir().join(&file);
@@ -137,31 +140,31 @@ fn schema(db: &Connection) -> Vec<String> {
     texts(db, "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL ORDER BY type, name")
 }
 
-fn level(db: &Connection) -> u32 {
+fn stored_version(db: &Connection) -> u32 {
     db.query_row("SELECT count(*) FROM migration", [], |row| row.get(0)).unwrap()
 }
 
 /// `BLESS_DATA=1` writes the newest directory by upgrading and using an earlier version's data.
-fn bless(level: u32) {
+fn bless(version: u32) {
     // Beyond schema version 11, the full history would be too large for the repository.
-    let mut node = node_of(if level <= 11 { level - 1 } else { 9 });
+    let mut node = node_of(if version <= 11 { version - 1 } else { 9 });
     node.restart();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
         let candidate = sign_in(&node, CANDIDATE).await;
-        if level <= 11 {
-            scene::reported(&candidate).await;
+        if version <= 11 {
+            fixtures::reported(&candidate).await;
             upload(&candidate, "cv.md", "text/markdown", b"# Baker\n\n2019 to 2024\n")
                 .send()
                 .await
                 .ok(200);
-            let practice = scene::begun(&candidate).await;
-            let skip = json!({"question_id": scene::question(&practice, 0)});
-            candidate.post(&scene::path(&practice, "/skip"), skip).await.ok(200);
+            let practice = fixtures::started(&candidate).await;
+            let skip = json!({"question_id": fixtures::question(&practice, 0)});
+            candidate.post(&fixtures::path(&practice, "/skip"), skip).await.ok(200);
         }
         let admin = sign_in(&node, ADMIN).await;
-        if level <= 5 {
-            let body = json!({"version": "house-1", "toml": scene::calibration("house-1")});
+        if version <= 5 {
+            let body = json!({"version": "house-1", "toml": fixtures::calibration("house-1")});
             admin.post("/api/v1/calibrations", body).await.ok(201);
             let path = "/api/v1/calibrations/house-1/activate";
             admin.post(path, json!({})).await.ok(200);
@@ -173,8 +176,8 @@ fn bless(level: u32) {
         admin.put("/api/v1/admin/retention", rules).await.ok(200);
         let token = json!({"name": "Nightly 4711", "read_only": true});
         let token = admin.post("/api/v1/me/tokens", token).await.ok(201);
-        let program = node.api().bearer(&text(&token["token"]));
-        program.get("/api/v1/me").await.ok(200);
+        let api_client = node.api().bearer(&text(&token["token"]));
+        api_client.get("/api/v1/me").await.ok(200);
         until("the use of the token is noted", async || {
             let tokens = admin.get("/api/v1/me/tokens").await.ok(200).to_string();
             tokens.contains("\"last_used_on\":\"20").then_some(())
@@ -189,7 +192,7 @@ fn bless(level: u32) {
                 "anchors": ["1", "2", "3", "4", "5"]}],
             "questions": [{"id": "q1", "text": "How do you knead?", "competency": "dough",
                 "asks": "habit", "red_flags": ["I skip the rest 4713."]}]});
-        if level != 11 {
+        if version != 11 {
             admin.post("/api/v1/kits", kit).await.ok(201);
         }
         let position = json!({"title": "Night porter 4712"});
@@ -199,11 +202,11 @@ fn bless(level: u32) {
     let mut args = vec!["-cz".to_owned(), "--owner=0".to_owned(), "--group=0".to_owned()];
     args.extend(NOT_DATA.map(|name| format!("--exclude={name}")));
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
-    tar(&args, &golden(level), &node.data_dir());
+    tar(&args, &golden(version), &node.data_dir());
 }
 
 #[test]
-fn every_level_has_its_golden_directory() {
+fn every_schema_version_has_a_golden_directory() {
     if std::env::var_os("BLESS_DATA").is_some() {
         bless(NEWEST);
     }
@@ -213,13 +216,13 @@ fn every_level_has_its_golden_directory() {
         // Each schema version adds about 20 KB, so a stray CV or log shows up here.
         assert!(bytes < 384 << 10, "{n}: {bytes} bytes are too many for the repository");
         let node = node_of(n);
-        assert_eq!(look(&node, "state.db", level), n);
+        assert_eq!(inspect_copy(&node, "state.db", stored_version), n);
         assert!(node.data_dir().join("state.db-wal").exists(), "it was not closed in order");
     }
 }
 
 #[tokio::test]
-async fn data_of_every_level_are_served_whole_and_raised() {
+async fn data_of_every_schema_version_is_served_and_upgraded() {
     for n in 1..=NEWEST {
         let mut node = node_of(n);
         node.restart();
@@ -255,15 +258,19 @@ async fn data_of_every_level_are_served_whole_and_raised() {
         let copy = node.data_dir().join(format!("before-level-{NEWEST}.db"));
         assert_eq!(copy.exists(), n < NEWEST, "{n}");
         if n < NEWEST {
-            assert_eq!(level(&Connection::open(&copy).unwrap()), n, "the copy is of before");
+            assert_eq!(
+                stored_version(&Connection::open(&copy).unwrap()),
+                n,
+                "the copy is of before"
+            );
         }
         node.kill();
         node.restart();
         assert_eq!(everything(&node).await, first, "{n}: the same after a crash");
         // The upgraded data also accepts writes.
         let candidate = sign_in(&node, CANDIDATE).await;
-        let practice = scene::reported(&candidate).await;
-        let share = candidate.post(&scene::path(&practice, "/shares"), json!({})).await.ok(201);
+        let practice = fixtures::reported(&candidate).await;
+        let share = candidate.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
         let token = text(&share["url"]).rsplit_once('#').unwrap().1.to_owned();
         node.api().get(&format!("/api/v1/shared/{token}")).await.ok(200);
     }
@@ -271,14 +278,14 @@ async fn data_of_every_level_are_served_whole_and_raised() {
 
 /// Starts the node and kills it as soon as this file exists, or its socket, which means that
 /// startup has finished.
-fn die_at(node: &Node, name: &str) {
+fn kill_when_exists(node: &Node, name: &str) {
     let mut serve = node.command();
     serve.args(["serve", "--listen", "127.0.0.1:0"]);
     let mut child = serve.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
     let since = Instant::now();
     let there = |name: &str| node.data_dir().join(name).exists();
     while !there(name) && !there("greenroom.sock") {
-        assert!(since.elapsed() < PATIENCE, "{name} never came");
+        assert!(since.elapsed() < TIMEOUT, "{name} never came");
         std::thread::yield_now();
     }
     child.kill().unwrap();
@@ -286,7 +293,7 @@ fn die_at(node: &Node, name: &str) {
 }
 
 #[tokio::test]
-async fn a_death_in_the_middle_of_raising_loses_nothing() {
+async fn crash_during_an_upgrade_loses_no_data() {
     let mut whole = node_of(1);
     whole.restart();
     let expected = everything(&whole).await;
@@ -294,19 +301,19 @@ async fn a_death_in_the_middle_of_raising_loses_nothing() {
     let unfinished = format!("before-level-{NEWEST}.unfinished");
     for name in ["lock", &unfinished, &copy, "greenroom.sock"] {
         let mut node = node_of(1);
-        die_at(&node, name);
-        let met = look(&node, "state.db", level);
+        kill_when_exists(&node, name);
+        let met = inspect_copy(&node, "state.db", stored_version);
         println!("killed when {name} was there: level {met}");
         assert!(met == 1 || met == NEWEST, "{name}: half of a level: {met}");
         node.restart();
         assert_eq!(everything(&node).await, expected, "{name}");
-        assert_eq!(look(&node, "state.db", level), NEWEST, "{name}");
+        assert_eq!(inspect_copy(&node, "state.db", stored_version), NEWEST, "{name}");
     }
 }
 
 #[tokio::test]
-async fn undoing_gives_the_release_before_its_data_back() {
-    let before = look(&node_of(1), "state.db", schema);
+async fn upgrade_undo_restores_the_data_for_the_previous_release() {
+    let before = inspect_copy(&node_of(1), "state.db", schema);
     let mut node = node_of(1);
     node.restart();
     let first = everything(&node).await;
@@ -316,7 +323,7 @@ async fn undoing_gives_the_release_before_its_data_back() {
     let admin = sign_in(&node, ADMIN).await;
     let path = "/api/v1/admin/upgrade/undo";
     admin.post(path, json!({})).await.refused(400, "input.invalid");
-    assert_eq!(look(&node, "state.db", level), NEWEST, "nothing was done yet");
+    assert_eq!(inspect_copy(&node, "state.db", stored_version), NEWEST, "nothing was done yet");
 
     let (code, status, words) = upgrade(&node, &["undo", "--yes", "--json"]);
     assert_eq!((code, &status["level"]), (0, &json!(1)), "{words}");
@@ -325,12 +332,12 @@ async fn undoing_gives_the_release_before_its_data_back() {
     assert_eq!(upgrade(&node, &["undo", "--yes"]).0, 0);
     assert_eq!(everything(&node).await, first);
     assert_eq!(node.terminate(), 0);
-    assert_eq!(look(&node, "state.db", schema), before, "to the letter");
-    look(&node, "journal.db", |db| {
+    assert_eq!(inspect_copy(&node, "state.db", schema), before, "to the letter");
+    inspect_copy(&node, "journal.db", |db| {
         let entries = texts(db, "SELECT CAST(payload AS TEXT) FROM entry");
-        let of_later = entries.iter().filter(|entry| entry.contains("_level"));
-        assert_eq!(of_later.count(), 0, "{entries:?}");
-        assert_eq!(level(db), 1, "the journal is of that release too");
+        let versioned = entries.iter().filter(|entry| entry.contains("_level"));
+        assert_eq!(versioned.count(), 0, "{entries:?}");
+        assert_eq!(stored_version(db), 1, "the journal is of that release too");
     });
 
     node.restart();
@@ -342,23 +349,23 @@ async fn undoing_gives_the_release_before_its_data_back() {
     node.kill();
     node.restart();
     assert_eq!(everything(&node).await, first);
-    assert_eq!(look(&node, "state.db", level), NEWEST);
+    assert_eq!(inspect_copy(&node, "state.db", stored_version), NEWEST);
 }
 
 /// The older schema version stores neither last use nor a next key, and works without them.
 #[tokio::test]
-async fn tokens_and_keys_work_at_the_level_before_too() {
+async fn tokens_and_keys_work_at_the_previous_schema_version() {
     let mut node = node_of(8);
     node.restart();
     let (code, status, words) = upgrade(&node, &["undo", "--yes", "--json"]);
     assert_eq!((code, &status["level"]), (0, &json!(8)), "{words}");
     let admin = sign_in(&node, ADMIN).await;
-    let made = admin.post("/api/v1/me/tokens", json!({"name": "N"})).await.ok(201);
-    let program = node.api().bearer(&text(&made["token"]));
-    program.get("/api/v1/me").await.ok(200);
+    let created = admin.post("/api/v1/me/tokens", json!({"name": "N"})).await.ok(201);
+    let api_client = node.api().bearer(&text(&created["token"]));
+    api_client.get("/api/v1/me").await.ok(200);
     let rotated = admin.post("/api/v1/admin/keys/rotate", json!({})).await.ok(200);
     assert_eq!(rotated["next"], Value::Null);
-    program.get("/api/v1/me").await.ok(200);
+    api_client.get("/api/v1/me").await.ok(200);
     let tokens = items(&admin.get("/api/v1/me/tokens").await.ok(200));
     assert!(tokens.iter().all(|token| token["last_used_on"] == Value::Null), "{tokens:?}");
     assert_eq!(admin.get("/api/v1/me/export").await.status, 200);
@@ -368,7 +375,7 @@ async fn tokens_and_keys_work_at_the_level_before_too() {
     assert_eq!(node.terminate(), 0);
     node.restart();
     let admin = sign_in(&node, ADMIN).await;
-    node.api().bearer(&text(&made["token"])).get("/api/v1/me").await.ok(200);
+    node.api().bearer(&text(&created["token"])).get("/api/v1/me").await.ok(200);
     until("the use is noted", async || {
         let tokens = items(&admin.get("/api/v1/me/tokens").await.ok(200));
         tokens.iter().any(|token| token["last_used_on"] != Value::Null).then_some(())
@@ -377,7 +384,7 @@ async fn tokens_and_keys_work_at_the_level_before_too() {
 }
 
 #[tokio::test]
-async fn only_an_admin_sees_and_changes_the_level() {
+async fn only_an_admin_can_read_and_change_the_schema_version() {
     let org = crate::org::shared().await;
     let status = org.admin.api.get("/api/v1/admin/upgrade").await.ok(200);
     assert_eq!(status["level"], NEWEST, "a new cluster is of the newest level");
@@ -393,7 +400,7 @@ async fn only_an_admin_sees_and_changes_the_level() {
 }
 
 #[tokio::test]
-async fn data_of_a_later_release_are_refused_in_words() {
+async fn data_from_a_newer_release_is_rejected_with_a_reason() {
     let mut node = node_of(1);
     node.restart();
     assert_eq!(node.terminate(), 0);

@@ -35,7 +35,7 @@ CHECKS = [
 LEFT_OUT = {
     "post_auth_logout": "ends the login that the rest of the run needs",
     "delete_me": "erases the account that the rest of the run needs",
-    "delete_me_sessions": "ends logins, and is asked in tests/it/http/factors.rs",
+    "delete_me_sessions": "ends logins, and is asked in tests/it/http/account_security.rs",
     "post_admin_cluster_stepdown": "a node that hands over answers 503 for a moment, as it must",
     "post_admin_upgrade_undo": "takes the level of the data back, and other routes with it",
     "post_admin_keys_rotate": "may end the access tokens that the rest of the run shows",

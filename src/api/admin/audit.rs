@@ -54,26 +54,26 @@ pub(crate) struct AuditEntryResponse {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<AuditQuery>,
+    Query(params): Query<AuditQuery>,
 ) -> Result<Json<Page<AuditEntryResponse>>, ApiError> {
     let viewer = caller.person_id();
-    let most = match wanted.limit {
+    let page_size = match params.limit {
         Some(0) => return Err(Refusal::field("limit", "must be at least 1").into()),
-        Some(most) => most.min(limit::AUDIT_PAGE_ITEMS_MAX),
+        Some(page_size) => page_size.min(limit::AUDIT_PAGE_ITEMS_MAX),
         None => limit::PAGE_ITEMS,
     };
-    let is_filtered = wanted.after.is_none() && wanted.action.is_some();
-    let read = move |db: &query::Connection| match wanted.after {
-        Some(after) => audit::entries(db, after, most),
+    let is_filtered = params.after.is_none() && params.action.is_some();
+    let read = move |db: &query::Connection| match params.after {
+        Some(after) => audit::entries(db, after, page_size),
         None => {
-            let before = wanted.cursor.unwrap_or(i64::MAX);
-            audit::newest(db, before, wanted.action.as_deref(), most)
+            let before = params.cursor.unwrap_or(i64::MAX);
+            audit::newest(db, before, params.action.as_deref(), page_size)
         }
     };
     let read = move |db: &query::Connection| {
         let entries = read(db)?;
-        let full = entries.len() == most;
-        let next = entries.last().filter(|_| full).map(|entry| entry.seq.to_string());
+        let is_full_page = entries.len() == page_size;
+        let next = entries.last().filter(|_| is_full_page).map(|entry| entry.seq.to_string());
         let mut items = Vec::with_capacity(entries.len());
         for mut entry in entries {
             let hides = |viewer| query::log_access::hides_entry(db, &entry, viewer);

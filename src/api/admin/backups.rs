@@ -11,7 +11,7 @@ use greenroom_cluster::LeaderLocation;
 use greenroom_domain::command::AuditedAction;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
-use greenroom_http::audit::witness;
+use greenroom_http::audit::record_audit;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::download::stream_of;
 use greenroom_http::error::ApiError;
@@ -56,9 +56,9 @@ pub(crate) async fn download(
     // First, so that a refused download leaves no audit row.
     let draft = app.backups.draft().await?;
     // Only the leader can write the audit row, but any node serves a backup, even if partitioned.
-    if app.replica.seat() == LeaderLocation::Here {
-        let (what, node) = (AuditedAction::BackupDownload, app.replica.status().node);
-        witness(&app, &caller, &extensions, what, format!("node {node}")).await?;
+    if app.replica.leader_location() == LeaderLocation::Here {
+        let (action, node) = (AuditedAction::BackupDownload, app.replica.status().node);
+        record_audit(&app, &caller, &extensions, action, format!("node {node}")).await?;
     }
     let (bytes, at) = (draft.bytes(), draft.manifest().created_at);
     // A backup contains every key, so its download is always logged.
@@ -79,7 +79,7 @@ pub(crate) async fn list(
     Query(paging): Query<Paging>,
 ) -> Result<Json<BackupListResponse>, ApiError> {
     let Page { items, next } =
-        paging.part_of(app.backups.list().await?.iter().map(view).collect())?;
+        paging.paginate(app.backups.list().await?.iter().map(view).collect())?;
     Ok(Json(BackupListResponse { items, next, dir: app.backups.folder().to_owned() }))
 }
 
@@ -88,35 +88,35 @@ pub(crate) async fn create(
     State(app): State<SharedApp>,
     mut write: WriteRequest<EmptyBody>,
 ) -> Result<Created<BackupResponse>, ApiError> {
-    let (asked, flight) = (write.key_name(), write.take_flight());
+    let (key_name, guard) = (write.key_name(), write.take_in_flight());
     // The task continues if the caller disconnects, and holds the idempotency key until it ends.
     let work = tokio::spawn(async move {
-        let _flight = flight;
-        let again = match &asked {
-            Some(asked) => app.backups.asked_before(asked).await?,
+        let _guard = guard;
+        let existing = match &key_name {
+            Some(key_name) => app.backups.find_by_idempotency_key(key_name).await?,
             None => None,
         };
-        let replayed = again.is_some();
-        let make = async || {
-            let kept = match again {
-                Some(kept) => kept,
-                None => app.backups.make(asked).await?,
+        let replayed = existing.is_some();
+        let create_backup = async || {
+            let backup = match existing {
+                Some(backup) => backup,
+                None => app.backups.make(key_name).await?,
             };
-            Ok(serde_json::to_value(view(&kept)).map_err(Fault::from)?)
+            Ok(serde_json::to_value(view(&backup)).map_err(Fault::from)?)
         };
-        let lasts = Duration::from_millis(limit::IDEMPOTENCY_MS.unsigned_abs());
-        let (body, known) = write.pass(&app, lasts, make).await?;
-        Ok(Reply::unchecked(Json(body).into_response(), replayed || known))
+        let ttl = Duration::from_millis(limit::IDEMPOTENCY_MS.unsigned_abs());
+        let (body, was_cached) = write.run_cached(&app, ttl, create_backup).await?;
+        Ok(Reply::unchecked(Json(body).into_response(), replayed || was_cached))
     });
     work.await.map_err(|e| Fault::new("the backup task did not finish", e))?
 }
 
-fn view(kept: &BackupFile) -> BackupResponse {
+fn view(backup: &BackupFile) -> BackupResponse {
     BackupResponse {
-        file: kept.file.clone(),
-        path: kept.path.clone(),
-        created_at: kept.created_at,
-        bytes: kept.bytes,
-        verified: kept.verified,
+        file: backup.file.clone(),
+        path: backup.path.clone(),
+        created_at: backup.created_at,
+        bytes: backup.bytes,
+        verified: backup.verified,
     }
 }

@@ -105,7 +105,7 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     Query(paging): Query<Paging>,
 ) -> Result<Json<CalibrationListResponse>, ApiError> {
-    let active = version_in_force(&app).await?;
+    let active = active_version(&app).await?;
     let stored = app.replica.read(query::calibration::list).await?;
     let mut activations =
         app.replica.read(|db| query::calibration::activations(db, ACTIVATIONS_SHOWN + 1)).await?;
@@ -114,16 +114,20 @@ pub(crate) async fn list(
     let built_in = built_in::all();
     let items = built_in
         .iter()
-        .map(of_binary)
-        .chain(built_in::EARLIER.iter().map(|(version, sha256, _)| of_earlier(version, sha256)))
-        .chain(stored.iter().map(of_state))
-        .map(|view| marked(view, &active))
+        .map(built_in_summary)
+        .chain(built_in::EARLIER.iter().map(|(version, sha256, _)| legacy_summary(version, sha256)))
+        .chain(stored.iter().map(stored_summary))
+        .map(|view| mark_active(view, &active))
         .collect::<Vec<_>>();
     let activations = activations
         .into_iter()
-        .map(|one| CalibrationActivation { version: one.version, at: one.at, by: one.by })
+        .map(|activation| CalibrationActivation {
+            version: activation.version,
+            at: activation.at,
+            by: activation.by,
+        })
         .collect();
-    let Page { items, next } = paging.part_of(items)?;
+    let Page { items, next } = paging.paginate(items)?;
     Ok(Json(CalibrationListResponse {
         items,
         next,
@@ -200,23 +204,24 @@ pub(crate) async fn drift(
     let to = engine(&app, &version).await?;
     let from = match &query.against {
         Some(against) => engine(&app, against).await?,
-        None => app.engine_in_force().await?,
+        None => app.active_engine().await?,
     };
-    let who = caller.person_id();
+    let person = caller.person_id();
     let (mut comparison, mut before, mut bytes) = (DriftComparison::new(from, to), None, 0);
     loop {
         let read = move |db: &query::Connection| {
             query::interview::answers_before(db, before, limit::DRIFT_PAGE)
         };
         let work = move |page: Vec<ScoredAnswer>, stop: &StopSignal| {
-            let (read, last) = (page.iter().map(|one| one.text.len()).sum::<usize>(), page.last());
+            let (read, last) =
+                (page.iter().map(|scored| scored.text.len()).sum::<usize>(), page.last());
             let last = last.map(|answer| answer.id);
-            for answer in page.into_iter().take_while(|_| !stop.is_told()) {
-                comparison.add(&of_answer(answer));
+            for answer in page.into_iter().take_while(|_| !stop.is_cancelled()) {
+                comparison.add(&drift_sample(answer));
             }
             (comparison, last, read)
         };
-        let (compared, last, read) = app.analyst.desk.compute_from(who, read, work).await?;
+        let (compared, last, read) = app.analyst.desk.compute_from(person, read, work).await?;
         (comparison, bytes) = (compared, bytes + read);
         let Some(last) = last else { break };
         before = Some(last);
@@ -226,10 +231,10 @@ pub(crate) async fn drift(
     }
     let older = move |db: &query::Connection| query::interview::answers_before(db, before, 1);
     let work = move |older: Vec<ScoredAnswer>, _: &StopSignal| comparison.drift(!older.is_empty());
-    Ok(Json(app.analyst.desk.compute_from(who, older, work).await?))
+    Ok(Json(app.analyst.desk.compute_from(person, older, work).await?))
 }
 
-fn of_answer(answer: ScoredAnswer) -> DriftSample {
+fn drift_sample(answer: ScoredAnswer) -> DriftSample {
     let input = AnswerInput {
         question: Some(answer.question),
         asks: answer.asks,
@@ -244,7 +249,7 @@ fn of_answer(answer: ScoredAnswer) -> DriftSample {
 
 /// The calibration that an upgrade replaced, until an admin activates one.
 pub(super) async fn replaced(app: &SharedApp) -> Result<Option<CalibrationChange>, ApiError> {
-    if !app.look_whether_set_up().await? {
+    if !app.check_set_up().await? {
         return Ok(None);
     }
     let calibrations = app.analyst.calibrations.clone();
@@ -256,15 +261,15 @@ pub(super) fn activate_newest() -> String {
     format!("greenroom calibration activate {}", Engine::built_in().calibration().id().version)
 }
 
-async fn version_in_force(app: &SharedApp) -> Result<String, ApiError> {
+async fn active_version(app: &SharedApp) -> Result<String, ApiError> {
     let version = app.replica.read(query::calibration::in_force).await?;
     Ok(version.unwrap_or_else(|| app.engine.calibration().id().version.clone()))
 }
 
 async fn engine(app: &SharedApp, version: &str) -> Result<Engine, ApiError> {
     let calibrations = app.analyst.calibrations.clone();
-    let wanted = version.to_owned();
-    let found = app.replica.read(move |db| calibrations.find(db, &wanted)).await?;
+    let requested = version.to_owned();
+    let found = app.replica.read(move |db| calibrations.find(db, &requested)).await?;
     if let Some(engine) = found {
         return Ok(engine);
     }
@@ -277,31 +282,32 @@ async fn engine(app: &SharedApp, version: &str) -> Result<Engine, ApiError> {
     Err(Refusal::new(RefusalCode::NotFound, detail).into())
 }
 
-fn shortened(version: &str) -> String {
+fn truncate_version(version: &str) -> String {
     version.chars().take(40).collect()
 }
 
 async fn view(app: &SharedApp, version: &str) -> Result<CalibrationResponse, ApiError> {
-    let active = version_in_force(app).await?;
-    let wanted = version.to_owned();
-    let stored = app.replica.read(move |db| query::calibration::find(db, &wanted)).await?;
+    let active = active_version(app).await?;
+    let requested = version.to_owned();
+    let stored = app.replica.read(move |db| query::calibration::find(db, &requested)).await?;
     let (summary, toml, mut golden) = match stored {
         Some(stored) => {
             let golden: Value = serde_json::from_str(&stored.golden)
                 .map_err(|e| Fault::new("cannot parse a calibration's stored golden results", e))?;
-            (of_state(&stored), stored.toml, golden)
+            (stored_summary(&stored), stored.toml, golden)
         }
         None => match built_in::find(version) {
             Some(calibration) => {
-                let (view, toml) = (of_binary(&calibration), calibration.source().to_owned());
+                let (view, toml) =
+                    (built_in_summary(&calibration), calibration.source().to_owned());
                 (view, toml, json!(golden_set::snapshot(&app.engine.under(calibration))))
             }
             None => {
                 let earlier = built_in::EARLIER.iter().find(|(known, ..)| *known == version);
                 let (version, sha256, toml) = earlier.ok_or_else(|| {
-                    Refusal::not_found(&format!("calibration {}", shortened(version)))
+                    Refusal::not_found(&format!("calibration {}", truncate_version(version)))
                 })?;
-                (of_earlier(version, sha256), (*toml).to_owned(), Value::Array(Vec::new()))
+                (legacy_summary(version, sha256), (*toml).to_owned(), Value::Array(Vec::new()))
             }
         },
     };
@@ -315,15 +321,15 @@ async fn view(app: &SharedApp, version: &str) -> Result<CalibrationResponse, Api
             points.entry(name).or_insert(0.into());
         }
     }
-    Ok(CalibrationResponse { summary: marked(summary, &active), weights, modes, toml, golden })
+    Ok(CalibrationResponse { summary: mark_active(summary, &active), weights, modes, toml, golden })
 }
 
-fn of_binary(calibration: &Calibration) -> CalibrationSummary {
+fn built_in_summary(calibration: &Calibration) -> CalibrationSummary {
     let id = calibration.id();
-    CalibrationSummary { usable: true, ..of_earlier(&id.version, &id.sha256) }
+    CalibrationSummary { usable: true, ..legacy_summary(&id.version, &id.sha256) }
 }
 
-fn of_earlier(version: &str, sha256: &str) -> CalibrationSummary {
+fn legacy_summary(version: &str, sha256: &str) -> CalibrationSummary {
     CalibrationSummary {
         version: version.to_owned(),
         sha256: sha256.to_owned(),
@@ -335,7 +341,7 @@ fn of_earlier(version: &str, sha256: &str) -> CalibrationSummary {
     }
 }
 
-fn of_state(stored: &query::calibration::StoredCalibration) -> CalibrationSummary {
+fn stored_summary(stored: &query::calibration::StoredCalibration) -> CalibrationSummary {
     CalibrationSummary {
         version: stored.version.clone(),
         sha256: stored.sha256.clone(),
@@ -348,6 +354,6 @@ fn of_state(stored: &query::calibration::StoredCalibration) -> CalibrationSummar
     }
 }
 
-fn marked(summary: CalibrationSummary, active: &str) -> CalibrationSummary {
+fn mark_active(summary: CalibrationSummary, active: &str) -> CalibrationSummary {
     CalibrationSummary { active: summary.version == active, ..summary }
 }

@@ -47,10 +47,10 @@ pub(crate) struct StepDownBody {
 }
 
 /// How long a request waits for a removal.
-const REMOVAL_TIME: Duration = Duration::from_secs(10);
+const REMOVAL_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The polling interval during that wait.
-const LOOK: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The cluster's status.
 #[derive(Serialize, ToSchema)]
@@ -133,7 +133,7 @@ pub(crate) struct StepDownResponse {
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<ClusterResponse>, ApiError> {
     let cluster = document(&app.replica.overview().await?);
     // The clock anomaly of the responding node, if any.
-    let clock = app.replica.clock_oddity().map(|oddity| oddity.to_string());
+    let clock = app.replica.clock_anomaly().map(|anomaly| anomaly.to_string());
     Ok(Json(ClusterResponse { cluster, clock }))
 }
 
@@ -164,7 +164,7 @@ fn node(node: &NodeView) -> ClusterNode {
 
 pub(crate) async fn token(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Created<JoinTokenResponse>, ApiError> {
     let command = async || {
@@ -177,7 +177,7 @@ pub(crate) async fn token(
     };
     let token = app.secrets.link(TokenPurpose::Join, token, 0);
     // Nodes connect directly, so use the public URL only if this node listens on loopback.
-    let url = if is_loopback(host_of(&app.own_url)) { &site.0 } else { &app.own_url };
+    let url = if is_loopback(host_of(&app.own_url)) { &base_url.0 } else { &app.own_url };
     let body = Json(JoinTokenResponse { token, expires_at, url: url.clone() });
     Ok(done.reply(body))
 }
@@ -198,8 +198,8 @@ pub(crate) async fn join(
 /// Mutual authentication: the machine and the cluster each prove that they know the token.
 async fn admit(app: &SharedApp, body: &JoinBody) -> Result<Created<JoinResponse>, ApiError> {
     let token = app.secrets.link(TokenPurpose::Join, body.token_id, 0);
-    let said = [&body.token_id.to_string(), body.public_key.as_str()];
-    if !is_proven(&token, JoinSide::Machine, &said, &body.proof) {
+    let signed_parts = [&body.token_id.to_string(), body.public_key.as_str()];
+    if !is_proven(&token, JoinSide::Machine, &signed_parts, &body.proof) {
         if !app.is_set_up() {
             return Err(setup_needed().into());
         }
@@ -288,10 +288,10 @@ pub(crate) async fn remove(
     }
     let removed = async {
         while !replica.has_left(id).await {
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
     };
-    match tokio::time::timeout(REMOVAL_TIME, removed).await {
+    match tokio::time::timeout(REMOVAL_TIMEOUT, removed).await {
         Ok(()) => Ok(NoContent::default()),
         Err(_) => Err(Unavailable::Unknown.into()),
     }

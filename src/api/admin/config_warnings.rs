@@ -38,5 +38,5 @@ pub(crate) async fn show(
         });
     }
     let item = |ProxyNotice { code, what, fix }| NoticeResponse { code, what, fix };
-    Ok(Json(paging.part_of(notices.into_iter().map(item).collect())?))
+    Ok(Json(paging.paginate(notices.into_iter().map(item).collect())?))
 }

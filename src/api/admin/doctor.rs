@@ -65,7 +65,7 @@ pub(crate) struct ProxyInfo {
     client: Option<IpAddr>,
 }
 
-/// Returns this node's status and a token for [`way`].
+/// Returns this node's status and a token for [`connection_info`].
 pub(crate) async fn show(
     State(app): State<SharedApp>,
 ) -> Result<Json<NodeDiagnosticsResponse>, ApiError> {
@@ -74,12 +74,12 @@ pub(crate) async fn show(
     Ok(Json(NodeDiagnosticsResponse {
         node: status.node,
         version: env!("CARGO_PKG_VERSION"),
-        set_up: app.look_whether_set_up().await?,
-        has_leader: app.replica.seat() != LeaderLocation::Nowhere,
+        set_up: app.check_set_up().await?,
+        has_leader: app.replica.leader_location() != LeaderLocation::Nowhere,
         leaves: app.replica.is_leaving().await?,
         stopped: status.stopped,
         nearly_full: app.replica.is_nearly_full(),
-        clock: app.replica.clock_oddity().map(|oddity| oddity.to_string()),
+        clock: app.replica.clock_anomaly().map(|anomaly| anomaly.to_string()),
         media_port: app.media.get().and_then(|media| Some(media.address()?.port())),
         media_problem: app.media.get().and_then(|media| media.problem().map(str::to_owned)),
         way: app.secrets.link(TokenPurpose::Way, fresh(), second),
@@ -88,24 +88,24 @@ pub(crate) async fn show(
 
 /// Reports the client address and proxy that the cluster sees. The short-lived token proves that
 /// the caller operates the node and has reached the intended cluster.
-pub(crate) async fn way(
+pub(crate) async fn connection_info(
     State(app): State<SharedApp>,
     Path(token): Path<String>,
     extensions: Extensions,
 ) -> Result<Json<ConnectionInfoResponse>, ApiError> {
-    let opened = app.secrets.open_link(TokenPurpose::Way, &token);
+    let claims = app.secrets.open_link(TokenPurpose::Way, &token);
     let now = app.replica.now().0.div_euclid(1_000);
     // The token may come from another node whose clock is slightly ahead.
-    let holds = |(_, second)| (now - i64::from(second)).abs() <= limit::WAY_SECONDS;
-    if !opened.is_some_and(holds) {
+    let is_fresh = |(_, second)| (now - i64::from(second)).abs() <= limit::WAY_SECONDS;
+    if !claims.is_some_and(is_fresh) {
         return Err(Refusal::not_found("way").into());
     }
-    let way = ConnectionInfo::known(&extensions).cloned().unwrap_or_default();
+    let info = ConnectionInfo::known(&extensions).cloned().unwrap_or_default();
     Ok(Json(ConnectionInfoResponse {
         node: app.replica.node(),
         client: client_ip::of(&extensions).to_string(),
-        secure: way.secure,
-        proxy: way.proxy.map(|proxy| ProxyInfo {
+        secure: info.secure,
+        proxy: info.proxy.map(|proxy| ProxyInfo {
             at: proxy.at,
             trusted: proxy.trusted,
             client: proxy.client,

@@ -36,18 +36,18 @@ pub(crate) async fn readyz(State(app): State<SharedApp>) -> Result<Response, Api
     let mut ready = true;
     let mut line = |ok: bool, what: &str| {
         let mark = if ok { "[+]" } else { "[-]" };
-        let word = if ok { "ok" } else { "not ready" };
-        lines.push_str(&format!("{mark}{what} {word}\n"));
+        let verdict = if ok { "ok" } else { "not ready" };
+        lines.push_str(&format!("{mark}{what} {verdict}\n"));
         ready &= ok;
     };
     line(!app.is_stopping() && !app.replica.is_leaving().await?, "node");
-    line(app.replica.seat() != LeaderLocation::Nowhere, "leader");
+    line(app.replica.leader_location() != LeaderLocation::Nowhere, "leader");
     line(status.stopped.is_none() && !app.replica.is_nearly_full(), "store");
-    if let Some(oddity) = app.replica.clock_oddity() {
+    if let Some(anomaly) = app.replica.clock_anomaly() {
         // A clock anomaly does not make the node unready.
-        lines.push_str(&format!("[-]clock {oddity}\n"));
+        lines.push_str(&format!("[-]clock {anomaly}\n"));
     }
-    if !app.look_whether_set_up().await? {
+    if !app.check_set_up().await? {
         // The node is ready without setup, because it has to serve the setup page.
         lines.push_str("[-]setup needed\n");
     }
@@ -63,9 +63,9 @@ pub(crate) async fn metrics(
 ) -> Result<Response, ApiError> {
     let peer = request.extensions().get::<ConnectInfo<RemoteAddr>>();
     // A request through a local proxy can come from anywhere.
-    let straight =
-        request.extensions().get::<ConnectionInfo>().is_some_and(ConnectionInfo::is_straight);
-    let local = straight && peer.is_some_and(|ConnectInfo(peer)| peer.is_loopback())
+    let is_direct =
+        request.extensions().get::<ConnectionInfo>().is_some_and(ConnectionInfo::is_direct);
+    let local = is_direct && peer.is_some_and(|ConnectInfo(peer)| peer.is_loopback())
         || request.extensions().get::<ThroughOperatorSocket>().is_some();
     let admin = matches!(&caller, Caller::Person(person, _)
         if person.role == greenroom_domain::person::Role::Admin);
@@ -74,29 +74,29 @@ pub(crate) async fn metrics(
              admin, or the token in metrics.token_file";
         return Err(Refusal::new(RefusalCode::AuthMissing, detail).into());
     }
-    look(&app);
+    update_gauges(&app);
     Ok(([(header::CONTENT_TYPE, MEDIA_TYPE)], app.metrics.encode()).into_response())
 }
 
 /// Updates the gauges that are only read at scrape time.
-fn look(app: &SharedApp) {
-    let (status, seen) = (app.replica.status(), &app.metrics.seen);
-    seen.leader.set(i64::from(status.leader));
-    seen.term.set(status.term as i64);
-    seen.replication_lag_entries.set(status.lag_entries as i64);
-    seen.follower_lag_entries.set(app.replica.furthest_behind() as i64);
-    seen.proposals.set(app.replica.proposals() as i64);
+fn update_gauges(app: &SharedApp) {
+    let (status, gauges) = (app.replica.status(), &app.metrics.seen);
+    gauges.leader.set(i64::from(status.leader));
+    gauges.term.set(status.term as i64);
+    gauges.replication_lag_entries.set(status.lag_entries as i64);
+    gauges.follower_lag_entries.set(app.replica.furthest_behind() as i64);
+    gauges.proposals.set(app.replica.proposals() as i64);
     let folder = app.directory.root();
     // If the disk query fails, keep the previous values.
     if let (Ok(free), Ok(size)) = (disk_space::free_bytes(folder), disk_space::size_bytes(folder)) {
-        seen.disk_free.set(free as i64);
-        seen.disk_size.set(size as i64);
+        gauges.disk_free.set(free as i64);
+        gauges.disk_size.set(size as i64);
     }
     transcription::update_metrics(app);
 }
 
 pub(crate) async fn jwks(State(app): State<SharedApp>) -> Result<Json<JwksResponse>, ApiError> {
-    app.renew_keys().await?;
+    app.refresh_keys().await?;
     let keys = app.secrets.jwks(app.replica.now());
     Ok(Json(serde_json::from_value(keys).map_err(Fault::from)?))
 }

@@ -93,7 +93,7 @@ pub(crate) struct OwnerBody {
 #[derive(Default)]
 struct ImportPlan {
     /// The outcome of each row, in order.
-    words: Vec<ImportRowResult>,
+    results: Vec<ImportRowResult>,
     people: Vec<ImportedPerson>,
     items: Vec<ImportItem>,
     /// The people whose email address is not changed, with the reason.
@@ -116,49 +116,52 @@ pub(crate) async fn take(
         return Err(Refusal::field("rows", detail).into());
     }
     let (dry_run, issuer) = (body.dry_run, issuer(&app, body.issuer.as_deref()));
-    let (engine, now) = (app.engine_in_force().await?, app.replica.now());
+    let (engine, now) = (app.active_engine().await?, app.replica.now());
     let work = move |_: &StopSignal| {
-        let reader = LegacyParser { calibration: engine.calibration(), now };
-        reader.batch(&body.rows, &body.people, issuer.as_ref())
+        let parser = LegacyParser { calibration: engine.calibration(), now };
+        parser.batch(&body.rows, &body.people, issuer.as_ref())
     };
     let batch = app.analyst.desk.compute(None, work).await??;
-    let ImportPlan { words, people, items, addresses } =
-        app.replica.read(|db| sift(db, batch)).await??;
-    let is_anything_new = !people.is_empty() || !items.is_empty();
-    if is_anything_new && !dry_run {
+    let ImportPlan { results, people, items, addresses } =
+        app.replica.read(|db| plan_import(db, batch)).await??;
+    let has_changes = !people.is_empty() || !items.is_empty();
+    if has_changes && !dry_run {
         let import = Import::Take { people, items };
         write.run(&app, async || Ok(Command::Import(Box::new(import)))).await?;
     }
-    Ok(Json(ImportResponse { rows: words, dry_run, addresses_ignored: addresses }))
+    Ok(Json(ImportResponse { rows: results, dry_run, addresses_ignored: addresses }))
 }
 
 /// The external issuer whose subjects are the legacy user ids.
-fn issuer(app: &App, said: Option<&str>) -> Option<LegacyIssuer> {
-    match said {
+fn issuer(app: &App, requested: Option<&str>) -> Option<LegacyIssuer> {
+    match requested {
         Some("none") => None,
-        Some(issuer) => Some(LegacyIssuer { name: issuer.to_owned(), is_said: true }),
+        Some(issuer) => Some(LegacyIssuer { name: issuer.to_owned(), is_explicit: true }),
         None => {
             let tokens = app.outside.issuers.iter().map(|(issuer, _)| &issuer.issuer);
             let sign_ins = app.sign_ins.iter().map(|sign_in| &sign_in.provider.issuer);
             let all: BTreeSet<&String> = tokens.chain(sign_ins).collect();
             // With several issuers, an admin has to choose.
             let only = if all.len() == 1 { all.first() } else { None };
-            only.map(|issuer| LegacyIssuer { name: (*issuer).clone(), is_said: false })
+            only.map(|issuer| LegacyIssuer { name: (*issuer).clone(), is_explicit: false })
         }
     }
 }
 
 /// Plans the outcome of each row. The store checks again when it applies the command.
-fn sift(db: &query::Connection, batch: ImportBatch) -> Result<Result<ImportPlan, Refusal>, Fault> {
+fn plan_import(
+    db: &query::Connection,
+    batch: ImportBatch,
+) -> Result<Result<ImportPlan, Refusal>, Fault> {
     let level = query::schema_version::current(db)?;
     if level < OPERATIONS {
         return Ok(Err(Refusal::conflict(schema_version::too_low(OPERATIONS, level))));
     }
-    let mut who: BTreeMap<&str, LegacyMatch> = BTreeMap::new();
-    for newcomer in &batch.people {
-        who.insert(&newcomer.subject, query::legacy_import::who(db, newcomer)?);
+    let mut matches: BTreeMap<&str, LegacyMatch> = BTreeMap::new();
+    for imported in &batch.people {
+        matches.insert(&imported.subject, query::legacy_import::who(db, imported)?);
     }
-    let (mut sifted, mut seen, mut owners) =
+    let (mut plan, mut seen, mut owners) =
         (ImportPlan::default(), BTreeSet::new(), BTreeSet::new());
     let result = |outcome, reason: Option<&str>| ImportRowResult {
         outcome,
@@ -168,44 +171,44 @@ fn sift(db: &query::Connection, batch: ImportBatch) -> Result<Result<ImportPlan,
         let item = match row {
             Ok(item) => item,
             Err(why) => {
-                sifted.words.push(result(ImportOutcome::Skipped, Some(&why)));
+                plan.results.push(result(ImportOutcome::Skipped, Some(&why)));
                 continue;
             }
         };
-        let owner = item.subject.as_deref().and_then(|subject| who.get(subject).copied());
-        let word = match against(db, &item, owner)? {
-            _ if !seen.insert(item.id) => result(ImportOutcome::Skipped, Some(TWICE)),
+        let owner = item.subject.as_deref().and_then(|subject| matches.get(subject).copied());
+        let row_result = match skip_reason(db, &item, owner)? {
+            _ if !seen.insert(item.id) => result(ImportOutcome::Skipped, Some(DUPLICATE_ID)),
             Some(why) => result(ImportOutcome::Skipped, Some(why)),
             None if item.subject.is_none() => result(ImportOutcome::Quarantined, Some(UNOWNED)),
             None => result(ImportOutcome::Taken, None),
         };
-        if word.outcome != ImportOutcome::Skipped {
+        if row_result.outcome != ImportOutcome::Skipped {
             owners.extend(item.subject.clone());
-            sifted.items.push(item);
+            plan.items.push(item);
         }
-        sifted.words.push(word);
+        plan.results.push(row_result);
     }
-    for newcomer in &batch.people {
-        let known = who.get(newcomer.subject.as_str()).copied().unwrap_or(LegacyMatch::New);
-        if let Some(why) = against_address(db, newcomer, known)? {
-            sifted.addresses.push(IgnoredEmail { user_id: newcomer.subject.clone(), reason: why });
+    for imported in &batch.people {
+        let known = matches.get(imported.subject.as_str()).copied().unwrap_or(LegacyMatch::New);
+        if let Some(why) = email_conflict(db, imported, known)? {
+            plan.addresses.push(IgnoredEmail { user_id: imported.subject.clone(), reason: why });
         }
-        if owners.contains(&newcomer.subject) || has_news(db, newcomer, known)? {
-            sifted.people.push(newcomer.clone());
+        if owners.contains(&imported.subject) || has_updates(db, imported, known)? {
+            plan.people.push(imported.clone());
         }
     }
-    Ok(Ok(sifted))
+    Ok(Ok(plan))
 }
 
-const TWICE: &str = "its id appears twice in the store; the first one is used";
+const DUPLICATE_ID: &str = "its id appears twice in the store; the first one is used";
 const UNOWNED: &str = "it has no owner";
-const ANOTHERS: &str =
+const EMAIL_TAKEN: &str =
     "another account has this email address; set the right one with `greenroom person change`";
-const NAMED: &str =
+const EMAIL_DIFFERS: &str =
     "the account keeps its different email address; change it with `greenroom person change`";
 
 /// Why a valid row is skipped, if it is.
-fn against(
+fn skip_reason(
     db: &query::Connection,
     item: &ImportItem,
     owner: Option<LegacyMatch>,
@@ -225,42 +228,43 @@ fn against(
 }
 
 /// Why an existing account does not get the imported email address. The store checks this again.
-fn against_address(
+fn email_conflict(
     db: &query::Connection,
-    newcomer: &ImportedPerson,
+    imported: &ImportedPerson,
     known: LegacyMatch,
 ) -> Result<Option<&'static str>, Fault> {
-    let (LegacyMatch::Here(id), true) = (known, newcomer.person.has_address()) else {
+    let (LegacyMatch::Here(id), true) = (known, imported.person.has_address()) else {
         return Ok(None);
     };
-    let told = &newcomer.person.email;
-    let Some(person) = query::person::by_id(db, id)?.filter(|person| person.email != *told) else {
+    let email = &imported.person.email;
+    let Some(person) = query::person::by_id(db, id)?.filter(|person| person.email != *email) else {
         return Ok(None);
     };
-    Ok(match query::person::by_email(db, told.as_str())? {
-        Some(_) => Some(ANOTHERS),
+    Ok(match query::person::by_email(db, email.as_str())? {
+        Some(_) => Some(EMAIL_TAKEN),
         None if person.email.as_str().ends_with(NO_ADDRESS) => None,
-        None => Some(NAMED),
+        None => Some(EMAIL_DIFFERS),
     })
 }
 
 /// Whether the import adds an email address or an external identity to an existing account.
-fn has_news(
+fn has_updates(
     db: &query::Connection,
-    newcomer: &ImportedPerson,
+    imported: &ImportedPerson,
     known: LegacyMatch,
 ) -> Result<bool, Fault> {
     let LegacyMatch::Here(person) = known else { return Ok(false) };
     let person = query::person::by_id(db, person)?;
-    let nameless = person.is_some_and(|person| person.email.as_str().ends_with(NO_ADDRESS));
-    let unlinked = match &newcomer.issuer {
+    let has_placeholder_email =
+        person.is_some_and(|person| person.email.as_str().ends_with(NO_ADDRESS));
+    let unlinked = match &imported.issuer {
         Some(issuer) => {
-            query::access_policy::identity(db, issuer, &newcomer.subject)?.is_none()
-                && query::legacy_import::may_open(db, &newcomer.subject)?
+            query::access_policy::identity(db, issuer, &imported.subject)?.is_none()
+                && query::legacy_import::may_open(db, &imported.subject)?
         }
         None => false,
     };
-    Ok(unlinked || nameless && newcomer.person.has_address())
+    Ok(unlinked || has_placeholder_email && imported.person.has_address())
 }
 
 /// Lists unowned records, oldest first. Practices are private, so only enough is shown to identify
@@ -274,7 +278,7 @@ pub(crate) async fn list(
     let read = move |db: &query::Connection| query::legacy_import::unowned(db, after, limit);
     let (found, total) = app.replica.read(read).await?;
     let next = found.last().map(|last| format!("{}.{}", last.at.0, last.id)).unwrap_or_default();
-    let items = found.iter().map(line).collect();
+    let items = found.iter().map(unowned_record).collect();
     let Page { items, next } = page(items, limit, |_| next.clone());
     Ok(Json(UnownedRecordListResponse { items, next, total }))
 }
@@ -291,20 +295,20 @@ impl std::str::FromStr for ImportCursor {
     }
 }
 
-fn line(one: &UnownedRow) -> UnownedRecord {
-    let record: Value = match one.kind.as_str() {
-        "session" => serde_json::from_str(&one.body).unwrap_or_default(),
+fn unowned_record(row: &UnownedRow) -> UnownedRecord {
+    let record: Value = match row.kind.as_str() {
+        "session" => serde_json::from_str(&row.body).unwrap_or_default(),
         _ => Value::Null,
     };
     UnownedRecord {
-        id: one.id,
-        kind: one.kind.clone(),
-        name: one.name.clone(),
-        at: one.at,
+        id: row.id,
+        kind: row.kind.clone(),
+        name: row.name.clone(),
+        at: row.at,
         role: record["role"].as_str().map(str::to_owned),
         questions: record["timeline"].as_array().map(Vec::len),
-        hint: one.hint.clone(),
-        probably: one.probably,
+        hint: row.hint.clone(),
+        probably: row.probably,
     }
 }
 
@@ -320,7 +324,7 @@ pub(crate) async fn assign(
     let command = async || {
         let read = move |db: &query::Connection| query::legacy_import::unowned_one(db, id);
         let found = app.replica.read(read).await?.ok_or_else(missing)?;
-        let (engine, now) = (app.engine_in_force().await?, app.replica.now());
+        let (engine, now) = (app.active_engine().await?, app.replica.now());
         let ready = LegacyParser { calibration: engine.calibration(), now }.ready(&found);
         let item = Box::new(ready.map_err(Refusal::conflict)?);
         Ok(Command::Import(Box::new(Import::Assign { person, item })))

@@ -141,16 +141,16 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         now: app.replica.now(),
         node: app.replica.node(),
         started_at: metrics.started_at(),
-        is_set_up: app.look_whether_set_up().await?,
+        is_set_up: app.check_set_up().await?,
         cluster: app.replica.overview().await?,
         level: app.replica.read(query::schema_version::current).await?,
-        backup: app.backups.standing().await?,
+        backup: app.backups.status().await?,
         disk: disk(app).await?,
         certificate: certificate(metrics),
-        plain_at: plain_at(app),
+        insecure_url: insecure_url(app),
         open_files: (process::open_files(), process::open_files_max()),
         speech_seconds: app.speech.waiting().1 as u64,
-        clock: app.replica.clock_oddity().map(|oddity| oddity.to_string()),
+        clock: app.replica.clock_anomaly().map(|anomaly| anomaly.to_string()),
         calibration: calibrations::replaced(app).await?,
         notices: [
             proxy_notices,
@@ -163,7 +163,7 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
 
 async fn disk(app: &SharedApp) -> Result<DiskFacts, Fault> {
     let (directory, is_full) = (app.directory.clone(), app.replica.is_nearly_full());
-    let asked = tokio::task::spawn_blocking(move || {
+    let task = tokio::task::spawn_blocking(move || {
         let root = directory.root();
         Ok(DiskFacts {
             free: disk_space::free_bytes(root)?,
@@ -173,7 +173,7 @@ async fn disk(app: &SharedApp) -> Result<DiskFacts, Fault> {
             is_full,
         })
     });
-    asked.await.map_err(|e| Fault::new("cannot query free disk space", e))?
+    task.await.map_err(|e| Fault::new("cannot query free disk space", e))?
 }
 
 /// The HTTPS certificate's expiry and source, or `None` without TLS.
@@ -183,7 +183,7 @@ fn certificate(metrics: &Metrics) -> Option<(Time, &'static str)> {
 }
 
 /// The URL at which other machines reach this node over plain HTTP, if any.
-fn plain_at(app: &SharedApp) -> Option<String> {
+fn insecure_url(app: &SharedApp) -> Option<String> {
     let url = app.public_url.as_ref().unwrap_or(&app.own_url);
     let has_tls = app.metrics.tls_certificate_by.get().is_some();
     let is_plain = !has_tls && !url.starts_with("https://") && !is_loopback(host_of(url));

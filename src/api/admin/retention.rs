@@ -137,7 +137,7 @@ pub(crate) async fn holds(
             released_at: hold.ended_at,
         })
         .collect();
-    Ok(Json(paging.part_of(items)?))
+    Ok(Json(paging.paginate(items)?))
 }
 
 /// Places a legal hold.

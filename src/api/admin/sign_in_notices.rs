@@ -18,14 +18,14 @@ pub(super) async fn all(app: &App) -> Result<Vec<ProxyNotice>, ApiError> {
     let mut add = |code, what, fix: &str| notices.push(ProxyNotice { code, what, fix: fix.into() });
     let failures = app.sign_in_problems.failures();
     if !failures.is_empty() {
-        let each = failures
+        let messages = failures
             .iter()
             .map(|(name, why)| format!("The last sign-in with {name} failed: {why}."));
         let fix = "If it keeps failing, compare [[auth.oidc]] with the handbook's example.";
-        add("sso.failed", each.collect::<Vec<_>>().join(" "), fix);
+        add("sso.failed", messages.collect::<Vec<_>>().join(" "), fix);
     }
     let mut providers = app.sign_ins.iter().map(|sign_in| &sign_in.provider);
-    if providers.any(|one| one.issuer == GOOGLE && one.allowed_domains.is_empty()) {
+    if providers.any(|provider| provider.issuer == GOOGLE && provider.allowed_domains.is_empty()) {
         let what = "Any Google account can sign in, unless the OAuth client is internal. Limit \
             the provider to your domain.";
         add("sso.any_domain", what.to_owned(), "allowed_domains = [\"example.org\"]");

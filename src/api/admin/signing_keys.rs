@@ -53,16 +53,17 @@ pub(crate) async fn rotate(
 ) -> Result<Reply<SigningKeysResponse>, ApiError> {
     let (now, at_once) = (app.replica.now(), write.body.at_once);
     let command = async || {
-        let keys = app.replica.read(query::tokens_and_keys::keys).await?.ok_or_else(unfounded)?;
-        let made = key_rotation::command(&keys, now, at_once);
-        Ok(made.map_err(|e| Fault::new("cannot generate a signing key", e))?)
+        let keys =
+            app.replica.read(query::tokens_and_keys::keys).await?.ok_or_else(not_initialised)?;
+        let command_result = key_rotation::command(&keys, now, at_once);
+        Ok(command_result.map_err(|e| Fault::new("cannot generate a signing key", e))?)
     };
     let done = write.run(&app, command).await?;
     Ok(done.reply(Json(view(&app).await?)))
 }
 
 async fn view(app: &SharedApp) -> Result<SigningKeysResponse, ApiError> {
-    let keys = app.reload_keys().await?.ok_or_else(unfounded)?;
+    let keys = app.reload_keys().await?.ok_or_else(not_initialised)?;
     let names = app.secrets.key_names(app.replica.now());
     let next = keys.next.map(|next| NextSigningKey { kid: names.next, made_at: next.made_at });
     Ok(SigningKeysResponse {
@@ -74,6 +75,6 @@ async fn view(app: &SharedApp) -> Result<SigningKeysResponse, ApiError> {
 }
 
 /// Should be unreachable: every node has keys before it serves requests.
-fn unfounded() -> Fault {
+fn not_initialised() -> Fault {
     Fault::plain("the cluster has not been initialised")
 }

@@ -88,25 +88,25 @@ pub(crate) struct RollbackLoss {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
 ) -> Result<Json<UpgradeStatusResponse>, ApiError> {
-    Ok(Json(view(&app.replica.standing().await?)))
+    Ok(Json(view(&app.replica.upgrade_status().await?)))
 }
 
 pub(crate) async fn finalize(
     State(app): State<SharedApp>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<UpgradeStatusResponse>, ApiError> {
-    to_its_end(async move {
+    run_to_completion(async move {
         let done = write.run(&app, async || {
-            let standing = app.replica.standing().await?;
-            may_be_raised(&standing)?;
-            if app.replica.shows_void_papers().await? {
+            let status = app.replica.upgrade_status().await?;
+            check_can_finalize(&status)?;
+            if app.replica.has_invalid_credentials().await? {
                 let detail =
                     "restart this node first: `upgrade undo` invalidated its cluster certificate";
                 return Err(Refusal::conflict(detail).into());
             }
-            let to = standing.target;
+            let to = status.target;
             // Only a single node can roll back, so a cluster has no use for a copy.
-            if standing.waits() && standing.nodes.len() == 1 {
+            if status.waits() && status.nodes.len() == 1 {
                 app.replica.keep_copy(to).await?;
             }
             Ok(Command::RaiseLevel { to })
@@ -114,10 +114,10 @@ pub(crate) async fn finalize(
         let done = done.await?;
         // An undo may have run since, and a replayed request must not reverse it.
         if !done.is_replayed() {
-            app.replica.release_level().await?;
+            app.replica.release_schema_version().await?;
             app.replica.certify_founder().await?;
         }
-        answer(&app, &done).await
+        status_reply(&app, &done).await
     })
     .await
 }
@@ -126,22 +126,22 @@ pub(crate) async fn undo(
     State(app): State<SharedApp>,
     write: WriteRequest<UndoBody>,
 ) -> Result<Reply<UpgradeStatusResponse>, ApiError> {
-    to_its_end(async move {
+    run_to_completion(async move {
         let mut held = false;
         let command = async || {
-            let standing = app.replica.standing().await?;
-            let to = match may_be_undone(&standing)? {
+            let status = app.replica.upgrade_status().await?;
+            let to = match check_can_undo(&status)? {
                 undo if write.body.accept_loss => undo.to,
-                undo => return Err(Refusal::field("accept_loss", price(undo)).into()),
+                undo => return Err(Refusal::field("accept_loss", describe_losses(undo)).into()),
             };
             // Hold first, or a restart between the two steps would upgrade the schema again.
-            app.replica.hold_level().await?;
+            app.replica.hold_schema_version().await?;
             held = true;
             Ok(Command::LowerLevel { to })
         };
         let done = match write.run(&app, command).await {
             Err(ApiError::Refused(refusal)) if held => {
-                app.replica.release_level().await?;
+                app.replica.release_schema_version().await?;
                 return Err(refusal.into());
             }
             Err(ApiError::Refused(refusal)) => {
@@ -154,72 +154,75 @@ pub(crate) async fn undo(
         };
         // The schema may have been upgraded since, and a replay must not touch the new data.
         if done.is_replayed() && !is_half_undone(&app).await? {
-            return answer(&app, &done).await;
+            return status_reply(&app, &done).await;
         }
         empty_log(&app).await?;
-        answer(&app, &done).await
+        status_reply(&app, &done).await
     })
     .await
 }
 
 /// Whether an undo was interrupted and only the log remains to be cleared.
 async fn is_half_undone(app: &SharedApp) -> Result<bool, ApiError> {
-    let standing = app.replica.standing().await?;
-    Ok(may_be_undone(&standing).is_err() && standing.held && standing.waits())
+    let status = app.replica.upgrade_status().await?;
+    Ok(check_can_undo(&status).is_err() && status.held && status.waits())
 }
 
 async fn empty_log(app: &SharedApp) -> Result<UpgradeStatusResponse, ApiError> {
-    app.replica.drop_papers().await?;
-    app.replica.forget_log().await?;
-    Ok(view(&app.replica.standing().await?))
+    app.replica.drop_credentials().await?;
+    app.replica.purge_log().await?;
+    Ok(view(&app.replica.upgrade_status().await?))
 }
 
 /// Runs `work` to completion even if the caller disconnects, so that no upgrade stops halfway.
-async fn to_its_end(
+async fn run_to_completion(
     work: impl Future<Output = Result<Reply<UpgradeStatusResponse>, ApiError>> + Send + 'static,
 ) -> Result<Reply<UpgradeStatusResponse>, ApiError> {
     let ended = tokio::spawn(work).await;
     ended.map_err(|e| Fault::new("the upgrade task did not finish", e))?
 }
 
-fn may_be_raised(standing: &UpgradeStatus) -> Result<(), Refusal> {
-    let obstacles = standing.obstacles();
+fn check_can_finalize(status: &UpgradeStatus) -> Result<(), Refusal> {
+    let obstacles = status.obstacles();
     if obstacles.is_empty() {
         return Ok(());
     }
-    let each = obstacles.iter().map(|obstacle| format!("node {}: {}", obstacle.node, obstacle.why));
-    let each = each.collect::<Vec<_>>().join("; ");
-    let target = standing.target;
-    Err(Refusal::conflict(format!("not every node supports schema version {target} yet: {each}")))
+    let descriptions =
+        obstacles.iter().map(|obstacle| format!("node {}: {}", obstacle.node, obstacle.why));
+    let descriptions = descriptions.collect::<Vec<_>>().join("; ");
+    let target = status.target;
+    Err(Refusal::conflict(format!(
+        "not every node supports schema version {target} yet: {descriptions}"
+    )))
 }
 
-fn may_be_undone(standing: &UpgradeStatus) -> Result<&UndoPreview, Refusal> {
-    match &standing.undo {
+fn check_can_undo(status: &UpgradeStatus) -> Result<&UndoPreview, Refusal> {
+    match &status.undo {
         None => Err(Refusal::conflict(format!(
             "the data is at schema version {}, and there is nothing to undo",
-            standing.level
+            status.level
         ))),
         Some(UndoPreview { obstacle: Some(why), .. }) => Err(Refusal::conflict(why)),
         Some(undo) => Ok(undo),
     }
 }
 
-fn price(undo: &UndoPreview) -> String {
-    let each = undo.losses.iter().map(|loss| format!("{} ({} rows)", loss.what, loss.rows));
-    let each: Vec<String> = each.collect();
-    let lost = if each.is_empty() { "nothing".to_owned() } else { each.join(", ") };
+fn describe_losses(undo: &UndoPreview) -> String {
+    let descriptions = undo.losses.iter().map(|loss| format!("{} ({} rows)", loss.what, loss.rows));
+    let descriptions: Vec<String> = descriptions.collect();
+    let lost = if descriptions.is_empty() { "nothing".to_owned() } else { descriptions.join(", ") };
     format!("must be true: going back to schema version {} destroys {lost}", undo.to)
 }
 
-async fn answer(
+async fn status_reply(
     app: &SharedApp,
     done: &WriteOutcome,
 ) -> Result<Reply<UpgradeStatusResponse>, ApiError> {
-    Ok(done.reply(Json(view(&app.replica.standing().await?))))
+    Ok(done.reply(Json(view(&app.replica.upgrade_status().await?))))
 }
 
-fn view(standing: &UpgradeStatus) -> UpgradeStatusResponse {
-    let nodes = standing.nodes.iter().map(|member| {
+fn view(status: &UpgradeStatus) -> UpgradeStatusResponse {
+    let nodes = status.nodes.iter().map(|member| {
         let build = member.build.as_ref();
         UpgradeNode {
             node: member.node,
@@ -228,14 +231,14 @@ fn view(standing: &UpgradeStatus) -> UpgradeStatusResponse {
             level: build.map(|build| build.level),
         }
     });
-    let obstacles = standing.obstacles().into_iter();
+    let obstacles = status.obstacles().into_iter();
     let obstacles = obstacles.map(|found| UpgradeBlocker { node: found.node, why: found.why });
-    let changes = standing.changes.iter().map(|step| PendingMigration {
+    let changes = status.changes.iter().map(|step| PendingMigration {
         level: step.level,
         about: step.about,
         can_undo: step.can_undo,
     });
-    let undo = standing.undo.as_ref().map(|undo| {
+    let undo = status.undo.as_ref().map(|undo| {
         let losses = undo
             .losses
             .iter()
@@ -243,10 +246,10 @@ fn view(standing: &UpgradeStatus) -> UpgradeStatusResponse {
         RollbackPlan { to: undo.to, obstacle: undo.obstacle.clone(), losses: losses.collect() }
     });
     UpgradeStatusResponse {
-        level: standing.level,
-        target: standing.target,
-        waits: standing.waits(),
-        held: standing.held,
+        level: status.level,
+        target: status.target,
+        waits: status.waits(),
+        held: status.held,
         nodes: nodes.collect(),
         obstacles: obstacles.collect(),
         changes: changes.collect(),
@@ -262,7 +265,7 @@ mod tests {
 
     use super::*;
 
-    fn standing(builds: &[Option<u32>]) -> UpgradeStatus {
+    fn upgrade_status(builds: &[Option<u32>]) -> UpgradeStatus {
         let build = |level| NodeBuild { version: "1.2.3".to_owned(), level };
         let nodes = (1..).zip(builds);
         let nodes = nodes.map(|(node, level)| MemberBuild { node, build: level.map(build) });
@@ -272,16 +275,16 @@ mod tests {
     }
 
     #[test]
-    fn only_when_every_node_can_run_it_may_the_level_be_raised() {
-        assert!(may_be_raised(&standing(&[Some(2), Some(2), Some(2)])).is_ok());
-        let refusal = may_be_raised(&standing(&[Some(2), Some(1), None])).unwrap_err();
+    fn finalize_requires_every_node_to_support_the_schema_version() {
+        assert!(check_can_finalize(&upgrade_status(&[Some(2), Some(2), Some(2)])).is_ok());
+        let refusal = check_can_finalize(&upgrade_status(&[Some(2), Some(1), None])).unwrap_err();
         assert!(!refusal.detail.contains("node 1:"), "{refusal}");
         assert!(
             refusal.detail.contains("node 2: it runs 1.2.3, which supports schema version 1"),
             "{refusal}"
         );
         assert!(refusal.detail.contains("node 3: it does not respond"), "{refusal}");
-        let view = json!(view(&standing(&[Some(2), None])));
+        let view = json!(view(&upgrade_status(&[Some(2), None])));
         assert_eq!((&view["waits"], &view["obstacles"][0]["node"]), (&json!(true), &json!(2)));
         assert_eq!(
             view["nodes"][1],
@@ -291,17 +294,17 @@ mod tests {
     }
 
     #[test]
-    fn undoing_says_its_price_or_what_stands_against_it() {
-        let mut standing = standing(&[Some(2)]);
-        assert!(may_be_undone(&standing).unwrap_err().detail.contains("nothing to undo"));
+    fn undo_reports_its_data_loss_or_its_blocker() {
+        let mut status = upgrade_status(&[Some(2)]);
+        assert!(check_can_undo(&status).unwrap_err().detail.contains("nothing to undo"));
         let losses = vec![DowngradeLoss { what: "node".to_owned(), rows: 3 }];
-        standing.undo = Some(UndoPreview { to: 1, losses, obstacle: Some("two nodes".to_owned()) });
-        assert_eq!(may_be_undone(&standing).unwrap_err().detail, "two nodes");
-        let undo = UndoPreview { obstacle: None, ..standing.undo.unwrap() };
+        status.undo = Some(UndoPreview { to: 1, losses, obstacle: Some("two nodes".to_owned()) });
+        assert_eq!(check_can_undo(&status).unwrap_err().detail, "two nodes");
+        let undo = UndoPreview { obstacle: None, ..status.undo.unwrap() };
         assert!(
-            price(&undo).contains("schema version 1 destroys node (3 rows)"),
+            describe_losses(&undo).contains("schema version 1 destroys node (3 rows)"),
             "{}",
-            price(&undo)
+            describe_losses(&undo)
         );
     }
 }

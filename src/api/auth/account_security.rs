@@ -94,7 +94,7 @@ pub(crate) async fn sessions(
             current: Some(session.id) == current,
         })
         .collect();
-    Ok(Json(paging.part_of(items)?))
+    Ok(Json(paging.paginate(items)?))
 }
 
 /// Ends one of the caller's sessions.
@@ -145,12 +145,12 @@ pub(crate) async fn change_password(
     let person = write.caller.person()?.clone();
     let new = &write.body.new_password;
     // Replays count as attempts too: an idempotency match would confirm a guessed password.
-    let attempt = tried(&app, &extensions, &person)?;
+    let attempt = count_attempt(&app, &extensions, &person)?;
     let command = async || {
         let current = &write.body.current_password;
-        compare(&app, &person, current, "current_password").await?;
-        let strong = check_strength(new, person.email.as_str(), &[&person.display_name]);
-        strong.map_err(|wrong| Refusal::field("new_password", wrong.detail))?;
+        verify_password(&app, &person, current, "current_password").await?;
+        let strength = check_strength(new, person.email.as_str(), &[&person.display_name]);
+        strength.map_err(|error| Refusal::field("new_password", error.detail))?;
         let password_hash = app.passwords.hash(new.clone()).await?;
         let keep = write.caller.session();
         Ok(Command::ChangePassword { person: person.id, password_hash, keep })
@@ -167,7 +167,7 @@ pub(crate) async fn begin_totp(
     write: WriteRequest<ProofBody>,
 ) -> Result<Created<TotpSetupResponse>, ApiError> {
     let person = write.caller.person()?.clone();
-    prove(&app, &extensions, &person, &write.body.password, "password").await?;
+    verify_password_limited(&app, &extensions, &person, &write.body.password, "password").await?;
     // A retry gets a new secret, because secrets are never stored in idempotency records.
     let write = write.without_key();
     let secret = totp::secret().map_err(|e| Fault::new("cannot generate a TOTP secret", e))?;
@@ -187,13 +187,13 @@ pub(crate) async fn confirm_totp(
     write: WriteRequest<CodeBody>,
 ) -> Result<Reply<RecoveryCodesResponse>, ApiError> {
     let person = write.caller.person()?.clone();
-    let attempt = tried(&app, &extensions, &person)?;
+    let attempt = count_attempt(&app, &extensions, &person)?;
     let write = write.without_key();
     let id = person.id;
-    let begun = app.replica.read(move |db| query::totp::of(db, id)).await?;
-    let begun = begun.filter(|begun| !begun.confirmed);
-    let begun = begun.ok_or_else(|| Refusal::conflict("set up a second factor first"))?;
-    let step = totp::step_by(&begun.secret, &write.body.code, app.replica.clocks());
+    let enrollment = app.replica.read(move |db| query::totp::of(db, id)).await?;
+    let enrollment = enrollment.filter(|enrollment| !enrollment.confirmed);
+    let enrollment = enrollment.ok_or_else(|| Refusal::conflict("set up a second factor first"))?;
+    let step = totp::step_by(&enrollment.secret, &write.body.code, app.replica.clocks());
     let detail = "this code is wrong or has expired; check the clock of your device";
     let step = step.ok_or_else(|| Refusal::field("code", detail))?;
     let codes =
@@ -212,7 +212,7 @@ pub(crate) async fn remove_totp(
     write: WriteRequest<ProofBody>,
 ) -> Result<NoContent, ApiError> {
     let person = write.caller.person()?.clone();
-    prove(&app, &extensions, &person, &write.body.password, "password").await?;
+    verify_password_limited(&app, &extensions, &person, &write.body.password, "password").await?;
     let done = write.run(&app, async || Ok(Command::DropTotp { person: person.id })).await?;
     Ok(done.no_content())
 }
@@ -229,7 +229,7 @@ pub(crate) async fn reset_totp(
 }
 
 /// Builds the sign-in command after a correct password, with the second factor if one is set up.
-pub(crate) async fn let_in(
+pub(crate) async fn open_session_command(
     app: &SharedApp,
     session: Session,
     code: Option<&str>,
@@ -253,20 +253,20 @@ pub(crate) async fn let_in(
 }
 
 /// Verifies the person's password. Failures count against the same limit as failed sign-ins.
-async fn prove(
+async fn verify_password_limited(
     app: &SharedApp,
     extensions: &Extensions,
     person: &Person,
     password: &str,
     field: &str,
 ) -> Result<(), ApiError> {
-    let attempt = tried(app, extensions, person)?;
-    compare(app, person, password, field).await?;
+    let attempt = count_attempt(app, extensions, person)?;
+    verify_password(app, person, password, field).await?;
     app.limiter.succeeded(attempt);
     Ok(())
 }
 
-async fn compare(
+async fn verify_password(
     app: &SharedApp,
     person: &Person,
     password: &str,
@@ -275,13 +275,13 @@ async fn compare(
     let email = person.email.as_str().to_owned();
     let found = app.replica.read(move |db| query::person::by_email(db, &email)).await?;
     let hash = found.and_then(|(_, hash)| hash);
-    if !app.passwords.verify(bounded(password), hash).await? {
+    if !app.passwords.verify(bounded_password(password), hash).await? {
         return Err(Refusal::field(field, "this is not the password of this account").into());
     }
     Ok(())
 }
 
-fn tried(
+fn count_attempt(
     app: &SharedApp,
     extensions: &Extensions,
     person: &Person,
@@ -293,6 +293,6 @@ fn tried(
 }
 
 /// Replaces an overlong password with an empty one: no stored password is that long.
-pub(crate) fn bounded(password: &str) -> String {
+pub(crate) fn bounded_password(password: &str) -> String {
     if password.len() > limit::PASSWORD_BYTES_MAX { String::new() } else { password.to_owned() }
 }

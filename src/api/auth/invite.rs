@@ -25,7 +25,7 @@ use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::auth::sign_in::{SignInResponse, new_session, put_login_cookies, tokens};
+use crate::auth::sign_in::{SignInResponse, new_session, set_session_cookies, tokens};
 
 /// The token of a link.
 #[derive(Deserialize, ToSchema)]
@@ -55,7 +55,7 @@ struct LinkGrant {
     /// The invitation counter. A later invitation invalidates this one.
     generation: u32,
     /// For a guest link, its interview and the title.
-    only: Option<(InterviewId, String)>,
+    guest_interview: Option<(InterviewId, String)>,
     /// Whether the holder may set the account's name.
     joins: bool,
     /// Whether the holder may set a password.
@@ -102,12 +102,12 @@ pub(crate) struct AcceptInviteResponse {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     // This handler writes nothing, but parses its body as strictly as a write does.
-    asked: WriteRequest<InviteBody>,
+    request: WriteRequest<InviteBody>,
 ) -> Result<Json<InviteResponse>, ApiError> {
-    let LinkGrant { person, only, joins, sets_password, .. } =
-        opened(&app, &asked.body.token).await?;
+    let LinkGrant { person, guest_interview, joins, sets_password, .. } =
+        resolve_link(&app, &request.body.token).await?;
     let identity = app.replica.read(query::cluster::identity).await?;
-    let expires_at = match &only {
+    let expires_at = match &guest_interview {
         None => person.invite_expires_at,
         Some((interview, _)) => {
             Some(guest_session::valid_until(&app, person.id, *interview).await?)
@@ -118,7 +118,7 @@ pub(crate) async fn show(
         display_name: person.display_name,
         organisation: identity.and_then(|identity| identity.organisation),
         expires_at,
-        interview: only.map(|(id, title)| InvitedInterview { id, title }),
+        interview: guest_interview.map(|(id, title)| InvitedInterview { id, title }),
         joins,
         sets_password,
     }))
@@ -129,36 +129,41 @@ pub(crate) async fn accept(
     write: WriteRequest<AcceptBody>,
 ) -> Result<Reply<AcceptInviteResponse>, ApiError> {
     // A used link still identifies its account, so a retry with the same password signs in again.
-    let (write, only) = match named(&app, &write.body.token) {
-        Some(((person, _, only), _)) => (write.of(&app, PersonId(person))?, only),
+    let (write, guest_interview) = match parse_token(&app, &write.body.token) {
+        Some(((person, _, guest_interview), _)) => {
+            (write.of(&app, PersonId(person))?, guest_interview)
+        }
         None => (write.without_key(), None),
     };
-    let done = write.run(&app, async || come_in(&app, &write).await).await?;
+    let done = write.run(&app, async || accept_command(&app, &write).await).await?;
     let CommandOutcome::SignedIn { person, session } = &done.outcome else {
-        return Err(gone().into());
+        return Err(invalid_link().into());
     };
     // Older clients send a password with every link. They get a guest session and a notice.
     let has_password = write.body.password.is_some();
     let mut response = done.reply(Json(AcceptInviteResponse {
-        session: tokens(&app, (person, session), only),
+        session: tokens(&app, (person, session), guest_interview),
         password_set: has_password && person.joined,
         notice: (has_password && !person.joined).then_some(PASSWORD_NOT_SET),
     }));
-    put_login_cookies(&app, response.headers_mut(), session, only);
+    set_session_cookies(&app, response.headers_mut(), session, guest_interview);
     Ok(response)
 }
 
 /// Decodes a link token into its claims and the audience that could see it.
-fn named(app: &App, token: &str) -> Option<(LinkClaims, LinkAudience)> {
+fn parse_token(app: &App, token: &str) -> Option<(LinkClaims, LinkAudience)> {
     let open = |purpose, audience| Some((app.secrets.open_link_into(purpose, token)?, audience));
     open(TokenPurpose::Invite, LinkAudience::Staff)
         .or_else(|| open(TokenPurpose::PrivateInvite, LinkAudience::Private))
 }
 
-async fn come_in(app: &SharedApp, write: &WriteRequest<AcceptBody>) -> Result<Command, ApiError> {
+async fn accept_command(
+    app: &SharedApp,
+    write: &WriteRequest<AcceptBody>,
+) -> Result<Command, ApiError> {
     let body = &write.body;
-    let LinkGrant { person, generation, only, joins, sets_password } =
-        opened(app, &body.token).await?;
+    let LinkGrant { person, generation, guest_interview, joins, sets_password } =
+        resolve_link(app, &body.token).await?;
     let session = new_session(app, person.id);
     let display_name =
         text_validation::optional_name("display_name", body.display_name.as_deref())?;
@@ -168,7 +173,7 @@ async fn come_in(app: &SharedApp, write: &WriteRequest<AcceptBody>) -> Result<Co
         return Err(Refusal::conflict(detail).into());
     }
     let Some(password) = body.password.as_ref().filter(|_| sets_password) else {
-        if only.is_none() {
+        if guest_interview.is_none() {
             return Err(Refusal::field("password", "choose a password").into());
         }
         if display_name.is_some() {
@@ -176,7 +181,7 @@ async fn come_in(app: &SharedApp, write: &WriteRequest<AcceptBody>) -> Result<Co
             let change = Command::ChangePerson { person, display_name, email, role, disabled };
             write.staged.before(change);
         }
-        if let Some((interview, _)) = only
+        if let Some((interview, _)) = guest_interview
             && app.has_schema(APPLICATIONS).await?
         {
             let label = ApplicationCommand::LabelSession { session: session.id, interview };
@@ -192,22 +197,22 @@ async fn come_in(app: &SharedApp, write: &WriteRequest<AcceptBody>) -> Result<Co
 }
 
 /// Validates a link and returns what it allows.
-async fn opened(app: &App, token: &str) -> Result<LinkGrant, ApiError> {
-    let (named, audience) = named(app, token).ok_or_else(gone)?;
-    let (id, generation, only) = (PersonId(named.0), named.1, named.2);
+async fn resolve_link(app: &App, token: &str) -> Result<LinkGrant, ApiError> {
+    let (claims, audience) = parse_token(app, token).ok_or_else(invalid_link)?;
+    let (id, generation, guest_interview) = (PersonId(claims.0), claims.1, claims.2);
     let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
-    let person = person.ok_or_else(gone)?;
-    if let Some(interview) = only {
-        return into_interview(app, person, (interview, generation), audience).await;
+    let person = person.ok_or_else(invalid_link)?;
+    if let Some(interview) = guest_interview {
+        return resolve_guest_link(app, person, (interview, generation), audience).await;
     }
-    let holds = person.invite_generation == generation && !person.disabled;
-    if !holds || !person.is_invited(app.replica.now()) {
-        return Err(gone().into());
+    let is_valid = person.invite_generation == generation && !person.disabled;
+    if !is_valid || !person.is_invited(app.replica.now()) {
+        return Err(invalid_link().into());
     }
-    Ok(LinkGrant { person, generation, only: None, joins: true, sets_password: true })
+    Ok(LinkGrant { person, generation, guest_interview: None, joins: true, sets_password: true })
 }
 
-async fn into_interview(
+async fn resolve_guest_link(
     app: &App,
     person: Person,
     (interview, link_generation): (InterviewId, u32),
@@ -222,24 +227,30 @@ async fn into_interview(
     let read = move |db: &query::Connection| {
         let is_current =
             query::guest_session::link_generation(db, interview, id)? == link_generation;
-        let visit = query::person::visit(db, id, interview)?.filter(|_| is_current);
+        let membership = query::person::visit(db, id, interview)?.filter(|_| is_current);
         let title = query::room::load(db, interview)?.map(|room| room.plan.title);
-        Ok((visit, title, query::person::is_elsewhere(db, id, interview)?))
+        Ok((membership, title, query::person::is_elsewhere(db, id, interview)?))
     };
-    let (Some(found), Some(title), elsewhere) = app.replica.read(read).await? else {
-        return Err(gone().into());
+    let (Some(found), Some(title), has_other_interviews) = app.replica.read(read).await? else {
+        return Err(invalid_link().into());
     };
     if !person.may_visit() || !guest_session::is_open(found, app.replica.now()) {
-        return Err(gone().into());
+        return Err(invalid_link().into());
     }
     // The link holder may claim the account only if no one but this interview's owner has used it.
-    let joins = person.invite_expires_at == Some(BY_INTERVIEW) && !elsewhere;
+    let joins = person.invite_expires_at == Some(BY_INTERVIEW) && !has_other_interviews;
     let generation = person.invite_generation;
     let sets_password = joins && audience == LinkAudience::Private;
-    Ok(LinkGrant { person, generation, only: Some((interview, title)), joins, sets_password })
+    Ok(LinkGrant {
+        person,
+        generation,
+        guest_interview: Some((interview, title)),
+        joins,
+        sets_password,
+    })
 }
 
-fn gone() -> Refusal {
+fn invalid_link() -> Refusal {
     Refusal::new(
         RefusalCode::NotFound,
         "this link was used, has expired or was replaced by a newer one; ask the sender for a new \

@@ -40,7 +40,7 @@ use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::auth::sign_in::{add_cookie_with, new_session, put_login_cookies};
+use crate::auth::sign_in::{add_cookie_with, new_session, set_session_cookies};
 
 /// The query parameters of the provider's redirect.
 #[derive(Deserialize)]
@@ -59,7 +59,7 @@ struct OidcFlow {
     /// The same id bound to one provider, so that another provider's callback cannot use it.
     bound: Uuid,
     /// The expiry time, in minutes since 1970.
-    ends: u32,
+    expires_minute: u32,
 }
 
 const COOKIE: &str = "greenroom_oidc";
@@ -77,10 +77,10 @@ pub(crate) struct OidcProviderResponse {
 }
 
 impl OidcFlow {
-    fn new(provider: &OidcSettings, id: Uuid, ends: u32) -> OidcFlow {
+    fn new(provider: &OidcSettings, id: Uuid, expires_minute: u32) -> OidcFlow {
         let digest = Sha256::digest(format!("{id}\0{}\0{}", provider.slug(), provider.issuer));
         let bound = Uuid::from_bytes(std::array::from_fn(|n| digest[n]));
-        OidcFlow { id, bound, ends }
+        OidcFlow { id, bound, expires_minute }
     }
 
     /// Restores the flow from the browser's cookie, if it matches `state` and has not expired.
@@ -90,16 +90,17 @@ impl OidcFlow {
         headers: &HeaderMap,
         state: &str,
     ) -> Option<OidcFlow> {
-        let (id, ends) =
+        let (id, expires_minute) =
             app.secrets.open_link(TokenPurpose::OidcCookie, cookie(headers, COOKIE)?)?;
-        let journey = OidcFlow::new(provider, id, ends);
+        let flow = OidcFlow::new(provider, id, expires_minute);
         let sent = app.secrets.open_link(TokenPurpose::OidcState, state)?;
-        (sent == (journey.bound, ends) && minute(app) < ends).then_some(journey)
+        (sent == (flow.bound, expires_minute) && current_minute(app) < expires_minute)
+            .then_some(flow)
     }
 
     fn derive(&self, app: &App, purpose: TokenPurpose) -> String {
         let id = if purpose == TokenPurpose::OidcCookie { self.id } else { self.bound };
-        app.secrets.link(purpose, id, self.ends)
+        app.secrets.link(purpose, id, self.expires_minute)
     }
 
     async fn is_used(&self, app: &App) -> Result<bool, ApiError> {
@@ -122,87 +123,87 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<OidcProviderResponse>>, ApiError> {
-    let items = app.sign_ins.iter().map(|sign_in| {
-        let start = format!("{COOKIE_PATH}/{}/start", sign_in.provider.slug());
-        OidcProviderResponse { name: sign_in.provider.name.clone(), start }
+    let items = app.sign_ins.iter().map(|client| {
+        let start = format!("{COOKIE_PATH}/{}/start", client.provider.slug());
+        OidcProviderResponse { name: client.provider.name.clone(), start }
     });
-    Ok(Json(paging.part_of(items.collect())?))
+    Ok(Json(paging.paginate(items.collect())?))
 }
 
 /// Redirects the browser to the provider.
 pub(crate) async fn start(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(name): Path<String>,
 ) -> Result<Response, ApiError> {
-    let sign_in = find(&app, &name)?;
-    let described = match sign_in.describe().await {
-        Ok(described) => described,
-        Err(why) => return Ok(reported(&app, sign_in, "unreachable", &why)),
+    let client = find(&app, &name)?;
+    let metadata = match client.describe().await {
+        Ok(metadata) => metadata,
+        Err(why) => return Ok(record_failure(&app, client, "unreachable", &why)),
     };
-    let journey = OidcFlow::new(&sign_in.provider, fresh(), minute(&app) + limit::OIDC_MINUTES);
-    let verifier = journey.derive(&app, TokenPurpose::OidcVerifier);
+    let flow = OidcFlow::new(&client.provider, fresh(), current_minute(&app) + limit::OIDC_MINUTES);
+    let verifier = flow.derive(&app, TokenPurpose::OidcVerifier);
     let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(verifier.as_bytes()));
     let query = form(&[
         ("response_type", "code"),
-        ("client_id", &sign_in.provider.client_id),
-        ("redirect_uri", &redirect_uri(&site, sign_in)),
-        ("scope", &sign_in.provider.scopes.join(" ")),
-        ("state", &journey.derive(&app, TokenPurpose::OidcState)),
-        ("nonce", &journey.derive(&app, TokenPurpose::OidcNonce)),
+        ("client_id", &client.provider.client_id),
+        ("redirect_uri", &redirect_uri(&base_url, client)),
+        ("scope", &client.provider.scopes.join(" ")),
+        ("state", &flow.derive(&app, TokenPurpose::OidcState)),
+        ("nonce", &flow.derive(&app, TokenPurpose::OidcNonce)),
         ("code_challenge", &challenge),
         ("code_challenge_method", "S256"),
     ]);
-    let mark = if described.authorization.contains('?') { '&' } else { '?' };
-    let mut response = see(&format!("{}{mark}{query}", described.authorization));
-    let kept = journey.derive(&app, TokenPurpose::OidcCookie);
-    leave_cookie(&mut response, &kept, limit::OIDC_MINUTES * 60);
+    let separator = if metadata.authorization.contains('?') { '&' } else { '?' };
+    let mut response = see_other(&format!("{}{separator}{query}", metadata.authorization));
+    let flow_cookie = flow.derive(&app, TokenPurpose::OidcCookie);
+    set_flow_cookie(&mut response, &flow_cookie, limit::OIDC_MINUTES * 60);
     Ok(response)
 }
 
 /// Handles the provider's redirect and opens a session.
 pub(crate) async fn callback(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(name): Path<String>,
-    Query(back): Query<CallbackQuery>,
+    Query(params): Query<CallbackQuery>,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    let sign_in = find(&app, &name)?;
-    let state = back.state.as_deref().unwrap_or_default();
-    let Some(journey) = OidcFlow::of(&app, &sign_in.provider, &headers, state) else {
+    let client = find(&app, &name)?;
+    let state = params.state.as_deref().unwrap_or_default();
+    let Some(flow) = OidcFlow::of(&app, &client.provider, &headers, state) else {
         return Ok(failed("stale", "the state is not from this browser, or for another provider"));
     };
-    if journey.is_used(&app).await? {
+    if flow.is_used(&app).await? {
         return Ok(failed("stale", "the state was already used"));
     }
-    if let Some(error) = &back.error {
+    if let Some(error) = &params.error {
         // Anyone can put text into this URL, so it is quoted and its source is named.
-        let description = back.error_description.iter().map(|text| format!(": {text}"));
+        let description = params.error_description.iter().map(|text| format!(": {text}"));
         let text = error.clone() + &description.collect::<String>();
-        let text = error_excerpt::of_text(&text, &[sign_in.secret.as_deref().unwrap_or_default()]);
+        let text = error_excerpt::of_text(&text, &[client.secret.as_deref().unwrap_or_default()]);
         let why = format!("the browser came back with the error {text:?}");
-        return Ok(reported(&app, sign_in, "denied", &why));
+        return Ok(record_failure(&app, client, "denied", &why));
     }
-    let described = match sign_in.describe().await {
-        Ok(described) => described,
-        Err(why) => return Ok(reported(&app, sign_in, "unreachable", &why)),
+    let metadata = match client.describe().await {
+        Ok(metadata) => metadata,
+        Err(why) => return Ok(record_failure(&app, client, "unreachable", &why)),
     };
     let (claims, is_complete) =
-        match vouched(&app, &site, sign_in, &described, &journey, &back).await {
+        match verified_claims(&app, &base_url, client, &metadata, &flow, &params).await {
             Ok(found) => found,
-            Err(why) => return Ok(reported(&app, sign_in, "failed", &why)),
+            Err(why) => return Ok(record_failure(&app, client, "failed", &why)),
         };
-    let rules = sign_in.provider.rules();
+    let rules = client.provider.rules();
     if let Err(why) = check_domain(&claims, &rules) {
-        return Ok(reported(&app, sign_in, "domain", &error_excerpt::of_text(&why, &[])));
+        return Ok(record_failure(&app, client, "domain", &error_excerpt::of_text(&why, &[])));
     }
     // A claim that UserInfo failed to deliver does not show that the user has left their groups.
     let demote_without_claim = rules.demote_without_claim && is_complete;
     let rules = ClaimRules { demote_without_claim, ..rules };
     let identity = match ClaimedIdentity::read(&claims, &rules, app.replica.now()) {
         Ok(identity) => identity,
-        Err(_) => return Ok(reported(&app, sign_in, "failed", "the `sub` claim is invalid")),
+        Err(_) => return Ok(record_failure(&app, client, "failed", "the `sub` claim is invalid")),
     };
     let person = match identified(&app, &identity, true).await {
         Ok(Some(person)) => person,
@@ -210,12 +211,12 @@ pub(crate) async fn callback(
         Err(ApiError::Refused(refusal)) => return Ok(failed("refused", &refusal.detail)),
         Err(error) => return Err(error),
     };
-    match app.replica.propose(journey.open_session(&app, new_session(&app, person.id))).await? {
+    match app.replica.propose(flow.open_session(&app, new_session(&app, person.id))).await? {
         CommandOutcome::SignedIn { session, .. } => {
-            app.sign_in_problems.set_failure(&sign_in.provider.name, None);
-            let mut response = see("/");
-            put_login_cookies(&app, response.headers_mut(), &session, None);
-            leave_cookie(&mut response, "", 0);
+            app.sign_in_problems.set_failure(&client.provider.name, None);
+            let mut response = see_other("/");
+            set_session_cookies(&app, response.headers_mut(), &session, None);
+            set_flow_cookie(&mut response, "", 0);
             Ok(response)
         }
         other => Ok(failed("refused", &format!("no session was opened: {other:?}"))),
@@ -223,25 +224,25 @@ pub(crate) async fn callback(
 }
 
 /// Exchanges the authorization code for verified claims. Also returns whether they are complete.
-async fn vouched(
+async fn verified_claims(
     app: &App,
-    site: &BaseUrl,
-    sign_in: &OidcClient,
-    described: &OidcMetadata,
-    journey: &OidcFlow,
-    back: &CallbackQuery,
+    base_url: &BaseUrl,
+    client: &OidcClient,
+    metadata: &OidcMetadata,
+    flow: &OidcFlow,
+    params: &CallbackQuery,
 ) -> Result<(ExternalClaims, bool), String> {
-    let provider = &sign_in.provider;
-    if back.iss.as_ref().is_some_and(|issuer| *issuer != provider.issuer) {
+    let provider = &client.provider;
+    if params.iss.as_ref().is_some_and(|issuer| *issuer != provider.issuer) {
         return Err("the response is from another issuer".to_owned());
     }
-    let code = back.code.as_deref().ok_or("the provider sent no code")?;
-    let verifier = journey.derive(app, TokenPurpose::OidcVerifier);
-    let redirect = redirect_uri(site, sign_in);
+    let code = params.code.as_deref().ok_or("the provider sent no code")?;
+    let verifier = flow.derive(app, TokenPurpose::OidcVerifier);
+    let redirect = redirect_uri(base_url, client);
     let grant = CodeGrant { code, verifier: &verifier, redirect_uri: &redirect };
-    let tokens = sign_in.redeem(described, &grant).await?;
+    let tokens = client.redeem(metadata, &grant).await?;
     let expected = ExpectedClaims { issuer: &provider.issuer, audience: &provider.client_id };
-    let checked = described.ring.verify(&tokens.id_token, &expected, app.replica.now()).await;
+    let checked = metadata.jwks.verify(&tokens.id_token, &expected, app.replica.now()).await;
     let claims = checked.map_err(|why| match why {
         VerifyError::UnknownKey => {
             "no known key signed the id_token; check the provider's signing key and `algorithms`"
@@ -251,8 +252,8 @@ async fn vouched(
              and this machine's clock"
         }
     })?;
-    check_binding(&claims, &provider.client_id, &journey.derive(app, TokenPurpose::OidcNonce))?;
-    more(described, &tokens, claims, provider).await
+    check_binding(&claims, &provider.client_id, &flow.derive(app, TokenPurpose::OidcNonce))?;
+    merge_user_info(metadata, &tokens, claims, provider).await
 }
 
 /// Checks that the ID token was issued for this client and this flow's nonce.
@@ -270,43 +271,45 @@ fn check_binding(claims: &ExternalClaims, client_id: &str, nonce: &str) -> Resul
 
 /// Adds missing claims from the UserInfo endpoint. Many providers return groups, names and email
 /// addresses only there. The ID token alone identifies the user, so a failure is not fatal.
-async fn more(
-    described: &OidcMetadata,
+async fn merge_user_info(
+    metadata: &OidcMetadata,
     tokens: &Tokens,
     mut claims: ExternalClaims,
     provider: &OidcSettings,
 ) -> Result<(ExternalClaims, bool), String> {
     let rules = ClaimRules { demote_without_claim: false, ..provider.rules() };
     let lacks = |name: &str| !claims.contains_key(name);
-    let is_thin = claimed_role(&claims, &rules).gap == Some(GroupsGap::Missing)
+    let lacks_claims = claimed_role(&claims, &rules).gap == Some(GroupsGap::Missing)
         || lacks("email")
         || lacks("name");
     // Okta sends the address in the ID token, and its verification only at UserInfo.
-    let wanted = is_thin
+    let needs_user_info = lacks_claims
         || trusted_email(&claims, &rules).is_none()
         || rules.domain_claim.is_some_and(lacks);
-    let (true, Some(url), Some(token)) = (wanted, &described.userinfo, &tokens.access_token) else {
+    let (true, Some(url), Some(token)) =
+        (needs_user_info, &metadata.userinfo, &tokens.access_token)
+    else {
         return Ok((claims, true));
     };
-    let mut said = match user_info(url, token).await {
-        Ok(said) => said,
+    let mut user_claims = match user_info(url, token).await {
+        Ok(user_claims) => user_claims,
         Err(error) => {
             tracing::warn!(why = error.why, "OIDC UserInfo failed, so only the ID token is used");
             return Ok((claims, error.refused));
         }
     };
-    if said.get("sub") != claims.get("sub") {
+    if user_claims.get("sub") != claims.get("sub") {
         let why = format!("{url} returned a different subject");
         // Its claims must not be used (OpenID Connect Core, 5.3.2). A full ID token needs none.
-        return if is_thin { Err(why) } else { Ok((claims, true)) };
+        return if lacks_claims { Err(why) } else { Ok((claims, true)) };
     }
     // A verification holds only for the address that it came with.
     let address = |claims: &ExternalClaims| Some(claims.get("email")?.as_str()?.to_lowercase());
-    if address(&claims) != address(&said) {
-        let unused = if claims.contains_key("email") { &mut said } else { &mut claims };
+    if address(&claims) != address(&user_claims) {
+        let unused = if claims.contains_key("email") { &mut user_claims } else { &mut claims };
         unused.retain(|name, _| name != "email_verified" && name != "xms_edov");
     }
-    for (name, value) in said {
+    for (name, value) in user_claims {
         // Claims of the signed ID token take precedence.
         claims.entry(name).or_insert(value);
     }
@@ -314,39 +317,39 @@ async fn more(
 }
 
 fn find<'a>(app: &'a App, name: &str) -> Result<&'a OidcClient, Refusal> {
-    let found = app.sign_ins.iter().find(|sign_in| sign_in.provider.slug() == name);
+    let found = app.sign_ins.iter().find(|client| client.provider.slug() == name);
     found.ok_or_else(|| Refusal::not_found("sign-in provider"))
 }
 
-fn redirect_uri(BaseUrl(site): &BaseUrl, sign_in: &OidcClient) -> String {
-    format!("{site}{COOKIE_PATH}/{}/callback", sign_in.provider.slug())
+fn redirect_uri(BaseUrl(base_url): &BaseUrl, client: &OidcClient) -> String {
+    format!("{base_url}{COOKIE_PATH}/{}/callback", client.provider.slug())
 }
 
-fn minute(app: &App) -> u32 {
+fn current_minute(app: &App) -> u32 {
     u32::try_from(app.replica.now().0 / 60_000).unwrap_or(u32::MAX / 2)
 }
 
 /// Like [`failed`], for a reason that an admin may have to fix.
-fn reported(app: &App, sign_in: &OidcClient, trouble: &str, why: &str) -> Response {
-    app.sign_in_problems.set_failure(&sign_in.provider.name, Some(why));
-    failed(trouble, why)
+fn record_failure(app: &App, client: &OidcClient, error: &str, why: &str) -> Response {
+    app.sign_in_problems.set_failure(&client.provider.name, Some(why));
+    failed(error, why)
 }
 
 /// Logs the reason and redirects to the sign-in page, which explains the error code.
 fn failed(trouble: &str, why: &str) -> Response {
     tracing::warn!(trouble, why, "OIDC sign-in failed");
-    let mut response = see(&format!("/signin?trouble={trouble}"));
-    leave_cookie(&mut response, "", 0);
+    let mut response = see_other(&format!("/signin?trouble={trouble}"));
+    set_flow_cookie(&mut response, "", 0);
     response
 }
 
-fn see(place: &str) -> Response {
-    let place = HeaderValue::try_from(place).unwrap_or(HeaderValue::from_static("/signin"));
-    (StatusCode::SEE_OTHER, [(header::LOCATION, place)]).into_response()
+fn see_other(location: &str) -> Response {
+    let location = HeaderValue::try_from(location).unwrap_or(HeaderValue::from_static("/signin"));
+    (StatusCode::SEE_OTHER, [(header::LOCATION, location)]).into_response()
 }
 
 /// Sets the flow's cookie. It is `SameSite=Lax`, because the callback is a cross-site navigation.
-fn leave_cookie(response: &mut Response, value: &str, seconds: u32) {
+fn set_flow_cookie(response: &mut Response, value: &str, seconds: u32) {
     let rest = format!("; Path={COOKIE_PATH}; Max-Age={seconds}; SameSite=Lax; HttpOnly");
     add_cookie_with(response.headers_mut(), COOKIE, value, &rest);
 }
@@ -358,7 +361,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_token_for_another_client_or_journey_is_none() {
+    fn id_token_with_wrong_nonce_or_client_is_rejected() {
         let check = |claims: Value| check_binding(claims.as_object().unwrap(), "us", "n");
         assert!(check(json!({"nonce": "n", "aud": "us"})).is_ok());
         assert!(check(json!({"nonce": "n", "aud": ["us", "other"], "azp": "us"})).is_ok());

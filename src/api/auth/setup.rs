@@ -43,7 +43,7 @@ pub(crate) struct SetupStatusResponse {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
 ) -> Result<Json<SetupStatusResponse>, ApiError> {
-    Ok(Json(SetupStatusResponse { needed: !app.look_whether_set_up().await? }))
+    Ok(Json(SetupStatusResponse { needed: !app.check_set_up().await? }))
 }
 
 pub(crate) async fn create(
@@ -53,7 +53,7 @@ pub(crate) async fn create(
     // Setup happens once, so all callers share one scope of idempotency keys.
     let write = write.under(&app, "setup".to_owned())?;
     let done = write.run(&app, async || command(&app, &write.body).await).await?;
-    app.note_set_up();
+    app.mark_set_up();
     match &done.outcome {
         CommandOutcome::SignedIn { person, session } => {
             Ok(sign_in::signed_in(&app, &done, (person, session), None))
@@ -68,7 +68,7 @@ pub(crate) async fn create(
 /// Activates the newest built-in calibration. It stays active until an admin activates another.
 async fn choose_calibration(app: &SharedApp) -> Result<(), ApiError> {
     // A concurrent request may have completed setup while the password was being hashed.
-    if app.look_whether_set_up().await? {
+    if app.check_set_up().await? {
         return Ok(());
     }
     let version = Engine::built_in().calibration().id().version.clone();
@@ -78,7 +78,7 @@ async fn choose_calibration(app: &SharedApp) -> Result<(), ApiError> {
 }
 
 async fn command(app: &SharedApp, body: &SetupBody) -> Result<Command, ApiError> {
-    if app.look_whether_set_up().await? {
+    if app.check_set_up().await? {
         let detail = "setup is already complete; sign in instead";
         return Err(Refusal::new(RefusalCode::SetupDone, detail).into());
     }

@@ -91,7 +91,7 @@ pub(crate) async fn login(
     write: WriteRequest<LoginBody>,
 ) -> Result<Reply<SignInResponse>, ApiError> {
     let from = ClientNetwork::of(client_ip::of(&extensions));
-    let visitor = ClientNetwork::of(info::visitor(&extensions));
+    let visitor = ClientNetwork::of(info::rate_limit_address(&extensions));
     let attempts =
         [AuthAttempt::password(visitor, &write.body.email), AuthAttempt::AnyPassword(from)];
     for attempt in attempts {
@@ -100,9 +100,9 @@ pub(crate) async fn login(
     // A stored result would admit a caller who knows the idempotency key but not the password.
     let write = write.without_key();
     let result = write.run(&app, async || login_command(&app, &write.body).await).await;
-    let wrong = matches!(&result, Err(ApiError::Refused(refusal))
+    let is_wrong_password = matches!(&result, Err(ApiError::Refused(refusal))
         if refusal.code == RefusalCode::AuthInvalid);
-    if wrong {
+    if is_wrong_password {
         audit::failed(&app, &extensions, from, write.body.email.trim().to_lowercase());
     } else {
         for attempt in attempts {
@@ -120,7 +120,7 @@ pub(crate) async fn login(
         }
         Err(_) => LoginResult::Wrong,
     });
-    signed_in_or(&app, result?, None)
+    sign_in_reply(&app, result?, None)
 }
 
 pub(crate) async fn refresh(
@@ -128,13 +128,13 @@ pub(crate) async fn refresh(
     write: WriteRequest<RefreshBody>,
 ) -> Result<Reply<SignInResponse>, ApiError> {
     let opened = app.secrets.open_link_into(TokenPurpose::Refresh, &write.body.refresh_token);
-    let (id, generation, only) = opened.ok_or_else(ended)?;
-    let write = of_login(&app, write, SessionId(id)).await?;
+    let (id, generation, guest_interview) = opened.ok_or_else(session_ended)?;
+    let write = scoped_to_session(&app, write, SessionId(id)).await?;
     let command = async || {
         let expires_at = app.replica.now().plus_ms(app.login_seconds * 1_000);
         Ok(Command::RefreshSession { session: SessionId(id), generation, expires_at })
     };
-    signed_in_or(&app, write.run(&app, command).await?, only)
+    sign_in_reply(&app, write.run(&app, command).await?, guest_interview)
 }
 
 pub(crate) async fn logout(
@@ -142,23 +142,24 @@ pub(crate) async fn logout(
     headers: HeaderMap,
     write: WriteRequest<LogoutBody>,
 ) -> Result<Reply<SignOutResponse>, ApiError> {
-    let shown = write.body.refresh_token.as_deref();
+    let refresh_token = write.body.refresh_token.as_deref();
     // A retry after a lost response presents a session that has already ended.
-    let ended_before = write.has_key().then(|| caller::named_login(&app, &headers)).flatten();
-    let of_token = shown.map(|token| {
+    let ended_session =
+        write.has_key().then(|| caller::session_id_from_headers(&app, &headers)).flatten();
+    let token_session = refresh_token.map(|token| {
         let opened = app.secrets.open_link_into(TokenPurpose::Refresh, token);
-        opened.map(|(id, ..)| SessionId(id)).ok_or_else(ended)
+        opened.map(|(id, ..)| SessionId(id)).ok_or_else(session_ended)
     });
-    let session = match of_token {
+    let session = match token_session {
         Some(session) => session?,
-        None => write.caller.session().or(ended_before).ok_or_else(|| {
+        None => write.caller.session().or(ended_session).ok_or_else(|| {
             Refusal::new(
                 RefusalCode::AuthMissing,
                 "sign in first, or send the refresh_token of the session to end",
             )
         })?,
     };
-    let write = of_login(&app, write, session).await?;
+    let write = scoped_to_session(&app, write, session).await?;
     let done = write.run(&app, async || Ok(Command::CloseSession { session })).await?;
     let mut response = done.reply(Json(SignOutResponse {}));
     forget_cookies(response.headers_mut());
@@ -166,7 +167,7 @@ pub(crate) async fn logout(
 }
 
 /// Scopes the idempotency key to the session's owner, even if the request is unauthenticated.
-async fn of_login<T>(
+async fn scoped_to_session<T>(
     app: &SharedApp,
     write: WriteRequest<T>,
     session: SessionId,
@@ -205,10 +206,10 @@ pub(crate) fn signed_in<const STATUS: u16>(
     app: &App,
     done: &WriteOutcome,
     (person, session): (&Person, &Session),
-    only: Option<InterviewId>,
+    guest_interview: Option<InterviewId>,
 ) -> Reply<SignInResponse, STATUS> {
-    let mut response = done.reply(Json(tokens(app, (person, session), only)));
-    put_login_cookies(app, response.headers_mut(), session, only);
+    let mut response = done.reply(Json(tokens(app, (person, session), guest_interview)));
+    set_session_cookies(app, response.headers_mut(), session, guest_interview);
     response
 }
 
@@ -216,15 +217,20 @@ pub(crate) fn signed_in<const STATUS: u16>(
 pub(crate) fn tokens(
     app: &App,
     (person, session): (&Person, &Session),
-    only: Option<InterviewId>,
+    guest_interview: Option<InterviewId>,
 ) -> SignInResponse {
     let now = app.replica.now();
-    let begun = session.expires_at.plus_ms(-app.login_seconds * 1_000);
-    let lately = (0..SAME_TOKEN_MS).contains(&(now.0 - begun.0));
-    let at = if lately { begun } else { now };
-    let token =
-        app.secrets.sign_access(person.id, (session.id, only), person.role, at, &app.issuer);
-    let refresh = (session.id.0, session.generation, only);
+    let issued_at = session.expires_at.plus_ms(-app.login_seconds * 1_000);
+    let is_recent = (0..SAME_TOKEN_MS).contains(&(now.0 - issued_at.0));
+    let at = if is_recent { issued_at } else { now };
+    let token = app.secrets.sign_access(
+        person.id,
+        (session.id, guest_interview),
+        person.role,
+        at,
+        &app.issuer,
+    );
+    let refresh = (session.id.0, session.generation, guest_interview);
     SignInResponse {
         access_token: token,
         token_type: "Bearer",
@@ -235,13 +241,13 @@ pub(crate) fn tokens(
 }
 
 /// Sets the session and CSRF cookies.
-pub(crate) fn put_login_cookies(
+pub(crate) fn set_session_cookies(
     app: &App,
     headers: &mut HeaderMap,
     session: &Session,
-    only: Option<InterviewId>,
+    guest_interview: Option<InterviewId>,
 ) {
-    let cookie = app.secrets.link_into(TokenPurpose::Cookie, (session.id.0, 0, only));
+    let cookie = app.secrets.link_into(TokenPurpose::Cookie, (session.id.0, 0, guest_interview));
     add_cookie(headers, SESSION_COOKIE, &cookie, app.login_seconds, true);
     let csrf = app.secrets.link(TokenPurpose::Csrf, session.id.0, 0);
     add_cookie(headers, CSRF_COOKIE, &csrf, app.login_seconds, false);
@@ -268,29 +274,35 @@ async fn login_command(app: &SharedApp, body: &LoginBody) -> Result<Command, Api
     let found = app.replica.read(read).await?;
     let (person, hash) = found.map_or((None, None), |(person, hash)| (Some(person), hash));
     // Hash even if the account does not exist, so that timing does not reveal it.
-    let right = app.passwords.verify(account_security::bounded(&body.password), hash).await?;
+    let is_correct =
+        app.passwords.verify(account_security::bounded_password(&body.password), hash).await?;
     match person {
-        Some(person) if right && !person.disabled => {
-            account_security::let_in(app, new_session(app, person.id), body.code.as_deref()).await
+        Some(person) if is_correct && !person.disabled => {
+            account_security::open_session_command(
+                app,
+                new_session(app, person.id),
+                body.code.as_deref(),
+            )
+            .await
         }
         _ => Err(Refusal::new(RefusalCode::AuthInvalid, "wrong email address or password").into()),
     }
 }
 
-fn signed_in_or(
+fn sign_in_reply(
     app: &App,
     done: WriteOutcome,
-    only: Option<InterviewId>,
+    guest_interview: Option<InterviewId>,
 ) -> Result<Reply<SignInResponse>, ApiError> {
     match &done.outcome {
         CommandOutcome::SignedIn { person, session } => {
-            Ok(signed_in(app, &done, (person, session), only))
+            Ok(signed_in(app, &done, (person, session), guest_interview))
         }
-        _ => Err(ended().into()),
+        _ => Err(session_ended().into()),
     }
 }
 
-fn ended() -> Refusal {
+fn session_ended() -> Refusal {
     Refusal::new(RefusalCode::AuthInvalid, "this session has ended; sign in again")
 }
 

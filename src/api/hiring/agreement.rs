@@ -70,18 +70,18 @@ pub(crate) struct OwnSeverityResponse {
 pub(crate) async fn reliability(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<ReliabilityQuery>,
+    Query(params): Query<ReliabilityQuery>,
 ) -> Result<Json<ReliabilityResponse>, ApiError> {
     let viewer = caller.person()?.clone();
     let period = TimeRange {
-        from: moment("from", wanted.from.as_deref(), false)?,
-        to: moment("to", wanted.to.as_deref(), true)?,
+        from: parse_time_bound("from", params.from.as_deref(), false)?,
+        to: parse_time_bound("to", params.to.as_deref(), true)?,
     };
-    let kit = wanted.kit_id.filter(|id| !id.is_empty());
-    let (of, person) = (app.clone(), viewer.id);
+    let kit = params.kit_id.filter(|id| !id.is_empty());
+    let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
         let rated = query::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
-        let (rows, complete) = rows(&of, db, &viewer, &rated, kit.as_deref())?;
+        let (rows, complete) = rows(&shared_app, db, &viewer, &rated, kit.as_deref())?;
         let raters: BTreeSet<PersonId> = rows.iter().map(|row| row.rater).collect();
         let names = names(db, raters)?;
         Ok((rows, names, complete))
@@ -97,7 +97,7 @@ pub(crate) async fn reliability(
         // Sorted by name, so that the list does not read as a ranking.
         let mut raters: Vec<PersonId> = table.raters().collect();
         raters.sort_by_key(|id| names.get(id));
-        let lines = raters.iter().filter_map(|id| {
+        let interviewers = raters.iter().filter_map(|id| {
             let own = table.severity(*id);
             own.enough.then(|| InterviewerSeverity {
                 person_id: *id,
@@ -106,7 +106,7 @@ pub(crate) async fn reliability(
                 severity: rounded(own.severity),
             })
         });
-        ReliabilityResponse { agreement, interviewers: lines.collect(), complete }
+        ReliabilityResponse { agreement, interviewers: interviewers.collect(), complete }
     };
     Ok(Json(app.analyst.desk.compute_from(Some(person), read, work).await?))
 }
@@ -117,10 +117,10 @@ pub(crate) async fn own(
     caller: Caller,
 ) -> Result<Json<OwnSeverityResponse>, ApiError> {
     let viewer = caller.person()?.clone();
-    let (of, person) = (app.clone(), viewer.id);
+    let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
         let rated = query::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
-        rows(&of, db, &viewer, &rated, None)
+        rows(&shared_app, db, &viewer, &rated, None)
     };
     let work = move |(rows, complete): (RatingRows, bool), _: &StopSignal| {
         // Keep only interviews that the caller rated too.
@@ -170,12 +170,12 @@ fn rows(
         }
         let viewer = &query::position_access::acting_in(db, interview, viewer.clone())?;
         let Some(room) = query::room::load(db, interview)? else { continue };
-        let standing = query::scorecard::standing(db, interview)?;
-        if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &standing)).is_err() {
+        let progress = query::scorecard::standing(db, interview)?;
+        if may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_err() {
             continue;
         }
-        if let Some(wanted) = kit_id
-            && kit_of(app, db, &room)?.is_none_or(|kit| kit.id != wanted)
+        if let Some(wanted_kit) = kit_id
+            && kit_of(app, db, &room)?.is_none_or(|kit| kit.id != wanted_kit)
         {
             continue;
         }
@@ -187,23 +187,23 @@ fn rows(
 }
 
 fn ratings(card: &StoredCard) -> RatingRows {
-    let of = |counted: &greenroom_domain::scorecard::Card| -> RatingRows {
-        let rated = counted.ratings.iter().filter_map(|one| {
+    let rows_of = |counted: &greenroom_domain::scorecard::Card| -> RatingRows {
+        let rated = counted.ratings.iter().filter_map(|rating| {
             let (interview, rater) = (card.interview, card.person);
             Some(RatingRow {
                 interview,
-                competency: one.competency.clone(),
+                competency: rating.competency.clone(),
                 rater,
-                rating: one.rating?,
+                rating: rating.rating?,
             })
         });
         rated.collect()
     };
-    card.counted().map(of).unwrap_or_default()
+    card.counted().map(rows_of).unwrap_or_default()
 }
 
 /// Parses a timestamp or a date. A date means the start of that day, or its end if `end` is set.
-fn moment(field: &str, value: Option<&str>, end: bool) -> Result<Option<Time>, Refusal> {
+fn parse_time_bound(field: &str, value: Option<&str>, end: bool) -> Result<Option<Time>, Refusal> {
     let Some(text) = value.filter(|text| !text.is_empty()) else { return Ok(None) };
     if let Some(time) = Time::parse(text) {
         return Ok(Some(time));

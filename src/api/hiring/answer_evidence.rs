@@ -20,7 +20,7 @@ use greenroom_store::query::interview::StoredAnswer;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::{kit_of, sheet};
+use crate::interview_context::scorecards::{card_access, kit_of};
 use crate::interview_context::{interview_id, room_for};
 use crate::kits::catalog::{KitDefinition, whole};
 
@@ -89,13 +89,14 @@ pub(crate) async fn list(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<EvidenceListResponse>, ApiError> {
-    let sheet = sheet(&app, interview_id(&id)?, caller.person()?, CardPermission::Read).await?;
+    let access =
+        card_access(&app, interview_id(&id)?, caller.person()?, CardPermission::Read).await?;
     let read = move |db: &query::Connection| {
-        let room = &sheet.room;
+        let room = &access.room;
         let answers = query::interview::answers(db, room.plan.id)?;
         let spoken = !query::guest_request::no_delivery(db, room.plan.id)?;
         let competencies: BTreeMap<QuestionId, Option<String>> =
-            room.questions.iter().map(|one| (one.id, one.competency.clone())).collect();
+            room.questions.iter().map(|item| (item.id, item.competency.clone())).collect();
         let items = answers
             .iter()
             .map(|answer| view(answer, competencies.get(&answer.question_id), spoken))
@@ -126,7 +127,7 @@ fn view(
         view.signals = signals(analysis, spoken);
         view.sentences = analysis.sentences.clone();
         view.conflicts = analysis.conflicts.clone();
-        let marked = analysis.sentences.iter().filter_map(|one| quote(&answer.text, one));
+        let marked = analysis.sentences.iter().filter_map(|item| quote(&answer.text, item));
         let points = analysis.content.iter().flat_map(|content| &content.points);
         let covered = points
             .filter(|point| point.status == PointStatus::Covered)
@@ -142,10 +143,10 @@ fn signals(analysis: &Analysis, spoken: bool) -> BTreeMap<String, SignalEvidence
         let delivery = OF_DELIVERY.contains(&name.as_str());
         spoken || !delivery
     });
-    let line = |(name, signal): (&String, &Signal)| {
+    let entry = |(name, signal): (&String, &Signal)| {
         (name.clone(), SignalEvidence { value: signal.value, evidence: signal.evidence.clone() })
     };
-    shown.map(line).collect()
+    shown.map(entry).collect()
 }
 
 /// Quotes a STAR action, result or reflection with its label, for use in a debrief.
@@ -172,26 +173,26 @@ pub(crate) async fn kit(
     Path(id): Path<String>,
 ) -> Result<Json<InterviewKitResponse>, ApiError> {
     let room = room_for(&app, interview_id(&id)?, caller.person()?, RoomPermission::SeeKit).await?;
-    let of = app.clone();
+    let shared_app = app.clone();
     let read = move |db: &query::Connection| {
-        let kit = kit_of(&of, db, &room)?;
-        let appointed = query::appointment::of(db, room.plan.id)?;
-        let position = match appointed.as_ref().and_then(|one| one.appointment.position) {
+        let kit = kit_of(&shared_app, db, &room)?;
+        let stored = query::appointment::of(db, room.plan.id)?;
+        let position = match stored.as_ref().and_then(|item| item.appointment.position) {
             Some(id) => query::position::by_id(db, id)?,
             None => None,
         };
         let asked = kit.iter().flat_map(|kit| &kit.questions);
         let asked: BTreeMap<&str, &str> =
-            asked.map(|one| (one.text.as_str(), one.id.as_str())).collect();
+            asked.map(|item| (item.text.as_str(), item.id.as_str())).collect();
         let questions: BTreeMap<QuestionId, String> = room
             .questions
             .iter()
-            .filter_map(|one| Some((one.id, (*asked.get(one.text.as_str())?).to_owned())))
+            .filter_map(|item| Some((item.id, (*asked.get(item.text.as_str())?).to_owned())))
             .collect();
         // Every interviewer assesses the round's competencies, or all of them if there is no round.
-        let round = appointed.as_ref().and_then(|one| one.appointment.round.as_deref());
-        let round = position.as_ref().and_then(|one| one.position.round(round?));
-        let all = || kit.iter().flat_map(|kit| &kit.competencies).map(|one| one.id.clone());
+        let round = stored.as_ref().and_then(|item| item.appointment.round.as_deref());
+        let round = position.as_ref().and_then(|item| item.position.round(round?));
+        let all = || kit.iter().flat_map(|kit| &kit.competencies).map(|item| item.id.clone());
         let competencies: Vec<String> = match round {
             Some(round) if !round.competencies.is_empty() => round.competencies.clone(),
             _ => all().collect(),

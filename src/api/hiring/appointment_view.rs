@@ -7,14 +7,14 @@ use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
-use greenroom_http::audit::{AuditOrigin, witness};
+use greenroom_http::audit::{AuditOrigin, record_audit};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_services::guest_links::LinkAudience;
-use greenroom_services::notify::templates::{InvitationData, occasion};
+use greenroom_services::notify::templates::{InvitationData, invitation_data_for};
 use greenroom_store::query::appointment::StoredDelivery;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
@@ -106,7 +106,7 @@ pub(super) async fn of(
     app: &SharedApp,
     interview: InterviewId,
 ) -> Result<InvitationData, ApiError> {
-    let found = app.replica.read(move |db| occasion(db, interview)).await?;
+    let found = app.replica.read(move |db| invitation_data_for(db, interview)).await?;
     let detail = "this interview has no date; PUT the appointment of a live interview, or set \
          `scheduled_at` when creating a practice";
     Ok(found.ok_or_else(|| Refusal::conflict(detail))?)
@@ -135,92 +135,100 @@ impl EmailDisplay {
 /// Builds the appointment response for the caller.
 pub(super) async fn view(
     app: &SharedApp,
-    site: &BaseUrl,
+    base_url: &BaseUrl,
     caller: &Caller,
-    shown: EmailDisplay,
+    display: EmailDisplay,
     interview: InterviewId,
 ) -> Result<AppointmentResponse, ApiError> {
     let viewer = caller.person()?;
-    let occasion = of(app, interview).await?;
-    let appointment = occasion.appointed.appointment.clone();
-    let arranges =
-        may(viewer, AccessRequest::Room(RoomPermission::Arrange, &occasion.room)).is_ok();
+    let invitation = of(app, interview).await?;
+    let appointment = invitation.stored.appointment.clone();
+    let may_arrange =
+        may(viewer, AccessRequest::Room(RoomPermission::Arrange, &invitation.room)).is_ok();
     // The emails contain sign-in links, so API tokens do not get them.
-    let leads = arranges && caller.in_person().is_ok();
-    let slot = (arranges && !occasion.room.state.is_over()).then(|| Slot {
+    let may_see_emails = may_arrange && caller.in_person().is_ok();
+    let slot = (may_arrange && !invitation.room.state.is_over()).then(|| Slot {
         interview: Some(interview),
         period: (appointment.starts_at, appointment.ends_at()),
-        people: occasion.room.members.keys().copied().collect(),
+        people: invitation.room.members.keys().copied().collect(),
         place: appointment.place.clone(),
     });
     let viewer_id = viewer.id;
-    let staff = occasion.room.part(viewer.id) != Some(MemberRole::Candidate);
+    let is_staff = invitation.room.part(viewer.id) != Some(MemberRole::Candidate);
     let read = move |db: &Connection| {
-        let position = match appointment.position.filter(|_| staff) {
+        let position = match appointment.position.filter(|_| is_staff) {
             Some(id) => query::position::by_id(db, id)?,
             None => None,
         };
         let warnings = slot.map(|slot| double_booking::find(db, viewer_id, slot)).transpose()?;
         Ok((
-            position.map(|one| one.position),
+            position.map(|stored| stored.position),
             query::appointment::letters(db, interview)?,
             warnings,
         ))
     };
     let (position, sent, warnings) = app.replica.read(read).await?;
-    let people = occasion
+    let people = invitation
         .people
         .iter()
         .map(|(person, part)| Attendee {
             person_id: person.id,
             display_name: person.display_name.clone(),
             part: *part,
-            disabled: arranges.then_some(person.disabled),
+            disabled: may_arrange.then_some(person.disabled),
         })
         .collect();
-    let appointment = &occasion.appointed.appointment;
-    let round = position.as_ref().and_then(|one| one.round(appointment.round.as_deref()?));
-    let letters = match leads && !matches!(shown, EmailDisplay::Omitted) {
-        true => Some(emails(app, site, (caller, shown), &occasion, &sent).await?),
+    let appointment = &invitation.stored.appointment;
+    let round = position.as_ref().and_then(|stored| stored.round(appointment.round.as_deref()?));
+    let rendered_emails = match may_see_emails && !matches!(display, EmailDisplay::Omitted) {
+        true => Some(emails(app, base_url, (caller, display), &invitation, &sent).await?),
         false => None,
     };
     Ok(AppointmentResponse {
         interview_id: interview,
-        title: occasion.room.plan.title.clone(),
+        title: invitation.room.plan.title.clone(),
         starts_at: appointment.starts_at,
         ends_at: appointment.ends_at(),
         minutes: appointment.minutes,
         time_zone: appointment.time_zone.clone(),
         place: appointment.place.clone(),
-        state: occasion.room.state,
-        sequence: occasion.appointed.sequence,
+        state: invitation.room.state,
+        sequence: invitation.stored.sequence,
         round: round.map(|round| round.title.clone()),
-        position: position.map(|one| PositionReference { id: one.id, title: one.title }),
+        position: position.map(|stored| PositionReference { id: stored.id, title: stored.title }),
         people,
-        lead: occasion.room.plan.owner,
+        lead: invitation.room.plan.owner,
         warnings: warnings.filter(|warnings| !warnings.is_empty()),
-        letters,
+        letters: rendered_emails,
     })
 }
 
 /// The email to each other member, for staff to copy.
 async fn emails(
     app: &SharedApp,
-    site: &BaseUrl,
-    (caller, shown): (&Caller, EmailDisplay),
-    occasion: &InvitationData,
+    base_url: &BaseUrl,
+    (caller, display): (&Caller, EmailDisplay),
+    invitation: &InvitationData,
     sent: &[StoredDelivery],
 ) -> Result<Vec<InvitationEmail>, ApiError> {
     let viewer = caller.person()?;
     let mut emails = Vec::new();
-    for (person, _) in occasion.people.iter().filter(|(person, _)| person.id != viewer.id) {
+    for (person, _) in invitation.people.iter().filter(|(person, _)| person.id != viewer.id) {
         let audience = LinkAudience::of(viewer);
-        let Some(email) = occasion.letter(app, &site.0, person.id, audience) else { continue };
-        if let (true, EmailDisplay::Shown(origin)) = (email.has_guest_link, &shown) {
-            witness(app, caller, origin.clone(), AuditedAction::LinkView, person.id.to_string())
-                .await?;
+        let Some(email) = invitation.latest_email(app, &base_url.0, person.id, audience) else {
+            continue;
+        };
+        if let (true, EmailDisplay::Shown(origin)) = (email.has_guest_link, &display) {
+            record_audit(
+                app,
+                caller,
+                origin.clone(),
+                AuditedAction::LinkView,
+                person.id.to_string(),
+            )
+            .await?;
         }
-        let (mail, why) = sent_state(app.post.sends_mail(), sent, person.id);
+        let (mail, why) = email_status_for(app.post.sends_mail(), sent, person.id);
         emails.push(InvitationEmail {
             person_id: person.id,
             display_name: person.display_name.clone(),
@@ -236,25 +244,25 @@ async fn emails(
 }
 
 /// The delivery state of the newest email to a person.
-fn sent_state(
-    sends: bool,
+fn email_status_for(
+    sends_mail: bool,
     sent: &[StoredDelivery],
     person: PersonId,
 ) -> (EmailStatus, Option<String>) {
-    status_of(sends, sent.iter().find(|one| one.person == Some(person)))
+    status_of(sends_mail, sent.iter().find(|delivery| delivery.person == Some(person)))
 }
 
 /// The state of a delivery, and its last error.
 pub(super) fn status_of(
-    sends: bool,
+    sends_mail: bool,
     delivery: Option<&StoredDelivery>,
 ) -> (EmailStatus, Option<String>) {
     match delivery {
-        Some(one) if one.again_at.is_some() => (EmailStatus::Waiting, one.error.clone()),
+        Some(queued) if queued.again_at.is_some() => (EmailStatus::Waiting, queued.error.clone()),
         Some(StoredDelivery { error: Some(why), .. }) => (EmailStatus::Failed, Some(why.clone())),
         Some(_) => (EmailStatus::Sent, None),
         // Email was off when the appointment was set, or newer deliveries displaced this one.
-        None if sends => (EmailStatus::None, None),
+        None if sends_mail => (EmailStatus::None, None),
         None => (EmailStatus::Off, None),
     }
 }
@@ -267,9 +275,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_letter_that_there_is_waits() {
+    fn email_status_is_waiting_only_if_a_delivery_is_queued() {
         let person = |n| PersonId(Uuid::from_u128(n));
-        let letter = StoredDelivery {
+        let delivery = StoredDelivery {
             id: Uuid::from_u128(1),
             interview: InterviewId(Uuid::from_u128(2)),
             event: "appointment".to_owned(),
@@ -280,9 +288,9 @@ mod tests {
             again_at: Some(Time(0)),
             error: None,
         };
-        let sent = [letter];
-        assert_eq!(sent_state(true, &sent, person(3)), (EmailStatus::Waiting, None));
-        assert_eq!(sent_state(true, &sent, person(4)), (EmailStatus::None, None));
-        assert_eq!(sent_state(false, &sent, person(4)), (EmailStatus::Off, None));
+        let sent = [delivery];
+        assert_eq!(email_status_for(true, &sent, person(3)), (EmailStatus::Waiting, None));
+        assert_eq!(email_status_for(true, &sent, person(4)), (EmailStatus::None, None));
+        assert_eq!(email_status_for(false, &sent, person(4)), (EmailStatus::Off, None));
     }
 }

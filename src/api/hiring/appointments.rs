@@ -90,39 +90,39 @@ pub(crate) struct AppointmentQuery {
 
 pub(crate) async fn show(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     caller: Caller,
     extensions: Extensions,
     Path(id): Path<String>,
-    Query(wanted): Query<AppointmentQuery>,
+    Query(params): Query<AppointmentQuery>,
 ) -> Result<Json<AppointmentResponse>, ApiError> {
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::See).await?;
-    let origin = wanted.letters.unwrap_or(true).then(|| AuditOrigin::from(&extensions));
+    let origin = params.letters.unwrap_or(true).then(|| AuditOrigin::from(&extensions));
     let shown = origin.map_or(EmailDisplay::Omitted, EmailDisplay::Shown);
-    Ok(Json(view(&app, &site, &caller, shown, room.plan.id).await?))
+    Ok(Json(view(&app, &base_url, &caller, shown, room.plan.id).await?))
 }
 
 /// Returns the appointment as an iCalendar file. Its UID stays the same after rescheduling.
 pub(crate) async fn file(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Response, ApiError> {
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::See).await?;
-    let occasion = of(&app, room.plan.id).await?;
+    let invitation = of(&app, room.plan.id).await?;
     let headers = [
         (header::CONTENT_TYPE, "text/calendar; charset=utf-8"),
         (header::CONTENT_DISPOSITION, "attachment; filename=\"interview.ics\""),
     ];
-    Ok((headers, occasion.calendar(&app, &site.0, viewer.id)).into_response())
+    Ok((headers, invitation.calendar(&app, &base_url.0, viewer.id)).into_response())
 }
 
 pub(crate) async fn replace(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(id): Path<String>,
     write: WriteRequest<AppointmentBody>,
 ) -> Result<Reply<AppointmentResponse>, ApiError> {
@@ -130,22 +130,22 @@ pub(crate) async fn replace(
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::Arrange).await?;
     let interview = room.plan.id;
     let AppointmentBody { starts_at, minutes, time_zone, place, interviewers, lead } = &write.body;
-    let known = app.replica.read(move |db| query::appointment::of(db, interview)).await?;
-    let known = known.map(|one| one.appointment);
+    let existing = app.replica.read(move |db| query::appointment::of(db, interview)).await?;
+    let existing = existing.map(|stored| stored.appointment);
     let appointment = checked(AppointmentInput {
         interview,
         starts_at,
         minutes: *minutes,
         time_zone,
         place: place.as_deref(),
-        position: known.as_ref().and_then(|one| one.position),
-        round: known.as_ref().and_then(|one| one.round.clone()),
+        position: existing.as_ref().and_then(|stored| stored.position),
+        round: existing.as_ref().and_then(|stored| stored.round.clone()),
     })?;
     let invitations = Invitations::of(&app).await?;
-    let appoint = async || {
-        let of_position = (&room, appointment.position);
-        let panel = panel::change(&app, of_position, interviewers.as_deref(), *lead).await?;
-        let is_same = known.as_ref() == Some(&appointment);
+    let command = async || {
+        let room_and_position = (&room, appointment.position);
+        let panel = panel::change(&app, room_and_position, interviewers.as_deref(), *lead).await?;
+        let is_same = existing.as_ref() == Some(&appointment);
         // Setting the same appointment again would count as a revision.
         if is_same && invitations.are_automatic {
             return Ok(panel.into());
@@ -153,21 +153,21 @@ pub(crate) async fn replace(
         if !panel::is_unchanged(&panel) {
             write.staged.before(panel.into());
         }
-        let event = if known.is_some() { "moved" } else { "appointment" };
+        let event = if existing.is_some() { "moved" } else { "appointment" };
         let people = room.members.keys().copied().filter(|_| !is_same).collect();
-        let tell = invitations.to(people, interview, event);
-        Ok(Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell })))
+        let deliveries = invitations.to(people, interview, event);
+        Ok(Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell: deliveries })))
     };
-    let done = write.run(&app, appoint).await?;
+    let done = write.run(&app, command).await?;
     Ok(done.reply(Json(
-        view(&app, &site, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
+        view(&app, &base_url, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
     )))
 }
 
 /// Creates a candidate's interview for one round, with all its members.
 pub(crate) async fn schedule(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(id): Path<String>,
     write: WriteRequest<ScheduleBody>,
 ) -> Result<Created<AppointmentResponse>, ApiError> {
@@ -176,9 +176,9 @@ pub(crate) async fn schedule(
     let (position, body) = (&stored.position, &write.body);
     let round = position.round(&body.round);
     let round = round.ok_or_else(|| wrong("round", "is not a round of this position"))?;
-    let hosts = body.interviewers.clone().unwrap_or_else(|| round.interviewers.clone());
-    let hosts: BTreeSet<PersonId> = hosts.into_iter().collect();
-    let wanted = AppointmentInput {
+    let panel_members = body.interviewers.clone().unwrap_or_else(|| round.interviewers.clone());
+    let panel_members: BTreeSet<PersonId> = panel_members.into_iter().collect();
+    let input = AppointmentInput {
         interview: InterviewId(fresh()),
         starts_at: &body.starts_at,
         minutes: body.minutes.unwrap_or(round.minutes),
@@ -187,46 +187,51 @@ pub(crate) async fn schedule(
         position: Some(position.id),
         round: Some(round.id.clone()),
     };
-    let mut unfit: Vec<FieldError> = Vec::new();
+    let mut errors: Vec<FieldError> = Vec::new();
     if stored.closed_at.is_some() {
         return Err(Refusal::conflict("this position is closed").into());
     }
-    panel::check_size(&hosts)?;
-    unfit.extend(body.lead.and_then(|lead| panel::check_lead(lead, &hosts).err()));
-    if hosts.contains(&body.candidate) {
-        unfit.push(wrong("interviewers", "the candidate cannot be their own interviewer"));
+    panel::check_size(&panel_members)?;
+    errors.extend(body.lead.and_then(|lead| panel::check_lead(lead, &panel_members).err()));
+    if panel_members.contains(&body.candidate) {
+        errors.push(wrong("interviewers", "the candidate cannot be their own interviewer"));
     }
-    let (of, who) = (position.id, body.candidate);
-    unfit.extend(check_candidate(&app, viewer.id, of, who).await?);
-    unfit.extend(panel::unfit(&app, Some(of), &hosts).await?.map(|why| wrong("interviewers", why)));
-    if !unfit.is_empty() {
-        return Err(Refusal::fields(unfit).into());
+    let (for_position, candidate) = (position.id, body.candidate);
+    errors.extend(check_candidate(&app, viewer.id, for_position, candidate).await?);
+    errors.extend(
+        panel::unfit(&app, Some(for_position), &panel_members)
+            .await?
+            .map(|why| wrong("interviewers", why)),
+    );
+    if !errors.is_empty() {
+        return Err(Refusal::fields(errors).into());
     }
-    let appointment = checked(wanted)?;
+    let appointment = checked(input)?;
     let kit = stored.kit_of(&round.id).cloned();
     // An interviewer owns the interview, because the scheduling manager need not attend.
-    let first = hosts.first().copied().unwrap_or(viewer.id);
-    let lead = body.lead.unwrap_or(if hosts.contains(&viewer.id) { viewer.id } else { first });
+    let first = panel_members.first().copied().unwrap_or(viewer.id);
+    let lead =
+        body.lead.unwrap_or(if panel_members.contains(&viewer.id) { viewer.id } else { first });
     let invitations = Invitations::of(&app).await?;
-    let rest = |interview| {
+    let follow_ups = |interview| {
         let appointment = Appointment { interview, ..appointment.clone() };
-        completion(invitations, (lead, &hosts), body.candidate, appointment)
+        completion(invitations, (lead, &panel_members), body.candidate, appointment)
     };
-    let make = async || {
+    let create_command = async || {
         let (interview, create) =
             new_interview(&app, lead, &position.title, round, kit, &appointment);
-        write.staged.after(rest(interview));
+        write.staged.after(follow_ups(interview));
         Ok(create)
     };
-    let done = write.run(&app, make).await?;
+    let done = write.run(&app, create_command).await?;
     let CommandOutcome::Interview { interview } = done.outcome else {
         return Err(unexpected_outcome());
     };
     if done.is_replayed() {
-        resume(&app, &write, interview, rest(interview)).await?;
+        resume(&app, &write, interview, follow_ups(interview)).await?;
     }
     let body = Json(
-        view(&app, &site, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
+        view(&app, &base_url, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
     );
     Ok(done.reply(body))
 }

@@ -46,18 +46,20 @@ pub(crate) struct NewCalendarFeedResponse {
 
 pub(crate) async fn show(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     caller: Caller,
 ) -> Result<Json<CalendarFeedResponse>, ApiError> {
     let person = caller.person()?.id;
     let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
-    Ok(Json(CalendarFeedResponse { url: id.map(|id| url(&app, &site, id, caller.api_token())) }))
+    Ok(Json(CalendarFeedResponse {
+        url: id.map(|id| url(&app, &base_url, id, caller.api_token())),
+    }))
 }
 
 /// Creates a new feed URL and revokes the previous one.
 pub(crate) async fn open(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Created<NewCalendarFeedResponse>, ApiError> {
     let person = write.caller.person()?.id;
@@ -66,7 +68,7 @@ pub(crate) async fn open(
     let done = write.run(&app, open).await?;
     let id = app.replica.read(move |db| query::appointment::calendar(db, person)).await?;
     let id = id.ok_or_else(|| Refusal::not_found("calendar"))?;
-    Ok(done.reply(Json(NewCalendarFeedResponse { url: url(&app, &site, id, None) })))
+    Ok(done.reply(Json(NewCalendarFeedResponse { url: url(&app, &base_url, id, None) })))
 }
 
 pub(crate) async fn close(
@@ -79,64 +81,65 @@ pub(crate) async fn close(
 }
 
 /// The URL of a feed. An API token gets a URL of its own, which ends when the token does.
-fn url(app: &App, site: &BaseUrl, id: Uuid, api_token: Option<SessionId>) -> String {
+fn url(app: &App, base_url: &BaseUrl, id: Uuid, api_token: Option<SessionId>) -> String {
     let token = app.secrets.link_bound(TokenPurpose::Calendar, id, api_token);
-    format!("{}/api/v1/calendars/{token}", site.0)
+    format!("{}/api/v1/calendars/{token}", base_url.0)
 }
 
 pub(crate) async fn read(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     extensions: Extensions,
     Path(token): Path<String>,
 ) -> Result<Response, ApiError> {
     let attempt = AuthAttempt::Share(ClientNetwork::of(client_ip::of(&extensions)));
     rate_limit::attempt(&app, attempt)?;
-    let gone = || Refusal::not_found("calendar");
+    let not_found = || Refusal::not_found("calendar");
     // Some calendar clients require this suffix.
     let token = token.strip_suffix(".ics").unwrap_or(&token);
     let (id, api_token) =
-        app.secrets.open_link_bound(TokenPurpose::Calendar, token).ok_or_else(gone)?;
+        app.secrets.open_link_bound(TokenPurpose::Calendar, token).ok_or_else(not_found)?;
     if let Some(session) = api_token {
-        login(&app, session).await?.ok_or_else(gone)?;
+        login(&app, session).await?.ok_or_else(not_found)?;
     }
     let now = app.replica.now();
     let after = now.plus_ms(-PAST_MS);
     let read = move |db: &query::Connection| {
         let Some(person) = query::appointment::calendar_of(db, id)? else { return Ok(None) };
         let open = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
-        let mut ahead = query::appointment::ahead(db, person, after, query::ALL)?;
+        let mut upcoming = query::appointment::ahead(db, person, after, query::ALL)?;
         let hidden = query::position_access::hidden_memberships(db, person)?;
-        ahead.retain(|(one, ..)| !hidden.contains(&one.appointment.interview));
-        Ok(open.then_some(ahead))
+        upcoming.retain(|(stored, ..)| !hidden.contains(&stored.appointment.interview));
+        Ok(open.then_some(upcoming))
     };
-    let mut found = app.replica.read(read).await?.ok_or_else(gone)?;
+    let mut found = app.replica.read(read).await?.ok_or_else(not_found)?;
     app.limiter.succeeded(attempt);
     found.retain(|(_, state, _)| *state != InterviewState::Cancelled);
     let omitted = found.len().saturating_sub(limit::FEED_EVENTS_MAX);
     // Drop the oldest past interviews first, then those furthest in the future.
-    let over = found.iter().take_while(|(one, ..)| one.appointment.ends_at() < now).count();
-    found.drain(..omitted.min(over));
+    let past_count =
+        found.iter().take_while(|(stored, ..)| stored.appointment.ends_at() < now).count();
+    found.drain(..omitted.min(past_count));
     found.truncate(limit::FEED_EVENTS_MAX);
     let rooms: Vec<(String, String)> = found
         .iter()
-        .map(|(one, ..)| {
-            let id = one.appointment.interview;
-            (uid(id), format!("{}/rooms/{id}", site.0))
+        .map(|(stored, ..)| {
+            let id = stored.appointment.interview;
+            (uid(id), format!("{}/rooms/{id}", base_url.0))
         })
         .collect();
     let events: Vec<FeedEvent<'_>> = found
         .iter()
         .zip(&rooms)
-        .map(|((one, ..), (uid, url))| FeedEvent {
+        .map(|((stored, ..), (uid, url))| FeedEvent {
             uid,
-            sequence: one.sequence,
-            stamp: one.changed_at,
-            starts: one.appointment.starts_at,
-            minutes: one.appointment.minutes,
+            sequence: stored.sequence,
+            stamp: stored.changed_at,
+            starts: stored.appointment.starts_at,
+            minutes: stored.appointment.minutes,
             url,
         })
         .collect();
-    let kind = [(header::CONTENT_TYPE, "text/calendar; charset=utf-8")];
-    Ok((kind, partial_feed(&events, omitted)).into_response())
+    let headers = [(header::CONTENT_TYPE, "text/calendar; charset=utf-8")];
+    Ok((headers, partial_feed(&events, omitted)).into_response())
 }

@@ -48,23 +48,23 @@ pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<ApplicationQuery>,
+    Query(params): Query<ApplicationQuery>,
 ) -> Result<Json<CandidateResponse>, ApiError> {
-    view(&app, caller.person()?, &id, wanted).await
+    view(&app, caller.person()?, &id, params).await
 }
 
 pub(crate) async fn update(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    Query(wanted): Query<ApplicationQuery>,
+    Query(params): Query<ApplicationQuery>,
     write: WriteRequest<CandidateDetailsPatch>,
 ) -> Result<Reply<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
-    let found = managed(&app, caller, &id, wanted).await?;
+    let found = managed(&app, caller, &id, params).await?;
     let scope = found.details_scope().ok_or_else(removed)?;
     let change = ProfileCommand::Update { person: found.person, patch: write.body.validated()? };
     let done = write.run(&app, async || scoped(&app, &[scope], change).await).await?;
-    Ok(done.reply(view(&app, caller, &id, wanted).await?))
+    Ok(done.reply(view(&app, caller, &id, params).await?))
 }
 
 /// The command that makes a change within these scopes, if the schema version has scopes.
@@ -83,14 +83,14 @@ async fn view(
     app: &SharedApp,
     caller: &Person,
     id: &str,
-    wanted: ApplicationQuery,
+    params: ApplicationQuery,
 ) -> Result<Json<CandidateResponse>, ApiError> {
-    let (of, caller, person) = (app.clone(), caller.clone(), candidate_id(id)?);
-    let read = move |db: &Connection| match Visible::of(db, &caller, person, wanted)? {
-        Some(found) => page::read(&of, db, &caller, &found),
+    let (shared_app, caller, person) = (app.clone(), caller.clone(), candidate_id(id)?);
+    let read = move |db: &Connection| match Visible::of(db, &caller, person, params)? {
+        Some(found) => page::read(&shared_app, db, &caller, &found),
         None => Ok(None),
     };
-    Ok(Json(app.replica.read(read).await?.ok_or_else(absent)?))
+    Ok(Json(app.replica.read(read).await?.ok_or_else(not_found)?))
 }
 
 /// Loads what the caller may see of the candidate in a path. If that is nothing, it is `not_found`.
@@ -98,11 +98,11 @@ async fn visible(
     app: &SharedApp,
     caller: &Person,
     id: &str,
-    wanted: ApplicationQuery,
+    params: ApplicationQuery,
 ) -> Result<Visible, ApiError> {
     let (person, caller) = (candidate_id(id)?, caller.clone());
-    let read = move |db: &Connection| Visible::of(db, &caller, person, wanted);
-    Ok(app.replica.read(read).await?.ok_or_else(absent)?)
+    let read = move |db: &Connection| Visible::of(db, &caller, person, params);
+    Ok(app.replica.read(read).await?.ok_or_else(not_found)?)
 }
 
 /// The same for a change, which a seat on a panel does not allow.
@@ -110,9 +110,9 @@ async fn managed(
     app: &SharedApp,
     caller: &Person,
     id: &str,
-    wanted: ApplicationQuery,
+    params: ApplicationQuery,
 ) -> Result<Visible, ApiError> {
-    let mut found = visible(app, caller, id, wanted).await?;
+    let mut found = visible(app, caller, id, params).await?;
     if !found.manages() {
         return Err(Refusal::denied("only the position's hiring team can do this").into());
     }
@@ -125,12 +125,12 @@ impl Visible {
         db: &Connection,
         caller: &Person,
         person: PersonId,
-        wanted: ApplicationQuery,
+        params: ApplicationQuery,
     ) -> Result<Option<Visible>, Fault> {
         let viewer = Viewer::of(db, caller)?;
         let Some(access) = candidate_access::of(db, &viewer, person)? else { return Ok(None) };
         let mut scopes = access.scopes(db, &viewer)?;
-        if let Some(position) = wanted.position_id {
+        if let Some(position) = params.position_id {
             scopes.retain(|scope| scope.position() == Some(position));
             if scopes.is_empty() {
                 return Ok(None);
@@ -170,9 +170,9 @@ fn removed() -> Refusal {
 }
 
 fn candidate_id(text: &str) -> Result<PersonId, Refusal> {
-    text.parse().map_err(|_| absent())
+    text.parse().map_err(|_| not_found())
 }
 
-fn absent() -> Refusal {
+fn not_found() -> Refusal {
     Refusal::not_found("candidate")
 }

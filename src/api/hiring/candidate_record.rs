@@ -149,38 +149,44 @@ pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Path((id, person)): Path<(String, String)>,
-    Query(wanted): Query<RecordQuery>,
+    Query(params): Query<RecordQuery>,
 ) -> Result<Reply<CandidateRecordResponse>, ApiError> {
     let viewer = caller.person()?.clone();
     let stored = existing(&app, &viewer, position_id(&id)?).await?;
-    let absent = || Refusal::not_found("candidate");
-    let person: PersonId = person.parse().map_err(|_| absent())?;
-    let of = app.clone();
+    let not_found = || Refusal::not_found("candidate");
+    let person: PersonId = person.parse().map_err(|_| not_found())?;
+    let shared_app = app.clone();
     let read = move |db: &Connection| {
         let position = &stored.position;
-        let applies = query::position::has_applicant(db, position.id, person)?;
-        let Some(who) = query::person::by_id(db, person)?.filter(|_| applies) else {
+        let has_applied = query::position::has_applicant(db, position.id, person)?;
+        let Some(candidate) = query::person::by_id(db, person)?.filter(|_| has_applied) else {
             return Ok(None);
         };
         let mut interviews = Vec::new();
-        for sitting in query::position::sittings_of(db, position.id, person)? {
-            let round = position.round(sitting.round.as_deref().unwrap_or_default());
-            interviews.extend(interview(&of, db, &viewer, &sitting, round.map(|one| &one.title))?);
+        for round_interview in query::position::round_interviews_of(db, position.id, person)? {
+            let round = position.round(round_interview.round.as_deref().unwrap_or_default());
+            interviews.extend(interview(
+                &shared_app,
+                db,
+                &viewer,
+                &round_interview,
+                round.map(|item| &item.title),
+            )?);
         }
         Ok(Some(CandidateRecordResponse {
             position: PositionReference { id: position.id, title: position.title.clone() },
             candidate: RecordCandidate {
-                person_id: who.id,
-                display_name: who.display_name,
-                email: who.email,
+                person_id: candidate.id,
+                display_name: candidate.display_name,
+                email: candidate.email,
             },
             interviews,
         }))
     };
-    let whole = app.replica.read(read).await?.ok_or_else(absent)?;
-    let value = || serde_json::to_value(&whole).map_err(Fault::from);
-    let (kind, ending, body) = match wanted.format.as_deref().unwrap_or("json") {
-        "json" => return Ok(Reply::new(whole)),
+    let record = app.replica.read(read).await?.ok_or_else(not_found)?;
+    let value = || serde_json::to_value(&record).map_err(Fault::from);
+    let (kind, extension, body) = match params.format.as_deref().unwrap_or("json") {
+        "json" => return Ok(Reply::new(record)),
         "csv" => (
             "text/csv; charset=utf-8",
             "csv",
@@ -189,7 +195,7 @@ pub(crate) async fn show(
         "html" => ("text/html; charset=utf-8", "html", candidate_record::page(&value()?)),
         _ => return Err(Refusal::field("format", "must be json, csv or html").into()),
     };
-    let name = format!("attachment; filename=\"candidate-{person}.{ending}\"");
+    let name = format!("attachment; filename=\"candidate-{person}.{extension}\"");
     let headers = [(header::CONTENT_TYPE, kind.to_owned()), (header::CONTENT_DISPOSITION, name)];
     Ok(Reply::unchecked((headers, body).into_response(), false))
 }
@@ -199,18 +205,18 @@ fn interview(
     app: &App,
     db: &Connection,
     viewer: &Person,
-    sitting: &RoundInterview,
+    round_interview: &RoundInterview,
     round: Option<&String>,
 ) -> Result<Option<RecordInterview>, Fault> {
-    let id = sitting.interview;
+    let id = round_interview.interview;
     let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let standing = query::scorecard::standing(db, id)?;
-    let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &standing));
+    let progress = query::scorecard::standing(db, id)?;
+    let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress));
     let mut view = RecordInterview {
         interview_id: id,
         round: round.cloned(),
-        state: sitting.state,
-        at: sitting.starts_at,
+        state: round_interview.state,
+        at: round_interview.starts_at,
         open: open.is_ok(),
         why: open.err().map(|refusal| refusal.detail),
         kit: None,
@@ -230,12 +236,12 @@ fn interview(
     let competencies = kit.as_ref().map(|kit| kit.competencies.as_slice()).unwrap_or_default();
     let cards = query::scorecard::all(db, id)?;
     let decisions = query::scorecard::decisions(db, id)?;
-    let people = cards.iter().map(|card| card.person).chain(decisions.iter().map(|one| one.by));
+    let people = cards.iter().map(|card| card.person).chain(decisions.iter().map(|item| item.by));
     let names = names(db, people)?;
-    let nobody = Card::unassessed(competencies, cards.iter().map(|card| card.counted()));
+    let unassessed = Card::unassessed(competencies, cards.iter().map(|card| card.counted()));
     let name = |person| names.get(&person).cloned().unwrap_or_default();
     let competency =
-        |one: &Competency| RecordCompetency { id: one.id.clone(), name: one.name.clone() };
+        |item: &Competency| RecordCompetency { id: item.id.clone(), name: item.name.clone() };
     let scorecard = |card: &StoredCard| RecordScorecard {
         card: scorecards::card(Some(card)),
         display_name: name(card.person),
@@ -252,7 +258,7 @@ fn interview(
     let submitted = cards.iter().filter(|card| card.state == CardState::Submitted);
     view.kit = Some(kit.as_ref().map(|kit| RecordKit { id: kit.id.clone(), version: kit.version }));
     view.competencies = Some(competencies.iter().map(competency).collect());
-    view.unassessed = Some(nobody.iter().map(|one| one.id.clone()).collect());
+    view.unassessed = Some(unassessed.iter().map(|item| item.id.clone()).collect());
     view.scorecards = Some(submitted.map(scorecard).collect());
     view.decisions = Some(decisions.into_iter().map(decision).collect());
     view.answers = Some(query::interview::answers(db, id)?.into_iter().map(answer).collect());

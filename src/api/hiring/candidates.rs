@@ -37,10 +37,10 @@ use crate::people_list::{self, PeopleListBody};
 const DETAILS_BYTES_PER_ENTRY: usize = 256 << 10;
 
 /// When an import stops storing details, so that it can still say so before the request times out.
-const DETAILS_TIME: Duration = Duration::from_secs(limit::REQUEST_SECONDS - 5);
+const DETAILS_TIMEOUT: Duration = Duration::from_secs(limit::REQUEST_SECONDS - 5);
 
 /// How long an import waits for others. One that starts later might not finish in its request.
-const QUEUE_TIME: Duration = Duration::from_secs(10);
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Limits the lists that are being parsed or stored.
 static IMPORTS: LazyLock<Pool> = LazyLock::new(|| Pool::new(pools::LIST_IMPORTS));
@@ -100,10 +100,10 @@ pub(crate) async fn add(
     Path(id): Path<String>,
     write: ImportRequest,
 ) -> Result<Reply<AddCandidatesResponse>, ApiError> {
-    let (viewer, began) = (write.caller.person()?, Instant::now());
+    let (viewer, started_at) = (write.caller.person()?, Instant::now());
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
     let (CandidateList { people: rows, skipped, mut warnings }, _slot) =
-        listed(&write.body).await?;
+        parse_list(&write.body).await?;
     let mut people = Vec::with_capacity(rows.len());
     for row in &rows {
         people.push((row.name.clone(), Email::parse("email", &row.email)?));
@@ -116,7 +116,7 @@ pub(crate) async fn add(
     }
     let mut attempts = 1..limit::UPLOAD_ATTEMPTS_MAX;
     let done = loop {
-        let enter = async || {
+        let command = async || {
             let people = find_or_stage(&app, &write, people.clone()).await?;
             // An ordinary list has one part, and so is imported atomically.
             if let Some(first) = parts.first() {
@@ -127,15 +127,16 @@ pub(crate) async fn add(
             }
             Ok(Command::Hire(Box::new(HiringCommand::Enter { position, people })))
         };
-        match write.run(&app, enter).await {
+        match write.run(&app, command).await {
             // A concurrent request created one of the accounts; the next attempt finds it.
-            Err(ApiError::Refused(refusal)) if is_taken(&refusal) && attempts.next().is_some() => {}
+            Err(ApiError::Refused(refusal))
+                if is_email_taken(&refusal) && attempts.next().is_some() => {}
             done => break done?,
         }
     };
     for part in parts.iter().skip(1) {
         let stored = tokio::time::timeout_at(
-            (began + DETAILS_TIME).into(),
+            (started_at + DETAILS_TIMEOUT).into(),
             store_details(&app, &write, position, part),
         );
         if let Some(why) = failure(stored.await.ok()) {
@@ -150,21 +151,22 @@ pub(crate) async fn add(
     let CommandOutcome::Entered { added, known } = &done.outcome else {
         return Err(unexpected_outcome());
     };
-    let wrong = skipped.into_iter().map(|(line, detail)| RejectedLine { line, detail }).collect();
-    let body = AddCandidatesResponse { added: *added, known: *known, wrong, warnings };
+    let rejected =
+        skipped.into_iter().map(|(line, detail)| RejectedLine { line, detail }).collect();
+    let body = AddCandidatesResponse { added: *added, known: *known, wrong: rejected, warnings };
     Ok(done.reply(Json(body)))
 }
 
 /// The rows of a request, and the slot that a parsed list holds for as long as it is in memory.
-async fn listed(
+async fn parse_list(
     body: &JsonOrFile<CandidatesBody>,
 ) -> Result<(CandidateList, Option<PoolPermit>), ApiError> {
     let CandidatesBody { candidates, csv, columns, header, sheet, encoding } = body.fields.clone();
-    let more = candidates.into_iter().map(|one| (one.email, one.name.unwrap_or_default()));
+    let more = candidates.into_iter().map(|item| (item.email, item.name.unwrap_or_default()));
     if csv.is_none() && body.file.is_none() {
         return Ok((CandidateList::of(PeopleList::default(), more.collect(), "csv")?, None));
     }
-    let slot = import_slot(&IMPORTS, QUEUE_TIME).await?;
+    let slot = import_slot(&IMPORTS, QUEUE_TIMEOUT).await?;
     let text = PeopleListBody { csv, columns, header, sheet, encoding };
     let json = people_list::parse(text, body.file.as_ref(), Some(more.collect())).await?;
     Ok((uploads::decode(json).await?, Some(slot)))
@@ -173,7 +175,7 @@ async fn listed(
 /// Waits for a slot, and refuses the import while that still changes nothing.
 async fn import_slot(imports: &Pool, wait: Duration) -> Result<PoolPermit, ApiError> {
     let busy = "other lists are being imported, so nobody was added; try again in a minute";
-    let slot = tokio::time::timeout(wait, imports.place()).await;
+    let slot = tokio::time::timeout(wait, imports.acquire()).await;
     Ok(slot.map_err(|_| Refusal::new(RefusalCode::RateLimited, busy))?.map_err(Fault::busy)?)
 }
 
@@ -211,7 +213,7 @@ async fn store_details(
 ) -> Result<(), ApiError> {
     let emails: Vec<String> = rows.iter().map(|row| row.email.clone()).collect();
     let read = move |db: &query::Connection| {
-        let id = |email: &String| Ok(query::person::by_email(db, email)?.map(|(one, _)| one.id));
+        let id = |email: &String| Ok(query::person::by_email(db, email)?.map(|(item, _)| item.id));
         emails.iter().map(id).collect::<Result<Vec<_>, Fault>>()
     };
     let import = import_details(rows, app.replica.read(read).await?)?;
@@ -265,7 +267,7 @@ async fn find_or_stage(
 }
 
 /// Whether the state refused a new account because its email address is in use.
-fn is_taken(refusal: &Refusal) -> bool {
+fn is_email_taken(refusal: &Refusal) -> bool {
     refusal.fields.iter().any(|error| error.field == "email")
 }
 
@@ -277,8 +279,9 @@ pub(crate) async fn remove(
     let viewer = write.caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
     let person: PersonId = person.parse().map_err(|_| wrong("person", "is not a valid id"))?;
-    let out = async || Ok(Command::Hire(Box::new(HiringCommand::Withdraw { position, person })));
-    let done = write.run(&app, out).await?;
+    let command =
+        async || Ok(Command::Hire(Box::new(HiringCommand::Withdraw { position, person })));
+    let done = write.run(&app, command).await?;
     Ok(done.no_content())
 }
 
@@ -289,7 +292,7 @@ mod tests {
     #[tokio::test]
     async fn a_third_import_is_refused_until_one_ends() {
         let imports = Pool::new(pools::LIST_IMPORTS);
-        let (first, _second) = (imports.place().await.unwrap(), imports.place().await.unwrap());
+        let (first, _second) = (imports.acquire().await.unwrap(), imports.acquire().await.unwrap());
         let third = import_slot(&imports, Duration::ZERO).await;
         let Err(ApiError::Refused(refusal)) = third else { panic!("it was not refused") };
         assert!(refusal.detail.contains("nobody was added"));

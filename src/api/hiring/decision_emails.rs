@@ -105,11 +105,11 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<RecipientQuery>,
+    Query(params): Query<RecipientQuery>,
 ) -> Result<Json<DecisionRecipientsResponse>, ApiError> {
     let viewer = caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position;
-    let people = wanted.people.unwrap_or_default();
+    let people = params.people.unwrap_or_default();
     let people = people.split(',').filter(|id| !id.is_empty()).map(str::parse);
     let people: Result<Vec<PersonId>, _> = people.collect();
     let people = people.map_err(|_| wrong("people", "must be ids, separated by commas"))?;
@@ -124,7 +124,7 @@ pub(crate) async fn send(
 ) -> Result<Created<DecisionRecipientsResponse>, ApiError> {
     let viewer = write.caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position;
-    let emails = checked(&write.body.emails)?;
+    let emails = validate_emails(&write.body.emails)?;
     let people: Vec<PersonId> = emails.iter().map(|email| email.person).collect();
     let queue = async || {
         if !app.post.sends_mail() {
@@ -143,7 +143,7 @@ fn check_count(field: &str, count: usize) -> Result<(), FieldError> {
     if count > CANDIDATES_MAX { Err(wrong(field, detail)) } else { Ok(()) }
 }
 
-fn checked(emails: &[DecisionEmailBody]) -> Result<Vec<DecisionEmail>, FieldError> {
+fn validate_emails(emails: &[DecisionEmailBody]) -> Result<Vec<DecisionEmail>, FieldError> {
     check_count("emails", emails.len())?;
     if emails.is_empty() {
         return Err(wrong("emails", "must have at least one email"));
@@ -188,16 +188,16 @@ fn recipient(
     position: PositionId,
     id: PersonId,
 ) -> Result<Option<DecisionRecipient>, Fault> {
-    let interviews = query::position::sittings_of(db, position, id)?;
+    let interviews = query::position::round_interviews_of(db, position, id)?;
     let is_candidate = !interviews.is_empty() || query::position::has_applicant(db, position, id)?;
     let Some(person) = query::person::by_id(db, id)?.filter(|_| is_candidate) else {
         return Ok(None);
     };
     let mut latest = None;
-    for one in interviews.iter().filter(|one| one.decision.is_some()) {
-        let Some(room) = query::room::load(db, one.interview)? else { continue };
-        let standing = query::scorecard::standing(db, one.interview)?;
-        let visible = decided(db, viewer, &room, &standing)?;
+    for item in interviews.iter().filter(|item| item.decision.is_some()) {
+        let Some(room) = query::room::load(db, item.interview)? else { continue };
+        let progress = query::scorecard::standing(db, item.interview)?;
+        let visible = decided(db, viewer, &room, &progress)?;
         let last = visible.last().map(|last| (last.at, last.outcome));
         latest = latest.into_iter().chain(last).max_by_key(|(at, _)| *at);
     }
@@ -209,8 +209,9 @@ fn recipient(
     // An email would reveal the decision to a viewer who has yet to rate.
     let blind_since = query::application_history::blind_since(db, (position, id), viewer.id)?;
     let mut emails = decision_email::to_candidate(db, position, id)?;
-    emails
-        .retain(|one| one.by == Some(viewer.id) || blind_since.is_none_or(|since| one.at < since));
+    emails.retain(|item| {
+        item.by == Some(viewer.id) || blind_since.is_none_or(|since| item.at < since)
+    });
     let mut sent = Vec::new();
     for email in emails {
         let delivery = query::appointment::delivery_by_id(db, email.id)?;

@@ -25,7 +25,7 @@ use utoipa::ToSchema;
 
 use super::scorecards::{rate, reason};
 use crate::interview_context::interview_id;
-use crate::interview_context::scorecards::{CardAccess, names, sheet};
+use crate::interview_context::scorecards::{CardAccess, card_access, names};
 
 /// A decision.
 #[derive(Deserialize, ToSchema)]
@@ -69,9 +69,9 @@ pub(crate) async fn list(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<DecisionListResponse>, ApiError> {
-    let sheet =
-        sheet(&app, interview_id(&id)?, caller.person()?, CardPermission::SeeStates).await?;
-    view(&app, sheet).await
+    let access =
+        card_access(&app, interview_id(&id)?, caller.person()?, CardPermission::SeeStates).await?;
+    view(&app, access).await
 }
 
 pub(crate) async fn decide(
@@ -81,7 +81,7 @@ pub(crate) async fn decide(
 ) -> Result<Reply<DecisionListResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    sheet(&app, interview, person, CardPermission::Decide).await?;
+    card_access(&app, interview, person, CardPermission::Decide).await?;
     let DecisionBody { outcome, reason: why, anyway } = &write.body;
     let anyway = match anyway {
         Some(text) => Some(text_validation::prose("anyway", text, limit::REASON_BYTES_MAX)?),
@@ -89,8 +89,8 @@ pub(crate) async fn decide(
     };
     let step = ScorecardCommand::Decide { outcome: *outcome, reason: reason(why)?, anyway };
     let done = rate(&app, &write, interview, step).await?;
-    let sheet = sheet(&app, interview, person, CardPermission::Decide).await?;
-    Ok(done.reply(view(&app, sheet).await?))
+    let access = card_access(&app, interview, person, CardPermission::Decide).await?;
+    Ok(done.reply(view(&app, access).await?))
 }
 
 /// Returns the decisions that the viewer may see. Another person's decision reveals their opinion
@@ -99,42 +99,43 @@ pub(super) fn decided(
     db: &query::Connection,
     viewer: &Person,
     room: &Room,
-    standing: &CardProgress,
+    progress: &CardProgress,
 ) -> Result<Vec<StoredDecision>, Fault> {
-    let may = |action| may(viewer, AccessRequest::Cards(action, room, standing)).is_ok();
+    let may = |action| may(viewer, AccessRequest::Cards(action, room, progress)).is_ok();
     // When no card is still due, there is no rating left that a decision could bias.
     let open = may(CardPermission::Read)
-        || (may(CardPermission::Decide) && standing.missing(room).is_empty());
+        || (may(CardPermission::Decide) && progress.missing(room).is_empty());
     let mut decisions = query::scorecard::decisions(db, room.plan.id)?;
-    decisions.retain(|one| open || one.by == viewer.id);
+    decisions.retain(|decision| open || decision.by == viewer.id);
     Ok(decisions)
 }
 
-async fn view(app: &SharedApp, sheet: CardAccess) -> Result<Json<DecisionListResponse>, ApiError> {
-    let interview = sheet.room.plan.id;
+async fn view(app: &SharedApp, access: CardAccess) -> Result<Json<DecisionListResponse>, ApiError> {
+    let interview = access.room.plan.id;
     let read = move |db: &query::Connection| {
-        let decisions = decided(db, &sheet.viewer, &sheet.room, &sheet.standing)?;
-        let names = names(db, decisions.iter().map(|one| one.by))?;
+        let decisions = decided(db, &access.viewer, &access.room, &access.progress)?;
+        let names = names(db, decisions.iter().map(|decision| decision.by))?;
         let cards = query::scorecard::all(db, interview)?;
         let counted = cards.iter().map(StoredCard::counted);
-        let gap = Card::gap(sheet.competencies(), counted, sheet.may(CardPermission::Read).is_ok());
+        let gap =
+            Card::gap(access.competencies(), counted, access.may(CardPermission::Read).is_ok());
         let position = query::position_access::position_of(db, interview)?;
-        let is_decider = query::position_access::may_decide(db, sheet.viewer.id, position)?;
-        let why = match sheet.may(CardPermission::Decide) {
+        let is_decider = query::position_access::may_decide(db, access.viewer.id, position)?;
+        let why = match access.may(CardPermission::Decide) {
             Err(refusal) => refusal.detail,
             Ok(()) if !is_decider => not_a_decider().detail,
             Ok(()) => gap.unwrap_or_default(),
         };
-        let item = |one: StoredDecision| DecisionResponse {
-            outcome: one.outcome,
-            reason: one.reason,
-            anyway: one.anyway,
-            by: one.by,
-            display_name: names.get(&one.by).cloned().unwrap_or_default(),
-            at: one.at,
+        let item = |decision: StoredDecision| DecisionResponse {
+            outcome: decision.outcome,
+            reason: decision.reason,
+            anyway: decision.anyway,
+            by: decision.by,
+            display_name: names.get(&decision.by).cloned().unwrap_or_default(),
+            at: decision.at,
         };
         let items = decisions.into_iter().map(item).collect();
-        let is_decider = is_decider && sheet.may(CardPermission::Decide).is_ok();
+        let is_decider = is_decider && access.may(CardPermission::Decide).is_ok();
         Ok(DecisionListResponse { items, may_decide: why.is_empty(), is_decider, why })
     };
     Ok(Json(app.replica.read(read).await?))

@@ -64,22 +64,22 @@ pub(super) struct Slot {
 pub(crate) async fn check(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<SlotQuery>,
+    Query(params): Query<SlotQuery>,
 ) -> Result<Json<DoubleBookingListResponse>, ApiError> {
     let viewer = caller.person()?.id;
-    let from = moment("starts_at", wanted.starts_at.as_deref())?.unwrap_or(app.replica.now());
-    let minutes = wanted.minutes.unwrap_or(60);
+    let from = moment("starts_at", params.starts_at.as_deref())?.unwrap_or(app.replica.now());
+    let minutes = params.minutes.unwrap_or(60);
     if let Some(error) = position::minutes("minutes", minutes) {
         return Err(Refusal::from(error).into());
     }
-    let people = wanted.people.unwrap_or_default();
+    let people = params.people.unwrap_or_default();
     let people = people.split(',').filter(|id| !id.is_empty()).map(str::parse);
     let people: Result<BTreeSet<PersonId>, _> = people.collect();
     let slot = Slot {
-        interview: wanted.except,
+        interview: params.except,
         period: (from, from.plus_ms(i64::from(minutes) * 60_000)),
         people: people.map_err(|_| wrong("people", "must be ids, separated by commas"))?,
-        place: wanted.place,
+        place: params.place,
     };
     let warnings = app.replica.read(move |db| find(db, viewer, slot)).await?;
     Ok(Json(DoubleBookingListResponse { warnings }))
@@ -97,7 +97,10 @@ pub(super) fn find(
     let mut warnings = Vec::new();
     for other in double_booking::during(db, slot.period.0, slot.period.1)? {
         let is_needed = slot.people.contains(&other.person) || room.is_some();
-        if Some(other.interview) == slot.interview || !is_needed || is_secret(db, viewer, &other)? {
+        if Some(other.interview) == slot.interview
+            || !is_needed
+            || is_hidden_from(db, viewer, &other)?
+        {
             continue;
         }
         let mut warn = |person_id, name: &str| {
@@ -122,7 +125,7 @@ pub(super) fn find(
 }
 
 /// Whether a booking would reveal a hidden interview, or that a colleague is a candidate.
-fn is_secret(db: &Connection, viewer: PersonId, booking: &Booking) -> Result<bool, Fault> {
+fn is_hidden_from(db: &Connection, viewer: PersonId, booking: &Booking) -> Result<bool, Fault> {
     let interview = booking.interview;
     if position_access::hides_interview(db, interview, viewer)? {
         return Ok(true);

@@ -39,7 +39,7 @@ pub(crate) struct FairnessQuery {
 /// One group of a table.
 struct GroupRate {
     group: String,
-    of: SelectionCount,
+    selection: SelectionCount,
     /// The impact ratio against the group with the highest rate.
     ratio: Option<Estimate>,
 }
@@ -97,9 +97,9 @@ pub(crate) struct FairnessRow {
 pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<FairnessQuery>,
+    Query(params): Query<FairnessQuery>,
 ) -> Result<Reply<FairnessResponse>, ApiError> {
-    let position = match wanted.position_id.as_deref().filter(|id| !id.is_empty()) {
+    let position = match params.position_id.as_deref().filter(|id| !id.is_empty()) {
         Some(id) => Some(existing(&app, caller.person()?, position_id(id)?).await?.position.id),
         None => None,
     };
@@ -107,40 +107,42 @@ pub(crate) async fn show(
     let read =
         |may_advance| app.replica.read(move |db| sample::of(db, viewer, position, may_advance));
     let mut sample = read(true).await?;
-    let mut divisions = tables(&sample.people);
-    if divisions.iter().any(|table| !table.rows.is_empty()) && !sample.record(&app, viewer).await? {
+    let mut impact_tables = tables(&sample.people);
+    if impact_tables.iter().any(|table| !table.rows.is_empty())
+        && !sample.record(&app, viewer).await?
+    {
         sample = read(false).await?;
-        divisions = tables(&sample.people);
+        impact_tables = tables(&sample.people);
     }
-    if wanted.format.as_deref() == Some("csv") {
+    if params.format.as_deref() == Some("csv") {
         let headers = [
             (header::CONTENT_TYPE, "text/csv; charset=utf-8"),
             (header::CONTENT_DISPOSITION, "attachment; filename=\"impact-ratios.csv\""),
         ];
-        return Ok(Reply::unchecked((headers, table(&divisions)).into_response(), false));
+        return Ok(Reply::unchecked((headers, table(&impact_tables)).into_response(), false));
     }
-    Ok(Reply::new(view(&divisions, sample.people.len() + sample.held_back, sample.unknown)))
+    Ok(Reply::new(view(&impact_tables, sample.people.len() + sample.held_back, sample.unknown)))
 }
 
 fn tables(people: &[(Demographics, bool)]) -> [ImpactTable; 3] {
     [
-        divide("sex", "Sex", people, |one| Some([one.sex?.label(), ""])),
-        divide("ethnicity", "Ethnicity", people, |one| Some([one.ethnicity?.label(), ""])),
-        divide("both", "Sex and ethnicity", people, |one| {
-            Some([one.sex?.label(), one.ethnicity?.label()])
+        impact_table("sex", "Sex", people, |item| Some([item.sex?.label(), ""])),
+        impact_table("ethnicity", "Ethnicity", people, |item| Some([item.ethnicity?.label(), ""])),
+        impact_table("both", "Sex and ethnicity", people, |item| {
+            Some([item.sex?.label(), item.ethnicity?.label()])
         }),
     ]
 }
 
-fn divide(
+fn impact_table(
     id: &'static str,
     title: &'static str,
     people: &[(Demographics, bool)],
     group: impl Fn(&Demographics) -> Option<[&'static str; 2]>,
 ) -> ImpactTable {
     let mut groups: GroupCounts = BTreeMap::new();
-    for (one, selected) in people {
-        if let Some(name) = group(one) {
+    for (item, selected) in people {
+        if let Some(name) = group(item) {
             let counts = groups.entry(name).or_insert(SelectionCount { selected: 0, people: 0 });
             counts.people += 1;
             counts.selected += u32::from(*selected);
@@ -149,18 +151,19 @@ fn divide(
     let all = groups.len();
     hide_small(&mut groups);
     let left_out = all - groups.len();
-    let share = |of: &SelectionCount| f64::from(of.selected) / f64::from(of.people);
+    let share =
+        |selection: &SelectionCount| f64::from(selection.selected) / f64::from(selection.people);
     // With one group left there is nothing to compare.
     let best = groups.iter().max_by(|a, b| share(a.1).total_cmp(&share(b.1)));
-    let best = best.map(|(name, of)| (*name, *of)).filter(|_| groups.len() > 1);
+    let best = best.map(|(name, selection)| (*name, *selection)).filter(|_| groups.len() > 1);
     let rows = groups
         .into_iter()
-        .map(|(name, of)| {
+        .map(|(name, selection)| {
             let ratio = best.as_ref().filter(|(best, _)| *best != name);
-            let ratio = ratio.and_then(|(_, best)| of.ratio_to(*best));
+            let ratio = ratio.and_then(|(_, best)| selection.ratio_to(*best));
             let [first, second] = name;
             let group = if second.is_empty() { first.into() } else { format!("{first}, {second}") };
-            GroupRate { group, of, ratio }
+            GroupRate { group, selection, ratio }
         })
         .collect();
     ImpactTable { id, title, rows, left_out }
@@ -170,38 +173,40 @@ fn divide(
 /// from the rest: if their total is small, the next smallest group is suppressed too. The two-way
 /// table is suppressed entirely, because the other two tables are its totals.
 fn hide_small(groups: &mut GroupCounts) {
-    let small = |of: &SelectionCount| (of.people as usize) < limit::GROUP_MIN;
-    if groups.iter().any(|([_, second], of)| !second.is_empty() && small(of)) {
+    let small = |selection: &SelectionCount| (selection.people as usize) < limit::GROUP_MIN;
+    if groups.iter().any(|([_, second], selection)| !second.is_empty() && small(selection)) {
         groups.clear();
         return;
     }
-    let people = |groups: &GroupCounts| -> u32 { groups.values().map(|of| of.people).sum() };
+    let people =
+        |groups: &GroupCounts| -> u32 { groups.values().map(|selection| selection.people).sum() };
     let all = people(groups);
-    groups.retain(|_, of| !small(of));
+    groups.retain(|_, selection| !small(selection));
     while (1..limit::GROUP_MIN as u32).contains(&(all - people(groups))) {
-        let next = groups.iter().min_by_key(|(_, of)| of.people).map(|(name, _)| *name);
+        let next =
+            groups.iter().min_by_key(|(_, selection)| selection.people).map(|(name, _)| *name);
         let Some(next) = next else { return };
         groups.remove(&next);
     }
 }
 
-fn view(divisions: &[ImpactTable], n: usize, unknown: usize) -> FairnessResponse {
+fn view(impact_tables: &[ImpactTable], n: usize, unknown: usize) -> FairnessResponse {
     let row = |row: &GroupRate| FairnessRow {
         group: row.group.clone(),
-        n: row.of.people,
-        selected: row.of.selected,
-        rate: rounded(row.of.rate().unwrap_or_default()),
+        n: row.selection.people,
+        selected: row.selection.selected,
+        rate: rounded(row.selection.rate().unwrap_or_default()),
         ratio: row.ratio.map(rounded),
-        below_four_fifths: is_low(row),
+        below_four_fifths: is_below_four_fifths(row),
     };
-    let table = |division: &ImpactTable| FairnessTable {
-        id: division.id,
-        title: division.title,
-        rows: division.rows.iter().map(row).collect(),
-        left_out: division.left_out,
+    let table = |impact_table: &ImpactTable| FairnessTable {
+        id: impact_table.id,
+        title: impact_table.title,
+        rows: impact_table.rows.iter().map(row).collect(),
+        left_out: impact_table.left_out,
     };
-    let tables = divisions.iter().map(table).collect();
-    let enough = divisions.iter().any(|one| one.rows.len() > 1);
+    let tables = impact_tables.iter().map(table).collect();
+    let enough = impact_tables.iter().any(|item| item.rows.len() > 1);
     let min = limit::GROUP_MIN;
     let why = if enough {
         String::new()
@@ -214,13 +219,13 @@ fn view(divisions: &[ImpactTable], n: usize, unknown: usize) -> FairnessResponse
     FairnessResponse { n, enough, why, tables, unknown, about: ABOUT }
 }
 
-fn is_low(row: &GroupRate) -> bool {
+fn is_below_four_fifths(row: &GroupRate) -> bool {
     row.ratio.and_then(|ratio| ratio.value).is_some_and(|ratio| ratio < 0.8)
 }
 
 /// Renders CSV with the columns that Local Law 144's rules name, plus the intervals.
-fn table(divisions: &[ImpactTable]) -> String {
-    let head = [
+fn table(impact_tables: &[ImpactTable]) -> String {
+    let header_row = [
         "category",
         "group",
         "applicants",
@@ -230,19 +235,19 @@ fn table(divisions: &[ImpactTable]) -> String {
         "impact ratio, low",
         "impact ratio, high",
     ];
-    let mut rows = vec![head.map(str::to_owned).to_vec()];
-    let number = |value: Option<f64>| value.map_or(String::new(), |one| format!("{one:.3}"));
-    for division in divisions {
-        for row in &division.rows {
+    let mut rows = vec![header_row.map(str::to_owned).to_vec()];
+    let number = |value: Option<f64>| value.map_or(String::new(), |item| format!("{item:.3}"));
+    for impact_table in impact_tables {
+        for row in &impact_table.rows {
             // The group with the highest rate is the reference.
-            let itself = Estimate { value: Some(1.0), low: None, high: None };
-            let ratio = row.ratio.unwrap_or(itself);
+            let reference_ratio = Estimate { value: Some(1.0), low: None, high: None };
+            let ratio = row.ratio.unwrap_or(reference_ratio);
             rows.push(vec![
-                division.title.to_owned(),
+                impact_table.title.to_owned(),
                 row.group.clone(),
-                row.of.people.to_string(),
-                row.of.selected.to_string(),
-                number(row.of.rate().and_then(|rate| rate.value)),
+                row.selection.people.to_string(),
+                row.selection.selected.to_string(),
+                number(row.selection.rate().and_then(|rate| rate.value)),
                 number(ratio.value),
                 number(ratio.low),
                 number(ratio.high),
@@ -257,7 +262,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_hidden_cannot_be_worked_out() {
+    fn hidden_small_groups_cannot_be_derived_from_the_rest() {
         for (counts, shown) in [
             (&[("a", "", 9), ("b", "", 8)][..], "a b"),
             // Subtraction would reveal the three, so the next smallest group is hidden too.

@@ -30,22 +30,22 @@ pub(crate) struct GuestLinkResponse {
 
 pub(crate) async fn reissue(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path((id, person)): Path<(String, String)>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Created<GuestLinkResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let room = room_for(&app, interview, write.caller.person()?, RoomPermission::Arrange).await?;
-    let absent = || Refusal::not_found("member");
-    let person: PersonId = person.parse().map_err(|_| absent())?;
-    let part = room.part(person).ok_or_else(absent)?;
+    let not_found = || Refusal::not_found("member");
+    let person: PersonId = person.parse().map_err(|_| not_found())?;
+    let part = room.part(person).ok_or_else(not_found)?;
     let scheduled = room.plan.scheduled_at.map(|_| person);
-    let tell = notification_log::letters(&app, interview, "appointment", scheduled);
-    let step = Box::new(AccessCommand::ReissueLink { interview, person, tell });
+    let deliveries = notification_log::email_deliveries(&app, interview, "appointment", scheduled);
+    let step = Box::new(AccessCommand::ReissueLink { interview, person, tell: deliveries });
     let done = write.run(&app, async || Ok(Command::Access(step))).await?;
     let member = app.replica.read(move |db| query::person::by_id(db, person)).await?;
-    let member = (&member.ok_or_else(absent)?, part);
+    let member = (&member.ok_or_else(not_found)?, part);
     let link = link(&app, &write, (interview, done.is_replayed()), member).await?;
-    let url = link.map(|link| format!("{}/{link}", site.0));
+    let url = link.map(|link| format!("{}/{link}", base_url.0));
     Ok(done.reply(Json(GuestLinkResponse { person_id: person, invite_url: url })))
 }

@@ -35,7 +35,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::{names, sheet};
+use crate::interview_context::scorecards::{card_access, names};
 use crate::interview_context::{interview_id, room_for};
 
 const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
@@ -80,21 +80,21 @@ async fn view(
     let read = move |db: &Connection| {
         let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
         let identity = query::cluster::identity(db)?;
-        let appointed = query::appointment::of(db, interview)?.map(|one| one.appointment);
-        let position = match appointed.as_ref().and_then(|one| one.position) {
+        let appointment = query::appointment::of(db, interview)?.map(|item| item.appointment);
+        let position = match appointment.as_ref().and_then(|item| item.position) {
             Some(id) => query::position::by_id(db, id)?,
             None => None,
         };
         // Interviewers can see their candidate's adjustments.
         let own = room.part(viewer) == Some(MemberRole::Candidate);
         let candidate = room.members.iter().find(|(_, part)| **part == MemberRole::Candidate);
-        let of = match room.part(viewer) {
+        let subject = match room.part(viewer) {
             Some(MemberRole::Candidate) => Some(viewer),
             // Adjustments can reveal health information, so observers do not see them.
             Some(MemberRole::Observer) => None,
             _ => candidate.map(|(id, _)| *id),
         };
-        let adjustments = match of {
+        let adjustments = match subject {
             Some(person) => query::guest_request::adjustments(db, interview, person)?,
             None => Adjustments::default(),
         };
@@ -109,30 +109,31 @@ async fn view(
             })
             .collect();
         let rules = query::privacy::retention(db)?;
-        let closing = position.as_ref().and_then(|one| {
-            let days = one.position.retention_days?;
-            Some(one.closed_at?.plus_ms(i64::from(days) * DAY_MS))
+        let position_expiry = position.as_ref().and_then(|item| {
+            let days = item.position.retention_days?;
+            Some(item.closed_at?.plus_ms(i64::from(days) * DAY_MS))
         });
         let days = rules.iter().find(|rule| rule.kind == RetentionKind::Live).map(|rule| rule.days);
-        let ending = room.finished_at.zip(days);
-        let ending = ending.map(|(end, days)| end.plus_ms(i64::from(days) * DAY_MS));
+        let interview_expiry = room.finished_at.zip(days);
+        let interview_expiry =
+            interview_expiry.map(|(end, days)| end.plus_ms(i64::from(days) * DAY_MS));
         // The retention rule that expires first applies.
-        let kept_until = ending.into_iter().chain(closing).min();
-        let asks = position.is_some_and(|one| one.position.asks_demographics)
+        let kept_until = interview_expiry.into_iter().chain(position_expiry).min();
+        let asks_demographics = position.is_some_and(|item| item.position.asks_demographics)
             && !query::position_access::is_unassigned(db, interview, viewer)?;
-        let place = appointed.as_ref();
+        let scheduled = appointment.as_ref();
         Ok(Some(CandidateGuideResponse {
             interview_id: interview,
-            organisation: identity.and_then(|one| one.organisation),
+            organisation: identity.and_then(|item| item.organisation),
             title: room.plan.title,
             state: room.state,
-            starts_at: place.map(|one| one.starts_at).or(room.plan.scheduled_at),
-            minutes: place.map(|one| one.minutes),
-            time_zone: place.map(|one| one.time_zone.clone()),
-            place: place.and_then(|one| one.place.clone()),
+            starts_at: scheduled.map(|item| item.starts_at).or(room.plan.scheduled_at),
+            minutes: scheduled.map(|item| item.minutes),
+            time_zone: scheduled.map(|item| item.time_zone.clone()),
+            place: scheduled.and_then(|item| item.place.clone()),
             people,
             adjustments,
-            asks_demographics: asks && own,
+            asks_demographics: asks_demographics && own,
             kept_until,
         }))
     };
@@ -147,35 +148,35 @@ pub(crate) async fn adjust(
     let adjustments = write.body.clone();
     adjustments.check().map_err(Refusal::fields)?;
     let (interview, done) =
-        say(&app, &id, &write, CandidateCommand::Adjust { adjustments }).await?;
+        run_candidate_command(&app, &id, &write, CandidateCommand::Adjust { adjustments }).await?;
     let person = write.caller.person()?.id;
     Ok(done.reply(view(&app, interview, person).await?))
 }
 
 /// Returns the caller's own stored words in an interview.
-pub(crate) async fn kept(
+pub(crate) async fn own_transcript(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<KeptQuery>,
+    Query(params): Query<KeptQuery>,
 ) -> Result<Json<OwnTranscriptResponse>, ApiError> {
     let person = caller.person()?.id;
     let room = room_for(&app, interview_id(&id)?, person, RoomPermission::SpeakForSelf).await?;
     let interview = room.plan.id;
-    let paging = Paging::of(wanted.limit, wanted.cursor);
-    let most = wanted.limit.map_or(Ok(limit::EVENTS_PAGE_MAX), |_| paging.limit())?;
+    let paging = Paging::of(params.limit, params.cursor);
+    let page_size = params.limit.map_or(Ok(limit::EVENTS_PAGE_MAX), |_| paging.limit())?;
     let after = paging.cursor()?.unwrap_or(0);
     let read = move |db: &Connection| {
         let questions: BTreeMap<_, _> =
-            room.questions.iter().map(|one| (one.id, one.text.clone())).collect();
-        let mut said = query::event::words_after(db, interview, person, after, most + 1)?;
-        let next = (said.len() > most).then(|| said[most - 1].seq.to_string());
-        said.truncate(most);
-        let items = said
+            room.questions.iter().map(|item| (item.id, item.text.clone())).collect();
+        let mut lines = query::event::words_after(db, interview, person, after, page_size + 1)?;
+        let next = (lines.len() > page_size).then(|| lines[page_size - 1].seq.to_string());
+        lines.truncate(page_size);
+        let items = lines
             .into_iter()
-            .map(|one| {
-                let question = one.question_id.and_then(|id| questions.get(&id)).cloned();
-                TranscriptEntry { seq: one.seq, at: one.at, question, text: one.text }
+            .map(|item| {
+                let question = item.question_id.and_then(|id| questions.get(&id)).cloned();
+                TranscriptEntry { seq: item.seq, at: item.at, question, text: item.text }
             })
             .collect();
         let contests = query::guest_request::contests(db, interview, Some(person))?;
@@ -200,20 +201,21 @@ pub(crate) async fn contest(
         query::event::words_after(db, interview, person, seq.saturating_sub(1), 1)
     };
     let own = app.replica.read(read).await?;
-    if !own.iter().any(|one| one.seq == seq && one.text.contains(&passage)) {
+    if !own.iter().any(|item| item.seq == seq && item.text.contains(&passage)) {
         let detail = "this passage is not in your transcript at that event";
         return Err(Refusal::field("passage", detail).into());
     }
     let contest = ContestId(fresh());
     let step =
         CandidateCommand::Contest { contest, seq, passage: passage.clone(), text: text.clone() };
-    let (_, done) = say(&app, &id, &write, step).await?;
+    let (_, done) = run_candidate_command(&app, &id, &write, step).await?;
     let read = move |db: &Connection| query::guest_request::contests(db, interview, Some(person));
     let all = app.replica.read(read).await?;
     // Match by content, so that a replayed request finds the original dispute.
-    let same = |one: &&StoredContest| one.seq == seq && one.passage == passage && one.text == text;
-    let one = all.iter().rev().find(same).ok_or_else(|| Refusal::not_found("passage"))?;
-    Ok(done.reply(Json(contest_view(one))))
+    let same =
+        |item: &&StoredContest| item.seq == seq && item.passage == passage && item.text == text;
+    let item = all.iter().rev().find(same).ok_or_else(|| Refusal::not_found("passage"))?;
+    Ok(done.reply(Json(contest_view(item))))
 }
 
 /// Lists the disputed passages, for deciders and interviewers.
@@ -223,19 +225,19 @@ pub(crate) async fn contests(
     Path(id): Path<String>,
 ) -> Result<Json<Page<ContestResponse>>, ApiError> {
     let interview = interview_id(&id)?;
-    sheet(&app, interview, caller.person()?, CardPermission::SeeStates).await?;
+    card_access(&app, interview, caller.person()?, CardPermission::SeeStates).await?;
     let read = move |db: &Connection| query::guest_request::contests(db, interview, None);
     let items = app.replica.read(read).await?.iter().map(contest_view).collect();
     Ok(Json(Page::whole(items)))
 }
 
-fn contest_view(one: &StoredContest) -> ContestResponse {
+fn contest_view(item: &StoredContest) -> ContestResponse {
     ContestResponse {
-        id: one.id,
-        seq: one.seq,
-        passage: one.passage.clone(),
-        text: one.text.clone(),
-        at: one.at,
+        id: item.id,
+        seq: item.seq,
+        passage: item.passage.clone(),
+        text: item.text.clone(),
+        at: item.at,
     }
 }
 
@@ -249,7 +251,7 @@ pub(crate) async fn demographics(
     form(&app, room.plan.id, &caller).await
 }
 
-pub(crate) async fn describe(
+pub(crate) async fn submit_demographics(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
     write: WriteRequest<Demographics>,
@@ -268,7 +270,11 @@ pub(crate) async fn describe(
                 Box::new(AccessCommand::GuestDemographics { interview, demographics, session });
             write.run(&app, async || Ok(Command::Access(step))).await?
         }
-        _ => say(&app, &id, &write, CandidateCommand::Describe { demographics }).await?.1,
+        _ => {
+            run_candidate_command(&app, &id, &write, CandidateCommand::Describe { demographics })
+                .await?
+                .1
+        }
     };
     Ok(done.reply(form(&app, interview, &write.caller).await?))
 }
@@ -280,13 +286,13 @@ async fn form(
 ) -> Result<Json<DemographicsFormResponse>, ApiError> {
     let (person, guest_session) = (caller.person()?.id, caller.guest_session());
     let read = move |db: &Connection| {
-        let appointed = query::appointment::of(db, interview)?;
-        let position = match appointed.and_then(|one| one.appointment.position) {
+        let appointment = query::appointment::of(db, interview)?;
+        let position = match appointment.and_then(|item| item.appointment.position) {
             Some(id) => query::position::by_id(db, id)?,
             None => None,
         };
         // Whoever added an unassigned candidate has their link, and could overwrite the answers.
-        let asked = position.is_some_and(|one| one.position.asks_demographics)
+        let asked = position.is_some_and(|item| item.position.asks_demographics)
             && !query::position_access::is_unassigned(db, interview, person)?;
         let hidden = asked && query::guest_session::hides_demographics(db, person, guest_session)?;
         let answers = match asked && !hidden {
@@ -297,8 +303,8 @@ async fn form(
     };
     let (asked, hidden, answers) = app.replica.read(read).await?;
     let option = |id: Value, label| DemographicsOption { id, label };
-    let sexes = Sex::ALL.iter().map(|one| option(json!(one), one.label())).collect();
-    let ethnicities = Ethnicity::ALL.iter().map(|one| option(json!(one), one.label())).collect();
+    let sexes = Sex::ALL.iter().map(|item| option(json!(item), item.label())).collect();
+    let ethnicities = Ethnicity::ALL.iter().map(|item| option(json!(item), item.label())).collect();
     let question = |id, label, options| DemographicsQuestion { id, label, options };
     Ok(Json(DemographicsFormResponse {
         asked,
@@ -312,7 +318,7 @@ async fn form(
     }))
 }
 
-async fn say<T>(
+async fn run_candidate_command<T>(
     app: &SharedApp,
     id: &str,
     write: &WriteRequest<T>,
@@ -321,8 +327,10 @@ async fn say<T>(
     let interview = interview_id(id)?;
     let person = write.caller.person()?.id;
     room_for(app, interview, person, RoomPermission::SpeakForSelf).await?;
-    let word = Box::new(step);
-    let say = async || Ok(Command::Hire(Box::new(HiringCommand::Visit { interview, word })));
-    let done = write.run(app, say).await?;
+    let candidate_command = Box::new(step);
+    let command = async || {
+        Ok(Command::Hire(Box::new(HiringCommand::Visit { interview, word: candidate_command })))
+    };
+    let done = write.run(app, command).await?;
     Ok((interview, done))
 }

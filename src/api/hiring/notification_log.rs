@@ -88,18 +88,18 @@ pub(crate) struct DeliveryChannels {
 
 /// One delivery for each webhook that subscribes to this event.
 pub(super) fn hooks(app: &App, interview: InterviewId, event: &str) -> Vec<Delivery> {
-    let to = |hook: &str| Delivery {
+    let delivery_to = |hook: &str| Delivery {
         id: fresh(),
         interview,
         event: event.to_owned(),
         person: None,
         hook: Some(hook.to_owned()),
     };
-    app.post.hooks(event).into_iter().map(to).collect()
+    app.post.hooks(event).into_iter().map(delivery_to).collect()
 }
 
 /// One email delivery for each person, if email is configured.
-pub(super) fn letters(
+pub(super) fn email_deliveries(
     app: &App,
     interview: InterviewId,
     event: &str,
@@ -108,41 +108,41 @@ pub(super) fn letters(
     if !app.post.sends_mail() {
         return Vec::new();
     }
-    let to = |person| Delivery {
+    let delivery_to = |person| Delivery {
         id: fresh(),
         interview,
         event: event.to_owned(),
         person: Some(person),
         hook: None,
     };
-    people.into_iter().map(to).collect()
+    people.into_iter().map(delivery_to).collect()
 }
 
 pub(crate) async fn log(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<LogQuery>,
+    Query(params): Query<LogQuery>,
 ) -> Result<Json<DeliveryListResponse>, ApiError> {
     let viewer = caller.person_id();
-    let paging = Paging::of(wanted.limit.or(Some(limit::PAGE_ITEMS_MAX)), wanted.cursor);
-    let (most, before) = (paging.limit()?, paging.cursor()?);
-    let unsent = wanted.unsent.as_deref() == Some("true");
+    let paging = Paging::of(params.limit.or(Some(limit::PAGE_ITEMS_MAX)), params.cursor);
+    let (page_size, before) = (paging.limit()?, paging.cursor()?);
+    let unsent = params.unsent.as_deref() == Some("true");
     let read = move |db: &query::Connection| {
         // Rows that are left out must not shorten a page. The table's size is bounded.
         let (mut log, mut before) = (Vec::new(), before);
-        while log.len() <= most {
+        while log.len() <= page_size {
             let rows = query::appointment::log_before(db, before, limit::PAGE_ITEMS_MAX + 1)?;
             let Some(last) = rows.last() else { break };
             before = Some(last.id);
-            for one in rows.into_iter().filter(|one| !unsent || can_retry(one)) {
-                let hides = |viewer| query::log_access::hides_delivery(db, &one, viewer);
+            for delivery in rows.into_iter().filter(|delivery| !unsent || can_retry(delivery)) {
+                let hides = |viewer| query::log_access::hides_delivery(db, &delivery, viewer);
                 if viewer.map(hides).transpose()? != Some(true) {
-                    log.push(one);
+                    log.push(delivery);
                 }
             }
         }
-        let next = (log.len() > most).then(|| log[most - 1].id);
-        let items = log.into_iter().take(most).map(|one| describe(db, one));
+        let next = (log.len() > page_size).then(|| log[page_size - 1].id);
+        let items = log.into_iter().take(page_size).map(|delivery| describe(db, delivery));
         Ok((items.collect::<Result<Vec<_>, Fault>>()?, next))
     };
     let (items, next) = app.replica.read(read).await?;
@@ -151,40 +151,40 @@ pub(crate) async fn log(
     Ok(Json(DeliveryListResponse { items, next, on }))
 }
 
-fn describe(db: &query::Connection, one: StoredDelivery) -> Result<DeliveryResponse, Fault> {
-    let state = match (one.again_at, &one.error) {
+fn describe(db: &query::Connection, delivery: StoredDelivery) -> Result<DeliveryResponse, Fault> {
+    let state = match (delivery.again_at, &delivery.error) {
         (Some(_), _) => DeliveryStatus::Waiting,
         (None, None) => DeliveryStatus::Sent,
         (None, Some(_)) => DeliveryStatus::Failed,
     };
-    let (interview_title, person_name) = query::outbox::labels(db, one.id)?;
-    let fix = match (&one.hook, &one.error) {
+    let (interview_title, person_name) = query::outbox::labels(db, delivery.id)?;
+    let fix = match (&delivery.hook, &delivery.error) {
         (Some(_), Some(error)) => Some(webhook_advice(error)),
         (None, Some(error)) if state == DeliveryStatus::Waiting => Some(mail_advice(error)),
         _ => None,
     };
     Ok(DeliveryResponse {
-        can_retry: can_retry(&one),
-        id: one.id,
-        event: one.event,
-        interview_id: one.interview,
+        can_retry: can_retry(&delivery),
+        id: delivery.id,
+        event: delivery.event,
+        interview_id: delivery.interview,
         interview_title,
-        at: one.at,
-        person_id: one.person,
+        at: delivery.at,
+        person_id: delivery.person,
         person_name,
-        webhook: one.hook,
-        attempts: one.attempts,
+        webhook: delivery.hook,
+        attempts: delivery.attempts,
         state,
-        again_at: one.again_at,
-        error: one.error,
+        again_at: delivery.again_at,
+        error: delivery.error,
         fix,
     })
 }
 
 /// Whether sending failed, as opposed to an email that was dropped because it was no longer needed.
 /// Only the error's text is stored, and every failure to send names the mail server or the address.
-fn can_retry(one: &StoredDelivery) -> bool {
-    let Some(error) = &one.error else { return false };
+fn can_retry(delivery: &StoredDelivery) -> bool {
+    let Some(error) = &delivery.error else { return false };
     let is_about_sending = ["mail server", "OAuth", "address"].iter().any(|w| error.contains(w));
-    one.hook.is_some() || one.again_at.is_some() || is_about_sending
+    delivery.hook.is_some() || delivery.again_at.is_some() || is_about_sending
 }

@@ -25,11 +25,11 @@ pub(super) async fn change(
 ) -> Result<ScheduleCommand, ApiError> {
     let on_panel = room.members.iter().filter(|(_, part)| **part == MemberRole::Interviewer);
     let current: BTreeSet<PersonId> = on_panel.map(|(id, _)| *id).collect();
-    let wanted = interviewers.map_or(current.clone(), |ids| ids.iter().copied().collect());
-    let add: BTreeSet<PersonId> = wanted.difference(&current).copied().collect();
-    let remove: Vec<PersonId> = current.difference(&wanted).copied().collect();
-    if wanted != current {
-        check_size(&wanted)?;
+    let requested = interviewers.map_or(current.clone(), |ids| ids.iter().copied().collect());
+    let add: BTreeSet<PersonId> = requested.difference(&current).copied().collect();
+    let remove: Vec<PersonId> = current.difference(&requested).copied().collect();
+    if requested != current {
+        check_size(&requested)?;
     }
     if add.iter().any(|id| room.part(*id) == Some(MemberRole::Candidate)) {
         return Err(wrong("interviewers", "the candidate cannot be their own interviewer").into());
@@ -37,11 +37,11 @@ pub(super) async fn change(
     if let Some(why) = unfit(app, position, &add).await? {
         return Err(wrong("interviewers", why).into());
     }
-    let heir = interviewers.and_then(<[PersonId]>::first).copied();
-    let lead = lead.or(heir.filter(|_| remove.contains(&room.plan.owner)));
+    let successor = interviewers.and_then(<[PersonId]>::first).copied();
+    let lead = lead.or(successor.filter(|_| remove.contains(&room.plan.owner)));
     let lead = lead.filter(|lead| !room.is_owner(*lead) || remove.contains(lead));
     if let Some(lead) = lead {
-        check_lead(lead, &wanted)?;
+        check_lead(lead, &requested)?;
         if let Some(why) = unfit(app, position, &BTreeSet::from([lead])).await? {
             return Err(wrong("lead", why).into());
         }

@@ -60,45 +60,45 @@ pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<PositionQuery>,
+    Query(params): Query<PositionQuery>,
 ) -> Result<Json<PositionResponse>, ApiError> {
-    whole(&app, caller.person()?, position_id(&id)?, &wanted).await
+    whole(&app, caller.person()?, position_id(&id)?, &params).await
 }
 
 pub(crate) async fn create(
     State(app): State<SharedApp>,
-    Query(wanted): Query<PositionQuery>,
+    Query(params): Query<PositionQuery>,
     write: WriteRequest<PositionBody>,
 ) -> Result<Created<PositionResponse>, ApiError> {
     let id = match write.key_name() {
         // A retry gets the same id, even after a crash between the write and the response.
-        Some(name) => derived(&name),
+        Some(name) => id_from_key(&name),
         None => PositionId(fresh()),
     };
     let viewer = write.caller.person()?;
-    let keep = async || plan::save(&app, &write, id, None).await;
-    let done = write.run(&app, keep).await?;
-    Ok(done.reply(whole(&app, viewer, id, &wanted).await?))
+    let save = async || plan::save(&app, &write, id, None).await;
+    let done = write.run(&app, save).await?;
+    Ok(done.reply(whole(&app, viewer, id, &params).await?))
 }
 
 pub(crate) async fn replace(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    Query(wanted): Query<PositionQuery>,
+    Query(params): Query<PositionQuery>,
     write: WriteRequest<PositionBody>,
 ) -> Result<Reply<PositionResponse>, ApiError> {
     let viewer = write.caller.person()?;
     let stored = existing(&app, viewer, position_id(&id)?).await?;
     let id = stored.position.id;
-    let keep = async || plan::save(&app, &write, id, Some(&stored)).await;
-    let done = write.run(&app, keep).await?;
-    Ok(done.reply(whole(&app, viewer, id, &wanted).await?))
+    let save = async || plan::save(&app, &write, id, Some(&stored)).await;
+    let done = write.run(&app, save).await?;
+    Ok(done.reply(whole(&app, viewer, id, &params).await?))
 }
 
 pub(crate) async fn close(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    Query(wanted): Query<PositionQuery>,
+    Query(params): Query<PositionQuery>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<PositionResponse>, ApiError> {
     let viewer = write.caller.person()?;
@@ -108,20 +108,20 @@ pub(crate) async fn close(
         Ok(Command::Hire(Box::new(HiringCommand::Close { position })))
     };
     let done = write.run(&app, close).await?;
-    Ok(done.reply(whole(&app, viewer, position, &wanted).await?))
+    Ok(done.reply(whole(&app, viewer, position, &params).await?))
 }
 
 /// Uses the newest version of a kit for the interviews that are scheduled from now on.
 pub(crate) async fn adopt_kit(
     State(app): State<SharedApp>,
     Path((id, kit)): Path<(String, String)>,
-    Query(wanted): Query<PositionQuery>,
+    Query(params): Query<PositionQuery>,
     write: WriteRequest<plan::KitVersionBody>,
 ) -> Result<Reply<PositionResponse>, ApiError> {
     let viewer = write.caller.person()?;
     let stored = existing(&app, viewer, position_id(&id)?).await?;
     let done = write.run(&app, async || plan::adopt(&app, &write, &stored, &kit).await).await?;
-    Ok(done.reply(whole(&app, viewer, stored.position.id, &wanted).await?))
+    Ok(done.reply(whole(&app, viewer, stored.position.id, &params).await?))
 }
 
 /// Lists the people who can be assigned as interviewers.
@@ -130,19 +130,19 @@ pub(crate) async fn interviewers(
 ) -> Result<Json<Page<InterviewerResponse>>, ApiError> {
     let read = |db: &Connection| query::person::staff(db);
     let people = app.replica.read(read).await?;
-    let line = |one: Person| InterviewerResponse {
-        id: one.id,
-        display_name: one.display_name,
-        role: one.role,
+    let to_response = |person: Person| InterviewerResponse {
+        id: person.id,
+        display_name: person.display_name,
+        role: person.role,
     };
-    Ok(Json(Page::whole(people.into_iter().map(line).collect())))
+    Ok(Json(Page::whole(people.into_iter().map(to_response).collect())))
 }
 
 /// Derives a stable id from an idempotency key.
-fn derived(name: &str) -> PositionId {
+fn id_from_key(name: &str) -> PositionId {
     let mut bytes = [0_u8; 16];
-    for (byte, letter) in bytes.iter_mut().zip(hash_token(name).bytes()) {
-        *byte = letter;
+    for (byte, digit) in bytes.iter_mut().zip(hash_token(name).bytes()) {
+        *byte = digit;
     }
     PositionId(uuid::Builder::from_custom_bytes(bytes).into_uuid())
 }
@@ -169,11 +169,11 @@ async fn whole(
     app: &SharedApp,
     viewer: &Person,
     id: PositionId,
-    wanted: &PositionQuery,
+    params: &PositionQuery,
 ) -> Result<Json<PositionResponse>, ApiError> {
     let stored = existing(app, viewer, id).await?;
     let updates = plan::kit_updates(app, viewer, &stored).await?;
-    let (viewer, with_people) = (viewer.id, wanted.people.as_deref() != Some("false"));
+    let (viewer, with_people) = (viewer.id, params.people.as_deref() != Some("false"));
     let read = move |db: &Connection| view::whole(db, &stored, updates, viewer, with_people);
     Ok(Json(app.replica.read(read).await?))
 }

@@ -44,7 +44,7 @@ impl<'a> Invitations<'a> {
     ) -> Vec<Delivery> {
         match self.are_automatic {
             true => Vec::new(),
-            false => notification_log::letters(self.app, interview, event, people),
+            false => notification_log::email_deliveries(self.app, interview, event, people),
         }
     }
 }
@@ -58,7 +58,7 @@ pub(super) async fn cancel_upcoming<T>(
 ) -> Result<(), ApiError> {
     let now = app.replica.now();
     let read = move |db: &query::Connection| match query::position::by_id(db, position)?
-        .is_some_and(|one| one.closed_at.is_none())
+        .is_some_and(|item| item.closed_at.is_none())
     {
         true => query::appointment::upcoming(db, position, now),
         false => Ok(Vec::new()),
@@ -69,7 +69,7 @@ pub(super) async fn cancel_upcoming<T>(
             Err(ApiError::Refused(refusal)) if refusal.code == RefusalCode::RoomClosed => continue,
             done => drop(done?),
         }
-        let deliveries = templates::called_off(app, interview).await?;
+        let deliveries = templates::cancellation_deliveries(app, interview).await?;
         if !deliveries.is_empty() {
             write.prepare(app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
         }
@@ -80,18 +80,19 @@ pub(super) async fn cancel_upcoming<T>(
 /// The commands that add everybody but the lead to a new interview and set its time.
 pub(super) fn completion(
     invitations: Invitations<'_>,
-    (lead, hosts): (PersonId, &BTreeSet<PersonId>),
+    (lead, panel): (PersonId, &BTreeSet<PersonId>),
     candidate: PersonId,
     appointment: Appointment,
 ) -> Vec<Command> {
     let interview = appointment.interview;
-    let others = hosts.iter().filter(|id| **id != lead).map(|id| (*id, MemberRole::Interviewer));
+    let others = panel.iter().filter(|id| **id != lead).map(|id| (*id, MemberRole::Interviewer));
     let members = others.chain([(candidate, MemberRole::Candidate)]);
     let add =
         members.map(|(person, part)| command(interview, RoomCommand::AddMember { person, part }));
-    let people = hosts.iter().copied().chain([candidate]);
-    let tell = invitations.to(people.collect(), interview, "appointment");
-    add.chain([Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell }))]).collect()
+    let people = panel.iter().copied().chain([candidate]);
+    let deliveries = invitations.to(people.collect(), interview, "appointment");
+    add.chain([Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell: deliveries }))])
+        .collect()
 }
 
 /// Completes a repeated request that a crash interrupted at a schema version without batches.
@@ -125,13 +126,13 @@ pub(super) fn new_interview(
     kit: Option<Kit>,
     appointment: &Appointment,
 ) -> (InterviewId, Command) {
-    let asked = |competency: &String| {
+    let is_assessed = |competency: &String| {
         round.competencies.is_empty() || round.competencies.contains(competency)
     };
     let questions: Vec<Question> = kit
         .iter()
         .flat_map(|kit| &kit.questions)
-        .filter(|question| asked(&question.competency))
+        .filter(|question| is_assessed(&question.competency))
         .map(|question| Question {
             id: QuestionId(fresh()),
             text: question.text.clone(),
@@ -157,15 +158,15 @@ pub(super) fn new_interview(
         scheduled_at: Some(appointment.starts_at),
     };
     let members = vec![Member { person: lead, part: MemberRole::Interviewer }];
-    let kit = kit.map(|kit| Box::new(pinned(of_round(kit, round))));
+    let kit = kit.map(|kit| Box::new(pinned(kit_for_round(kit, round))));
     (plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit })
 }
 
 /// Narrows a kit to the round's competencies, which its scorecards then ask for.
-fn of_round(mut kit: Kit, round: &Round) -> Kit {
+fn kit_for_round(mut kit: Kit, round: &Round) -> Kit {
     if !round.competencies.is_empty() {
-        kit.competencies.retain(|one| round.competencies.contains(&one.id));
-        kit.questions.retain(|one| round.competencies.contains(&one.competency));
+        kit.competencies.retain(|item| round.competencies.contains(&item.id));
+        kit.questions.retain(|item| round.competencies.contains(&item.competency));
     }
     kit
 }

@@ -29,7 +29,7 @@ use utoipa::ToSchema;
 use super::notification_log;
 use crate::interview_context::interview_id;
 use crate::interview_context::scorecards::{
-    self, CardAccess, OwnScorecardResponse, ScorecardState, names, sheet,
+    self, CardAccess, OwnScorecardResponse, ScorecardState, card_access, names,
 };
 
 /// The reason for declining to rate, or for opening scorecards early.
@@ -99,10 +99,10 @@ pub(crate) async fn own(
     Path(id): Path<String>,
 ) -> Result<Json<OwnScorecardResponse>, ApiError> {
     let (interview, person) = (interview_id(&id)?, caller.person()?);
-    let sheet = sheet(&app, interview, person, CardPermission::SeeStates).await?;
+    let access = card_access(&app, interview, person, CardPermission::SeeStates).await?;
     // A person who may no longer rate can still read their own scorecard.
-    if !sheet.standing.cards.contains_key(&person.id) {
-        sheet.may(CardPermission::Rate)?;
+    if !access.progress.cards.contains_key(&person.id) {
+        access.may(CardPermission::Rate)?;
     }
     own_view(&app, interview, person.id).await
 }
@@ -114,8 +114,8 @@ pub(crate) async fn draft(
 ) -> Result<Reply<OwnScorecardResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    let sheet = sheet(&app, interview, person, CardPermission::Rate).await?;
-    write.body.check(sheet.competencies()).map_err(Refusal::fields)?;
+    let access = card_access(&app, interview, person, CardPermission::Rate).await?;
+    write.body.check(access.competencies()).map_err(Refusal::fields)?;
     let patch = write.body.clone();
     let done = rate(&app, &write, interview, ScorecardCommand::Draft { patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -128,23 +128,25 @@ pub(crate) async fn submit(
 ) -> Result<Reply<OwnScorecardResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    let sheet = sheet(&app, interview, person, CardPermission::Rate).await?;
+    let access = card_access(&app, interview, person, CardPermission::Rate).await?;
     let complete = async || {
         // The store checks this too, but only against a pinned kit, which older interviews lack.
         let by = person.id;
         let read = move |db: &query::Connection| query::scorecard::of(db, interview, by);
         let own = app.replica.read(read).await?;
         let card = own.filter(|own| own.state == CardState::Draft).map(|own| own.card);
-        let missing = match sheet.standing.cards.get(&by) {
-            None | Some(CardState::Draft) => card.unwrap_or_default().missing(sheet.competencies()),
+        let missing = match access.progress.cards.get(&by) {
+            None | Some(CardState::Draft) => {
+                card.unwrap_or_default().missing(access.competencies())
+            }
             Some(_) => Vec::new(),
         };
         if !missing.is_empty() {
             return Err(Refusal::fields(missing).into());
         }
-        let tell = notification_log::hooks(&app, interview, "scorecard.submitted");
+        let deliveries = notification_log::hooks(&app, interview, "scorecard.submitted");
         let card = Box::new(ScorecardCommand::Submit {});
-        Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell })))
+        Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell: deliveries })))
     };
     let done = write.run(&app, complete).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -157,7 +159,7 @@ pub(crate) async fn decline(
 ) -> Result<Reply<OwnScorecardResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    sheet(&app, interview, person, CardPermission::Rate).await?;
+    card_access(&app, interview, person, CardPermission::Rate).await?;
     let reason = reason(&write.body.reason)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Decline { reason }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -170,7 +172,7 @@ pub(crate) async fn amend(
 ) -> Result<Reply<OwnScorecardResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    let sheet = sheet(&app, interview, person, CardPermission::SeeStates).await?;
+    let access = card_access(&app, interview, person, CardPermission::SeeStates).await?;
     let AmendmentBody { reason: why, ratings, recommendation, summary } = &write.body;
     let patch = CardPatch {
         ratings: ratings.clone(),
@@ -178,7 +180,7 @@ pub(crate) async fn amend(
         summary: summary.clone(),
         private_note: None,
     };
-    patch.check(sheet.competencies()).map_err(Refusal::fields)?;
+    patch.check(access.competencies()).map_err(Refusal::fields)?;
     let reason = reason(why)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Amend { reason, patch }).await?;
     Ok(done.reply(own_view(&app, interview, person.id).await?))
@@ -189,52 +191,52 @@ pub(crate) async fn list(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<ScorecardListResponse>, ApiError> {
-    let sheet =
-        sheet(&app, interview_id(&id)?, caller.person()?, CardPermission::SeeStates).await?;
-    all(&app, sheet).await
+    let access =
+        card_access(&app, interview_id(&id)?, caller.person()?, CardPermission::SeeStates).await?;
+    all(&app, access).await
 }
 
 /// Reveals the scorecards before all are submitted. This is recorded and ends the right to rate.
-pub(crate) async fn look(
+pub(crate) async fn open_early(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
     write: WriteRequest<ReasonBody>,
 ) -> Result<Reply<ScorecardListResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let person = write.caller.person()?;
-    sheet(&app, interview, person, CardPermission::Look).await?;
+    card_access(&app, interview, person, CardPermission::Look).await?;
     let reason = reason(&write.body.reason)?;
     let done = rate(&app, &write, interview, ScorecardCommand::Look { reason }).await?;
-    let sheet = sheet(&app, interview, person, CardPermission::SeeStates).await?;
-    Ok(done.reply(all(&app, sheet).await?))
+    let access = card_access(&app, interview, person, CardPermission::SeeStates).await?;
+    Ok(done.reply(all(&app, access).await?))
 }
 
 /// Lists all scorecards, with the content that the viewer may read.
-async fn all(app: &SharedApp, sheet: CardAccess) -> Result<Json<ScorecardListResponse>, ApiError> {
-    let interview = sheet.room.plan.id;
+async fn all(app: &SharedApp, access: CardAccess) -> Result<Json<ScorecardListResponse>, ApiError> {
+    let interview = access.room.plan.id;
     let read = move |db: &query::Connection| {
         let cards = query::scorecard::all(db, interview)?;
-        let parts = sheet.room.members.iter();
+        let parts = access.room.members.iter();
         let rating = parts.filter(|(_, part)| **part == MemberRole::Interviewer).map(|(id, _)| *id);
         // Include people who rated and are no longer members.
         let people: BTreeSet<PersonId> =
             rating.chain(cards.iter().map(|card| card.person)).collect();
         let names = names(db, people.iter().copied())?;
-        Ok(view(&sheet, &people, &names, &cards))
+        Ok(view(&access, &people, &names, &cards))
     };
     Ok(Json(app.replica.read(read).await?))
 }
 
 fn view(
-    sheet: &CardAccess,
+    access: &CardAccess,
     people: &BTreeSet<PersonId>,
     names: &std::collections::BTreeMap<PersonId, String>,
     cards: &[StoredCard],
 ) -> ScorecardListResponse {
-    let open = sheet.may(CardPermission::Read);
-    let line = |person: &PersonId| {
+    let open = access.may(CardPermission::Read);
+    let to_item = |person: &PersonId| {
         let card = cards.iter().find(|card| card.person == *person);
-        let own = *person == sheet.viewer.id;
+        let own = *person == access.viewer.id;
         let submitted = card.filter(|card| card.state == CardState::Submitted);
         // An unsubmitted scorecard is visible only to its author.
         let is_shown = own || (open.is_ok() && submitted.is_some());
@@ -251,14 +253,15 @@ fn view(
             declined_because: card.declined_because.filter(|_| is_shown),
         }
     };
-    let items = people.iter().map(line).collect();
+    let items = people.iter().map(to_item).collect();
     let why = match &open {
         Ok(()) => "you can read these scorecards".to_owned(),
         Err(refusal) => refusal.detail.clone(),
     };
     let unassessed = open.is_ok().then(|| {
-        let nobody = Card::unassessed(sheet.competencies(), cards.iter().map(StoredCard::counted));
-        nobody.iter().map(|one| one.id.clone()).collect()
+        let unrated =
+            Card::unassessed(access.competencies(), cards.iter().map(StoredCard::counted));
+        unrated.iter().map(|competency| competency.id.clone()).collect()
     });
     ScorecardListResponse { items, open: open.is_ok(), why, unassessed }
 }
@@ -279,12 +282,14 @@ pub(super) async fn rate<T>(
     interview: InterviewId,
     step: ScorecardCommand,
 ) -> Result<WriteOutcome, ApiError> {
-    let tell = match step {
+    let deliveries = match step {
         ScorecardCommand::Decide { .. } => notification_log::hooks(app, interview, "decision.made"),
         _ => Vec::new(),
     };
     let card = Box::new(step);
-    let rate = async || Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell })));
+    let rate = async || {
+        Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell: deliveries })))
+    };
     write.run(app, rate).await
 }
 

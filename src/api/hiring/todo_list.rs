@@ -75,16 +75,17 @@ pub(crate) enum TaskKind {
 pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
-    Query(wanted): Query<TasksQuery>,
+    Query(params): Query<TasksQuery>,
 ) -> Result<Json<Page<TaskResponse>>, ApiError> {
     let (viewer, now) = (caller.person()?.clone(), app.replica.now());
-    let paging = Paging::of(wanted.limit, wanted.cursor);
-    let most = wanted.limit.map_or(Ok(limit::TASKS_PAGE), |_| paging.limit())?;
+    let paging = Paging::of(params.limit, params.cursor);
+    let page_size = params.limit.map_or(Ok(limit::TASKS_PAGE), |_| paging.limit())?;
     let after = paging.cursor::<TaskCursor>()?;
     // One more than fits shows whether another page follows.
-    let mut found = app.replica.read(move |db| tasks(db, &viewer, now, after, most + 1)).await?;
-    let next = (found.len() > most).then(|| found[most - 1].0.to_string());
-    found.truncate(most);
+    let mut found =
+        app.replica.read(move |db| tasks(db, &viewer, now, after, page_size + 1)).await?;
+    let next = (found.len() > page_size).then(|| found[page_size - 1].0.to_string());
+    found.truncate(page_size);
     let items = found.into_iter().map(|(_, task)| task).collect();
     Ok(Json(Page { items, next }))
 }
@@ -97,41 +98,44 @@ fn tasks(
     items_max: usize,
 ) -> Result<Vec<(TaskCursor, TaskResponse)>, Fault> {
     let mut items = Vec::new();
-    let is_wanted = |place: TaskCursor, listed: usize| {
-        let is_next = Some(place) > after && listed < items_max;
+    let is_wanted = |cursor: TaskCursor, listed: usize| {
+        let is_next = Some(cursor) > after && listed < items_max;
         Ok::<_, Fault>(
-            is_next && !position_access::hides_interview(db, place.interview, viewer.id)?,
+            is_next && !position_access::hides_interview(db, cursor.interview, viewer.id)?,
         )
     };
-    let is_moot = |interview| query::hiring_todos::is_moot_for(db, interview, Some(viewer.id));
-    let ahead = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
-    for (one, state, part) in ahead {
-        let (id, at) = (one.appointment.interview, one.appointment.starts_at);
-        let place = TaskCursor { group: 0, at, interview: id };
+    let is_obsolete = |interview| query::hiring_todos::is_moot_for(db, interview, Some(viewer.id));
+    let upcoming = query::appointment::ahead(db, viewer.id, now.plus_ms(-HOUR_MS), query::ALL)?;
+    for (pending, state, part) in upcoming {
+        let (id, at) = (pending.appointment.interview, pending.appointment.starts_at);
+        let cursor = TaskCursor { group: 0, at, interview: id };
         let soon = at < now.plus_ms(AHEAD_MS) && !state.is_over();
-        if soon && part != MemberRole::Candidate && is_wanted(place, items.len())? && !is_moot(id)?
+        if soon
+            && part != MemberRole::Candidate
+            && is_wanted(cursor, items.len())?
+            && !is_obsolete(id)?
         {
             let title = query::interview::named(db, id)?;
-            items.push((place, task(TaskKind::Interview, (id, &title), at, now, &[])));
+            items.push((cursor, task(TaskKind::Interview, (id, &title), at, now, &[])));
         }
     }
     if !viewer.can_interview() {
         return Ok(items);
     }
-    for one in query::hiring_todos::pending(db, viewer.id)? {
-        let group = if one.rates { 1 } else { 2 };
-        let place = TaskCursor { group, at: one.at, interview: one.interview };
-        if is_wanted(place, items.len())? {
-            items.extend(of(db, viewer, &one, now)?.map(|task| (place, task)));
+    for pending in query::hiring_todos::pending(db, viewer.id)? {
+        let group = if pending.rates { 1 } else { 2 };
+        let cursor = TaskCursor { group, at: pending.at, interview: pending.interview };
+        if is_wanted(cursor, items.len())? {
+            items.extend(of(db, viewer, &pending, now)?.map(|task| (cursor, task)));
         }
     }
-    for one in query::hiring_todos::understaffed(db, viewer.id, now)? {
-        let (id, at) = (one.interview, one.at);
-        let place = TaskCursor { group: 3, at, interview: id };
-        if is_wanted(place, items.len())? && !is_moot(id)? {
+    for pending in query::hiring_todos::understaffed(db, viewer.id, now)? {
+        let (id, at) = (pending.interview, pending.at);
+        let cursor = TaskCursor { group: 3, at, interview: id };
+        if is_wanted(cursor, items.len())? && !is_obsolete(id)? {
             let title = query::interview::named(db, id)?;
             let kind = TaskKind::ReplaceInterviewer;
-            items.push((place, task(kind, (id, &title), at, now, &one.names)));
+            items.push((cursor, task(kind, (id, &title), at, now, &pending.names)));
         }
     }
     Ok(items)
@@ -142,49 +146,49 @@ fn tasks(
 fn of(
     db: &Connection,
     viewer: &Person,
-    one: &PendingInterview,
+    pending: &PendingInterview,
     now: Time,
 ) -> Result<Option<TaskResponse>, Fault> {
-    let Some(room) = query::room::load(db, one.interview)? else { return Ok(None) };
+    let Some(room) = query::room::load(db, pending.interview)? else { return Ok(None) };
     if room.state != InterviewState::Finished {
         return Ok(None);
     }
-    let standing = query::scorecard::standing(db, one.interview)?;
-    let missing = standing.missing(&room);
-    let title = query::interview::named(db, one.interview)?;
+    let progress = query::scorecard::standing(db, pending.interview)?;
+    let missing = progress.missing(&room);
+    let title = query::interview::named(db, pending.interview)?;
     let task = |kind: TaskKind, people: &[String]| {
-        Some(task(kind, (one.interview, &title), one.at, now, people))
+        Some(task(kind, (pending.interview, &title), pending.at, now, people))
     };
     // A removed member still counts as missing, but can no longer write a scorecard.
-    let rates = may(viewer, AccessRequest::Cards(CardPermission::Rate, &room, &standing)).is_ok();
-    if one.rates && rates && missing.contains(&viewer.id) {
+    let rates = may(viewer, AccessRequest::Cards(CardPermission::Rate, &room, &progress)).is_ok();
+    if pending.rates && rates && missing.contains(&viewer.id) {
         return Ok(task(TaskKind::Card, &[]));
     }
-    let position = position_access::position_of(db, one.interview)?;
+    let position = position_access::position_of(db, pending.interview)?;
     if !position_access::manages(db, viewer.id, position)? {
         return Ok(None);
     }
-    let decided = decided(db, viewer, &room, &standing)?.last().map(|last| last.at);
-    let contests = query::guest_request::contests(db, one.interview, None)?;
-    let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &standing)).is_ok();
+    let decided = decided(db, viewer, &room, &progress)?.last().map(|last| last.at);
+    let contests = query::guest_request::contests(db, pending.interview, None)?;
+    let open = may(viewer, AccessRequest::Cards(CardPermission::Read, &room, &progress)).is_ok();
     // A dispute matters if it came after the last decision.
     let contested = contests.last().is_some_and(|last| Some(last.at) > decided);
-    if contested && (open || decided.is_some() || one.moot) {
+    if contested && (open || decided.is_some() || pending.moot) {
         return Ok(task(TaskKind::Contest, &[]));
     }
-    if one.moot {
+    if pending.moot {
         return Ok(None);
     }
     // The remaining tasks are for deciders. They ignore people who can no longer write a scorecard.
-    let mut waits: Vec<PersonId> = Vec::new();
+    let mut awaited: Vec<PersonId> = Vec::new();
     for person in
         missing.iter().filter(|person| room.part(**person) == Some(MemberRole::Interviewer))
     {
         let account = query::person::by_id(db, *person)?;
-        waits.extend(account.filter(|account| !account.disabled).map(|account| account.id));
+        awaited.extend(account.filter(|account| !account.disabled).map(|account| account.id));
     }
-    if !waits.is_empty() {
-        let names = names(db, waits)?;
+    if !awaited.is_empty() {
+        let names = names(db, awaited)?;
         let names: Vec<String> = names.into_values().collect();
         return Ok(task(TaskKind::CardsMissing, &names));
     }

@@ -26,26 +26,26 @@ pub(crate) struct AppointmentInput<'a> {
 }
 
 /// Validates the input and reports all invalid fields at once.
-pub(crate) fn checked(wanted: AppointmentInput<'_>) -> Result<Appointment, Refusal> {
-    let starts_at = moment("starts_at", Some(wanted.starts_at));
-    let place = wanted.place.map(without_direction_marks);
+pub(crate) fn checked(input: AppointmentInput<'_>) -> Result<Appointment, Refusal> {
+    let starts_at = moment("starts_at", Some(input.starts_at));
+    let place = input.place.map(without_direction_marks);
     let place = place.as_deref().map(str::trim).filter(|place| !place.is_empty());
     let appointment = Appointment {
-        interview: wanted.interview,
+        interview: input.interview,
         starts_at: starts_at.as_ref().ok().copied().flatten().unwrap_or(Time(0)),
-        minutes: wanted.minutes,
-        time_zone: wanted.time_zone.to_owned(),
+        minutes: input.minutes,
+        time_zone: input.time_zone.to_owned(),
         place: place.map(str::to_owned),
-        position: wanted.position,
-        round: wanted.round,
+        position: input.position,
+        round: input.round,
     };
-    let mut found = appointment.check();
-    found.extend(starts_at.err());
-    if !is_zone(wanted.time_zone) {
+    let mut errors = appointment.check();
+    errors.extend(starts_at.err());
+    if !is_zone(input.time_zone) {
         let detail = "is not a time zone; send an IANA name such as Europe/Berlin or Etc/UTC";
-        found.push(wrong("time_zone", detail));
+        errors.push(wrong("time_zone", detail));
     }
-    if found.is_empty() { Ok(appointment) } else { Err(Refusal::fields(found)) }
+    if errors.is_empty() { Ok(appointment) } else { Err(Refusal::fields(errors)) }
 }
 
 /// Pairs a kit with its SHA-256, under which its content is stored once.

@@ -32,9 +32,9 @@ pub(crate) async fn room_for(
     person: impl Into<Actor>,
     action: RoomPermission,
 ) -> Result<Room, ApiError> {
-    let who = person.into();
-    let room = room_of(app, interview, who).await?;
-    may(who, AccessRequest::Room(action, &room))?;
+    let actor = person.into();
+    let room = room_of(app, interview, actor).await?;
+    may(actor, AccessRequest::Room(action, &room))?;
     Ok(room)
 }
 

@@ -24,7 +24,7 @@ pub(crate) struct CardAccess {
     /// The interview.
     pub(crate) room: Room,
     /// The state of each scorecard.
-    pub(crate) standing: CardProgress,
+    pub(crate) progress: CardProgress,
     /// The kit that the scorecards rate against.
     pub(crate) kit: Option<Kit>,
     /// The caller.
@@ -69,17 +69,17 @@ pub(crate) struct OwnScorecardResponse {
 }
 
 /// Loads the interview and checks that the viewer may perform `action` on its scorecards.
-pub(crate) async fn sheet(
+pub(crate) async fn card_access(
     app: &SharedApp,
     interview: InterviewId,
     viewer: &Person,
     action: CardPermission,
 ) -> Result<CardAccess, ApiError> {
-    let (viewer, of) = (viewer.clone(), app.clone());
-    let found = app.replica.read(move |db| read(&of, db, interview, viewer)).await?;
-    let sheet = found.ok_or_else(|| Refusal::not_found("interview"))?;
-    sheet.may(action)?;
-    Ok(sheet)
+    let (viewer, shared_app) = (viewer.clone(), app.clone());
+    let found = app.replica.read(move |db| read(&shared_app, db, interview, viewer)).await?;
+    let access = found.ok_or_else(|| Refusal::not_found("interview"))?;
+    access.may(action)?;
+    Ok(access)
 }
 
 fn read(
@@ -89,21 +89,21 @@ fn read(
     viewer: Person,
 ) -> Result<Option<CardAccess>, Fault> {
     let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let standing = query::scorecard::standing(db, id)?;
+    let progress = query::scorecard::standing(db, id)?;
     let kit = kit_of(app, db, &room)?;
-    Ok(Some(CardAccess { room, standing, kit, viewer }))
+    Ok(Some(CardAccess { room, progress, kit, viewer }))
 }
 
 /// The interview's pinned kit, or else the built-in kit with its id.
 pub(crate) fn kit_of(app: &App, db: &Connection, room: &Room) -> Result<Option<Kit>, Fault> {
-    let kept = query::scorecard::kit(db, room.plan.id)?;
+    let stored = query::scorecard::kit(db, room.plan.id)?;
     let built_in = || app.kits.iter().find(|kit| Some(&kit.id) == room.plan.kit_id.as_ref());
-    Ok(kept.or_else(|| built_in().cloned()))
+    Ok(stored.or_else(|| built_in().cloned()))
 }
 
 impl CardAccess {
     pub(crate) fn may(&self, action: CardPermission) -> Result<(), Refusal> {
-        may(&self.viewer, AccessRequest::Cards(action, &self.room, &self.standing))
+        may(&self.viewer, AccessRequest::Cards(action, &self.room, &self.progress))
     }
 
     pub(crate) fn competencies(&self) -> &[Competency] {
@@ -118,9 +118,11 @@ pub(crate) fn names(
 ) -> Result<BTreeMap<PersonId, String>, Fault> {
     let mut names = BTreeMap::new();
     for id in people {
-        if let std::collections::btree_map::Entry::Vacant(place) = names.entry(id) {
+        if let std::collections::btree_map::Entry::Vacant(entry) = names.entry(id) {
             let known = query::person::by_id(db, id)?;
-            place.insert(known.map_or_else(|| "Erased person".to_owned(), |one| one.display_name));
+            entry.insert(
+                known.map_or_else(|| "Erased person".to_owned(), |person| person.display_name),
+            );
         }
     }
     Ok(names)

@@ -75,9 +75,9 @@ pub(crate) async fn show(
     let (interview, person) = (interview_id(&id)?, caller.person()?);
     let room = room_of(&app, interview, person).await?;
     let may = |action| may(person, AccessRequest::Room(action, &room)).is_ok();
-    let (everybody, asked) = (may(RoomPermission::SeeConsents), may(RoomPermission::Consent));
-    let only = if everybody { None } else { Some(person.id) };
-    Ok(Json(sentence(&app, asked, interview, only).await?))
+    let (sees_all, asked) = (may(RoomPermission::SeeConsents), may(RoomPermission::Consent));
+    let only = if sees_all { None } else { Some(person.id) };
+    Ok(Json(consent_view(&app, asked, interview, only).await?))
 }
 
 /// Records the caller's consent or refusal.
@@ -104,11 +104,11 @@ pub(crate) async fn answer(
         _ => Command::Consent { interview, person, given, text, sha256 },
     };
     let done = write.run(&app, async || Ok(command)).await?;
-    Ok(done.reply(Json(sentence(&app, true, interview, Some(person)).await?)))
+    Ok(done.reply(Json(consent_view(&app, true, interview, Some(person)).await?)))
 }
 
 /// The consent text with the responses of all candidates, or of `only`.
-async fn sentence(
+async fn consent_view(
     app: &SharedApp,
     asked: bool,
     interview: InterviewId,

@@ -112,17 +112,19 @@ pub(crate) async fn list(
     let person = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<InterviewId>()?);
     // A guest sees one interview, so all are read: it may come after the first page.
-    let most = if caller.visits().is_some() { query::ALL } else { limit };
+    let fetch_limit = if caller.guest_interview().is_some() { query::ALL } else { limit };
     let read = move |db: &query::Connection| {
         let hidden = query::position_access::hidden_memberships(db, person)?;
-        let mut summaries = query::interview::of_member(db, person, before, most + hidden.len())?;
+        let mut summaries =
+            query::interview::of_member(db, person, before, fetch_limit + hidden.len())?;
         summaries.retain(|summary| !hidden.contains(&summary.id));
-        summaries.truncate(most);
+        summaries.truncate(fetch_limit);
         Ok(summaries)
     };
     let summaries = app.replica.read(read).await?;
-    let open = |summary: &&InterviewRow| caller.visits().is_none_or(|only| only == summary.id);
-    let items = summaries.iter().filter(open).map(line).collect();
+    let open =
+        |summary: &&InterviewRow| caller.guest_interview().is_none_or(|only| only == summary.id);
+    let items = summaries.iter().filter(open).map(to_summary).collect();
     Ok(Json(page(items, limit, |item| item.id.to_string())))
 }
 
@@ -131,44 +133,47 @@ pub(crate) async fn create(
     write: WriteRequest<InterviewBody>,
 ) -> Result<Created<InterviewView>, ApiError> {
     let person = write.caller.person()?;
-    let make = async || {
+    let build_command = async || {
         let (interview, create) = plan(&app, person, &write.body).await?;
-        write.staged.after(appoint(&app, &write.body, interview).await?);
+        write.staged.after(appointment_command(&app, &write.body, interview).await?);
         Ok(create)
     };
-    let done = write.run(&app, make).await?;
+    let done = write.run(&app, build_command).await?;
     let CommandOutcome::Interview { interview } = done.outcome else {
         return Err(Refusal::not_found("interview").into());
     };
     // At a schema version without batches, a crash may have come between the two commands.
     if done.is_replayed()
-        && let Some(appoint) = appoint(&app, &write.body, interview).await?
+        && let Some(command) = appointment_command(&app, &write.body, interview).await?
     {
-        write.prepare(&app, appoint).await?;
+        write.prepare(&app, command).await?;
     }
-    let seen = seen_after(&app, interview, person.id, 0).await?;
-    Ok(done.reply(Json(seen)))
+    let interview_view = view_after(&app, interview, person.id, 0).await?;
+    Ok(done.reply(Json(interview_view)))
 }
 
 /// The command that sets a dated interview's appointment, unless it already exists.
-async fn appoint(
+async fn appointment_command(
     app: &SharedApp,
     body: &InterviewBody,
     interview: InterviewId,
 ) -> Result<Option<Command>, ApiError> {
-    let Some(wanted) = wanted(body, interview) else { return Ok(None) };
+    let Some(input) = appointment_input(body, interview) else { return Ok(None) };
     let read = move |db: &query::Connection| {
-        let knows = query::scorecard::known(db)?;
-        Ok(knows && query::appointment::of(db, interview)?.is_none())
+        let has_scorecards = query::scorecard::known(db)?;
+        Ok(has_scorecards && query::appointment::of(db, interview)?.is_none())
     };
     if app.replica.read(read).await? {
-        let (appointment, tell) = (checked(wanted)?, Vec::new());
-        return Ok(Some(Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell }))));
+        let (appointment, deliveries) = (checked(input)?, Vec::new());
+        return Ok(Some(Command::Hire(Box::new(HiringCommand::Appoint {
+            appointment,
+            tell: deliveries,
+        }))));
     }
     Ok(None)
 }
 
-fn wanted(body: &InterviewBody, interview: InterviewId) -> Option<AppointmentInput<'_>> {
+fn appointment_input(body: &InterviewBody, interview: InterviewId) -> Option<AppointmentInput<'_>> {
     let starts_at = body.scheduled_at.as_deref()?;
     Some(AppointmentInput {
         interview,
@@ -186,30 +191,30 @@ pub(crate) async fn show(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<InterviewView>, ApiError> {
-    Ok(Json(seen(&app, interview_id(&id)?, caller.person()?).await?))
+    Ok(Json(view_for(&app, interview_id(&id)?, caller.person()?).await?))
 }
 
 /// The interview as this viewer sees it. Without access it is `not_found`.
-pub(crate) async fn seen(
+pub(crate) async fn view_for(
     app: &SharedApp,
     interview: InterviewId,
     viewer: impl Into<Actor>,
 ) -> Result<InterviewView, ApiError> {
-    seen_as(app, viewer.into(), move |db| query::room::load(db, interview)).await
+    view_with(app, viewer.into(), move |db| query::room::load(db, interview)).await
 }
 
 /// The interview as it was after the command whose first event is `seq`, or at creation (0). A
 /// replayed request therefore gets the original response, whatever has happened since.
-pub(crate) async fn seen_after(
+pub(crate) async fn view_after(
     app: &SharedApp,
     interview: InterviewId,
     viewer: impl Into<Actor>,
     seq: u64,
 ) -> Result<InterviewView, ApiError> {
-    seen_as(app, viewer.into(), move |db| query::room::after_act(db, interview, seq)).await
+    view_with(app, viewer.into(), move |db| query::room::after_act(db, interview, seq)).await
 }
 
-async fn seen_as(
+async fn view_with(
     app: &SharedApp,
     viewer: Actor,
     load: impl FnOnce(&query::Connection) -> Result<Option<Room>, Fault> + Send + 'static,
@@ -217,13 +222,13 @@ async fn seen_as(
     let read = move |db: &query::Connection| {
         let Some(room) = load(db)? else { return Ok(None) };
         let names = view::names(db, &room)?;
-        let begun = query::event::begun(db, &room)?;
-        Ok(Some((room, names, begun)))
+        let started_questions = query::event::begun(db, &room)?;
+        Ok(Some((room, names, started_questions)))
     };
     match app.replica.read(read).await? {
-        Some((room, names, begun)) => {
+        Some((room, names, started_questions)) => {
             may(viewer, AccessRequest::Room(RoomPermission::See, &room))?;
-            Ok(view::interview(&room, &names, &begun, viewer))
+            Ok(view::interview(&room, &names, &started_questions, viewer))
         }
         None => Err(Refusal::not_found("interview").into()),
     }
@@ -255,7 +260,7 @@ async fn plan(
     let mut wrong: Vec<FieldError> = Vec::new();
     let title = text_validation::title("title", body.title.as_deref());
     let role = text_validation::title("role", body.role.as_deref());
-    let engine = app.engine_in_force().await?;
+    let engine = app.active_engine().await?;
     let mode = account::check_mode(engine.calibration(), body.mode.as_deref());
     let scheduled_at = moment("scheduled_at", body.scheduled_at.as_deref());
     wrong.extend(title.as_ref().err().cloned());
@@ -266,16 +271,16 @@ async fn plan(
     else {
         return Err(Refusal::fields(wrong).into());
     };
-    if let Some(wanted) = wanted(body, InterviewId(fresh())) {
-        checked(wanted)?;
+    if let Some(input) = appointment_input(body, InterviewId(fresh())) {
+        checked(input)?;
     }
     let role = role.or_else(|| kit.as_ref().map(|kit| kit.role.clone()));
-    let says = |text: &String| !text.trim().is_empty();
+    let is_not_blank = |text: &String| !text.trim().is_empty();
     // Candidates see a live interview's title, so it must not come from the kit.
     let title = title
-        .filter(says)
+        .filter(is_not_blank)
         .or_else(|| kit.as_ref().filter(|_| is_practice).map(|kit| kit.title.clone()))
-        .or_else(|| role.clone().filter(says))
+        .or_else(|| role.clone().filter(is_not_blank))
         .unwrap_or_else(|| "Interview".to_owned());
     // In a practice the owner answers, in a live interview the owner asks.
     let part = if is_practice { MemberRole::Candidate } else { MemberRole::Interviewer };
@@ -294,8 +299,8 @@ async fn plan(
     };
     let members = vec![Member { person: person.id, part }];
     // Pin the kit, so that later edits do not affect the scorecards.
-    let keeps = kind == InterviewKind::Live && app.replica.read(query::scorecard::known).await?;
-    let kit = kit.filter(|_| keeps).map(|kit| Box::new(pinned(kit)));
+    let pins_kit = kind == InterviewKind::Live && app.replica.read(query::scorecard::known).await?;
+    let kit = kit.filter(|_| pins_kit).map(|kit| Box::new(pinned(kit)));
     Ok((plan.id, Command::CreateInterview { plan: Box::new(plan), members, questions, kit }))
 }
 
@@ -344,7 +349,7 @@ fn questions(kit: Option<&Kit>, own: Option<&[String]>) -> Result<Vec<Question>,
     if wrong.is_empty() { Ok(questions) } else { Err(Refusal::fields(wrong)) }
 }
 
-fn line(summary: &InterviewRow) -> InterviewSummary {
+fn to_summary(summary: &InterviewRow) -> InterviewSummary {
     InterviewSummary {
         id: summary.id,
         kind: summary.kind,

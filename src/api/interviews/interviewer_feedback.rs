@@ -137,11 +137,11 @@ pub(crate) async fn show(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<Json<InterviewerStatsResponse>, ApiError> {
-    let room = asked_by(&app, &id, caller.person()?.id).await?;
+    let room = room_for_interviewer(&app, &id, caller.person()?.id).await?;
     let person = caller.person()?.id;
-    let (said, complete) = contributions(&app, person, &room).await?;
+    let (turns, complete) = spoken_turns(&app, person, &room).await?;
     let engine = app.engine.clone();
-    let work = move |stop: &StopSignal| view(&engine.until(stop), &room, &said, complete);
+    let work = move |stop: &StopSignal| view(&engine.until(stop), &room, &turns, complete);
     Ok(Json(app.analyst.desk.compute(Some(person), work).await?))
 }
 
@@ -151,47 +151,52 @@ pub(crate) async fn check(
     Path(id): Path<String>,
     write: WriteRequest<QuestionBody>,
 ) -> Result<Json<QuestionCheckResponse>, ApiError> {
-    asked_by(&app, &id, write.caller.person()?.id).await?;
+    room_for_interviewer(&app, &id, write.caller.person()?.id).await?;
     let question = &write.body.text;
     text_validation::prose("text", question, limit::QUESTION_BYTES_MAX)?;
     // Use the text as sent, so that the spans match the client's copy.
-    let concerns = app.engine.concerns(question).iter().map(|one| concern(question, one)).collect();
+    let concerns =
+        app.engine.concerns(question).iter().map(|item| concern(question, item)).collect();
     Ok(Json(QuestionCheckResponse { concerns, about: ABOUT_CONCERNS }))
 }
 
 /// Loads a live interview for one of its interviewers.
-async fn asked_by(app: &SharedApp, id: &str, person: PersonId) -> Result<Room, ApiError> {
+async fn room_for_interviewer(
+    app: &SharedApp,
+    id: &str,
+    person: PersonId,
+) -> Result<Room, ApiError> {
     room_for(app, interview_id(id)?, person, RoomPermission::Interviewer).await
 }
 
 /// Returns the turns, oldest first, and whether all of them fit the size limit.
-async fn contributions(
+async fn spoken_turns(
     app: &SharedApp,
     person: PersonId,
     room: &Room,
 ) -> Result<(Vec<SpokenTurn>, bool), Fault> {
     let (interview, last, mut after) = (room.plan.id, room.last_seq, 0);
-    let mut reading = TurnCollector::of(room);
+    let mut collector = TurnCollector::of(room);
     loop {
         let read = move |db: &query::Connection| {
             query::event::after(db, interview, after, limit::EVENTS_PAGE_MAX)
         };
         let work = move |page: Vec<StoredEvent>, _: &StopSignal| {
             for event in &page {
-                if !reading.take(event)? {
-                    return Ok((reading, None));
+                if !collector.take(event)? {
+                    return Ok((collector, None));
                 }
             }
             let next = page.last().map(|event| event.seq).filter(|seq| *seq < last);
-            Ok((reading, Some(next)))
+            Ok((collector, Some(next)))
         };
         let done: Result<_, Fault> =
             app.analyst.desk.compute_from(Some(person), read, work).await?;
         let (read, next) = done?;
         match next {
-            Some(Some(seq)) => (reading, after) = (read, seq),
-            Some(None) => return Ok((read.said, true)),
-            None => return Ok((read.said, false)),
+            Some(Some(seq)) => (collector, after) = (read, seq),
+            Some(None) => return Ok((read.turns, true)),
+            None => return Ok((read.turns, false)),
         }
     }
 }
@@ -202,7 +207,7 @@ struct TurnCollector {
     parts: BTreeMap<PersonId, MemberRole>,
     answered: BTreeSet<QuestionId>,
     bytes: usize,
-    said: Vec<SpokenTurn>,
+    turns: Vec<SpokenTurn>,
 }
 
 impl TurnCollector {
@@ -213,35 +218,36 @@ impl TurnCollector {
             parts: BTreeMap::from([(room.plan.owner, MemberRole::Interviewer)]),
             answered: answered.map(|question| question.id).collect(),
             bytes: 0,
-            said: Vec::new(),
+            turns: Vec::new(),
         }
     }
 
     /// Processes the next event. Returns `false` once the size limit is reached.
     fn take(&mut self, event: &StoredEvent) -> Result<bool, Fault> {
-        let told = [
+        let relevant_kinds = [
             "question.asked",
             "transcript.final",
             "transcript.corrected",
             "answer.analysed",
             "member.added",
         ];
-        if !told.contains(&&*event.kind) {
+        if !relevant_kinds.contains(&&*event.kind) {
             return Ok(true);
         }
         let data: Value = serde_json::from_str(&event.data)?;
-        let what: EventKind = serde_json::from_value(json!({"kind": &*event.kind, "data": data}))?;
+        let event_kind: EventKind =
+            serde_json::from_value(json!({"kind": &*event.kind, "data": data}))?;
         let interviewer =
             event.by.and_then(|by| self.parts.get(&by)) == Some(&MemberRole::Interviewer);
-        let (interviewer, text) = match what {
+        let (interviewer, text) = match event_kind {
             EventKind::MemberAdded { person_id, part } => {
                 self.parts.insert(person_id, part);
                 return Ok(true);
             }
             EventKind::Corrected { of, text } => {
-                if let Some(said) = self.said.iter_mut().rfind(|said| said.seq == of) {
-                    self.bytes = self.bytes + text.len() - said.text.len();
-                    said.text = text;
+                if let Some(turns) = self.turns.iter_mut().rfind(|turns| turns.seq == of) {
+                    self.bytes = self.bytes + text.len() - turns.text.len();
+                    turns.text = text;
                 }
                 return Ok(self.bytes <= limit::INTERVIEWER_BYTES_MAX);
             }
@@ -261,7 +267,7 @@ impl TurnCollector {
         if self.bytes > limit::INTERVIEWER_BYTES_MAX {
             return Ok(false);
         }
-        self.said.push(SpokenTurn { seq: event.seq, by: event.by, interviewer, text });
+        self.turns.push(SpokenTurn { seq: event.seq, by: event.by, interviewer, text });
         Ok(true)
     }
 }
@@ -269,60 +275,60 @@ impl TurnCollector {
 fn view(
     engine: &Engine,
     room: &Room,
-    said: &[SpokenTurn],
+    spoken: &[SpokenTurn],
     complete: bool,
 ) -> InterviewerStatsResponse {
-    let turns: Vec<InterviewTurn<'_>> = said
+    let turns: Vec<InterviewTurn<'_>> = spoken
         .iter()
-        .map(|one| InterviewTurn { interviewer: one.interviewer, text: &one.text })
+        .map(|item| InterviewTurn { interviewer: item.interviewer, text: &item.text })
         .collect();
     // Only a kit's questions name a competency.
-    let kit: Vec<_> = room.questions.iter().filter(|one| one.competency.is_some()).collect();
+    let kit: Vec<_> = room.questions.iter().filter(|item| item.competency.is_some()).collect();
     let texts: Vec<&str> = kit.iter().map(|question| question.text.as_str()).collect();
-    let told = engine.figures(&turns, &texts);
-    let classified = |one: &AskedQuestion| {
-        let SpokenTurn { seq, by, text, .. } = &said[one.turn];
+    let figures = engine.figures(&turns, &texts);
+    let classified = |item: &AskedQuestion| {
+        let SpokenTurn { seq, by, text, .. } = &spoken[item.turn];
         ClassifiedQuestion {
-            passage: place(text, &one.evidence),
+            passage: passage(text, &item.evidence),
             seq: *seq,
             by: *by,
-            form: one.form,
+            form: item.form,
         }
     };
-    let flagged = |one: &UnlawfulQuestion| {
-        let SpokenTurn { seq, by, text, .. } = &said[one.turn];
-        FlaggedQuestion { concern: concern(text, one), seq: *seq, by: *by }
+    let flagged = |item: &UnlawfulQuestion| {
+        let SpokenTurn { seq, by, text, .. } = &spoken[item.turn];
+        FlaggedQuestion { concern: concern(text, item), seq: *seq, by: *by }
     };
     let planned =
         |at: &usize| PlannedQuestion { question_id: kit[*at].id, text: kit[*at].text.clone() };
     InterviewerStatsResponse {
         interview_id: room.plan.id,
-        talk_share: told.talk_share,
-        open: told.open,
-        closed: told.closed,
-        leading: told.leading,
-        asked: told.asked.iter().map(classified).collect(),
-        kit: told.adherence.map(|adherence| KitAdherence {
+        talk_share: figures.talk_share,
+        open: figures.open,
+        closed: figures.closed,
+        leading: figures.leading,
+        asked: figures.asked.iter().map(classified).collect(),
+        kit: figures.adherence.map(|adherence| KitAdherence {
             share: adherence.share,
             asked: adherence.asked.iter().map(planned).collect(),
             missed: adherence.missed.iter().map(planned).collect(),
         }),
-        unlawful: told.unlawful.iter().map(flagged).collect(),
-        complete: complete && !told.is_cut,
+        unlawful: figures.unlawful.iter().map(flagged).collect(),
+        complete: complete && !figures.is_cut,
         about: ABOUT,
     }
 }
 
 fn concern(text: &str, found: &UnlawfulQuestion) -> QuestionConcern {
     QuestionConcern {
-        passage: place(text, &found.evidence),
+        passage: passage(text, &found.evidence),
         why: found.why,
         instead: found.instead,
     }
 }
 
 /// A finding's quote and its span in `text`.
-fn place(text: &str, evidence: &Evidence) -> QuestionPassage {
+fn passage(text: &str, evidence: &Evidence) -> QuestionPassage {
     let (from, to) = (evidence.from as usize, evidence.to as usize);
     let words: String = text.chars().skip(from).take(to.saturating_sub(from)).collect();
     QuestionPassage {

@@ -18,7 +18,7 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;
-use greenroom_http::audit::witness;
+use greenroom_http::audit::record_audit;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
@@ -71,7 +71,7 @@ pub(crate) struct MemberResponse {
 pub(crate) async fn add(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     write: WriteRequest<MemberBody>,
 ) -> Result<Created<MemberResponse>, ApiError> {
     let interview = interview_id(&id)?;
@@ -82,18 +82,18 @@ pub(crate) async fn add(
         let detail = "a practice belongs to one person; share its report by a link instead";
         return Err(Refusal::conflict(detail).into());
     }
-    let wanted = wanted(&write.body)?;
+    let member_ref = parse_member_ref(&write.body)?;
     let act = async || {
-        let person = find_or_make(&app, &write, &wanted, part).await?;
+        let person = find_or_create(&app, &write, &member_ref, part).await?;
         if part == MemberRole::Candidate {
-            shuts_out_nobody(&app, write.caller.person()?, person).await?;
+            check_may_add_candidate(&app, write.caller.person()?, person).await?;
         } else {
             refuse_applicant(&app, interview, person).await?;
         }
         Ok(command(interview, RoomCommand::AddMember { person, part }))
     };
     let done = write.run(&app, act).await;
-    let member = app.replica.read(move |db| found(db, &wanted)).await?;
+    let member = app.replica.read(move |db| find_person(db, &member_ref)).await?;
     let member = match member {
         Some(member) => member,
         None => return Err(done.err().unwrap_or_else(|| Refusal::not_found("person").into())),
@@ -113,7 +113,7 @@ pub(crate) async fn add(
         invite_expires_at: None,
     };
     if let Some(link) = &link {
-        body.invite_url = Some(format!("{}/{link}", site.0));
+        body.invite_url = Some(format!("{}/{link}", base_url.0));
         let added = done.as_ref().ok().map(|done| &done.outcome);
         body.invite_expires_at = Some(valid_until(&app, interview, &member, added).await?);
     }
@@ -146,14 +146,15 @@ pub(crate) async fn remove(
 
 /// Stops an interviewer from making a manager or admin a candidate. A candidate has no other rights
 /// in the interview, so the manager could no longer read, decide on or cancel it.
-async fn shuts_out_nobody(
+async fn check_may_add_candidate(
     app: &SharedApp,
     caller: &Person,
     person: PersonId,
 ) -> Result<(), ApiError> {
-    let above = |one: &Person| may(one, AccessRequest::In(Permission::ManageHiring)).is_ok();
+    let is_manager =
+        |account: &Person| may(account, AccessRequest::In(Permission::ManageHiring)).is_ok();
     let person = app.replica.read(move |db| query::person::by_id(db, person)).await?;
-    if above(caller) || !person.as_ref().is_some_and(above) {
+    if is_manager(caller) || !person.as_ref().is_some_and(is_manager) {
         return Ok(());
     }
     let detail = "this person is a manager or admin, and as a candidate could neither read nor \
@@ -202,7 +203,7 @@ pub(crate) async fn link<T>(
     };
     // The first request under the same idempotency key was audited.
     if link.is_some() && !is_replay {
-        witness(app, caller, write.origin(), AuditedAction::LinkView, id.to_string()).await?;
+        record_audit(app, caller, write.origin(), AuditedAction::LinkView, id.to_string()).await?;
     }
     Ok(link)
 }
@@ -234,7 +235,7 @@ fn manages_people(caller: &Caller) -> bool {
         .is_ok_and(|person| may(person, AccessRequest::In(Permission::ManagePeople)).is_ok())
 }
 
-fn wanted(body: &MemberBody) -> Result<MemberRef, ApiError> {
+fn parse_member_ref(body: &MemberBody) -> Result<MemberRef, ApiError> {
     match (&body.person_id, &body.email) {
         (Some(id), None) => {
             Ok(MemberRef::Person(id.parse().map_err(|_| Refusal::not_found("person"))?))
@@ -244,8 +245,8 @@ fn wanted(body: &MemberBody) -> Result<MemberRef, ApiError> {
     }
 }
 
-fn found(db: &query::Connection, wanted: &MemberRef) -> Result<Option<Person>, Fault> {
-    match wanted {
+fn find_person(db: &query::Connection, member_ref: &MemberRef) -> Result<Option<Person>, Fault> {
+    match member_ref {
         MemberRef::Person(id) => query::person::by_id(db, *id),
         MemberRef::Address(email) => {
             Ok(query::person::by_email(db, email.as_str())?.map(|(person, _)| person))
@@ -253,18 +254,18 @@ fn found(db: &query::Connection, wanted: &MemberRef) -> Result<Option<Person>, F
     }
 }
 
-async fn find_or_make(
+async fn find_or_create(
     app: &SharedApp,
     write: &WriteRequest<MemberBody>,
-    wanted: &MemberRef,
+    member_ref: &MemberRef,
     part: MemberRole,
 ) -> Result<PersonId, ApiError> {
-    let email = match wanted {
+    let email = match member_ref {
         MemberRef::Person(id) => return Ok(*id),
         MemberRef::Address(email) => email.clone(),
     };
-    let known = wanted.clone();
-    if let Some(person) = app.replica.read(move |db| found(db, &known)).await? {
+    let lookup = member_ref.clone();
+    if let Some(person) = app.replica.read(move |db| find_person(db, &lookup)).await? {
         return Ok(person.id);
     }
     let (role, invite_expires_at) = match part {

@@ -15,7 +15,7 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_room::view::InterviewView;
 use greenroom_services::app::SharedApp;
 
-use super::crud::seen_after;
+use super::crud::view_after;
 use super::room_commands::{command, unexpected_outcome};
 use crate::interview_context::{interview_id, room_of};
 
@@ -40,5 +40,5 @@ pub(crate) async fn join(
     let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else {
         return Err(unexpected_outcome());
     };
-    Ok(done.reply(Json(seen_after(&app, interview, caller, seq).await?)))
+    Ok(done.reply(Json(view_after(&app, interview, caller, seq).await?)))
 }

@@ -26,7 +26,7 @@ use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::sheet;
+use crate::interview_context::scorecards::card_access;
 use crate::interview_context::{interview_id, room_for, room_of};
 
 /// The export format.
@@ -80,12 +80,12 @@ async fn open(app: &SharedApp, person: &Person, room: &Room) -> Result<String, A
     if room.plan.kind == InterviewKind::Practice {
         return stored(app, interview, room).await;
     }
-    sheet(app, interview, person, CardPermission::Read).await?;
+    card_access(app, interview, person, CardPermission::Read).await?;
     let mut report: Report =
         serde_json::from_str(&stored(app, interview, room).await?).map_err(Fault::from)?;
-    let silent =
+    let no_delivery =
         app.replica.read(move |db| query::guest_request::no_delivery(db, interview)).await?;
-    report.leave_judgement(!silent);
+    report.leave_judgement(!no_delivery);
     Ok(serde_json::to_string(&report).map_err(Fault::from)?)
 }
 
@@ -99,10 +99,10 @@ pub(crate) async fn download(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<ExportQuery>,
+    Query(params): Query<ExportQuery>,
 ) -> Result<Reply<ReportExport>, ApiError> {
     let interview = interview_id(&id)?;
-    let format = wanted.format.as_deref().unwrap_or("json");
+    let format = params.format.as_deref().unwrap_or("json");
     let format = ReportFormat::parse(format)?;
     let room = room_for(&app, interview, caller.person()?, RoomPermission::ReadReport).await?;
     let body = open(&app, caller.person()?, &room).await?;

@@ -33,9 +33,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-use crate::interview_context::scorecards::sheet;
+use crate::interview_context::scorecards::card_access;
 use crate::interview_context::{interview_id, room_for, room_of};
-use crate::interviews::crud::seen_after;
+use crate::interviews::crud::view_after;
 use crate::ws;
 
 /// A question.
@@ -150,7 +150,7 @@ pub(crate) async fn cancel(
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<InterviewView>, ApiError> {
     let response = lifecycle(&app, &id, &write, RoomCommand::Cancel {}).await?;
-    let deliveries = templates::called_off(&app, interview_id(&id)?).await?;
+    let deliveries = templates::cancellation_deliveries(&app, interview_id(&id)?).await?;
     if !deliveries.is_empty() {
         write.prepare(&app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
     }
@@ -233,15 +233,15 @@ pub(crate) async fn events(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<EventsQuery>,
+    Query(params): Query<EventsQuery>,
 ) -> Result<Json<EventListResponse>, ApiError> {
     let interview = interview_id(&id)?;
     let room = room_of(&app, interview, caller.person()?).await?;
-    let limit = match wanted.limit {
+    let limit = match params.limit {
         Some(0) => return Err(Refusal::field("limit", "must be at least 1").into()),
-        wanted => wanted.unwrap_or(limit::EVENTS_PAGE).min(limit::EVENTS_PAGE_MAX),
+        params => params.unwrap_or(limit::EVENTS_PAGE).min(limit::EVENTS_PAGE_MAX),
     };
-    let after = wanted.after;
+    let after = params.after;
     let page = app.replica.read(move |db| query::event::after(db, interview, after, limit)).await?;
     let next = page.last().map(|event| event.seq).filter(|seq| *seq < room.last_seq);
     let items = page.iter().map(|event| RawValue::from_string(event.json("")));
@@ -259,7 +259,7 @@ pub(crate) async fn notes(
     let person = caller.person()?;
     if room_for(&app, interview, person, RoomPermission::Note).await.is_err() {
         // Notes contain opinions, so managers and admins can read them only with the scorecards.
-        sheet(&app, interview, person, CardPermission::Read).await?;
+        card_access(&app, interview, person, CardPermission::Read).await?;
     }
     let notes = app.replica.read(move |db| query::interview::notes(db, interview)).await?;
     let items = notes
@@ -272,7 +272,7 @@ pub(crate) async fn notes(
             question_id: note.question_id,
         })
         .collect();
-    Ok(Json(paging.part_of(items)?))
+    Ok(Json(paging.paginate(items)?))
 }
 
 pub(crate) async fn ticket(
@@ -297,8 +297,8 @@ pub(crate) async fn ticket(
     };
     // A replay returns the same ticket until it expires, even if it was used, so it never revives
     // one. Tickets are not replicated, so the idempotency key expires with the ticket.
-    let lasts = Duration::from_secs(limit::TICKET_SECONDS);
-    let (body, replayed) = write.pass(&app, lasts, issue).await?;
+    let ttl = Duration::from_secs(limit::TICKET_SECONDS);
+    let (body, replayed) = write.run_cached(&app, ttl, issue).await?;
     Ok(Reply::unchecked(Json(body).into_response(), replayed))
 }
 
@@ -314,7 +314,7 @@ async fn lifecycle(
     let CommandOutcome::Acted { seq: Some(seq), .. } = done.outcome else {
         return Err(unexpected_outcome());
     };
-    Ok(done.reply(Json(seen_after(app, interview, person, seq).await?)))
+    Ok(done.reply(Json(view_after(app, interview, person, seq).await?)))
 }
 
 pub(crate) fn command(interview: InterviewId, act: RoomCommand) -> Command {

@@ -71,13 +71,13 @@ pub(crate) async fn list(
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?.id, RoomPermission::Share).await?;
     let read = move |db: &query::Connection| query::share::list(db, interview, query::ALL);
-    let items = app.replica.read(read).await?.iter().map(line).collect();
-    Ok(Json(paging.part_of(items)?))
+    let items = app.replica.read(read).await?.iter().map(to_response).collect();
+    Ok(Json(paging.paginate(items)?))
 }
 
 pub(crate) async fn create(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(id): Path<String>,
     write: WriteRequest<ShareBody>,
 ) -> Result<Created<NewShareResponse>, ApiError> {
@@ -115,7 +115,7 @@ pub(crate) async fn create(
     };
     // Derived from the id, so that a repeated request shows the same link and none is stored.
     let token = app.secrets.link(TokenPurpose::Share, share.0, 0);
-    let url = format!("{}/shared#{token}", site.0);
+    let url = format!("{}/shared#{token}", base_url.0);
     let body = NewShareResponse { id: *share, token, url, expires_at: *expires_at };
     Ok(done.reply(Json(body)))
 }
@@ -139,13 +139,13 @@ pub(crate) async fn shared(
 ) -> Result<Reply<Report>, ApiError> {
     let attempt = AuthAttempt::Share(ClientNetwork::of(client_ip::of(&extensions)));
     rate_limit::attempt(&app, attempt)?;
-    let gone = || {
+    let invalid_link = || {
         Refusal::new(
             greenroom_domain::refusal::RefusalCode::NotFound,
             "this link has expired, was revoked or does not exist",
         )
     };
-    app.secrets.open_link(TokenPurpose::Share, &token).ok_or_else(gone)?;
+    app.secrets.open_link(TokenPurpose::Share, &token).ok_or_else(invalid_link)?;
     let hash = hash_token(&token);
     let read = move |db: &query::Connection| {
         let Some(share) = query::share::by_token_hash(db, &hash)? else { return Ok(None) };
@@ -164,11 +164,11 @@ pub(crate) async fn shared(
             let body: Result<String, Fault> = app.analyst.desk.compute(None, redact).await?;
             Ok(reports::as_stored(body?))
         }
-        _ => Err(gone().into()),
+        _ => Err(invalid_link().into()),
     }
 }
 
-fn line(share: &StoredShare) -> ShareResponse {
+fn to_response(share: &StoredShare) -> ShareResponse {
     ShareResponse {
         id: share.id,
         created_at: share.created_at,

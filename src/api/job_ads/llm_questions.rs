@@ -64,16 +64,11 @@ struct DraftPoint {
 
 /// Replaces as many template questions as the LLM writes validly in time. There is one request per
 /// question, two at a time, so a slow model still improves the first ones.
-pub(super) async fn tailor(
-    chat: &LlmClient,
-    engine: &Engine,
-    title: &str,
-    all: &mut [JobQuestion],
-) {
+pub(super) async fn tailor(llm: &LlmClient, engine: &Engine, title: &str, all: &mut [JobQuestion]) {
     let (deadline, next, originals) = (Instant::now() + BUDGET, AtomicUsize::new(0), &*all);
     let (first, second) = tokio::join!(
-        draft_some(chat, title, originals, &next, deadline),
-        draft_some(chat, title, originals, &next, deadline),
+        draft_some(llm, title, originals, &next, deadline),
+        draft_some(llm, title, originals, &next, deadline),
     );
     let mut drafts: Vec<(usize, Draft)> = first.into_iter().chain(second).collect();
     drafts.sort_by_key(|(at, _)| *at);
@@ -89,7 +84,7 @@ pub(super) async fn tailor(
 
 /// Takes the next template question until none is left, the time is up or a request fails.
 async fn draft_some(
-    chat: &LlmClient,
+    llm: &LlmClient,
     title: &str,
     all: &[JobQuestion],
     next: &AtomicUsize,
@@ -109,10 +104,10 @@ async fn draft_some(
             material: json!({"job_title": title, "source": source, "line": original.quote})
                 .to_string(),
             tokens_max: TOKENS_MAX,
-            patience: chat.patience.min(left),
+            timeout: llm.timeout.min(left),
             schema: Some(schema()),
         };
-        match chat.complete(task, &chat.examples).await {
+        match llm.complete(task, &llm.examples).await {
             Ok(response) => match serde_json::from_str(object_in(&response)) {
                 Ok(draft) => drafts.push((at, draft)),
                 Err(_) => tracing::warn!("the LLM wrote no JSON question; its template is used"),
@@ -148,8 +143,12 @@ fn validate(engine: &Engine, draft: Draft, line: &str) -> Option<KitQuestion> {
     let trimmed = |text: &String| text.trim().to_owned();
     let question = KitQuestion {
         text: trimmed(&draft.question),
-        looks_for: draft.points.iter().map(|one| trimmed(&one.point)).collect(),
-        follow_ups: draft.points.iter().map(|one| trimmed(&one.follow_up)).collect(),
+        looks_for: draft.points.iter().map(|draft_point| trimmed(&draft_point.point)).collect(),
+        follow_ups: draft
+            .points
+            .iter()
+            .map(|draft_point| trimmed(&draft_point.follow_up))
+            .collect(),
         ..KitQuestion::default()
     };
     let asked = || std::iter::once(&question.text).chain(&question.follow_ups);
@@ -172,9 +171,9 @@ fn validate(engine: &Engine, draft: Draft, line: &str) -> Option<KitQuestion> {
 
 /// The beginnings of the long words and of the names in a text.
 fn stems(text: &str) -> Vec<String> {
-    let is_telling = |word: &&str| {
+    let is_significant = |word: &&str| {
         word.chars().count() >= STEM_CHARS || word.len() > 1 && word.starts_with(char::is_uppercase)
     };
-    let words = text.split(|c: char| !c.is_alphanumeric()).filter(is_telling);
+    let words = text.split(|c: char| !c.is_alphanumeric()).filter(is_significant);
     words.map(|word| word.to_lowercase().chars().take(STEM_CHARS).collect()).collect()
 }

@@ -98,12 +98,12 @@ pub(crate) async fn create(
     let (person, job_ad) = (write.caller.person()?.id, job_ad_id(&id)?);
     let command = async || {
         let ad = find(&app, person, job_ad).await?;
-        let engine = app.engine_in_force().await?;
+        let engine = app.active_engine().await?;
         let mode = check_mode(engine.calibration(), write.body.mode.as_deref())?;
-        let mut questions = chosen(&app, person, ad.clone()).await?;
-        let chat = app.chat.as_ref().filter(|_| write.body.use_llm);
-        if let Some(chat) = chat {
-            llm_questions::tailor(chat, &engine, &ad.title, &mut questions).await;
+        let mut questions = choose_questions(&app, person, ad.clone()).await?;
+        let llm = app.chat.as_ref().filter(|_| write.body.use_llm);
+        if let Some(llm) = llm {
+            llm_questions::tailor(llm, &engine, &ad.title, &mut questions).await;
         }
         let plan = InterviewPlan {
             id: InterviewId(fresh()),
@@ -118,7 +118,7 @@ pub(crate) async fn create(
             scheduled_at: None,
         };
         let planned = questions.iter_mut().map(assign_id).collect();
-        let practice = JobPractice { job_ad, questions, llm: chat.map(|chat| chat.model.clone()) };
+        let practice = JobPractice { job_ad, questions, llm: llm.map(|llm| llm.model.clone()) };
         let attach = JobAdCommand::AttachPractice { interview: plan.id, person, practice };
         write.staged.after([Command::JobAd(Box::new(attach))]);
         let members = vec![Member { person, part: MemberRole::Candidate }];
@@ -146,7 +146,7 @@ pub(crate) async fn show(
     Ok(Json(stored(&app, interview).await?))
 }
 
-async fn chosen(
+async fn choose_questions(
     app: &SharedApp,
     person: PersonId,
     ad: JobAd,
@@ -156,7 +156,7 @@ async fn chosen(
         let cv = query::person::context(db, person)?.unwrap_or_default().cv_text;
         let earlier = query::job_ad::started(db, job_ad, PRACTICES_REMEMBERED)?;
         let earlier = earlier.into_iter().flat_map(|practice| practice.questions);
-        Ok((cv, query::person::career(db, person)?, earlier.map(|one| one.quote).collect()))
+        Ok((cv, query::person::career(db, person)?, earlier.map(|item| item.quote).collect()))
     };
     let work = move |(cv, career, earlier): (String, Option<Career>, Vec<String>),
                      stop: &StopSignal| {

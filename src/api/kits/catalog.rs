@@ -42,10 +42,10 @@ pub(crate) async fn modes(
     State(app): State<SharedApp>,
     Query(query): Query<ModesQuery>,
 ) -> Result<Json<ModeListResponse>, ApiError> {
-    let engine = app.engine_in_force().await?;
+    let engine = app.active_engine().await?;
     let calibration = engine.calibration();
     let paging = Paging::of(query.limit, query.cursor);
-    let Page { items, next } = paging.part_of(calibration.modes().to_vec())?;
+    let Page { items, next } = paging.paginate(calibration.modes().to_vec())?;
     let mut mix = None;
     if let Some(mode) = query.mode {
         calibration.check_mode(&mode).map_err(|why| Refusal::field("mode", why))?;
@@ -62,16 +62,16 @@ pub(crate) async fn list(
     Query(paging): Query<Paging>,
 ) -> Result<Json<KitListResponse>, ApiError> {
     let role = caller.person()?.role;
-    let writes = may(role, AccessRequest::In(Permission::ManageKits)).is_ok();
+    let may_edit = may(role, AccessRequest::In(Permission::ManageKits)).is_ok();
     let read = move |db: &query::Connection| {
-        let (mut seen, mut taken) = (Vec::new(), Vec::new());
+        let (mut visible, mut taken) = (Vec::new(), Vec::new());
         for kit in query::kit::list(db)? {
             taken.push(kit.id.clone());
             if query::kit::is_seen_by(db, &kit, role)? {
-                seen.push(kit);
+                visible.push(kit);
             }
         }
-        Ok((seen, taken, if writes { query::kit::drafts(db)? } else { Vec::new() }))
+        Ok((visible, taken, if may_edit { query::kit::drafts(db)? } else { Vec::new() }))
     };
     let (own, taken, drafts) = app.replica.read(read).await?;
     let items = app
@@ -81,14 +81,14 @@ pub(crate) async fn list(
         .map(|kit| view(kit, true))
         .chain(own.iter().map(|kit| view(kit, false)))
         .collect();
-    let Page { items, next } = paging.part_of(items)?;
-    let line = |one: StoredDraft| KitDraftSummary {
-        title: one.kit["title"].clone(),
-        id: one.id,
-        at: one.at,
-        by: one.by,
+    let Page { items, next } = paging.paginate(items)?;
+    let to_summary = |draft: StoredDraft| KitDraftSummary {
+        title: draft.kit["title"].clone(),
+        id: draft.id,
+        at: draft.at,
+        by: draft.by,
     };
-    let drafts = writes.then(|| drafts.into_iter().map(line).collect());
+    let drafts = may_edit.then(|| drafts.into_iter().map(to_summary).collect());
     Ok(Json(KitListResponse { items, next, drafts }))
 }
 
@@ -102,9 +102,9 @@ pub(crate) async fn show(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<KitQuery>,
+    Query(params): Query<KitQuery>,
 ) -> Result<Reply<KitResponse>, ApiError> {
-    let (kit, built_in) = version(&app, &id, wanted.version, caller.person()?.role).await?;
+    let (kit, built_in) = version(&app, &id, params.version, caller.person()?.role).await?;
     let tag = match built_in {
         true => Some(query::kit_tag::of_content(&json!(kit).to_string())),
         false => tag_of(&app, id, kit.version).await?,
@@ -120,14 +120,14 @@ async fn tag_of(app: &SharedApp, id: String, version: u32) -> Result<Option<Stri
 pub(crate) async fn version(
     app: &SharedApp,
     id: &str,
-    wanted: Option<u32>,
+    requested: Option<u32>,
     role: Role,
 ) -> Result<(Kit, bool), ApiError> {
-    let absent = || Refusal::not_found("kit");
-    let (newest, built_in) = find(app, id, role).await?.ok_or_else(absent)?;
-    match wanted.filter(|version| *version != newest.version) {
+    let not_found = || Refusal::not_found("kit");
+    let (newest, built_in) = find(app, id, role).await?.ok_or_else(not_found)?;
+    match requested.filter(|version| *version != newest.version) {
         None => Ok((newest, built_in)),
-        Some(_) if built_in => Err(absent().into()),
+        Some(_) if built_in => Err(not_found().into()),
         Some(version) => {
             let id = id.to_owned();
             // An earlier version of a practice kit may have been for live interviews only.
@@ -135,7 +135,7 @@ pub(crate) async fn version(
                 Some(kit) => Ok(query::kit::is_seen_by(db, &kit, role)?.then_some(kit)),
                 None => Ok(None),
             };
-            Ok((app.replica.read(read).await?.ok_or_else(absent)?, false))
+            Ok((app.replica.read(read).await?.ok_or_else(not_found)?, false))
         }
     }
 }
@@ -291,9 +291,9 @@ async fn put(app: &SharedApp, author: PersonId, kit: Kit) -> Result<Command, Api
     let (others, before) = app.replica.read(read).await?;
     // An author who is already over the quota can still shorten their kits.
     if others + bytes > limit::KITS_OF_PERSON_BYTES_MAX.max(before) {
-        let most = limit::KITS_OF_PERSON_BYTES_MAX >> 20;
+        let max_mib = limit::KITS_OF_PERSON_BYTES_MAX >> 20;
         let detail = format!(
-            "with this kit, your kits would exceed {most} MiB, and the kit list loads them all; \
+            "with this kit, your kits would exceed {max_mib} MiB, and the kit list loads them all; \
              shorten some of them first"
         );
         return Err(Refusal::conflict(detail).into());
@@ -307,13 +307,13 @@ async fn stored(
     outcome: &CommandOutcome,
     sent: &Kit,
 ) -> Result<KitResponse, ApiError> {
-    let gone = || Refusal::not_found("kit");
-    let CommandOutcome::Kit { id, version } = outcome else { return Err(gone().into()) };
+    let not_found = || Refusal::not_found("kit");
+    let CommandOutcome::Kit { id, version } = outcome else { return Err(not_found().into()) };
     let (id, version) = (id.clone(), *version);
     // Read this version and not the newest, so that a replay returns what it created.
     let kit = app.replica.read(move |db| query::kit::version(db, &id, version)).await?;
     let warnings = unless_empty(&sent.warnings());
-    Ok(KitResponse { warnings, ..view(&kit.ok_or_else(gone)?, false) })
+    Ok(KitResponse { warnings, ..view(&kit.ok_or_else(not_found)?, false) })
 }
 
 fn view(kit: &Kit, built_in: bool) -> KitResponse {

@@ -76,10 +76,10 @@ pub(crate) async fn file(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<FileQuery>,
+    Query(params): Query<FileQuery>,
 ) -> Result<Response, ApiError> {
-    let format = KitFormat::parse(wanted.format.as_deref().unwrap_or("toml"))?;
-    let (kit, _) = version(&app, &id, wanted.version, caller.person()?.role).await?;
+    let format = KitFormat::parse(params.format.as_deref().unwrap_or("toml"))?;
+    let (kit, _) = version(&app, &id, params.version, caller.person()?.role).await?;
     let name = format!("attachment; filename=\"{}.{}\"", file_name(&kit.id), format.extension());
     let headers = [
         (header::CONTENT_TYPE, format.content_type().to_owned()),
@@ -105,19 +105,19 @@ pub(crate) async fn versions(
         return Ok(Json(Page::whole(vec![only])));
     }
     let versions = app.replica.read(move |db| query::kit::versions(db, &id)).await?;
-    let line = |(version, at, by)| KitVersionResponse { version, at: Some(at), by };
-    Ok(Json(Page::whole(versions.into_iter().map(line).collect())))
+    let to_response = |(version, at, by)| KitVersionResponse { version, at: Some(at), by };
+    Ok(Json(Page::whole(versions.into_iter().map(to_response).collect())))
 }
 
 pub(crate) async fn differences(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<ChangesQuery>,
+    Query(params): Query<ChangesQuery>,
 ) -> Result<Json<Page<KitChange>>, ApiError> {
     let role = caller.person()?.role;
-    let (before, _) = version(&app, &id, Some(wanted.from), role).await?;
-    let (after, _) = version(&app, &id, Some(wanted.to), role).await?;
+    let (before, _) = version(&app, &id, Some(params.from), role).await?;
+    let (after, _) = version(&app, &id, Some(params.to), role).await?;
     Ok(Json(Page::whole(changes(&before, &after))))
 }
 

@@ -29,8 +29,9 @@ pub(super) async fn require<T>(
     if if_match.is_none() && if_none_match.is_none() {
         return Ok(());
     }
-    let of_draft = target == Target::Draft;
-    let condition = KitPrecondition { id: id.to_owned(), of_draft, if_match, if_none_match };
+    let is_draft = target == Target::Draft;
+    let condition =
+        KitPrecondition { id: id.to_owned(), of_draft: is_draft, if_match, if_none_match };
     let read = move |db: &query::Connection| {
         let refusal = query::kit_tag::check(db, &condition)?;
         Ok((refusal, query::schema_version::current(db)?, condition))

@@ -82,14 +82,14 @@ pub(crate) async fn show(
     let read =
         move |db: &query::Connection| Ok((query::cluster::identity(db)?, query::totp::of(db, id)?));
     let (identity, totp) = app.replica.read(read).await?;
-    let reader = app.chat.as_ref().filter(|chat| chat.reads);
+    let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
         organisation: identity.and_then(|identity| identity.organisation),
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         model_answers: app.chat.is_some(),
-        careful_reader: reader.map(|chat| chat.model.clone()),
-        interview: caller.visits(),
+        careful_reader: reviewer.map(|llm| llm.model.clone()),
+        interview: caller.guest_interview(),
     }))
 }
 
@@ -124,9 +124,9 @@ pub(crate) async fn set_context(
     // Every calibration supports the default mode, so only other modes need a lookup.
     let engine = match write.body.mode.trim() {
         "" | "general" => None,
-        _ => Some(app.engine_in_force().await?),
+        _ => Some(app.active_engine().await?),
     };
-    let context = checked(engine.as_ref().map(Engine::calibration), &write.body)?;
+    let context = validate_context(engine.as_ref().map(Engine::calibration), &write.body)?;
     let written = context.clone();
     let context = Box::new(context);
     let done = write.run(&app, async || Ok(Command::SetContext { person, context })).await?;
@@ -143,7 +143,7 @@ async fn stored_context(app: &SharedApp, person: PersonId) -> Result<CandidateCo
     Ok(stored.unwrap_or_else(CandidateContext::blank))
 }
 
-fn checked(
+fn validate_context(
     calibration: Option<&Calibration>,
     body: &ContextBody,
 ) -> Result<CandidateContext, Refusal> {

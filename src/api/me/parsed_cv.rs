@@ -63,7 +63,7 @@ pub(crate) async fn profile(
 }
 
 /// Stores the career history that the caller confirmed or corrected.
-pub(crate) async fn tell(
+pub(crate) async fn correct(
     State(app): State<SharedApp>,
     write: WriteRequest<CareerBody>,
 ) -> Result<Reply<ProfileResponse>, ApiError> {
@@ -77,8 +77,8 @@ pub(crate) async fn tell(
     };
     let stages = write.body.stages.iter().map(stage).collect();
     let career = Career { stages, skills: write.body.skills.clone() }.checked()?;
-    let told = Box::new(CareerUpdate { person, career });
-    let done = write.run(&app, async || Ok(Command::TellCareer(told))).await?;
+    let update = Box::new(CareerUpdate { person, career });
+    let done = write.run(&app, async || Ok(Command::TellCareer(update))).await?;
     Ok(done.reply(Json(stored(&app, person).await?)))
 }
 

@@ -90,7 +90,7 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
     let text = json!({"type": "string"});
     let limit = ("limit", "The maximum number of items", json!({"type": "integer", "minimum": 1}));
     let stale = ("stale", "`ok` allows a possibly stale read from this node", text.clone());
-    let given: Vec<(&str, &str, Value)> = match (method, path) {
+    let parameters: Vec<(&str, &str, Value)> = match (method, path) {
         ("GET", "/api/v1/search") => vec![("q", WORDS, text), limit, stale],
         ("GET", "/api/v1/people") => {
             let cursor = ("cursor", "The `next` value of the previous page", text.clone());
@@ -125,17 +125,17 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
             vec![stale]
         }
         ("GET", "/api/v1/interviews/{id}/recording") => {
-            let most = greenroom_domain::limit::RECORDING_SPEAKERS_MAX;
-            let count = json!({"type": "integer", "minimum": 1, "maximum": most});
+            let maximum = greenroom_domain::limit::RECORDING_SPEAKERS_MAX;
+            let count = json!({"type": "integer", "minimum": 1, "maximum": maximum});
             vec![("speakers", "The number of voices. Defaults to the members who can speak", count)]
         }
         ("GET", "/api/v1/modes") => vec![("mode", "Also return this mode's weights", text), stale],
         ("GET", "/api/v1/calibrations/{version}/drift") => {
             vec![("against", "The version to compare with", text), stale]
         }
-        _ => of_hiring(method, path),
+        _ => hiring_parameters(method, path),
     };
-    given
+    parameters
         .into_iter()
         .map(|(name, description, schema)| {
             json!({"name": name, "in": "query", "required": false, "description": description,
@@ -144,7 +144,7 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
         .collect()
 }
 
-fn of_hiring(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value)> {
+fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value)> {
     let text = json!({"type": "string"});
     let number = json!({"type": "integer", "minimum": 1});
     let stale = ("stale", "`ok` allows a possibly stale read from this node", text.clone());

@@ -94,10 +94,10 @@ pub(crate) struct PeopleQuery {
 
 pub(crate) async fn list(
     State(app): State<SharedApp>,
-    Query(wanted): Query<PeopleQuery>,
+    Query(params): Query<PeopleQuery>,
 ) -> Result<Json<Page<PersonResponse>>, ApiError> {
     let (paging, words) =
-        (Paging::of(wanted.limit, wanted.cursor), SearchQuery::parse("q", &wanted.q)?);
+        (Paging::of(params.limit, params.cursor), SearchQuery::parse("q", &params.q)?);
     let (limit, after) = (paging.limit()?, paging.cursor::<PersonId>()?);
     let read = move |db: &query::Connection| match words.is_empty() {
         true => query::person::list(db, after, limit),
@@ -119,11 +119,11 @@ pub(crate) async fn show(
 
 pub(crate) async fn create(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     write: WriteRequest<PersonBody>,
 ) -> Result<Created<PersonResponse>, ApiError> {
     let command = async || {
-        let mut new = checked(&write.body)?;
+        let mut new = validate_person(&write.body)?;
         match &write.body.password {
             // A service account authenticates only with API tokens.
             None if new.role == Role::Service => {}
@@ -134,22 +134,22 @@ pub(crate) async fn create(
             Some(password) => {
                 new.password_hash = Some(app.passwords.hash(password.clone()).await?);
             }
-            None => new.invite_expires_at = Some(invite_end(&app)),
+            None => new.invite_expires_at = Some(invite_expiry(&app)),
         }
         Ok(Command::AddPerson { person: Box::new(new) })
     };
     let done = write.run(&app, command).await?;
-    answer(&app, (&write.caller, &site), done)
+    person_reply(&app, (&write.caller, &base_url), done)
 }
 
 pub(crate) async fn change(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(id): Path<String>,
     write: WriteRequest<ChangeBody>,
 ) -> Result<Reply<PersonResponse>, ApiError> {
     let person = person_id(&id)?;
-    let change = changed(person, &write.body)?;
+    let change = change_command(person, &write.body)?;
     let command = async || {
         if let Some(check) = corrections::authorize(&app, &write.caller, &change).await? {
             write.staged.before(check);
@@ -157,26 +157,26 @@ pub(crate) async fn change(
         Ok(change)
     };
     let done = write.run(&app, command).await?;
-    answer(&app, (&write.caller, &site), done)
+    person_reply(&app, (&write.caller, &base_url), done)
 }
 
 /// Creates a new invitation link, or a password reset link if the person has already joined.
 pub(crate) async fn invite(
     State(app): State<SharedApp>,
-    site: BaseUrl,
+    base_url: BaseUrl,
     Path(id): Path<String>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<Reply<PersonResponse>, ApiError> {
     let person = person_id(&id)?;
-    let expires_at = invite_end(&app);
+    let expires_at = invite_expiry(&app);
     let done = write.run(&app, async || Ok(Command::RenewInvite { person, expires_at })).await?;
-    answer(&app, (&write.caller, &site), done)
+    person_reply(&app, (&write.caller, &base_url), done)
 }
 
 /// Responds with the account, and with its invitation link if the caller may see it.
-fn answer<const STATUS: u16>(
+fn person_reply<const STATUS: u16>(
     app: &App,
-    (caller, BaseUrl(site)): (&Caller, &BaseUrl),
+    (caller, BaseUrl(base_url)): (&Caller, &BaseUrl),
     done: WriteOutcome,
 ) -> Result<Reply<PersonResponse, STATUS>, ApiError> {
     let CommandOutcome::Person { person } = &done.outcome else {
@@ -188,7 +188,7 @@ fn answer<const STATUS: u16>(
     let link = person.invite_expires_at.filter(|_| person.is_invited(app.replica.now()));
     if let Some(end) = link.filter(|_| caller.in_person().is_ok()) {
         let token = app.secrets.link(TokenPurpose::Invite, person.id.0, person.invite_generation);
-        body.invite_url = Some(format!("{site}/invite#{token}"));
+        body.invite_url = Some(format!("{base_url}/invite#{token}"));
         body.invite_expires_at = Some(end);
     }
     Ok(done.reply(Json(body)))
@@ -213,7 +213,7 @@ fn view(person: &Person) -> PersonResponse {
     }
 }
 
-fn checked(body: &PersonBody) -> Result<NewPerson, Refusal> {
+fn validate_person(body: &PersonBody) -> Result<NewPerson, Refusal> {
     let email = Email::parse("email", &body.email);
     let name = text_validation::name("display_name", &body.display_name);
     let role = role(&body.role);
@@ -237,7 +237,7 @@ fn checked(body: &PersonBody) -> Result<NewPerson, Refusal> {
     }
 }
 
-fn changed(person: PersonId, body: &ChangeBody) -> Result<Command, Refusal> {
+fn change_command(person: PersonId, body: &ChangeBody) -> Result<Command, Refusal> {
     let display_name = text_validation::optional_name("display_name", body.display_name.as_deref());
     let email = body.email.as_deref().map(|email| Email::parse("email", email)).transpose();
     let role = body.role.as_deref().map(role).transpose();
@@ -258,7 +258,7 @@ fn role(text: &str) -> Result<Role, FieldError> {
     Role::parse(text).ok_or_else(|| text_validation::wrong("role", roles))
 }
 
-fn invite_end(app: &App) -> greenroom_domain::time::Time {
+fn invite_expiry(app: &App) -> greenroom_domain::time::Time {
     app.replica.now().plus_ms(limit::INVITE_SECONDS * 1_000)
 }
 

@@ -65,7 +65,7 @@ pub(crate) async fn own(
     Query(paging): Query<Paging>,
 ) -> Result<Json<Page<ApiTokenResponse>>, ApiError> {
     let person = caller.person()?.id;
-    listed(&app, person, &paging).await
+    list_tokens(&app, person, &paging).await
 }
 
 pub(crate) async fn list(
@@ -76,7 +76,7 @@ pub(crate) async fn list(
     let person = person_id(&id)?;
     let known = app.replica.read(move |db| query::person::by_id(db, person)).await?;
     known.ok_or_else(|| Refusal::not_found("person"))?;
-    listed(&app, person, &paging).await
+    list_tokens(&app, person, &paging).await
 }
 
 pub(crate) async fn create_own(
@@ -84,7 +84,7 @@ pub(crate) async fn create_own(
     write: WriteRequest<TokenBody>,
 ) -> Result<Created<NewApiTokenResponse>, ApiError> {
     let person = write.caller.person()?.id;
-    made(&app, write, person).await
+    create_token(&app, write, person).await
 }
 
 /// Lets an admin create a token for a service account, but never for another person.
@@ -99,7 +99,7 @@ pub(crate) async fn create(
         let detail = "admins can only create tokens for service accounts; people create their own";
         return Err(Refusal::denied(detail).into());
     }
-    made(&app, write, person).await
+    create_token(&app, write, person).await
 }
 
 pub(crate) async fn remove_own(
@@ -108,7 +108,7 @@ pub(crate) async fn remove_own(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let person = write.caller.person()?.id;
-    removed(&app, write, person, &token).await
+    revoke_token(&app, write, person, &token).await
 }
 
 pub(crate) async fn remove(
@@ -117,10 +117,10 @@ pub(crate) async fn remove(
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
     let person = person_id(&id)?;
-    removed(&app, write, person, &token).await
+    revoke_token(&app, write, person, &token).await
 }
 
-async fn listed(
+async fn list_tokens(
     app: &App,
     person: PersonId,
     paging: &Paging,
@@ -129,7 +129,7 @@ async fn listed(
     let tokens =
         app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
     let items = tokens.iter().map(view).collect();
-    Ok(Json(paging.part_of(items)?))
+    Ok(Json(paging.paginate(items)?))
 }
 
 fn view(token: &ApiToken) -> ApiTokenResponse {
@@ -143,14 +143,14 @@ fn view(token: &ApiToken) -> ApiTokenResponse {
     }
 }
 
-async fn made(
+async fn create_token(
     app: &SharedApp,
     write: WriteRequest<TokenBody>,
     person: PersonId,
 ) -> Result<Created<NewApiTokenResponse>, ApiError> {
-    let (name, seconds) = checked(&write.body)?;
+    let (name, seconds) = validate_token(&write.body)?;
     let read_only = write.body.read_only;
-    let named = name.clone();
+    let token_name = name.clone();
     let command = async || {
         let now = app.replica.now();
         let session = Session {
@@ -161,7 +161,7 @@ async fn made(
             expires_at: now.plus_ms(seconds * 1_000),
             revoked_at: None,
         };
-        Ok(Command::OpenToken { session, name: named, read_only })
+        Ok(Command::OpenToken { session, name: token_name, read_only })
     };
     let done = write.run(app, command).await?;
     let CommandOutcome::SignedIn { session, .. } = &done.outcome else {
@@ -181,7 +181,7 @@ async fn made(
     Ok(done.reply(Json(body)))
 }
 
-fn checked(body: &TokenBody) -> Result<(String, i64), Refusal> {
+fn validate_token(body: &TokenBody) -> Result<(String, i64), Refusal> {
     let name =
         text_validation::name("name", &body.name).map_err(|wrong| Refusal::fields(vec![wrong]))?;
     let seconds = body.expires_in.unwrap_or(limit::TOKEN_SECONDS);
@@ -193,7 +193,7 @@ fn checked(body: &TokenBody) -> Result<(String, i64), Refusal> {
     Ok((name, seconds))
 }
 
-async fn removed(
+async fn revoke_token(
     app: &SharedApp,
     write: WriteRequest<EmptyBody>,
     person: PersonId,
@@ -202,8 +202,9 @@ async fn removed(
     let missing = || Refusal::not_found("token");
     let session: SessionId = token.parse().map_err(|_| missing())?;
     let now = app.replica.now();
-    let held = app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
-    if !held.iter().any(|held| held.session == session) {
+    let tokens =
+        app.replica.read(move |db| query::tokens_and_keys::tokens(db, person, now)).await?;
+    if !tokens.iter().any(|tokens| tokens.session == session) {
         return Err(missing().into());
     }
     let done = write.run(app, async || Ok(Command::CloseSession { session })).await?;

@@ -15,7 +15,7 @@ use greenroom_domain::room::RoomCommand;
 use greenroom_domain::schema_version::{self, ACCESS, TRUST};
 use greenroom_domain::time::Time;
 use greenroom_export::personal_data::DataExportError;
-use greenroom_http::audit::witness;
+use greenroom_http::audit::record_audit;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::download::stream_of;
 use greenroom_http::error::ApiError;
@@ -55,7 +55,7 @@ pub(crate) async fn export(
         DataExportError::Fault(fault) => ApiError::Fault(fault),
     })?;
     // Only now, so that a refused export leaves no audit row.
-    witness(&app, &caller, &extensions, AuditedAction::DataExport, person.to_string()).await?;
+    record_audit(&app, &caller, &extensions, AuditedAction::DataExport, person.to_string()).await?;
     let name = format!("attachment; filename=\"greenroom-{person}.zip\"");
     let headers = [
         (header::CONTENT_TYPE, "application/zip".to_owned()),

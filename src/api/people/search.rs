@@ -98,11 +98,15 @@ fn find(
             id: person.id,
             display_name: person.display_name,
             email: access.is_managed_by(&viewer).then_some(person.email),
-            positions: access.applications.into_iter().map(|one| one.title).collect(),
+            positions: access.applications.into_iter().map(|item| item.title).collect(),
         });
     }
-    for one in query::search::positions(db, &viewer, words, limit + 1)? {
-        found.positions.push(PositionMatch { id: one.id, title: one.title, closed: one.is_closed });
+    for item in query::search::positions(db, &viewer, words, limit + 1)? {
+        found.positions.push(PositionMatch {
+            id: item.id,
+            title: item.title,
+            closed: item.is_closed,
+        });
     }
     if may(caller, AccessRequest::In(Permission::ManagePeople)).is_ok() {
         for id in query::search::accounts(db, words)? {
@@ -113,7 +117,7 @@ fn find(
             else {
                 continue;
             };
-            if role != Role::Candidate || !found.candidates.iter().any(|one| one.id == id) {
+            if role != Role::Candidate || !found.candidates.iter().any(|item| item.id == id) {
                 found.people.push(PersonMatch { id, display_name, email, role });
             }
         }

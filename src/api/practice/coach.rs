@@ -82,13 +82,13 @@ async fn chosen(app: &SharedApp, room: Room, person: PersonId) -> Result<NextQue
         .collect();
     let work = move |turns: Vec<PracticeTurn>, _: &StopSignal| {
         let scores: Vec<Milli> = last.iter().filter_map(|practice| practice.score).collect();
-        let heard = last.into_iter().flat_map(|practice| practice.answers);
-        let heard: Vec<String> = heard.map(|answer| answer.question.text).collect();
+        let asked_before = last.into_iter().flat_map(|practice| practice.answers);
+        let asked_before: Vec<String> = asked_before.map(|answer| answer.question.text).collect();
         choose(&PracticeState {
             turns: &turns,
             planned: &planned,
             scores: &scores,
-            heard: &heard,
+            heard: &asked_before,
             bank: &bank,
         })
     };

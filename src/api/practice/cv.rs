@@ -27,7 +27,7 @@ use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
 /// The default name of an unnamed upload.
-const NAMELESS: &str = "cv";
+const DEFAULT_NAME: &str = "cv";
 
 const PLAIN: &str = "text/plain; charset=utf-8";
 const MARKDOWN: &str = "text/markdown; charset=utf-8";
@@ -168,12 +168,12 @@ fn media_type(file: &Upload) -> Result<&'static str, Refusal> {
         ));
     }
     let name = file.name.to_lowercase();
-    let ending = name.rsplit_once('.').map_or("", |(_, ending)| ending);
-    match (ending, file.media_type.as_str()) {
+    let extension = name.rsplit_once('.').map_or("", |(_, extension)| extension);
+    match (extension, file.media_type.as_str()) {
         ("md" | "markdown", _) | ("", "text/markdown") => Ok(MARKDOWN),
         ("txt" | "text", _) | ("", "text/plain") => Ok(PLAIN),
         ("pdf" | "docx" | "odt" | "rtf", _) => {
-            unsupported(&format!("this is not a {ending} file, despite its name; {paste}"))
+            unsupported(&format!("this is not a {extension} file, despite its name; {paste}"))
         }
         _ => unsupported(&format!("this type of file cannot be read; {paste}")),
     }
@@ -186,7 +186,7 @@ pub(crate) fn name(given: &str, media_type: &str) -> String {
     let is_bidi = |c: &char| matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let visible: String = last.chars().filter(|c| !c.is_control() && !is_bidi(c)).collect();
     let mut name =
-        Some(visible.trim()).filter(|name| !name.is_empty()).unwrap_or(NAMELESS).to_owned();
+        Some(visible.trim()).filter(|name| !name.is_empty()).unwrap_or(DEFAULT_NAME).to_owned();
     let extensions = extensions(media_type);
     let has_extension = |name: &str| {
         let given = name.rsplit_once('.').map_or("", |(_, extension)| extension);
@@ -217,15 +217,15 @@ fn extensions(media_type: &str) -> Vec<&'static str> {
 pub(crate) fn disposition(stored_name: &str, media_type: &str) -> String {
     let name = name(stored_name, media_type);
     let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.' | b'_');
-    let old: String = name
+    let ascii_name: String = name
         .chars()
         .map(|c| if c.is_ascii() && (plain(c as u8) || c == ' ') { c } else { '_' })
         .collect();
-    let coded: String = name
+    let encoded_name: String = name
         .bytes()
         .map(|b| if plain(b) { char::from(b).to_string() } else { format!("%{b:02X}") })
         .collect();
-    format!("attachment; filename=\"{old}\"; filename*=UTF-8''{coded}")
+    format!("attachment; filename=\"{ascii_name}\"; filename*=UTF-8''{encoded_name}")
 }
 
 pub(crate) fn sha256(bytes: &[u8]) -> String {
@@ -237,8 +237,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_is_the_last_part_and_harms_no_header() {
-        for (given, media_type, wanted) in [
+    fn file_name_drops_directories_and_is_safe_in_a_header() {
+        for (given, media_type, expected) in [
             ("../../etc/cv.md", MARKDOWN, "cv.md"),
             ("C:\\Users\\Zo\u{eb}\\cv.txt", PLAIN, "cv.txt"),
             ("a\r\nb.txt", PLAIN, "ab.txt"),
@@ -249,12 +249,12 @@ mod tests {
             ("J. Doe", "application/rtf", "J. Doe.rtf"),
             ("cv\u{202e}fdp.exe", "application/pdf", "cvfdp.exe.pdf"),
         ] {
-            assert_eq!(name(given, media_type), wanted);
+            assert_eq!(name(given, media_type), expected);
         }
         assert!(name(&"\u{eb}".repeat(300), PLAIN).len() <= limit::NAME_BYTES_MAX);
         let header = disposition("Zo\u{eb} \"CV\";.txt", PLAIN);
-        let wanted = "attachment; filename=\"Zo_ _CV__.txt\"; \
+        let expected = "attachment; filename=\"Zo_ _CV__.txt\"; \
             filename*=UTF-8''Zo%C3%AB%20%22CV%22%3B.txt";
-        assert_eq!(header, wanted);
+        assert_eq!(header, expected);
     }
 }

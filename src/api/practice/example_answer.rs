@@ -77,12 +77,12 @@ pub(crate) async fn model_answer(
     let found = answer_in(&app, interview, &answer).await?;
     let context = app.replica.read(move |db| query::person::context(db, person)).await?;
     let cv = context.unwrap_or_default().cv_text;
-    let Some(chat) = &app.chat else {
+    let Some(llm) = &app.chat else {
         let detail =
             "no language model is configured on this server; everything else works without one";
         return Err(ApiError::Down(detail.to_owned()));
     };
-    let written = write_for(chat, &found.question, &found.text, &cv).await?;
+    let written = write_for(llm, &found.question, &found.text, &cv).await?;
     let asked = written.quotes.len();
     let quotes: Vec<ExampleQuote> = written
         .quotes
@@ -95,13 +95,13 @@ pub(crate) async fn model_answer(
         text: written.text,
         dropped_quotes: asked - quotes.len(),
         quotes,
-        written_by: ExampleAuthor { kind: "model", model: chat.model.clone() },
+        written_by: ExampleAuthor { kind: "model", model: llm.model.clone() },
         about: ABOUT,
     }))
 }
 
 async fn write_for(
-    chat: &LlmClient,
+    llm: &LlmClient,
     question: &str,
     answer: &str,
     cv: &str,
@@ -111,10 +111,10 @@ async fn write_for(
         text: TASK,
         material: format!("QUESTION:\n{question}\n\nANSWER:\n{answer}\n\nCV:\n{cv}"),
         tokens_max: limit::CHAT_TOKENS_MAX,
-        patience: chat.patience,
+        timeout: llm.timeout,
         schema: None,
     };
-    let written = read(&chat.complete(task, &chat.examples).await?);
+    let written = read(&llm.complete(task, &llm.examples).await?);
     if written.text.contains("\"text\":") {
         return Err(ApiError::Down("the language model's response is not valid JSON".to_owned()));
     }
@@ -146,7 +146,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_whole_words_of_the_person_are_quotes() {
+    fn quotes_must_match_whole_words_of_the_answer_or_cv() {
         let sources = [("answer", "I cut the café run in half."), ("cv", "Led nine people.")];
         assert_eq!(
             json!(verified(" run in half ", &sources)),
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn an_object_in_a_fence_and_plain_words_are_both_read() {
+    fn fenced_json_and_plain_text_replies_are_both_parsed() {
         let fenced = "```json\n{\"text\": \"Say it.\", \"quotes\": [\"it\"]}\n```";
         assert_eq!((read(fenced).text.as_str(), read(fenced).quotes.len()), ("Say it.", 1));
         assert_eq!(read(" Just words. ").text, "Just words.");

@@ -75,7 +75,7 @@ pub(crate) async fn ask(
     let Some((text, because)) = chosen.filter(|_| !was_asked || write.has_key()) else {
         return Ok(Either::Left(Json(NoFollowUpResponse { question_id: None })));
     };
-    put(&app, &write, interview, RoomCommand::Next { question_id, text, because })
+    ask_question(&app, &write, interview, RoomCommand::Next { question_id, text, because })
         .await
         .map(Either::Right)
 }
@@ -96,10 +96,10 @@ pub(crate) async fn retry(
     };
     let act =
         RoomCommand::Next { question_id: QuestionId(fresh()), text: answer.question, because };
-    put(&app, &write, interview, act).await
+    ask_question(&app, &write, interview, act).await
 }
 
-async fn put<T>(
+async fn ask_question<T>(
     app: &SharedApp,
     write: &WriteRequest<T>,
     interview: InterviewId,
@@ -110,7 +110,8 @@ async fn put<T>(
         return Err(Refusal::not_found("question").into());
     };
     let room = app.replica.read(move |db| query::room::load(db, interview)).await?;
-    let text = room.as_ref().and_then(|room| room.question(question)).map(|one| one.text.clone());
+    let text =
+        room.as_ref().and_then(|room| room.question(question)).map(|asked| asked.text.clone());
     let body = FollowUpResponse { question_id: question, seq, text };
     Ok(done.reply(Json(body)))
 }
@@ -152,8 +153,8 @@ fn open_point(question: &KitQuestion, answer: &StoredAnswer, ticked: &[usize]) -
     if content.method != CheckMethod::None {
         return open.next();
     }
-    let said = stems(&answer.text);
-    open.min_by_key(|n| stems(&question.looks_for[*n]).intersection(&said).count())
+    let answer_stems = stems(&answer.text);
+    open.min_by_key(|n| stems(&question.looks_for[*n]).intersection(&answer_stems).count())
 }
 
 fn stems(text: &str) -> BTreeSet<String> {

@@ -123,16 +123,21 @@ pub(crate) async fn question(
         let answers = query::interview::answers(db, interview)?;
         Ok(answers.into_iter().find(|answer| answer.question_id == about))
     };
-    let ours = vec![asked.text.clone()];
-    let worded = match app.replica.read(read).await? {
-        None => keep(ours, "not_a_follow_up"),
+    let originals = vec![asked.text.clone()];
+    let wording_result = match app.replica.read(read).await? {
+        None => keep_originals(originals, "not_a_follow_up"),
         Some(answer) => {
-            rephrase(&app, ours, AnswerContext { question: answer.question, answer: answer.text })
-                .await
+            rephrase(
+                &app,
+                originals,
+                AnswerContext { question: answer.question, answer: answer.text },
+            )
+            .await
         }
     };
-    let worded = worded.into_iter().next().ok_or_else(|| Fault::plain("a wording is missing"))?;
-    Ok(Json(RephrasedQuestionResponse { question_id: id, wording: worded.wording(&app) }))
+    let wording_result =
+        wording_result.into_iter().next().ok_or_else(|| Fault::plain("a wording is missing"))?;
+    Ok(Json(RephrasedQuestionResponse { question_id: id, wording: wording_result.wording(&app) }))
 }
 
 pub(crate) async fn hints(
@@ -144,17 +149,17 @@ pub(crate) async fn hints(
     room_for(&app, interview, write.caller.person()?.id, RoomPermission::Coach).await?;
     let found = answer_in(&app, interview, &answer).await?;
     let hints = found.analysis.map(|analysis| analysis.hints).unwrap_or_default();
-    let ours: Vec<String> = hints.iter().map(|hint| hint.text.clone()).collect();
+    let originals: Vec<String> = hints.iter().map(|hint| hint.text.clone()).collect();
     let about = AnswerContext { question: found.question, answer: found.text };
-    let worded = rephrase(&app, ours, about).await;
+    let wording_result = rephrase(&app, originals, about).await;
     let hints = hints
         .into_iter()
-        .zip(worded)
-        .map(|(hint, worded)| RephrasedHint {
+        .zip(wording_result)
+        .map(|(hint, wording_result)| RephrasedHint {
             code: hint.code,
             from: hint.from,
             to: hint.to,
-            wording: worded.wording(&app),
+            wording: wording_result.wording(&app),
         })
         .collect();
     Ok(Json(RephrasedHintsResponse { answer_id: found.id, hints }))
@@ -164,61 +169,63 @@ impl ChosenWording {
     fn wording(self, app: &App) -> Wording {
         let (source, model) = match self.reason {
             Some(_) => (WordingSource::Local, None),
-            None => (WordingSource::Model, app.chat.as_ref().map(|chat| chat.model.clone())),
+            None => (WordingSource::Model, app.chat.as_ref().map(|llm| llm.model.clone())),
         };
         Wording { text: self.text, source, model, reason: self.reason }
     }
 }
 
 /// Keeps the built-in wording of all texts, for one reason.
-fn keep(ours: Vec<String>, reason: &'static str) -> Vec<ChosenWording> {
-    ours.into_iter().map(|text| ChosenWording { text, reason: Some(reason) }).collect()
+fn keep_originals(originals: Vec<String>, reason: &'static str) -> Vec<ChosenWording> {
+    originals.into_iter().map(|text| ChosenWording { text, reason: Some(reason) }).collect()
 }
 
 /// Rephrases each text, or keeps its built-in wording with a reason. It never fails.
-async fn rephrase(app: &App, ours: Vec<String>, about: AnswerContext) -> Vec<ChosenWording> {
-    let Some(chat) = app.chat.as_ref().filter(|chat| chat.rephrases) else {
-        return keep(ours, "off");
+async fn rephrase(app: &App, originals: Vec<String>, about: AnswerContext) -> Vec<ChosenWording> {
+    let Some(llm) = app.chat.as_ref().filter(|llm| llm.rephrases) else {
+        return keep_originals(originals, "off");
     };
-    if ours.is_empty() {
+    if originals.is_empty() {
         return Vec::new();
     }
-    match ask(chat, &ours, &about).await {
-        Err(reason) => keep(ours, reason),
-        Ok(theirs) => {
-            ours.into_iter().zip(theirs).map(|(ours, theirs)| judge(ours, theirs, &about)).collect()
-        }
+    match ask(llm, &originals, &about).await {
+        Err(reason) => keep_originals(originals, reason),
+        Ok(reworded) => originals
+            .into_iter()
+            .zip(reworded)
+            .map(|(originals, reworded)| choose_wording(originals, reworded, &about))
+            .collect(),
     }
 }
 
 async fn ask(
-    chat: &LlmClient,
-    ours: &[String],
+    llm: &LlmClient,
+    originals: &[String],
     about: &AnswerContext,
 ) -> Result<Vec<String>, &'static str> {
     let answer: String = about.answer.chars().take(limit::REPHRASE_ANSWER_CHARS_MAX).collect();
-    let (question, texts) = (&about.question, json!(ours));
+    let (question, texts) = (&about.question, json!(originals));
     let task = LlmPrompt {
         text: TASK,
         material: format!("QUESTION:\n{question}\n\nANSWER:\n{answer}\n\nTEXTS:\n{texts}"),
         tokens_max: limit::REPHRASE_TOKENS_MAX,
-        patience: chat.patience.min(Duration::from_secs(limit::REPHRASE_SECONDS_MAX)),
+        timeout: llm.timeout.min(Duration::from_secs(limit::REPHRASE_SECONDS_MAX)),
         schema: None,
     };
-    let content = chat.complete(task, &chat.rephrasings).await.map_err(|trouble| trouble.code())?;
+    let content = llm.complete(task, &llm.rephrasings).await.map_err(|error| error.code())?;
     let written: Result<LlmRephrasing, _> = serde_json::from_str(object_in(&content));
     match written {
-        Ok(written) if written.texts.len() == ours.len() => Ok(written.texts),
+        Ok(written) if written.texts.len() == originals.len() => Ok(written.texts),
         _ => Err("unreadable"),
     }
 }
 
-fn judge(ours: String, theirs: String, about: &AnswerContext) -> ChosenWording {
-    let theirs = theirs.trim();
+fn choose_wording(originals: String, reworded: String, about: &AnswerContext) -> ChosenWording {
+    let reworded = reworded.trim();
     let original =
-        OriginalWording { text: &ours, answer: &about.answer, question: &about.question };
-    match check(&original, theirs) {
-        Ok(()) => ChosenWording { text: theirs.to_owned(), reason: None },
-        Err(flaw) => ChosenWording { text: ours, reason: Some(flaw.code()) },
+        OriginalWording { text: &originals, answer: &about.answer, question: &about.question };
+    match check(&original, reworded) {
+        Ok(()) => ChosenWording { text: reworded.to_owned(), reason: None },
+        Err(flaw) => ChosenWording { text: originals, reason: Some(flaw.code()) },
     }
 }

@@ -111,23 +111,23 @@ pub(crate) async fn read(
         Json(AnswerReviewResponse { answer_id: answer, reading: None, reason: Some(reason) })
     };
     if let Some(read) = app.replica.read(known).await? {
-        return Ok(told(&read));
+        return Ok(review_response(&read));
     }
-    let Some(chat) = app.chat.as_ref().filter(|chat| chat.reads) else { return Ok(none("off")) };
+    let Some(llm) = app.chat.as_ref().filter(|llm| llm.reads) else { return Ok(none("off")) };
     let hints = found.analysis.map(|analysis| analysis.hints).unwrap_or_default();
-    match ask(chat, &found.question, &found.text, &hints).await {
+    match ask(llm, &found.question, &found.text, &hints).await {
         Err(reason) => Ok(none(reason)),
-        Ok(reading) => {
-            let read = Box::new(ReviewedAnswer { answer, reading });
+        Ok(review) => {
+            let read = Box::new(ReviewedAnswer { answer, reading: review });
             write.run(&app, async || Ok(Command::KeepReading(read))).await?;
             // A concurrent request may have stored a review first, and the first one is kept.
             let kept = app.replica.read(known).await?;
-            Ok(told(&kept.ok_or_else(|| Refusal::not_found("answer"))?))
+            Ok(review_response(&kept.ok_or_else(|| Refusal::not_found("answer"))?))
         }
     }
 }
 
-fn told(read: &ReviewedAnswer) -> Json<AnswerReviewResponse> {
+fn review_response(read: &ReviewedAnswer) -> Json<AnswerReviewResponse> {
     Json(AnswerReviewResponse {
         answer_id: read.answer,
         reading: Some(read.reading.clone()),
@@ -145,60 +145,63 @@ pub(crate) async fn list(
     let interview = interview_id(&id)?;
     room_for(&app, interview, caller.person()?.id, RoomPermission::SeeAnalysis).await?;
     let found = app.replica.read(move |db| query::llm_review::of(db, interview)).await?;
-    let items = found.iter().map(|read| told(read).0).collect();
-    Ok(Json(paging.part_of(items)?))
+    let items = found.iter().map(|read| review_response(read).0).collect();
+    Ok(Json(paging.paginate(items)?))
 }
 
 /// Asks the LLM and keeps the claims that can be verified.
 pub async fn ask(
-    chat: &LlmClient,
+    llm: &LlmClient,
     question: &str,
     answer: &str,
     hints: &[Hint],
 ) -> Result<LlmReview, &'static str> {
     let sent: String = answer.chars().take(limit::REPHRASE_ANSWER_CHARS_MAX).collect();
-    let lacking: Vec<Value> =
+    let hint_list: Vec<Value> =
         hints.iter().map(|hint| json!({"code": hint.code, "text": hint.text})).collect();
     let task = LlmPrompt {
         text: TASK,
-        material: format!("QUESTION:\n{question}\n\nANSWER:\n{sent}\n\nHINTS:\n{}", json!(lacking)),
+        material: format!(
+            "QUESTION:\n{question}\n\nANSWER:\n{sent}\n\nHINTS:\n{}",
+            json!(hint_list)
+        ),
         tokens_max: limit::CHAT_TOKENS_MAX,
-        patience: chat.patience,
+        timeout: llm.timeout,
         schema: Some(schema(hints)),
     };
-    let content = chat.complete(task, &chat.readings).await.map_err(|trouble| trouble.code())?;
-    let written: RawReview = serde_json::from_str(object_in(&content)).map_err(|_| "unreadable")?;
-    if repeats_an_example(&written, question) {
+    let content = llm.complete(task, &llm.readings).await.map_err(|error| error.code())?;
+    let raw: RawReview = serde_json::from_str(object_in(&content)).map_err(|_| "unreadable")?;
+    if repeats_an_example(&raw, question) {
         return Err("unreadable");
     }
-    let mut reading = checked(written, &chat.model, answer);
+    let mut review = validate_review(raw, &llm.model, answer);
     // Some models invent codes, or put words from the answer in that field.
-    reading.taken_back.retain(|code| hints.iter().any(|hint| hint.code == *code));
+    review.taken_back.retain(|code| hints.iter().any(|hint| hint.code == *code));
     // Reviews are permanent, so do not store an empty one. Small models often return `[]`.
-    let nothing = checked(RawReview::default(), &chat.model, answer);
-    if reading == nothing { Err("empty") } else { Ok(reading) }
+    let nothing = validate_review(RawReview::default(), &llm.model, answer);
+    if review == nothing { Err("empty") } else { Ok(review) }
 }
 
 /// Whether the LLM reviewed the prompt's examples instead of the question, as tiny models do.
-fn repeats_an_example(written: &RawReview, question: &str) -> bool {
+fn repeats_an_example(raw: &RawReview, question: &str) -> bool {
     const EXAMPLES: [&str; 2] = ["delivery that went wrong", "coffee machine"];
     let names = |text: &str, words: &str| text.to_lowercase().contains(words);
     let is_asked =
         |words: &str| words.split(' ').next().is_some_and(|first| names(question, first));
-    let repeats = |words: &&str| written.parts.iter().any(|part| names(&part.asked, words));
+    let repeats = |words: &&str| raw.parts.iter().any(|part| names(&part.asked, words));
     EXAMPLES.iter().filter(|words| !is_asked(words)).any(repeats)
 }
 
 /// The JSON schema of the LLM's response.
 fn schema(hints: &[Hint]) -> Value {
-    let text = |most: usize| json!({"type": "string", "maxLength": most});
+    let text = |max: usize| json!({"type": "string", "maxLength": max});
     let object = |fields: Value| {
         let names: Vec<&String> =
             fields.as_object().into_iter().flat_map(|all| all.keys()).collect();
         json!({"type": "object", "properties": fields, "required": names,
             "additionalProperties": false})
     };
-    let list = |most: usize, of: Value| json!({"type": "array", "maxItems": most, "items": of});
+    let list = |max: usize, of: Value| json!({"type": "array", "maxItems": max, "items": of});
     let quote = text(limit::READING_PHRASE_CHARS_MAX);
     let part = json!({"asked": text(80), "said": quote, "told": {"type": "boolean"}});
     let codes: Vec<&str> = hints.iter().map(|hint| &*hint.code).collect();
@@ -210,38 +213,38 @@ fn schema(hints: &[Hint]) -> Value {
     }))
 }
 
-fn checked(written: RawReview, model: &str, answer: &str) -> LlmReview {
+fn validate_review(raw: RawReview, model: &str, answer: &str) -> LlmReview {
     let short = |text: &String| {
         let length = text.trim().chars().count();
         (1..=limit::READING_PHRASE_CHARS_MAX).contains(&length) && is_plain(text)
     };
-    let strong = written.strong.into_iter().filter(|one| short(&one.why)).filter_map(|one| {
-        let (from, to) = place_of(&one.quote, answer)?;
-        let text = one.quote.trim().to_owned();
+    let strong = raw.strong.into_iter().filter(|item| short(&item.why)).filter_map(|item| {
+        let (from, to) = place_of(&item.quote, answer)?;
+        let text = item.quote.trim().to_owned();
         Some(StrongPassage {
             text,
             from: from as u32,
             to: to as u32,
-            why: one.why.trim().to_owned(),
+            why: item.why.trim().to_owned(),
         })
     });
     // A hint is withdrawn only with a verified quote.
-    let wrong = written.wrong_hints.into_iter();
-    let wrong = wrong.filter(|one| place_of(&one.quote, answer).is_some()).map(|one| one.code);
-    let (told, open): (Vec<ReviewPart>, Vec<ReviewPart>) =
-        written.parts.into_iter().partition(|part| part.told);
+    let wrong = raw.wrong_hints.into_iter();
+    let wrong = wrong.filter(|item| place_of(&item.quote, answer).is_some()).map(|item| item.code);
+    let (answered_parts, open): (Vec<ReviewPart>, Vec<ReviewPart>) =
+        raw.parts.into_iter().partition(|part| part.told);
     // The verdict counts only if every answered part has a verified quote.
-    let holds = told.iter().all(|part| place_of(&part.said, answer).is_some());
-    let answered = match (told.is_empty(), open.is_empty()) {
-        _ if !holds => None,
+    let quotes_match = answered_parts.iter().all(|part| place_of(&part.said, answer).is_some());
+    let answered = match (answered_parts.is_empty(), open.is_empty()) {
+        _ if !quotes_match => None,
         // Without a quote the model does not override the engine.
         (true, _) => None,
         (false, false) => Some(AnsweredLabel::Partial),
         (false, true) => Some(AnsweredLabel::Clear),
     };
     // Small models repeat themselves.
-    let mut said = HashSet::new();
-    let open = open.into_iter().map(|part| part.asked).filter(|asked| said.insert(asked.clone()));
+    let mut seen = HashSet::new();
+    let open = open.into_iter().map(|part| part.asked).filter(|asked| seen.insert(asked.clone()));
     LlmReview {
         model: model.to_owned(),
         answered,
@@ -256,40 +259,40 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_the_examples_ask_is_not_open_of_another_question() {
-        let written = json!({"parts": [{"asked": "how to clean a coffee machine?"}]});
-        let written: RawReview = serde_json::from_value(written).unwrap();
-        assert!(repeats_an_example(&written, "Tell me about an outage."));
-        assert!(!repeats_an_example(&written, "How do you keep the coffee machine clean?"));
+    fn review_that_repeats_a_prompt_example_is_detected() {
+        let raw = json!({"parts": [{"asked": "how to clean a coffee machine?"}]});
+        let raw: RawReview = serde_json::from_value(raw).unwrap();
+        assert!(repeats_an_example(&raw, "Tell me about an outage."));
+        assert!(!repeats_an_example(&raw, "How do you keep the coffee machine clean?"));
     }
 
     #[test]
-    fn only_what_rests_on_words_of_the_answer_holds() {
+    fn review_keeps_only_claims_that_quote_the_answer() {
         let read = |parts: Value| {
-            let written = json!({
+            let raw = json!({
                 "parts": parts,
                 "strong": [{"quote": "cut the café run", "why": "It says what was done."},
                            {"quote": "saved a million", "why": "A figure."}],
                 "wrong_hints": [{"code": "structure.result", "quote": "in half"},
                                 {"code": "structure.action", "quote": "never said"}],
             });
-            let written = serde_json::from_value(written).unwrap();
-            checked(written, "tiny", "I cut the café run in half.")
+            let raw = serde_json::from_value(raw).unwrap();
+            validate_review(raw, "tiny", "I cut the café run in half.")
         };
-        let part = |said: &str| json!({"asked": "what", "said": said, "told": !said.is_empty()});
-        let (told, invented, open) = (part("in half"), part("I was late"), part(""));
+        let part = |quote: &str| json!({"asked": "what", "said": quote, "told": !quote.is_empty()});
+        let (answered_parts, invented, open) = (part("in half"), part("I was late"), part(""));
         let answered = |parts| read(parts).answered;
-        assert_eq!(answered(json!([told])), Some(AnsweredLabel::Clear));
-        assert_eq!(answered(json!([told, open])), Some(AnsweredLabel::Partial));
+        assert_eq!(answered(json!([answered_parts])), Some(AnsweredLabel::Clear));
+        assert_eq!(answered(json!([answered_parts, open])), Some(AnsweredLabel::Partial));
         assert_eq!(answered(json!([open])), None, "a claim without a quote");
-        assert_eq!(answered(json!([told, invented])), None, "words that stand nowhere");
+        assert_eq!(answered(json!([answered_parts, invented])), None, "words that stand nowhere");
         assert_eq!(answered(json!([])), None);
         let linked = json!({"asked": "see http://x.org", "said": "", "told": false});
-        let reading = read(json!([told, open, linked, open]));
-        assert_eq!(reading.open, ["what"]);
+        let review = read(json!([answered_parts, open, linked, open]));
+        assert_eq!(review.open, ["what"]);
         let strong: Vec<_> =
-            reading.strong.iter().map(|one| (&*one.text, one.from, one.to)).collect();
+            review.strong.iter().map(|item| (&*item.text, item.from, item.to)).collect();
         assert_eq!(strong, [("cut the café run", 2, 18)]);
-        assert_eq!(reading.taken_back, ["structure.result"]);
+        assert_eq!(review.taken_back, ["structure.result"]);
     }
 }

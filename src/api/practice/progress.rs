@@ -166,18 +166,19 @@ pub(crate) async fn progress(
     practices.reverse();
     let (mut points, mut numbers) = (Vec::new(), Vec::new());
     for summary in practices {
-        let Some(shown) = report::<ProgressFields>(&app, person, summary.id).await? else {
+        let Some(fields) = report::<ProgressFields>(&app, person, summary.id).await? else {
             continue;
         };
-        points.push(point(&summary, &shown));
-        let of_seed = shown.calibration.as_ref().is_some_and(|one| one.version == legacy::NAME);
-        let mut all = shown.summary;
-        all.insert("score".to_owned(), shown.score);
-        numbers.push((of_seed, all));
+        points.push(point(&summary, &fields));
+        let is_legacy =
+            fields.calibration.as_ref().is_some_and(|item| item.version == legacy::NAME);
+        let mut all = fields.summary;
+        all.insert("score".to_owned(), fields.score);
+        numbers.push((is_legacy, all));
     }
     // Imported practices use other scales, so keep only those of the newest practice's kind.
-    let newest = numbers.last().map(|(of_seed, _)| *of_seed);
-    numbers.retain(|(of_seed, _)| Some(*of_seed) == newest);
+    let newest = numbers.last().map(|(is_legacy, _)| *is_legacy);
+    numbers.retain(|(is_legacy, _)| Some(*is_legacy) == newest);
     let numbers: Vec<PracticeMetrics> = numbers.into_iter().map(|(_, all)| all).collect();
     let trends = progress::trends(&numbers);
     let newest = &points[points.len().saturating_sub(progress::PRACTICES_MAX)..];
@@ -219,16 +220,16 @@ const ABOUT: &str = "Your finished practices, oldest first, with the trend of ea
      the latest sixteen. A trend needs at least three practices, and two thirds of their pairs \
      must agree on its direction. You are only compared with your own earlier practices.";
 
-fn point(summary: &query::interview::InterviewSummary, shown: &ProgressFields) -> ProgressPoint {
+fn point(summary: &query::interview::InterviewSummary, fields: &ProgressFields) -> ProgressPoint {
     ProgressPoint {
         interview_id: summary.id,
         title: summary.title.clone(),
         role: summary.role.clone(),
         mode: summary.mode.clone(),
         finished_at: summary.finished_at,
-        score: shown.score,
-        summary: shown.summary.clone(),
-        calibration: shown.calibration.clone(),
+        score: fields.score,
+        summary: fields.summary.clone(),
+        calibration: fields.calibration.clone(),
     }
 }
 
@@ -263,7 +264,7 @@ pub(crate) async fn readiness(
             let sessions: Vec<legacy::LegacyMetrics> =
                 sessions.into_iter().map(|old| old.0).collect();
             let older = sessions.len().saturating_sub(limit::PAGE_ITEMS_MAX);
-            let index = legacy::told(&sessions[older..], &context.mode);
+            let index = legacy::from_sessions(&sessions[older..], &context.mode);
             let body = LegacyReadinessResponse { index, complete: older == 0 };
             Ok(Json(ReadinessResponse::Legacy(body)))
         }
@@ -281,14 +282,14 @@ pub(crate) async fn ledger(
     Query(paging): Query<Paging>,
 ) -> Result<Json<InconsistencyListResponse>, ApiError> {
     let person = caller.person()?.id;
-    let engine = app.engine_in_force().await?;
+    let engine = app.active_engine().await?;
     let read = move |db: &query::Connection| {
         let context = query::person::context(db, person)?.unwrap_or_default();
-        let most = limit::EARLIER_ANSWERS_MAX;
+        let answers_max = limit::EARLIER_ANSWERS_MAX;
         let mut answers =
-            query::interview::own_answers(db, person, InterviewKind::Practice, most + 1)?;
-        let all = answers.len() <= most;
-        answers.truncate(most);
+            query::interview::own_answers(db, person, InterviewKind::Practice, answers_max + 1)?;
+        let all = answers.len() <= answers_max;
+        answers.truncate(answers_max);
         // The query returns newest first, so that the limit keeps the newest answers.
         answers.reverse();
         Ok((context.cv_text, query::person::career(db, person)?, answers, all))
@@ -300,26 +301,30 @@ pub(crate) async fn ledger(
         let engine = engine.until(stop);
         let ledger = engine.ledger(cv, &texts);
         let corrected = cv.zip(career).map(|(cv, career)| engine.corrected(cv, &career));
-        let stands =
+        let is_unresolved =
             |entry: &LedgerEntry| !corrected.as_ref().is_some_and(|c| c.holds(&entry.conflict));
-        let entries = ledger.entries.into_iter().filter(stands).map(|entry| {
-            let place = |at: usize| {
+        let entries = ledger.entries.into_iter().filter(is_unresolved).map(|entry| {
+            let reference = |at: usize| {
                 let answer = answers.get(at)?;
                 Some(AnswerReference { answer_id: answer.id, interview_id: answer.interview })
             };
-            let earlier_answer = entry.conflict.a.index.and_then(|at| place(at as usize));
-            Inconsistency { answer: place(entry.answer), earlier_answer, conflict: entry.conflict }
+            let earlier_answer = entry.conflict.a.index.and_then(|at| reference(at as usize));
+            Inconsistency {
+                answer: reference(entry.answer),
+                earlier_answer,
+                conflict: entry.conflict,
+            }
         });
         (entries.collect::<Vec<_>>(), answers.len(), ledger.whole, all)
     };
-    let (entries, answers, whole, all) =
+    let (entries, answers, is_complete, all) =
         app.analyst.desk.compute_from(Some(person), read, work).await?;
-    let Page { items, next } = paging.part_of(entries)?;
+    let Page { items, next } = paging.paginate(entries)?;
     Ok(Json(InconsistencyListResponse {
         items,
         next,
         answers,
-        complete: whole && all,
+        complete: is_complete && all,
         older_answers: !all,
     }))
 }
@@ -333,17 +338,17 @@ pub(crate) async fn feedback(
     let person = caller.person()?.id;
     let given =
         app.replica.read(move |db| query::feedback::of_person(db, person, query::ALL)).await?;
-    let accurate = given.iter().filter(|one| one.accurate).count();
+    let accurate = given.iter().filter(|item| item.accurate).count();
     let share = (!given.is_empty()).then(|| Milli((accurate * 1000 / given.len()) as i64));
     let total = given.len();
-    let items = given.into_iter().map(|one| FeedbackResponse {
-        id: one.id,
-        interview_id: one.interview,
-        at: one.at,
-        accurate: one.accurate,
-        note: one.note,
+    let items = given.into_iter().map(|item| FeedbackResponse {
+        id: item.id,
+        interview_id: item.interview,
+        at: item.at,
+        accurate: item.accurate,
+        note: item.note,
     });
-    let Page { items, next } = paging.part_of(items.collect())?;
+    let Page { items, next } = paging.paginate(items.collect())?;
     Ok(Json(FeedbackListResponse {
         items,
         next,

@@ -122,8 +122,8 @@ fn check_size(bytes: u64) -> Result<(), Refusal> {
         0 => Err(Refusal::field("bytes", "must be at least 1; the file is empty")),
         1..=limit::RECORDING_IMPORT_BYTES_MAX => Ok(()),
         _ => {
-            let most = limit::RECORDING_IMPORT_BYTES_MAX >> 30;
-            let detail = format!("this file is larger than {most} GiB; export only its audio");
+            let max_gib = limit::RECORDING_IMPORT_BYTES_MAX >> 30;
+            let detail = format!("this file is larger than {max_gib} GiB; export only its audio");
             Err(Refusal::new(RefusalCode::InputTooLarge, detail))
         }
     }

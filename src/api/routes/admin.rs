@@ -19,41 +19,46 @@ pub(super) fn table() -> Vec<Route> {
 
 fn operator_routes() -> Vec<Route> {
     vec![
-        get("/api/v1/admin/cluster", Operate, cluster::show, "Get the cluster status").early(),
+        get("/api/v1/admin/cluster", Operate, cluster::show, "Get the cluster status")
+            .allow_before_setup(),
         post("/api/v1/admin/cluster/tokens", Operate, cluster::token, "Create a join token")
-            .early()
+            .allow_before_setup()
             .in_person(),
         post("/api/v1/admin/cluster/stepdown", Operate, cluster::step_down, "Transfer leadership")
-            .early()
+            .allow_before_setup()
             .takes("StepDownBody")
             .unkeyed("who leads is no part of what is stored"),
         delete("/api/v1/admin/cluster/nodes/{id}", Operate, cluster::remove, "Remove a node")
-            .early(),
+            .allow_before_setup(),
         post("/api/v1/cluster/join", Public, cluster::join, "Join the cluster")
-            .early()
+            .allow_before_setup()
             .takes("JoinBody")
             .unkeyed("its token lets one machine in, as the same node each time"),
-        get("/api/v1/admin/doctor", Operate, doctor::show, "Get node diagnostics").early().here(),
+        get("/api/v1/admin/doctor", Operate, doctor::show, "Get node diagnostics")
+            .allow_before_setup()
+            .node_local(),
         get("/api/v1/admin/keys", Operate, signing_keys::show, "Get the signing key status"),
         post("/api/v1/admin/keys/rotate", Operate, signing_keys::rotate, "Rotate the signing key")
             .takes("RotateBody")
             .in_person(),
-        get("/api/v1/admin/overview", Operate, overview::show, "Get the system status").early(),
+        get("/api/v1/admin/overview", Operate, overview::show, "Get the system status")
+            .allow_before_setup(),
         get("/api/v1/admin/features", Operate, features::show, "Get which features are on"),
         get("/api/v1/admin/history", Operate, metrics_history::show, "Get the metrics history"),
         get("/api/v1/admin/stats", Operate, stats::show, "Get usage statistics"),
         get("/api/v1/admin/notices", Operate, config_warnings::show, "List configuration problems")
-            .here(),
+            .node_local(),
         get("/api/v1/admin/limits", Operate, rate_limits::show, "Get the rate limits"),
         put("/api/v1/admin/limits", Operate, rate_limits::replace, "Update the rate limits")
             .takes("LimitsBody"),
         get("/api/v1/admin/backup", Operate, backups::download, "Download a backup")
-            .here()
+            .node_local()
             .in_person(),
-        get("/api/v1/admin/backups", Operate, backups::list, "List this node's backups").here(),
+        get("/api/v1/admin/backups", Operate, backups::list, "List this node's backups")
+            .node_local(),
         post("/api/v1/admin/backups", Operate, backups::create, "Create a backup")
-            .here()
-            .kept_here("A retry on this node within 24 hours returns the same backup."),
+            .node_local()
+            .idempotent_on_node("A retry on this node within 24 hours returns the same backup."),
     ]
 }
 
@@ -127,16 +132,16 @@ fn calibration_routes() -> Vec<Route> {
 fn upgrade_routes() -> Vec<Route> {
     vec![
         get("/api/v1/admin/upgrade", Operate, upgrade::show, "Get the schema upgrade status")
-            .early(),
+            .allow_before_setup(),
         post(
             "/api/v1/admin/upgrade/finalize",
             Operate,
             upgrade::finalize,
             "Finalise a schema upgrade",
         )
-        .early(),
+        .allow_before_setup(),
         post("/api/v1/admin/upgrade/undo", Operate, upgrade::undo, "Roll back a schema upgrade")
-            .early()
+            .allow_before_setup()
             .takes("UndoBody")
             .in_person(),
     ]

@@ -83,7 +83,7 @@ fn scorecard_routes() -> Vec<Route> {
         post(
             "/api/v1/interviews/{id}/scorecards/open",
             Visit,
-            scorecards::look,
+            scorecards::open_early,
             "Open the scorecards early",
         )
         .takes("ReasonBody")
@@ -122,7 +122,12 @@ fn candidate_routes() -> Vec<Route> {
         get("/api/v1/interviews/{id}/guide", Visit, guests::guide, "Get the candidate guide"),
         put("/api/v1/interviews/{id}/adjustments", Visit, guests::adjust, "Request adjustments")
             .takes("Adjustments"),
-        get("/api/v1/interviews/{id}/kept", Visit, guests::kept, "Get your own transcript"),
+        get(
+            "/api/v1/interviews/{id}/kept",
+            Visit,
+            guests::own_transcript,
+            "Get your own transcript",
+        ),
         post("/api/v1/interviews/{id}/contests", Visit, guests::contest, "Contest a passage")
             .takes("ContestBody"),
         get(
@@ -134,7 +139,7 @@ fn candidate_routes() -> Vec<Route> {
         put(
             "/api/v1/interviews/{id}/demographics",
             Visit,
-            guests::describe,
+            guests::submit_demographics,
             "Submit the demographics form",
         )
         .takes("Demographics"),

@@ -20,7 +20,7 @@ use utoipa::ToSchema;
 use super::ServiceKind;
 
 /// The timeout of a test. The web app gives up on a request after 20 seconds.
-const TEST_TIME: Duration = Duration::from_secs(15);
+const TEST_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The service to test.
 #[derive(Deserialize, ToSchema)]
@@ -64,28 +64,28 @@ pub(crate) async fn run(
 
 /// Returns `None` if the service is not configured.
 async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> Option<TestResult> {
-    let is_named = |name: &str| body.name.as_deref().is_none_or(|wanted| wanted == name);
+    let is_named = |name: &str| body.name.as_deref().is_none_or(|requested| requested == name);
     Some(match body.kind {
         ServiceKind::SignOn => {
             let client = app.sign_ins.iter().find(|client| is_named(&client.provider.name))?;
-            diagnosis::sign_on(&client.provider, TEST_TIME).await
+            diagnosis::sign_on(&client.provider, TEST_TIMEOUT).await
         }
         ServiceKind::Mail if !app.post.sends_mail() => return None,
         ServiceKind::Mail => match recipient {
-            Some(person) => diagnosis::email(&app.post, &test_email(person), TEST_TIME).await,
-            None => diagnosis::mail(&app.post, TEST_TIME).await,
+            Some(person) => diagnosis::email(&app.post, &test_email(person), TEST_TIMEOUT).await,
+            None => diagnosis::mail(&app.post, TEST_TIMEOUT).await,
         },
-        ServiceKind::Llm => diagnosis::llm(app.chat.as_ref()?, TEST_TIME).await,
+        ServiceKind::Llm => diagnosis::llm(app.chat.as_ref()?, TEST_TIMEOUT).await,
         ServiceKind::Transcription => {
-            diagnosis::transcription(app.speech.remote()?, TEST_TIME).await
+            diagnosis::transcription(app.speech.remote()?, TEST_TIMEOUT).await
         }
         ServiceKind::Webhook => {
             let name = app.post.named().into_iter().find(|name| is_named(name))?;
             let (id, now) = (fresh(), app.replica.now());
             let event = WebhookPayload { id, event: "webhook.test", at: now, interview: None, now };
-            diagnosis::webhook(&app.post, name, &event, TEST_TIME).await
+            diagnosis::webhook(&app.post, name, &event, TEST_TIMEOUT).await
         }
-        ServiceKind::Traces => diagnosis::traces(app.otlp_url.as_deref()?, TEST_TIME).await,
+        ServiceKind::Traces => diagnosis::traces(app.otlp_url.as_deref()?, TEST_TIMEOUT).await,
     })
 }
 
@@ -94,7 +94,7 @@ fn test_email(to: &Person) -> OutgoingEmail<'_> {
         id: fresh(),
         by: "Greenroom",
         to: (&to.display_name, to.email.as_str()),
-        answers: None,
+        reply_to: None,
         subject: "Test email from Greenroom",
         text: "You requested this email on the Integrations page. Greenroom can send email.\n",
         calendar: "",

@@ -2,7 +2,7 @@
 
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_http::websocket::{SocketSink, send};
-use greenroom_room::disconnect::closing;
+use greenroom_room::disconnect::close_frame;
 use greenroom_room::hub::RoomConnection;
 use greenroom_room::protocol::CloseReason;
 use greenroom_room::send_queue::OutgoingFrame;
@@ -10,12 +10,12 @@ use greenroom_runtime::telemetry::metrics::Closed;
 use greenroom_services::app::App;
 
 /// Closes the socket of a client that has not joined a room.
-pub(super) async fn turn_away(
+pub(super) async fn reject(
     sink: &mut SocketSink,
     why: CloseReason,
     retry_after_ms: Option<u64>,
 ) -> Closed {
-    send(sink, closing(why, retry_after_ms)).await;
+    send(sink, close_frame(why, retry_after_ms)).await;
     Closed::by_code(why.close_code())
 }
 
@@ -28,7 +28,7 @@ pub(super) fn reason(outgoing: &OutgoingFrame) -> Option<Closed> {
 }
 
 /// Records a frame that was refused before it reached the room.
-pub(super) fn note_refusal(app: &App, seat: &RoomConnection, code: RefusalCode) {
+pub(super) fn record_refusal(app: &App, connection: &RoomConnection, code: RefusalCode) {
     app.metrics.refusal(code);
-    tracing::debug!(request_id = %seat.connection(), code = code.as_str(), "a frame was refused");
+    tracing::debug!(request_id = %connection.connection(), code = code.as_str(), "a frame was refused");
 }

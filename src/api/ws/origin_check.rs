@@ -8,7 +8,7 @@ use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::connection::info::{ConnectionInfo, text};
-use greenroom_http::extract::base_url::own_page;
+use greenroom_http::extract::base_url::page_origin;
 use greenroom_services::app::App;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -17,10 +17,10 @@ use uuid::Uuid;
 /// which proves that this origin requested a ticket.
 pub(crate) fn path(app: &App, headers: &HeaderMap, interview: InterviewId) -> String {
     let path = format!("/api/v1/rooms/{interview}/socket");
-    match own_page(headers) {
-        Some(page) if !is_own(app, headers, None, &page) => {
-            let drawn = app.secrets.link(TokenPurpose::Page, of(&page, interview), 0);
-            format!("{path}?page={drawn}")
+    match page_origin(headers) {
+        Some(page) if !is_allowed_origin(app, headers, None, &page) => {
+            let page_token = app.secrets.link(TokenPurpose::Page, page_id(&page, interview), 0);
+            format!("{path}?page={page_token}")
         }
         _ => path,
     }
@@ -30,15 +30,18 @@ pub(crate) fn path(app: &App, headers: &HeaderMap, interview: InterviewId) -> St
 pub(crate) fn check_origin(
     app: &App,
     headers: &HeaderMap,
-    way: Option<&ConnectionInfo>,
+    connection_info: Option<&ConnectionInfo>,
     uri: &Uri,
     interview: InterviewId,
 ) -> Result<(), Refusal> {
     let Some(origin) = headers.get(header::ORIGIN) else { return Ok(()) };
     let origin = origin.to_str().unwrap_or_default();
-    let drawn = uri.query().and_then(|query| query.strip_prefix("page="));
-    let drawn = drawn.and_then(|drawn| app.secrets.open_link(TokenPurpose::Page, drawn));
-    if is_own(app, headers, way, origin) || drawn == Some((of(origin, interview), 0)) {
+    let page_token = uri.query().and_then(|query| query.strip_prefix("page="));
+    let page_token =
+        page_token.and_then(|page_token| app.secrets.open_link(TokenPurpose::Page, page_token));
+    if is_allowed_origin(app, headers, connection_info, origin)
+        || page_token == Some((page_id(origin, interview), 0))
+    {
         return Ok(());
     }
     app.notices.refused_origin(origin);
@@ -48,18 +51,24 @@ pub(crate) fn check_origin(
     ))
 }
 
-fn is_own(app: &App, headers: &HeaderMap, way: Option<&ConnectionInfo>, origin: &str) -> bool {
+fn is_allowed_origin(
+    app: &App,
+    headers: &HeaderMap,
+    connection_info: Option<&ConnectionInfo>,
+    origin: &str,
+) -> bool {
     let host = text(headers, &header::HOST).unwrap_or_default();
     ["http", "https"].iter().any(|scheme| format!("{scheme}://{host}") == origin)
         || app.public_url.as_deref() == Some(origin)
-        || way.is_some_and(|way| way.site.as_deref() == Some(origin))
+        || connection_info
+            .is_some_and(|connection_info| connection_info.site.as_deref() == Some(origin))
         || app.allowed_origins.iter().any(|allowed| allowed == origin)
 }
 
 /// Hashes a page origin and an interview into one id.
-fn of(page: &str, interview: InterviewId) -> Uuid {
-    let sum: [u8; 32] = Sha256::digest(format!("{interview} {page}").as_bytes()).into();
+fn page_id(page: &str, interview: InterviewId) -> Uuid {
+    let digest: [u8; 32] = Sha256::digest(format!("{interview} {page}").as_bytes()).into();
     let mut id = [0; 16];
-    id.copy_from_slice(&sum[..16]);
+    id.copy_from_slice(&digest[..16]);
     Uuid::from_bytes(id)
 }

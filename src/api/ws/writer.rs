@@ -5,7 +5,7 @@ use std::time::Duration;
 use axum::extract::ws::Message;
 use futures_util::SinkExt;
 use greenroom_domain::limit;
-use greenroom_http::websocket::{SocketSink, in_time, send};
+use greenroom_http::websocket::{SocketSink, send, send_in_time};
 use greenroom_room::send_queue::{OutgoingFrame, SendQueueReader};
 use greenroom_runtime::telemetry::metrics::Closed;
 use greenroom_services::app::SharedApp;
@@ -19,7 +19,7 @@ use super::close_reason::reason;
 pub(super) async fn write(
     app: SharedApp,
     mut sink: SocketSink,
-    mut out: SendQueueReader,
+    mut outgoing_queue: SendQueueReader,
 ) -> Closed {
     let pause = Duration::from_secs(limit::PING_SECONDS);
     let mut ping = tokio::time::interval_at(Instant::now() + pause, pause);
@@ -27,7 +27,7 @@ pub(super) async fn write(
     let mut batch = Vec::new();
     loop {
         tokio::select! {
-            more = out.take(&mut batch, FRAMES_AT_ONCE) => {
+            more = outgoing_queue.take(&mut batch, FRAMES_AT_ONCE) => {
                 if !more {
                     let _ = sink.close().await;
                     return Closed::Left;
@@ -39,12 +39,12 @@ pub(super) async fn write(
                         return closes.unwrap_or(Closed::Left);
                     }
                 }
-                if !in_time(sink.flush()).await {
+                if !send_in_time(sink.flush()).await {
                     return Closed::Left;
                 }
             }
             _ = ping.tick() => {
-                if !in_time(sink.send(Message::Ping(Default::default()))).await {
+                if !send_in_time(sink.send(Message::Ping(Default::default()))).await {
                     return Closed::Left;
                 }
             }
@@ -54,7 +54,7 @@ pub(super) async fn write(
 
 async fn feed(sink: &mut SocketSink, outgoing: OutgoingFrame) -> bool {
     match outgoing {
-        OutgoingFrame::Frame(text) => in_time(sink.feed(Message::Text((&*text).into()))).await,
+        OutgoingFrame::Frame(text) => send_in_time(sink.feed(Message::Text((&*text).into()))).await,
         OutgoingFrame::Close(..) => {
             send(sink, outgoing).await;
             false

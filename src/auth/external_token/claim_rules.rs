@@ -83,7 +83,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn google_is_limited_by_hd_and_others_by_the_verified_address() {
+    fn domain_check_uses_hd_for_google_and_the_verified_email_for_others() {
         let accepts = |issuer: &str, claims: &Value| {
             let settings = json!({"name": "A", "issuer": issuer, "client_id": "c",
                 "allowed_domains": ["Example.org"]});

@@ -48,7 +48,7 @@ fn header(id: Option<&str>) -> Header {
 }
 
 #[test]
-fn claims_must_be_there_and_for_us() {
+fn missing_or_foreign_claims_are_rejected() {
     let keys = keys(json!([oct(None)]), &["HS256"]).unwrap();
     let verify = |claims: &Value| keys.verify(&signed(claims, &header(None)), &EXPECTED, NOW);
     assert_eq!(verify(&claims()).unwrap()["sub"], "ada");
@@ -85,13 +85,13 @@ fn claims_must_be_there_and_for_us() {
         }
         assert_eq!(code(verify(&bad)), RefusalCode::AuthInvalid, "{name} = {value}");
     }
-    let mut over = claims();
-    over["exp"] = json!(now - LEEWAY_SECONDS);
-    assert_eq!(code(verify(&over)), RefusalCode::AuthExpired);
+    let mut expired = claims();
+    expired["exp"] = json!(now - LEEWAY_SECONDS);
+    assert_eq!(code(verify(&expired)), RefusalCode::AuthExpired);
 }
 
 #[test]
-fn a_key_is_for_its_own_algorithms() {
+fn key_verifies_only_its_own_algorithms() {
     let secrets = || {
         let (signing, linking) = crate::cluster_secrets::Secrets::mint().unwrap();
         crate::cluster_secrets::Secrets::open(&signing, &linking).unwrap()
@@ -112,16 +112,16 @@ fn a_key_is_for_its_own_algorithms() {
     let mut of_512 = oct(None);
     of_512["alg"] = json!("HS512");
     assert!(keys(json!([of_512]), &["HS256"]).is_err());
-    let mut for_secrecy = oct(None);
-    for_secrecy["use"] = json!("enc");
-    assert!(keys(json!([for_secrecy]), &["HS256"]).is_err());
+    let mut encryption_key = oct(None);
+    encryption_key["use"] = json!("enc");
+    assert!(keys(json!([encryption_key]), &["HS256"]).is_err());
     let short = json!({"kty": "oct", "k": "c2hvcnQ"});
     assert!(keys(json!([short]), &["HS256"]).err().unwrap().contains("fewer than"));
     assert!(keys(json!(vec![oct(None); 33]), &["HS256"]).is_err());
 }
 
 #[test]
-fn forged_tokens_are_nothing() {
+fn forged_tokens_are_rejected() {
     let keys = keys(json!([oct(Some("k"))]), &["HS256"]).unwrap();
     let good = signed(&claims(), &header(Some("k")));
     let (message, signature) = good.rsplit_once('.').unwrap();
@@ -157,22 +157,22 @@ fn forged_tokens_are_nothing() {
 }
 
 #[test]
-fn people_are_named_with_what_the_issuer_vouches_for() {
-    let read = |claims: Value| stranger("i", claims.as_object().unwrap(), NOW);
-    let said = |proven: Value| {
+fn external_user_gets_an_email_only_if_the_issuer_verified_it() {
+    let read = |claims: Value| external_user("i", claims.as_object().unwrap(), NOW);
+    let claims_with = |proven: Value| {
         json!({"sub": "ada", "email": "Ada@Example.org", "name": "Ada L.", "iat": 5,
             "email_verified": proven})
     };
-    for doubt in [json!(false), json!("false"), json!(null), json!(1), json!("yes")] {
-        assert_eq!(read(said(doubt.clone())).unwrap().email, None, "{doubt}");
+    for unverified in [json!(false), json!("false"), json!(null), json!(1), json!("yes")] {
+        assert_eq!(read(claims_with(unverified.clone())).unwrap().email, None, "{unverified}");
     }
-    let ada = read(said(json!(true))).unwrap();
+    let ada = read(claims_with(json!(true))).unwrap();
     assert_eq!(ada.email.unwrap().as_str(), "ada@example.org");
     assert_eq!((ada.display_name.as_str(), ada.said_at), ("Ada L.", Time(5_000)));
-    let doubted = json!({"sub": "ada", "email": "a@b.org", "iat": i64::MAX});
-    let doubted = read(doubted).unwrap();
-    assert_eq!((doubted.email, doubted.said_at), (None, NOW), "no time to come");
-    assert_eq!(doubted.own_address, ada.own_address, "the same on every node");
+    let unverified_user = json!({"sub": "ada", "email": "a@b.org", "iat": i64::MAX});
+    let unverified_user = read(unverified_user).unwrap();
+    assert_eq!((unverified_user.email, unverified_user.said_at), (None, NOW), "no time to come");
+    assert_eq!(unverified_user.own_address, ada.own_address, "the same on every node");
     assert_ne!(read(json!({"sub": "eve"})).unwrap().own_address, ada.own_address);
     let long = read(json!({"sub": "ada", "name": "\u{e9}".repeat(500)})).unwrap();
     assert!(long.display_name.len() <= limit::NAME_BYTES_MAX);
@@ -182,7 +182,7 @@ fn people_are_named_with_what_the_issuer_vouches_for() {
 }
 
 #[test]
-fn the_highest_mapped_role_counts() {
+fn highest_mapped_role_wins() {
     let roles = [("staff", Role::Interviewer), ("boss", Role::Admin), ("guest", Role::Observer)];
     let roles: BTreeMap<String, Role> =
         roles.into_iter().map(|(name, role)| (name.to_owned(), role)).collect();

@@ -35,9 +35,9 @@ struct ControlLog {
 
 /// Measures one fsync per write.
 pub(super) fn syncs(folder: &Path, bytes: usize, time: Duration) -> Result<BenchResult, CliError> {
-    let mut log = ControlLog::make(&folder.join("one")).map_err(|e| unwritten(&e))?;
+    let mut log = ControlLog::create(&folder.join("one")).map_err(|e| write_error(&e))?;
     let payload = payload(bytes);
-    repeat(time, || log.add(&payload).map_err(|e| unwritten(&e)))
+    repeat(time, || log.add(&payload).map_err(|e| write_error(&e)))
 }
 
 /// Measures one SQLite transaction per row.
@@ -53,7 +53,7 @@ pub(super) fn group(
     bytes: usize,
     writers: usize,
 ) -> Result<Vec<GroupWriter>, CliError> {
-    let log = ControlLog::make(&folder.join("group")).map_err(|e| unwritten(&e))?;
+    let log = ControlLog::create(&folder.join("group")).map_err(|e| write_error(&e))?;
     let (group, received) = sync_channel(WRITES_PER_SYNC_MAX);
     let payload = payload(bytes);
     std::thread::Builder::new()
@@ -65,15 +65,15 @@ pub(super) fn group(
 
 impl BenchWriter for GroupWriter {
     async fn write(&mut self) -> Result<(), CliError> {
-        let (tell, told) = oneshot::channel();
+        let (ack_sender, ack) = oneshot::channel();
         let gone = || CliError::fault("the control's thread has ended");
-        self.group.try_send(tell).map_err(|_| gone())?;
-        told.await.map_err(|_| gone())?.map_err(|why| CliError::fault("fsync failed").why(why))
+        self.group.try_send(ack_sender).map_err(|_| gone())?;
+        ack.await.map_err(|_| gone())?.map_err(|why| CliError::fault("fsync failed").why(why))
     }
 }
 
 impl ControlLog {
-    fn make(path: &Path) -> std::io::Result<ControlLog> {
+    fn create(path: &Path) -> std::io::Result<ControlLog> {
         let mut file = File::options().create(true).truncate(true).write(true).open(path)?;
         let chunk = vec![0; 1 << 20];
         for _ in 0..FILE_BYTES >> 20 {
@@ -102,9 +102,9 @@ fn serve(mut log: ControlLog, received: &Receiver<SyncReply>, payload: &Arc<[u8]
         bytes.clear();
         batch.iter().for_each(|_| bytes.extend_from_slice(payload));
         let done = log.add(&bytes).map_err(|error| error.to_string());
-        for told in batch {
+        for ack in batch {
             // The writer may have gone.
-            let _ = told.send(done.clone());
+            let _ = ack.send(done.clone());
         }
     }
 }
@@ -113,7 +113,7 @@ fn payload(bytes: usize) -> Arc<[u8]> {
     vec![b'x'; bytes].into()
 }
 
-fn unwritten(error: &std::io::Error) -> CliError {
+fn write_error(error: &std::io::Error) -> CliError {
     CliError::refused("cannot write the benchmark's control files").why(error.to_string())
 }
 
@@ -122,9 +122,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_log_begins_again_where_its_room_ends() {
+    fn control_log_wraps_at_the_file_size() {
         let dir = tempfile::tempdir().unwrap();
-        let mut log = ControlLog::make(&dir.path().join("log")).unwrap();
+        let mut log = ControlLog::create(&dir.path().join("log")).unwrap();
         log.at = FILE_BYTES - 3;
         log.add(b"abc").unwrap();
         log.add(b"d").unwrap();
@@ -133,15 +133,15 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn everybody_who_shares_syncs_is_told() {
+    async fn group_commit_acknowledges_every_writer() {
         let dir = tempfile::tempdir().unwrap();
         let members = group(dir.path(), 300, 4).unwrap();
         let writes = members.into_iter().map(|mut member| async move {
             member.write().await?;
             member.write().await
         });
-        for told in futures_util::future::join_all(writes).await {
-            told.unwrap();
+        for result in futures_util::future::join_all(writes).await {
+            result.unwrap();
         }
     }
 }

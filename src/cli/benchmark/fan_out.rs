@@ -15,7 +15,7 @@ use tokio_tungstenite::tungstenite::http::HeaderValue;
 use tokio_tungstenite::{WebSocketStream, client_async};
 
 use super::load_generator::{BenchResult, BenchWriter, MeasureWindow, drive};
-use super::node::{BenchCluster, BenchSpeaker, broken};
+use super::node::{BenchCluster, BenchSpeaker, connection_error};
 use crate::client::NodeClient;
 use crate::exit::CliError;
 
@@ -44,8 +44,8 @@ struct TimedSpeaker {
 
 impl BenchWriter for TimedSpeaker {
     async fn write(&mut self) -> Result<(), CliError> {
-        let date = format!("{:0DIGITS$}", self.since.elapsed().as_micros());
-        self.speaker.text.replace_range(..DIGITS, &date);
+        let sent_at = format!("{:0DIGITS$}", self.since.elapsed().as_micros());
+        self.speaker.text.replace_range(..DIGITS, &sent_at);
         self.speaker.write().await
     }
 }
@@ -61,7 +61,7 @@ pub(super) async fn events(
         for _ in 0..SOCKETS {
             sockets.push(join(cluster.address(), &cluster.admin(), &first).await?);
         }
-        let others = (1..SPEAKERS).map(|_| first.beside()).collect::<Vec<_>>();
+        let others = (1..SPEAKERS).map(|_| first.in_same_room()).collect::<Vec<_>>();
         let all = others.into_iter().chain([first]);
         speakers.extend(all.map(|speaker| TimedSpeaker { speaker, since }));
     }
@@ -72,9 +72,9 @@ pub(super) async fn events(
     }
     let spoken = drive(speakers, time).await?;
     let mut taken = Vec::new();
-    while let Some(heard) = listeners.join_next().await {
+    while let Some(joined) = listeners.join_next().await {
         taken.extend(
-            heard.map_err(|e| CliError::fault("a listener task failed").why(e.to_string()))??,
+            joined.map_err(|e| CliError::fault("a listener task failed").why(e.to_string()))??,
         );
     }
     let spent =
@@ -85,12 +85,15 @@ pub(super) async fn events(
 /// The control: writes one frame at a time to the same number of loopback connections.
 pub(super) async fn frames(time: Duration) -> Result<BenchResult, CliError> {
     let time = time.min(TIME_MAX);
-    let listener = TcpListener::bind("127.0.0.1:0").await.map_err(|e| broken(&e))?;
-    let address = listener.local_addr().map_err(|e| broken(&e))?;
+    let listener = TcpListener::bind("127.0.0.1:0").await.map_err(|e| connection_error(&e))?;
+    let address = listener.local_addr().map_err(|e| connection_error(&e))?;
     let mut pairs = Vec::new();
     for _ in 0..ROOMS * SOCKETS {
         let (near, far) = tokio::join!(TcpStream::connect(address), listener.accept());
-        pairs.push((near.map_err(|e| broken(&e))?, far.map_err(|e| broken(&e))?.0));
+        pairs.push((
+            near.map_err(|e| connection_error(&e))?,
+            far.map_err(|e| connection_error(&e))?.0,
+        ));
     }
     let window = MeasureWindow::open(time);
     let mut tasks = JoinSet::new();
@@ -130,16 +133,16 @@ async fn join(
     let ticket = admin.post(&path, &json!({})).await?;
     let path = ticket["socket"].as_str().unwrap_or_default();
     let mut request =
-        format!("ws://{address}{path}").into_client_request().map_err(|e| broken(&e))?;
+        format!("ws://{address}{path}").into_client_request().map_err(|e| connection_error(&e))?;
     let protocol = HeaderValue::from_static(SUBPROTOCOL);
     request.headers_mut().insert("sec-websocket-protocol", protocol);
-    let stream = TcpStream::connect(address).await.map_err(|e| broken(&e))?;
-    stream.set_nodelay(true).map_err(|e| broken(&e))?;
-    let (mut socket, _) = client_async(request, stream).await.map_err(|e| broken(&e))?;
+    let stream = TcpStream::connect(address).await.map_err(|e| connection_error(&e))?;
+    stream.set_nodelay(true).map_err(|e| connection_error(&e))?;
+    let (mut socket, _) = client_async(request, stream).await.map_err(|e| connection_error(&e))?;
     let hello: Value = json!({"type": "hello", "ticket": ticket["ticket"]});
-    socket.send(Message::text(hello.to_string())).await.map_err(|e| broken(&e))?;
+    socket.send(Message::text(hello.to_string())).await.map_err(|e| connection_error(&e))?;
     while let Some(message) = socket.next().await {
-        if let Message::Text(text) = message.map_err(|e| broken(&e))?
+        if let Message::Text(text) = message.map_err(|e| connection_error(&e))?
             && text.contains(r#""type":"welcome""#)
         {
             return Ok(socket);
@@ -156,11 +159,11 @@ async fn listen(
 ) -> Result<Vec<Duration>, CliError> {
     let mut taken = Vec::new();
     while let Ok(Some(message)) = tokio::time::timeout_at(window.ends(), socket.next()).await {
-        if let Message::Text(text) = message.map_err(|e| broken(&e))?
-            && let Some(date) = date(&text)
+        if let Message::Text(text) = message.map_err(|e| connection_error(&e))?
+            && let Some(sent_at) = send_time(&text)
             && window.counts()
         {
-            taken.push(since.elapsed().saturating_sub(date));
+            taken.push(since.elapsed().saturating_sub(sent_at));
         }
     }
     match window.is_over() {
@@ -170,7 +173,7 @@ async fn listen(
 }
 
 /// The timestamp in a frame's text, if it has one.
-fn date(frame: &str) -> Option<Duration> {
+fn send_time(frame: &str) -> Option<Duration> {
     const TEXT: &str = r#""text":""#;
     let start = frame.find(TEXT)? + TEXT.len();
     frame.get(start..start + DIGITS)?.parse().ok().map(Duration::from_micros)
@@ -181,15 +184,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_said_tells_when() {
+    fn send_time_is_parsed_from_the_frame_text() {
         let frame = r#"{"type":"event","data":{"text":"000000001500wwww"}}"#;
-        assert_eq!(date(frame), Some(Duration::from_micros(1_500)));
-        assert_eq!(date(r#"{"type":"ack"}"#), None);
-        assert_eq!(date(r#"{"text":"too short"}"#), None);
+        assert_eq!(send_time(frame), Some(Duration::from_micros(1_500)));
+        assert_eq!(send_time(r#"{"type":"ack"}"#), None);
+        assert_eq!(send_time(r#"{"text":"too short"}"#), None);
     }
 
     #[tokio::test]
-    async fn the_control_carries_frames() {
+    async fn control_benchmark_delivers_frames() {
         assert!(frames(Duration::from_millis(50)).await.unwrap().per_second > 0.0);
     }
 }

@@ -43,16 +43,16 @@ pub(super) async fn drive<W: BenchWriter>(
         .into_iter()
         .map(|mut writer| {
             tokio::spawn(async move {
-                let mut taken = Vec::new();
+                let mut latencies = Vec::new();
                 // Write at least once, because a busy machine may start after the deadline.
                 loop {
                     let began = Instant::now();
                     writer.write().await?;
                     if window.counts() {
-                        taken.push(began.elapsed());
+                        latencies.push(began.elapsed());
                     }
                     if window.is_over() {
-                        return Ok(taken);
+                        return Ok(latencies);
                     }
                 }
             })
@@ -62,14 +62,14 @@ pub(super) async fn drive<W: BenchWriter>(
     let before = cpu()?;
     tokio::time::sleep_until(window.ends()).await;
     let spent = cpu()?.saturating_sub(before);
-    let mut taken = Vec::new();
+    let mut latencies = Vec::new();
     for task in tasks {
         let done: Result<Vec<Duration>, CliError> = task
             .await
             .map_err(|error| CliError::fault("a writer task failed").why(error.to_string()))?;
-        taken.extend(done?);
+        latencies.extend(done?);
     }
-    Ok(window.figure(taken, spent))
+    Ok(window.figure(latencies, spent))
 }
 
 impl MeasureWindow {
@@ -96,8 +96,8 @@ impl MeasureWindow {
     }
 
     /// Computes the result from the latencies and the CPU time.
-    pub(super) fn figure(self, taken: Vec<Duration>, spent: Duration) -> BenchResult {
-        figure(taken, self.ends - self.opens, spent)
+    pub(super) fn figure(self, latencies: Vec<Duration>, spent: Duration) -> BenchResult {
+        figure(latencies, self.ends - self.opens, spent)
     }
 }
 
@@ -106,18 +106,18 @@ pub(super) fn repeat(
     time: Duration,
     mut work: impl FnMut() -> Result<(), CliError>,
 ) -> Result<BenchResult, CliError> {
-    let mut taken = Vec::new();
+    let mut latencies = Vec::new();
     let (began, before) = (Instant::now(), cpu()?);
     while began.elapsed() < time {
         let start = Instant::now();
         work()?;
-        taken.push(start.elapsed());
+        latencies.push(start.elapsed());
     }
-    Ok(figure(taken, began.elapsed(), cpu()?.saturating_sub(before)))
+    Ok(figure(latencies, began.elapsed(), cpu()?.saturating_sub(before)))
 }
 
 /// The median of each figure over several runs.
-pub(super) fn middle(runs: &[BenchResult]) -> BenchResult {
+pub(super) fn median(runs: &[BenchResult]) -> BenchResult {
     let of = |number: fn(&BenchResult) -> f64| {
         let mut numbers: Vec<f64> = runs.iter().map(number).collect();
         numbers.sort_by(f64::total_cmp);
@@ -131,18 +131,18 @@ pub(super) fn middle(runs: &[BenchResult]) -> BenchResult {
     }
 }
 
-fn figure(mut taken: Vec<Duration>, time: Duration, spent: Duration) -> BenchResult {
-    taken.sort_unstable();
+fn figure(mut latencies: Vec<Duration>, time: Duration, spent: Duration) -> BenchResult {
+    latencies.sort_unstable();
     let at = |percent: usize| {
-        let place = (taken.len() * percent / 100).min(taken.len().saturating_sub(1));
-        taken.get(place).map_or(0.0, |taken| taken.as_secs_f64() * 1_000.0)
+        let place = (latencies.len() * percent / 100).min(latencies.len().saturating_sub(1));
+        latencies.get(place).map_or(0.0, |latencies| latencies.as_secs_f64() * 1_000.0)
     };
-    let count = taken.len() as f64;
+    let count = latencies.len() as f64;
     BenchResult {
         per_second: count / time.as_secs_f64(),
         p50_ms: at(50),
         p99_ms: at(99),
-        cpu_us: if taken.is_empty() { 0.0 } else { spent.as_secs_f64() * 1e6 / count },
+        cpu_us: if latencies.is_empty() { 0.0 } else { spent.as_secs_f64() * 1e6 / count },
     }
 }
 
@@ -166,9 +166,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_figure_counts_and_ranks() {
-        let taken = (1..=200).rev().map(Duration::from_millis).collect();
-        let figure = figure(taken, Duration::from_secs(2), Duration::from_millis(400));
+    fn result_has_throughput_percentiles_and_cpu_time() {
+        let latencies = (1..=200).rev().map(Duration::from_millis).collect();
+        let figure = figure(latencies, Duration::from_secs(2), Duration::from_millis(400));
         assert_eq!(figure.per_second, 100.0);
         assert_eq!((figure.p50_ms, figure.p99_ms), (101.0, 199.0));
         assert_eq!(figure.cpu_us, 2_000.0);
@@ -176,14 +176,14 @@ mod tests {
     }
 
     #[test]
-    fn the_middle_is_taken_number_by_number() {
+    fn median_is_computed_per_metric() {
         let run = |per_second, p99_ms| BenchResult { per_second, p99_ms, ..BenchResult::default() };
-        let middle = middle(&[run(1.0, 9.0), run(3.0, 7.0), run(2.0, 8.0)]);
+        let middle = median(&[run(1.0, 9.0), run(3.0, 7.0), run(2.0, 8.0)]);
         assert_eq!((middle.per_second, middle.p99_ms), (2.0, 8.0));
     }
 
     #[test]
-    fn the_processor_time_grows_with_work() {
+    fn cpu_time_grows_with_work() {
         let before = cpu().unwrap();
         let mut sum = 0_u64;
         while cpu().unwrap() == before {

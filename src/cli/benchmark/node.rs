@@ -47,7 +47,7 @@ pub(super) struct BenchSpeaker {
     room: InterviewId,
     /// The prefix of its frame ids, so that they never collide with another speaker's.
     name: String,
-    said: u64,
+    sent: u64,
     /// The text of each command.
     pub(super) text: String,
 }
@@ -61,7 +61,7 @@ pub(super) struct HttpWriter {
 }
 
 /// About four sentences.
-const SAID_BYTES: usize = 300;
+const TEXT_BYTES: usize = 300;
 
 /// The number of questions per room, as in a short structured interview.
 const QUESTIONS: usize = 5;
@@ -76,7 +76,7 @@ const ADDED_AT_ONCE: usize = 128;
 const JOIN_SECONDS: u64 = 30;
 
 /// The polling interval while waiting for that.
-const LOOK: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 impl BenchCluster {
     /// Starts the nodes, sets up the first and joins the others through the public API.
@@ -107,7 +107,8 @@ impl BenchCluster {
     async fn grow(&mut self, admin: &NodeClient, settings: Settings) -> Result<(), CliError> {
         let reply = admin.post("/api/v1/admin/cluster/tokens", &json!({})).await?;
         let client = NodeClient::to_address(self.leader.address);
-        cluster::enter(&settings, &client, reply["token"].as_str().unwrap_or_default()).await?;
+        cluster::redeem_token(&settings, &client, reply["token"].as_str().unwrap_or_default())
+            .await?;
         self.others.push(serve::start(settings).await?);
         let voting = async {
             loop {
@@ -117,7 +118,7 @@ impl BenchCluster {
                 if votes == self.others.len() + 1 {
                     return Ok(());
                 }
-                tokio::time::sleep(LOOK).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             }
         };
         tokio::time::timeout(Duration::from_secs(JOIN_SECONDS), voting).await.unwrap_or_else(|_| {
@@ -184,42 +185,42 @@ impl BenchCluster {
             person: self.person,
             room: InterviewId(fresh()),
             name: fresh().simple().to_string(),
-            said: 0,
-            text: "w".repeat(SAID_BYTES),
+            sent: 0,
+            text: "w".repeat(TEXT_BYTES),
         };
         speaker.open_room().await?;
         Ok(speaker)
     }
 
     /// Opens connections for HTTP writers.
-    pub(super) async fn putters(&self, count: usize) -> Result<Vec<HttpWriter>, CliError> {
+    pub(super) async fn http_writers(&self, count: usize) -> Result<Vec<HttpWriter>, CliError> {
         let body = json!({
-            "cv_text": "w".repeat(SAID_BYTES),
+            "cv_text": "w".repeat(TEXT_BYTES),
             "job_description": "",
             "target_role": "",
             "mode": "general",
             "assist_intensity": 1,
         });
         let body = Bytes::from(body.to_string());
-        let mut putters = Vec::with_capacity(count);
+        let mut writers = Vec::with_capacity(count);
         for _ in 0..count {
             let address = self.address();
-            let stream = TcpStream::connect(address).await.map_err(|e| broken(&e))?;
-            stream.set_nodelay(true).map_err(|e| broken(&e))?;
+            let stream = TcpStream::connect(address).await.map_err(|e| connection_error(&e))?;
+            stream.set_nodelay(true).map_err(|e| connection_error(&e))?;
             let (sender, connection) =
-                handshake(TokioIo::new(stream)).await.map_err(|e| broken(&e))?;
+                handshake(TokioIo::new(stream)).await.map_err(|e| connection_error(&e))?;
             // A connection error shows up as a failed request.
             tokio::spawn(connection);
             let token = self.token.clone();
-            putters.push(HttpWriter { sender, address, token, body: body.clone() });
+            writers.push(HttpWriter { sender, address, token, body: body.clone() });
         }
-        Ok(putters)
+        Ok(writers)
     }
 }
 
 impl BenchSpeaker {
     /// Another speaker in the same room.
-    pub(super) fn beside(&self) -> BenchSpeaker {
+    pub(super) fn in_same_room(&self) -> BenchSpeaker {
         let (replica, text) = (self.replica.clone(), self.text.clone());
         BenchSpeaker { replica, text, name: fresh().simple().to_string(), ..*self }
     }
@@ -231,13 +232,13 @@ impl BenchSpeaker {
 
     /// The next command.
     pub(super) fn envelope(&mut self) -> Envelope {
-        self.said += 1;
+        self.sent += 1;
         let text = self.text.clone();
         let act = RoomCommand::Say { question_id: None, text, words: None, spoken: None };
         let command = Command::Act { interview: self.room, act: Box::new(act) };
         let once = IdempotencyKey {
             scope: format!("room:{}:{}", self.room, self.person),
-            key: format!("{}-{}", self.name, self.said),
+            key: format!("{}-{}", self.name, self.sent),
             fingerprint: String::new(),
         };
         Envelope { once: Some(once), ..self.by(command) }
@@ -246,7 +247,7 @@ impl BenchSpeaker {
     /// Creates and starts a practice.
     async fn open_room(&mut self) -> Result<(), CliError> {
         self.room = InterviewId(fresh());
-        self.said = 0;
+        self.sent = 0;
         let plan = InterviewPlan {
             id: self.room,
             owner: self.person,
@@ -305,7 +306,7 @@ async fn propose(replica: &Replica, envelope: Envelope) -> Result<(), CliError> 
 impl BenchWriter for BenchSpeaker {
     async fn write(&mut self) -> Result<(), CliError> {
         // Switch to a new room when this one is full, which costs two extra writes.
-        if self.said + u64::from(limit::BURST_SECONDS * limit::FRAMES_PER_SECOND)
+        if self.sent + u64::from(limit::BURST_SECONDS * limit::FRAMES_PER_SECOND)
             >= limit::EVENTS_PER_INTERVIEW_MAX
         {
             self.open_room().await?;
@@ -322,10 +323,10 @@ impl BenchWriter for HttpWriter {
             .header("authorization", format!("Bearer {}", self.token))
             .header("content-type", "application/json")
             .body(Full::new(self.body.clone()))
-            .map_err(|e| broken(&e))?;
-        let response = self.sender.send_request(request).await.map_err(|e| broken(&e))?;
+            .map_err(|e| connection_error(&e))?;
+        let response = self.sender.send_request(request).await.map_err(|e| connection_error(&e))?;
         let status = response.status();
-        response.into_body().collect().await.map_err(|e| broken(&e))?;
+        response.into_body().collect().await.map_err(|e| connection_error(&e))?;
         match status.is_success() {
             true => Ok(()),
             false => Err(CliError::fault(format!("a write failed with status {status}"))),
@@ -348,6 +349,6 @@ fn settings(folder: &Path, node: usize) -> Result<Settings, CliError> {
     Ok(Settings::load(flags, std::iter::empty(), Some(file))?)
 }
 
-pub(super) fn broken(error: &dyn std::fmt::Display) -> CliError {
+pub(super) fn connection_error(error: &dyn std::fmt::Display) -> CliError {
     CliError::unavailable("a connection to the node failed").why(error.to_string())
 }

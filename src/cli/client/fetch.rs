@@ -57,7 +57,7 @@ fn explain(url: &str, error: DownloadError) -> CliError {
         }
         DownloadError::Status(status) => refusal(url, status),
         DownloadError::TooLarge(_) => CliError::refused(error.to_string()),
-        DownloadError::Interrupted(why) => broke(&why),
+        DownloadError::Interrupted(why) => incomplete_download(&why),
     }
 }
 
@@ -77,7 +77,7 @@ fn refusal(url: &str, status: u16) -> CliError {
     error.why(why)
 }
 
-fn broke(why: &str) -> CliError {
+fn incomplete_download(why: &str) -> CliError {
     CliError::unavailable("the download is incomplete").why(why).next("try again")
 }
 
@@ -87,7 +87,7 @@ mod tests {
     use crate::exit::ExitKind;
 
     #[tokio::test]
-    async fn an_address_is_whole_or_a_usage_error() {
+    async fn invalid_download_url_is_a_usage_error() {
         for wrong in ["model.bin", "ftp://127.0.0.1/x", "https://u:p@127.0.0.1/x", "https://"] {
             let error = open(wrong, None).await.err().unwrap();
             assert_eq!(error.exit(), ExitKind::Usage, "{wrong}");

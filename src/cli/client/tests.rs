@@ -32,7 +32,7 @@ fn answer(status: &str, body: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_write_carries_token_key_and_body() {
+async fn post_sends_token_idempotency_key_and_body() {
     let (client, asked) = once(answer("201 Created", r#"{"id":"7"}"#)).await;
     let body = json!({"a": 1});
     let reply = client.signed_in("secret").post("/api/v1/people", &body).await.unwrap();
@@ -45,7 +45,7 @@ async fn a_write_carries_token_key_and_body() {
 }
 
 #[tokio::test]
-async fn every_status_has_its_exit_code_and_keeps_the_nodes_words() {
+async fn http_status_maps_to_an_exit_code_and_keeps_the_error_detail() {
     let body = r#"{"code":"x.y","detail":"it said no","request_id":"r-1"}"#;
     for (status, wanted) in [
         ("400 Bad Request", ExitKind::Refused),
@@ -63,7 +63,7 @@ async fn every_status_has_its_exit_code_and_keeps_the_nodes_words() {
 }
 
 #[tokio::test]
-async fn what_is_no_node_is_unavailable() {
+async fn response_from_a_non_node_is_reported_as_unavailable() {
     for bytes in [answer("200 OK", "<html>"), answer("302 Found", "{}"), "nonsense".into()] {
         let (client, _asked) = once(bytes).await;
         assert_eq!(client.get("/x").await.unwrap_err().exit(), ExitKind::Unavailable);
@@ -75,13 +75,13 @@ async fn what_is_no_node_is_unavailable() {
 }
 
 #[tokio::test]
-async fn a_token_that_no_header_can_hold_is_a_usage_error() {
+async fn token_with_invalid_header_characters_is_a_usage_error() {
     let client = NodeClient::to_url("http://127.0.0.1:1", Some("a\nb".into()), None).unwrap();
     assert_eq!(client.get("/x").await.unwrap_err().exit(), ExitKind::Usage);
 }
 
 #[test]
-fn urls_are_taken_or_refused_with_a_reason() {
+fn urls_are_accepted_or_rejected_with_a_reason() {
     for (url, wanted) in [
         ("http://127.0.0.1:8080", "127.0.0.1:8080"),
         ("http://127.0.0.1:8080/", "127.0.0.1:8080"),
@@ -112,7 +112,7 @@ fn urls_are_taken_or_refused_with_a_reason() {
 }
 
 #[test]
-fn fields_of_a_refusal_are_listed() {
+fn error_response_lists_the_invalid_fields() {
     let field = |field: &str| json!({"field": field, "detail": "is too short"});
     let problem = json!({"code": "input.invalid", "detail": "two", "errors": [
         field("email"), field("password")]});
@@ -122,7 +122,7 @@ fn fields_of_a_refusal_are_listed() {
 }
 
 #[test]
-fn cursors_are_written_so_that_a_path_can_hold_them() {
+fn query_values_are_percent_encoded() {
     assert_eq!(query_value("aZ-9_.~"), "aZ-9_.~");
     assert_eq!(query_value("a&b=ü"), "a%26b%3D%C3%BC");
 }

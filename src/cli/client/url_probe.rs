@@ -40,7 +40,7 @@ pub(crate) struct ProbeConnection {
     stream: Box<dyn ProbeIo>,
     host: String,
     /// The local address.
-    pub(crate) here: IpAddr,
+    pub(crate) local_ip: IpAddr,
     /// The certificate's expiry in Unix seconds.
     pub(crate) until: Option<i64>,
 }
@@ -72,7 +72,7 @@ impl ProbeTarget {
     }
 
     /// The same host over plain HTTP on port 80.
-    pub(crate) fn in_clear(&self) -> Option<ProbeTarget> {
+    pub(crate) fn plain_http(&self) -> Option<ProbeTarget> {
         ProbeTarget::of(&format!("http://{}", self.place.host))
     }
 
@@ -82,7 +82,7 @@ impl ProbeTarget {
     }
 
     /// Whether it uses HTTPS on port 443.
-    pub(crate) fn is_usual(&self) -> bool {
+    pub(crate) fn is_default_https(&self) -> bool {
         self.place.secure && self.place.authority.ends_with(":443")
     }
 
@@ -99,10 +99,10 @@ impl ProbeTarget {
         let unreachable = |error: io::Error| ProbeError::Unreachable(error.to_string());
         let stream =
             TcpStream::connect(self.place.authority.as_str()).await.map_err(unreachable)?;
-        let here = stream.local_addr().map_err(unreachable)?.ip().to_canonical();
+        let local_ip = stream.local_addr().map_err(unreachable)?.ip().to_canonical();
         let host = self.host.clone();
         if !self.place.secure {
-            return Ok(ProbeConnection { stream: Box::new(stream), host, here, until: None });
+            return Ok(ProbeConnection { stream: Box::new(stream), host, local_ip, until: None });
         }
         let trust = trust(trusted).map_err(|error| ProbeError::Untrusted(error.to_string()))?;
         let tls = TlsConnector::from(trust.config().map_err(ProbeError::Untrusted)?);
@@ -114,7 +114,7 @@ impl ProbeTarget {
         })?;
         let shown = stream.get_ref().1.peer_certificates().and_then(|chain| chain.first());
         let until = shown.and_then(|certificate| not_after(certificate).ok());
-        Ok(ProbeConnection { stream: Box::new(stream), host, here, until })
+        Ok(ProbeConnection { stream: Box::new(stream), host, local_ip, until })
     }
 
     /// Sends a GET request.

@@ -29,7 +29,7 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
         return Err(CliError::refused(what).next("pass the node's data directory with --data-dir"));
     }
     let directory = DataDir::open(&settings.data_dir)?;
-    let remains = reinitialize::remains(&directory).map_err(unfit)?;
+    let remains = reinitialize::remains(&directory).map_err(recovery_error)?;
     let statement = statement(&remains);
     if !args.accept_data_loss {
         output::note(&statement);
@@ -38,7 +38,7 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
              others down permanently and add --accept-data-loss",
         ));
     }
-    let lost: Vec<String> = given_up(&remains).map(|(id, _)| id.to_string()).collect();
+    let lost: Vec<String> = abandoned_nodes(&remains).map(|(id, _)| id.to_string()).collect();
     let mut loss = format!(
         "recovered from node {} alone at index {}; whatever only nodes {} had is lost",
         remains.was.unwrap_or_default(),
@@ -48,9 +48,10 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
     if remains.damage.is_some() {
         loss.push_str("; the journal was damaged, and what only it had is lost too");
     }
-    let begun = reinitialize::begin_anew(&directory, "recover", &loss).map_err(unfit)?;
+    let begun =
+        reinitialize::reinitialize_cluster(&directory, "recover", &loss).map_err(recovery_error)?;
     if args.json {
-        let lost: Vec<u64> = given_up(&begun).map(|(id, _)| *id).collect();
+        let lost: Vec<u64> = abandoned_nodes(&begun).map(|(id, _)| *id).collect();
         return output::json(&json!({
             "node": begun.node,
             "index": begun.index,
@@ -70,7 +71,7 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
     Ok(())
 }
 
-fn unfit(fault: Fault) -> CliError {
+fn recovery_error(fault: Fault) -> CliError {
     CliError::fault("cannot recover a cluster from this node").why(fault.to_string()).next(
         "try another node, or restore the newest backup into an empty directory with `greenroom \
          backup restore`",
@@ -84,12 +85,12 @@ pub(crate) fn new_keys(begun: &RecoverableData) -> String {
          their passwords.\n"
         .to_owned();
     let CredentialCounts { tokens, shares, invites } = begun.given_out;
-    let anew = [
+    let invalidated = [
         (tokens, "API tokens", "their owners create new ones under Account"),
         (shares, "report links", "the owners of the interviews share them again"),
         (invites, "invites", "`greenroom person reset-link EMAIL` prints a new link"),
     ];
-    for (count, what, how) in anew.into_iter().filter(|(count, ..)| *count > 0) {
+    for (count, what, how) in invalidated.into_iter().filter(|(count, ..)| *count > 0) {
         text += &format!("  reissue: {what} ({count}); {how}\n");
     }
     text + &format!(
@@ -100,7 +101,7 @@ pub(crate) fn new_keys(begun: &RecoverableData) -> String {
     )
 }
 
-fn given_up(remains: &RecoverableData) -> impl Iterator<Item = &(u64, String)> {
+fn abandoned_nodes(remains: &RecoverableData) -> impl Iterator<Item = &(u64, String)> {
     remains.nodes.iter().filter(|(id, _)| Some(*id) != remains.was)
 }
 
@@ -109,7 +110,7 @@ fn statement(remains: &RecoverableData) -> String {
         format!("LOST: writes that were only in this node's journal, because {damage}.\n")
     });
     let others: Vec<String> =
-        given_up(remains).map(|(id, address)| format!("  node {id} ({address})")).collect();
+        abandoned_nodes(remains).map(|(id, address)| format!("  node {id} ({address})")).collect();
     format!(
         "This turns the data in this directory into a new single-node cluster.\nIt has everything \
          up to log entry {}; its newest write is from {}.\nLOST: all later writes held only by \

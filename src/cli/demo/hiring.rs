@@ -76,8 +76,9 @@ impl HiringTeam {
                 let body = json!({
                     "candidate": person, "round": round, "starts_at": slot, "time_zone": "Etc/UTC",
                 });
-                let made = self.manager.post(&format!("{path}/interviews"), &body).await?;
-                self.hold(made["interview_id"].as_str().unwrap_or_default(), *progress).await?;
+                let created = self.manager.post(&format!("{path}/interviews"), &body).await?;
+                self.run_interview(created["interview_id"].as_str().unwrap_or_default(), *progress)
+                    .await?;
             }
             if let Some((status, reason)) = &candidate.status {
                 let body = json!({"people": [person], "status": status, "reason": reason});
@@ -105,7 +106,7 @@ impl HiringTeam {
     }
 
     /// Takes a scheduled interview as far as the script says.
-    async fn hold(&self, interview: &str, progress: Progress) -> Result<(), CliError> {
+    async fn run_interview(&self, interview: &str, progress: Progress) -> Result<(), CliError> {
         let at = |rest: &str| format!("/api/v1/interviews/{interview}/{rest}");
         for (step, from) in [("start", Progress::Started), ("finish", Progress::Finished)] {
             if progress >= from {

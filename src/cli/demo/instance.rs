@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_instance_lies_in_its_own_directory() {
+    fn instance_stores_data_in_its_own_directory() {
         let parent = tempfile::tempdir().unwrap();
         let settings = settings(parent.path(), "127.0.0.1:0").unwrap();
         assert_eq!(settings.data_dir, parent.path().join("data"));

@@ -71,8 +71,9 @@ pub(super) async fn play(
     let socket = connect(address, path).await?;
     let replay = ReplayStats { events: 0, took: Vec::new() };
     let (planned, sent, finishing) = (0, Instant::now(), false);
-    let room = ReplayClient { socket, answers, pace, progress, planned, sent, finishing, replay };
-    let played = timeout(Duration::from_secs(REPLAY_SECONDS), room.run(ticket)).await;
+    let replay_client =
+        ReplayClient { socket, answers, pace, progress, planned, sent, finishing, replay };
+    let played = timeout(Duration::from_secs(REPLAY_SECONDS), replay_client.run(ticket)).await;
     played.unwrap_or_else(|_| {
         Err(CliError::unavailable(format!("the replay took more than {REPLAY_SECONDS} seconds")))
     })
@@ -124,10 +125,13 @@ impl<'a> ReplayClient<'a> {
                 "welcome" => self.begin(&frame).await?,
                 "event" => ready = self.event(&frame).await?,
                 "refused" => {
-                    return Err(CliError::refused(told("the room refused a frame", &frame)));
+                    return Err(CliError::refused(describe_frame(
+                        "the room refused a frame",
+                        &frame,
+                    )));
                 }
                 "bye" => {
-                    return Err(CliError::unavailable(told(
+                    return Err(CliError::unavailable(describe_frame(
                         "the room ended the connection",
                         &frame,
                     )));
@@ -206,7 +210,10 @@ impl<'a> ReplayClient<'a> {
     }
 
     async fn send(&mut self, frame: Value) -> Result<(), CliError> {
-        self.socket.send(Message::text(frame.to_string())).await.map_err(|error| broken(&error))
+        self.socket
+            .send(Message::text(frame.to_string()))
+            .await
+            .map_err(|error| socket_error(&error))
     }
 
     /// The next JSON frame. Pings are answered automatically.
@@ -227,15 +234,16 @@ impl<'a> ReplayClient<'a> {
                     return Err(CliError::unavailable("the room closed the connection"));
                 }
                 Some(Ok(_)) => {}
-                Some(Err(error)) => return Err(broken(&error)),
+                Some(Err(error)) => return Err(socket_error(&error)),
             }
         }
     }
 }
 
 async fn connect(address: SocketAddr, path: &str) -> Result<WebSocketStream<TcpStream>, CliError> {
-    let mut request =
-        format!("ws://{address}{path}").into_client_request().map_err(|error| broken(&error))?;
+    let mut request = format!("ws://{address}{path}")
+        .into_client_request()
+        .map_err(|error| socket_error(&error))?;
     let protocol = HeaderValue::from_static(SUBPROTOCOL);
     request.headers_mut().insert("sec-websocket-protocol", protocol);
     let connected = timeout(Duration::from_secs(SILENCE_SECONDS), async {
@@ -244,14 +252,14 @@ async fn connect(address: SocketAddr, path: &str) -> Result<WebSocketStream<TcpS
         Ok(client_async(request, stream).await?.0)
     });
     let late = || CliError::unavailable("connecting to the room timed out");
-    connected.await.map_err(|_| late())?.map_err(|error: SocketError| broken(&error))
+    connected.await.map_err(|_| late())?.map_err(|error: SocketError| socket_error(&error))
 }
 
-fn broken(error: &SocketError) -> CliError {
+fn socket_error(error: &SocketError) -> CliError {
     CliError::unavailable("the connection to the room failed").why(error.to_string())
 }
 
-fn told(what: &str, frame: &Value) -> String {
+fn describe_frame(what: &str, frame: &Value) -> String {
     let of = |field: &str| frame[field].as_str().unwrap_or_default();
     format!("{what}: {} ({})", of("detail"), of("code"))
 }
@@ -282,8 +290,8 @@ mod tests {
     }
 
     #[test]
-    fn a_goodbye_is_told_with_its_reason() {
+    fn bye_frame_is_formatted_with_its_reason() {
         let frame = json!({"type": "bye", "code": "draining", "detail": "the node stops"});
-        assert_eq!(told("it said", &frame), "it said: the node stops (draining)");
+        assert_eq!(describe_frame("it said", &frame), "it said: the node stops (draining)");
     }
 }

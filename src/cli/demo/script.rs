@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_script_has_its_cast_and_different_answers() {
+    fn script_has_all_roles_and_distinct_answers() {
         let script = DemoScript::built_in();
         for role in ["admin", "candidate", "interviewer"] {
             assert!(script.people.iter().any(|person| person.role == role), "{role}");

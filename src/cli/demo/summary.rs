@@ -237,7 +237,7 @@ mod tests {
     }
 
     #[test]
-    fn the_page_holds_every_number_and_fits_eighty_columns() {
+    fn summary_shows_every_number_and_fits_eighty_columns() {
         let report = sample();
         let page = printed(&report);
         for line in page.lines() {
@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn thousandths_are_printed_as_they_are() {
+    fn thousandths_are_printed_with_three_decimals() {
         for (milli, plain, with_sign) in [
             (0, "0.000", "+0.000"),
             (-7, "-0.007", "-0.007"),

@@ -33,7 +33,7 @@ impl DemoAccounts {
         setup_token: Option<&str>,
     ) -> Result<DemoAccounts, CliError> {
         let is_admin = |person: &&ScriptPerson| person.role == "admin";
-        let admin = script.people.iter().find(is_admin).ok_or_else(|| nobody("admin"))?;
+        let admin = script.people.iter().find(is_admin).ok_or_else(|| missing_role("admin"))?;
         let token =
             setup_token.ok_or_else(|| CliError::fault("the instance has no setup token"))?;
         let password = password();
@@ -61,7 +61,7 @@ impl DemoAccounts {
 
     /// The first account with this role.
     pub(super) fn with_role(&self, role: &str) -> Result<&DemoAccount, CliError> {
-        self.logins.iter().find(|login| login.role == role).ok_or_else(|| nobody(role))
+        self.logins.iter().find(|login| login.role == role).ok_or_else(|| missing_role(role))
     }
 }
 
@@ -104,7 +104,7 @@ fn password() -> String {
     random_token().chars().take(PASSWORD_CHARS).collect()
 }
 
-fn nobody(role: &str) -> CliError {
+fn missing_role(role: &str) -> CliError {
     CliError::fault(format!("the demo's script has no {role}"))
 }
 
@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_token_of_a_link_stands_behind_the_hash() {
+    fn link_token_is_read_from_the_url_fragment() {
         assert_eq!(token_of("http://a/invite#abc"), Some("abc"));
         assert_eq!(token_of("http://a/invite#"), None);
         assert_eq!(token_of("http://a/invite"), None);

@@ -11,12 +11,12 @@ use super::finding::{CheckResult, CheckResults};
 use super::installation::{Installation, failed};
 
 /// The time for reading the log, within that of the whole run.
-const READING_TIME: Duration = Duration::from_secs(5);
+const READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Verifies the running node's audit log.
-pub(super) async fn look(patient: &Installation, board: &CheckResults) {
+pub(super) async fn run_checks(installation: &Installation, results: &CheckResults) {
     let mut chain = AuditChain::default();
-    let read = timeout(READING_TIME, verify(patient, &mut chain)).await;
+    let read = timeout(READ_TIMEOUT, verify(installation, &mut chain)).await;
     let rows = chain.rows;
     let result = match (chain.broken_at, read) {
         (Some(seq), _) => CheckResult::fail(
@@ -31,16 +31,18 @@ pub(super) async fn look(patient: &Installation, board: &CheckResults) {
             "the first {rows} rows are intact; `greenroom audit verify` checks all"
         )),
     };
-    board.note("410", result);
+    results.note("410", result);
 }
 
 /// Feeds the log into the chain until it ends or breaks.
-async fn verify(patient: &Installation, chain: &mut AuditChain) -> Result<(), String> {
+async fn verify(installation: &Installation, chain: &mut AuditChain) -> Result<(), String> {
     loop {
         // Rows are numbered from 1 without gaps.
         let (after, most) = (chain.rows, limit::AUDIT_PAGE_ITEMS_MAX);
-        let page =
-            patient.client.get(&format!("/api/v1/admin/audit?after={after}&limit={most}")).await;
+        let page = installation
+            .client
+            .get(&format!("/api/v1/admin/audit?after={after}&limit={most}"))
+            .await;
         let page = page.map_err(|error| failed(&error, "").what)?;
         let entries = Vec::<AuditEntry>::deserialize(&page["items"]).map_err(|e| e.to_string())?;
         for entry in &entries {

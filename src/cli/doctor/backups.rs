@@ -4,7 +4,7 @@ use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 use greenroom_services::jobs::backup::needed_bytes;
-use greenroom_store::data_dir::keeper;
+use greenroom_store::data_dir::responsible_user;
 use greenroom_store::disk_space;
 
 use super::finding::{AutoFix, CheckResult, CheckResults};
@@ -13,9 +13,10 @@ use super::settings::{closed, mode};
 use crate::output::size;
 
 /// Checks the backup schedule and folder.
-pub(super) fn look(patient: &Installation, board: &CheckResults) {
-    let (settings, root, folder) = (&patient.settings, patient.data_dir(), patient.backup_dir());
-    board.note(
+pub(super) fn run_checks(installation: &Installation, results: &CheckResults) {
+    let (settings, root, folder) =
+        (&installation.settings, installation.data_dir(), installation.backup_dir());
+    results.note(
         "701",
         match (settings.backup_every_hours, folder.exists()) {
             (0, _) => CheckResult::warn(
@@ -24,16 +25,16 @@ pub(super) fn look(patient: &Installation, board: &CheckResults) {
             ),
             (hours, false) if settings.backup_dir.is_some() => {
                 let what = format!("every {hours} hours, but {} does not exist", folder.display());
-                let (owner, path) = (keeper(root), folder.display());
+                let (owner, path) = (responsible_user(root), folder.display());
                 let fix = format!("sudo install -d -m 700 -o {owner} {path}");
-                CheckResult::warn(what, fix).mended_by(AutoFix::Folder(folder.clone()))
+                CheckResult::warn(what, fix).with_auto_fix(AutoFix::Folder(folder.clone()))
             }
             (hours, _) => CheckResult::ok(format!("every {hours} hours, in {}", folder.display())),
         },
     );
-    board.note("702", apart(root, &folder));
-    board.note("704", room(root, &folder));
-    board.note(
+    results.note("702", separate_device(root, &folder));
+    results.note("704", free_space(root, &folder));
+    results.note(
         "705",
         match std::fs::metadata(&folder).map(|facts| mode(&facts)) {
             Err(_) => CheckResult::skipped("the folder does not exist yet"),
@@ -52,7 +53,7 @@ fn device(folder: &Path) -> Option<u64> {
     std::fs::metadata(there).ok().map(|facts| facts.dev())
 }
 
-fn apart(root: &Path, folder: &Path) -> CheckResult {
+fn separate_device(root: &Path, folder: &Path) -> CheckResult {
     match (device(root), device(folder)) {
         (Some(one), Some(other)) if one == other => CheckResult::warn(
             "backups are on the same disk as the data",
@@ -64,20 +65,20 @@ fn apart(root: &Path, folder: &Path) -> CheckResult {
 }
 
 /// Checks the newest backup. It asks the cluster, because the leader makes and stores backups.
-pub(super) fn newest(patient: &Installation, node: &NodeDiagnostics, board: &CheckResults) {
-    let made = node.overview["backup"]["verified_at"].as_str();
-    board.note(
+pub(super) fn newest(installation: &Installation, node: &NodeDiagnostics, results: &CheckResults) {
+    let verified_at = node.overview["backup"]["verified_at"].as_str();
+    results.note(
         "703",
-        match patient.settings.backup_every_hours {
+        match installation.settings.backup_every_hours {
             0 => CheckResult::skipped("scheduled backups are off"),
-            _ => node.warns(made.unwrap_or("the first one is made after setup"), |id| {
+            _ => node.warns(verified_at.unwrap_or("the first one is made after setup"), |id| {
                 id.starts_with("backup.")
             }),
         },
     );
 }
 
-fn room(root: &Path, folder: &Path) -> CheckResult {
+fn free_space(root: &Path, folder: &Path) -> CheckResult {
     let wanted = match needed_bytes(&root.join("state.db")) {
         Ok(wanted) => wanted,
         Err(fault) => return CheckResult::skipped(fault.to_string()),

@@ -11,15 +11,15 @@ pub(super) struct DoctorCheck {
     /// Why it matters.
     pub(super) why: &'static str,
     /// Whether it needs a running node.
-    pub(super) asks: bool,
+    pub(super) needs_node: bool,
 }
 
 const fn local(id: &'static str, title: &'static str, why: &'static str) -> DoctorCheck {
-    DoctorCheck { id, title, why, asks: false }
+    DoctorCheck { id, title, why, needs_node: false }
 }
 
 const fn asked(id: &'static str, title: &'static str, why: &'static str) -> DoctorCheck {
-    DoctorCheck { id, title, why, asks: true }
+    DoctorCheck { id, title, why, needs_node: true }
 }
 
 /// The groups, by first digit.
@@ -253,7 +253,7 @@ mod tests {
                 "\n## {name}\n\n| number | passes if | why it matters |\n|---|---|---|\n"
             );
             for row in ROWS.iter().filter(|row| row.id.starts_with(digit)) {
-                let star = if row.asks { "*" } else { "" };
+                let star = if row.needs_node { "*" } else { "" };
                 let _ = writeln!(page, "| {}{star} | {} | {} |", row.id, row.title, row.why);
             }
         }
@@ -262,7 +262,7 @@ mod tests {
 
     /// Checks that the committed page is up to date; `BLESS=1` regenerates it.
     #[test]
-    fn the_reference_is_what_the_table_says() {
+    fn reference_doc_matches_the_check_table() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/doctor.md");
         if std::env::var_os("BLESS").is_some() {
             std::fs::write(path, reference()).unwrap();
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_rise_and_belong_to_a_group() {
+    fn check_ids_ascend_and_belong_to_a_group() {
         for pair in ROWS.windows(2) {
             assert!(pair[0].id < pair[1].id, "{}", pair[1].id);
         }

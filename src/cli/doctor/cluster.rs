@@ -16,46 +16,50 @@ use super::installation::{Installation, NodeDiagnostics};
 use crate::client::url_probe::ProbeTarget;
 
 /// A short timeout, because nodes are close to each other.
-const ANSWER_TIME: Duration = Duration::from_secs(2);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The allowed clock skew. NTP keeps it far lower, but `Date` headers have whole seconds.
-const APART_SECONDS: i64 = 3;
+const SKEW_SECONDS_MAX: i64 = 3;
 
 const ADDRESSES: &str = "allow TCP between the nodes on the port of cluster_listen";
 
 /// Runs the cluster checks.
-pub(super) async fn look(patient: &Installation, node: &NodeDiagnostics, board: &CheckResults) {
+pub(super) async fn run_checks(
+    installation: &Installation,
+    node: &NodeDiagnostics,
+    results: &CheckResults,
+) {
     let (cluster, nodes) = (&node.overview["cluster"], node.nodes());
     let leader = format!("node {}, term {}", cluster["leader"], cluster["term"]);
-    board.note("601", node.warns(leader, |id| id == "cluster.no_leader"));
+    results.note("601", node.warns(leader, |id| id == "cluster.no_leader"));
     if nodes.len() < 2 {
         let why = if nodes.is_empty() {
             "the node reports no other nodes"
         } else {
             "this is a single node"
         };
-        board.skip(["602", "603", "604", "606", "607"], why);
-        board.note("605", odd_clock(node).unwrap_or_else(|| CheckResult::skipped(why)));
+        results.skip(["602", "603", "604", "606", "607"], why);
+        results.note("605", odd_clock(node).unwrap_or_else(|| CheckResult::skipped(why)));
         return;
     }
     if node.overview["node"] == cluster["leader"] {
-        board.note("602", behind(nodes));
-        board.note(
+        results.note("602", replication_lag(nodes));
+        results.note(
             "603",
             node.warns("all responded in the last few seconds", |id| id.starts_with("node.")),
         );
     } else {
-        board.skip(["602", "603"], "only the leader knows");
+        results.skip(["602", "603"], "only the leader knows");
     }
     let is_even = |id: &str| matches!(id, "cluster.two_nodes" | "cluster.even");
-    board.note("604", node.warns("the number is odd", is_even));
-    board.note("606", releases(nodes));
-    let (clocks, ports) = tokio::join!(clocks(patient, node), ports(node));
-    board.note("605", clocks);
-    board.note("607", ports);
+    results.note("604", node.warns("the number is odd", is_even));
+    results.note("606", releases(nodes));
+    let (clocks, ports) = tokio::join!(clocks(installation, node), ports(node));
+    results.note("605", clocks);
+    results.note("607", ports);
 }
 
-fn behind(nodes: &[Value]) -> CheckResult {
+fn replication_lag(nodes: &[Value]) -> CheckResult {
     let lags = nodes.iter().filter_map(|one| Some((one["lag"].as_u64()?, &one["id"])));
     match lags.max_by_key(|(lag, _)| *lag) {
         Some((lag, id)) if lag > limit::LEARNER_LAG_ENTRIES => CheckResult::warn(
@@ -84,30 +88,33 @@ fn odd_clock(node: &NodeDiagnostics) -> Option<CheckResult> {
 }
 
 /// Compares the clocks using the `Date` header of each node's response.
-async fn clocks(patient: &Installation, node: &NodeDiagnostics) -> CheckResult {
+async fn clocks(installation: &Installation, node: &NodeDiagnostics) -> CheckResult {
     if let Some(odd) = odd_clock(node) {
         return odd;
     }
-    let trusted = Some(patient.data_dir().join("local-authority.pem")).filter(|at| at.exists());
-    let asked = others(node, "http").into_iter().map(|(id, http)| apart(id, http, trusted.clone()));
-    let told: Vec<(i64, u64)> = join_all(asked).await.into_iter().flatten().collect();
-    match told.iter().max_by_key(|(seconds, _)| seconds.abs()) {
+    let trusted =
+        Some(installation.data_dir().join("local-authority.pem")).filter(|at| at.exists());
+    let asked =
+        others(node, "http").into_iter().map(|(id, http)| clock_skew(id, http, trusted.clone()));
+    let skews: Vec<(i64, u64)> = join_all(asked).await.into_iter().flatten().collect();
+    match skews.iter().max_by_key(|(seconds, _)| seconds.abs()) {
         None => CheckResult::skipped("no other node is reachable over HTTP from here"),
-        Some((seconds, id)) if seconds.abs() > APART_SECONDS => {
-            let way = if *seconds < 0 { "behind" } else { "ahead" };
+        Some((seconds, id)) if seconds.abs() > SKEW_SECONDS_MAX => {
+            let direction = if *seconds < 0 { "behind" } else { "ahead" };
             CheckResult::fail(
-                format!("node {id} is {} seconds {way}", seconds.abs()),
+                format!("node {id} is {} seconds {direction}", seconds.abs()),
                 "on both machines: sudo timedatectl set-ntp true",
             )
         }
-        Some(_) => CheckResult::ok(format!("in sync with {} other nodes", told.len())),
+        Some(_) => CheckResult::ok(format!("in sync with {} other nodes", skews.len())),
     }
 }
 
 /// How many seconds another node's clock is ahead of ours.
-async fn apart(id: u64, http: String, trusted: Option<PathBuf>) -> Option<(i64, u64)> {
+async fn clock_skew(id: u64, http: String, trusted: Option<PathBuf>) -> Option<(i64, u64)> {
     let target = ProbeTarget::of(&http)?;
-    let answer = timeout(ANSWER_TIME, target.get(trusted.as_deref(), "/livez")).await.ok()?.ok()?;
+    let answer =
+        timeout(RESPONSE_TIMEOUT, target.get(trusted.as_deref(), "/livez")).await.ok()?.ok()?;
     let date = answer.headers().get("date")?.to_str().ok()?;
     let there = rfc2822::parse(date).ok()?.timestamp().as_second();
     Some((there - Timestamp::now().as_second(), id))
@@ -124,7 +131,7 @@ async fn ports(node: &NodeDiagnostics) -> CheckResult {
 
 /// Describes the node if its cluster port is unreachable.
 async fn lost(id: u64, address: String) -> Option<String> {
-    let connected = timeout(ANSWER_TIME, TcpStream::connect(address.as_str())).await;
+    let connected = timeout(RESPONSE_TIMEOUT, TcpStream::connect(address.as_str())).await;
     (!matches!(connected, Ok(Ok(_)))).then(|| format!("node {id} at {address}"))
 }
 
@@ -143,14 +150,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_old_release_among_the_nodes_is_told() {
+    fn mixed_node_versions_are_reported() {
         let node = |version: &str| json!({"version": version});
         assert_eq!(releases(&[node("1.0.0"), node("1.0.0")]).status, CheckStatus::Ok);
         assert_eq!(releases(&[node("1.0.0"), node("0.9.0")]).what, "0.9.0 and 1.0.0");
     }
 
     #[test]
-    fn the_time_of_an_answer_is_read() {
+    fn http_date_header_is_parsed() {
         let date = rfc2822::parse("Wed, 23 Dec 2026 02:00:00 GMT").unwrap();
         assert_eq!(date.timestamp().as_second(), 1_797_991_200);
     }

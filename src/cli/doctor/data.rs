@@ -35,11 +35,11 @@ const WRITES_MAX: usize = 32;
 const WRITING_TIME: Duration = Duration::from_millis(800);
 
 /// Runs the data directory checks.
-pub(super) fn look(patient: &Installation, board: &CheckResults) {
-    let root = patient.data_dir();
+pub(super) fn run_checks(installation: &Installation, results: &CheckResults) {
+    let root = installation.data_dir();
     let usable = DataDir::check(root);
     let Ok(facts) = std::fs::metadata(root) else {
-        board.note(
+        results.note(
             "201",
             match usable {
                 Ok(()) => CheckResult::ok(format!(
@@ -49,10 +49,10 @@ pub(super) fn look(patient: &Installation, board: &CheckResults) {
                 Err(error) => refused(error),
             },
         );
-        board.skip(IDS, "there is no data yet");
+        results.skip(IDS, "there is no data yet");
         return;
     };
-    board.note(
+    results.note(
         "201",
         match usable {
             Ok(()) => CheckResult::ok(format!("{} and its files are accessible", root.display())),
@@ -60,7 +60,7 @@ pub(super) fn look(patient: &Installation, board: &CheckResults) {
         },
     );
     let rights = mode(&facts);
-    board.note(
+    results.note(
         "202",
         match rights & 0o077 {
             0 => CheckResult::ok(format!("{} has mode {rights:o}", root.display())),
@@ -71,11 +71,11 @@ pub(super) fn look(patient: &Installation, board: &CheckResults) {
             }
         },
     );
-    board.note("203", owners(root, &facts));
-    board.note("204", kind(root));
-    board.note("205", room(root));
-    board.note("208", damage(root));
-    board.note("207", speed(root));
+    results.note("203", owners(root, &facts));
+    results.note("204", kind(root));
+    results.note("205", free_space(root));
+    results.note("208", damage(root));
+    results.note("207", speed(root));
 }
 
 fn refused(error: DirectoryError) -> CheckResult {
@@ -145,7 +145,7 @@ fn of(mounts: &str, path: &Path) -> Option<String> {
 }
 
 /// Checks for space for a snapshot, which is a full copy of the state.
-fn room(root: &Path) -> CheckResult {
+fn free_space(root: &Path) -> CheckResult {
     let Ok(free) = disk_space::free_bytes(root) else {
         return CheckResult::skipped("cannot determine the free disk space");
     };
@@ -210,7 +210,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_nearest_mount_point_says_the_kind() {
+    fn file_system_type_comes_from_the_nearest_mount_point() {
         let mounts = "22 1 8:1 / / rw - ext4 /dev/sda1 rw\n\
             30 22 0:40 / /srv rw,noatime shared:1 - nfs4 nas:/srv rw\n\
             31 30 8:2 / /srv/my\\040disk rw - xfs /dev/sdb rw\n\
@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_somebody_else_is_found_below() {
+    fn nested_file_with_another_owner_is_detected() {
         let dir = tempfile::tempdir().unwrap();
         std::fs::create_dir(dir.path().join("a")).unwrap();
         std::fs::write(dir.path().join("a/b"), "").unwrap();
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn measuring_a_disk_leaves_nothing_behind() {
+    fn disk_speed_check_leaves_no_files() {
         let dir = tempfile::tempdir().unwrap();
         let found = speed(dir.path());
         assert!(found.what.contains(" ms, the median of "), "{}", found.what);

@@ -23,10 +23,10 @@ const TEST_TIME: Duration = Duration::from_secs(8);
 const INSTALL: &str = "greenroom speech install FILE|URL; the handbook lists suitable models";
 
 /// Runs the tests of the Integrations page, except those that deliver an email or an event.
-pub(super) async fn look(patient: &Installation, board: &CheckResults) {
-    let settings = &patient.settings;
-    let mail = async { board.note("801", mail(settings).await) };
-    tokio::join!(mail, async { board.note("802", others(settings).await) });
+pub(super) async fn run_checks(installation: &Installation, results: &CheckResults) {
+    let settings = &installation.settings;
+    let mail = async { results.note("801", mail(settings).await) };
+    tokio::join!(mail, async { results.note("802", others(settings).await) });
 }
 
 async fn mail(settings: &Settings) -> CheckResult {
@@ -48,7 +48,7 @@ async fn others(settings: &Settings) -> CheckResult {
     let chat = serve::llm::from(settings).ok().flatten();
     let speech = serve::speech::from(settings).ok();
     let remote =
-        speech.and_then(|speech| RemoteTranscriber::new(&speech, transcription::way_out()));
+        speech.and_then(|speech| RemoteTranscriber::new(&speech, transcription::http_sender()));
     let mut tests: Vec<(String, BoxFuture<'_, TestResult>)> = Vec::new();
     if let Some(chat) = &chat {
         tests.push(("chat.url".to_owned(), diagnosis::llm(chat, TEST_TIME).boxed()));
@@ -109,12 +109,12 @@ fn summary(names: &[String], results: Vec<TestResult>) -> CheckResult {
 }
 
 /// Checks that a speech model is available.
-pub(super) fn model(patient: &Installation, board: &CheckResults) {
-    board.note(
+pub(super) fn model(installation: &Installation, results: &CheckResults) {
+    results.note(
         "803",
-        match speech::current(&speech::folder(patient.data_dir())) {
+        match speech::current(&speech::folder(installation.data_dir())) {
             Ok(Some(installed)) => CheckResult::ok(format!("{} is installed", installed.name)),
-            Ok(None) if patient.settings.speech.url.is_some() => {
+            Ok(None) if installation.settings.speech.url.is_some() => {
                 CheckResult::ok("speech.url is used instead")
             }
             Ok(None) => CheckResult::warn("none is installed", INSTALL),

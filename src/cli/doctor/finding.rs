@@ -22,7 +22,7 @@ pub(super) struct CheckResult {
     /// How to fix it.
     pub(super) fix: Option<String>,
     /// What `--fix` does about it.
-    pub(super) mend: Option<AutoFix>,
+    pub(super) auto_fix: Option<AutoFix>,
 }
 
 /// A safe automatic fix.
@@ -53,7 +53,7 @@ impl CheckStatus {
 impl CheckResult {
     /// The check passed.
     pub(super) fn ok(what: impl Into<String>) -> CheckResult {
-        CheckResult { status: CheckStatus::Ok, what: what.into(), fix: None, mend: None }
+        CheckResult { status: CheckStatus::Ok, what: what.into(), fix: None, auto_fix: None }
     }
 
     /// The check was skipped for this reason.
@@ -72,8 +72,8 @@ impl CheckResult {
     }
 
     /// Attaches an automatic fix.
-    pub(super) fn mended_by(self, mend: AutoFix) -> CheckResult {
-        CheckResult { mend: Some(mend), ..self }
+    pub(super) fn with_auto_fix(self, auto_fix: AutoFix) -> CheckResult {
+        CheckResult { auto_fix: Some(auto_fix), ..self }
     }
 }
 
@@ -90,7 +90,7 @@ impl CheckResults {
     }
 
     /// The findings so far.
-    pub(super) fn taken(&self) -> BTreeMap<&'static str, CheckResult> {
+    pub(super) fn snapshot(&self) -> BTreeMap<&'static str, CheckResult> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 }

@@ -15,14 +15,14 @@ use super::finding::{AutoFix, CheckResult};
 /// Applies the fixes and returns one line for each. New folders get the data directory's owner,
 /// which is the node's user.
 pub(super) fn all(findings: &BTreeMap<&'static str, CheckResult>, data_dir: &Path) -> Vec<String> {
-    let mends = findings.values().filter_map(|finding| finding.mend.as_ref());
-    let lines = mends.map(|mend| {
-        let (what, done) = match mend {
+    let fixes = findings.values().filter_map(|finding| finding.auto_fix.as_ref());
+    let lines = fixes.map(|auto_fix| {
+        let (what, done) = match auto_fix {
             AutoFix::Mode(path, mode) => {
                 (format!("chmod {mode:o} {}", path.display()), restrict(path, *mode))
             }
             AutoFix::Folder(path) => {
-                (format!("mkdir -m 700 {}", path.display()), make(path, data_dir))
+                (format!("mkdir -m 700 {}", path.display()), create_folder(path, data_dir))
             }
         };
         match done {
@@ -33,11 +33,11 @@ pub(super) fn all(findings: &BTreeMap<&'static str, CheckResult>, data_dir: &Pat
     lines.collect()
 }
 
-fn make(folder: &Path, data_dir: &Path) -> io::Result<()> {
+fn create_folder(folder: &Path, data_dir: &Path) -> io::Result<()> {
     DirBuilder::new().mode(0o700).create(folder)?;
     // The parent's owner may have swapped in a symbolic link, so do not follow links.
-    let (made, data) = (std::fs::symlink_metadata(folder)?, std::fs::metadata(data_dir)?);
-    match made.uid() == data.uid() {
+    let (created, data) = (std::fs::symlink_metadata(folder)?, std::fs::metadata(data_dir)?);
+    match created.uid() == data.uid() {
         true => Ok(()),
         false => lchown(folder, Some(data.uid()), Some(data.gid())),
     }
@@ -50,11 +50,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn modes_and_folders_are_mended_and_said() {
+    fn fix_repairs_modes_and_folders_and_reports_each() {
         let dir = tempfile::tempdir().unwrap();
         let (key, folder) = (dir.path().join("key"), dir.path().join("backups"));
         std::fs::write(&key, "secret").unwrap();
-        let finding = |mend| CheckResult::fail("", "").mended_by(mend);
+        let finding = |auto_fix| CheckResult::fail("", "").with_auto_fix(auto_fix);
         let lost = dir.path().join("a/b");
         let findings = BTreeMap::from([
             ("104", finding(AutoFix::Mode(key.clone(), 0o600))),

@@ -33,7 +33,7 @@ pub(super) struct NodeDiagnostics {
 }
 
 /// A local node responds in milliseconds unless it is waiting for a leader.
-const ANSWER_TIME: Duration = Duration::from_millis(2_500);
+const RESPONSE_TIMEOUT: Duration = Duration::from_millis(2_500);
 
 impl Installation {
     /// The installation that these settings are for.
@@ -62,7 +62,7 @@ impl Installation {
 
     /// Fetches the node's report, overview and metrics. The error says why it did not respond.
     pub(super) async fn ask(&self) -> Result<NodeDiagnostics, String> {
-        let report = timeout(ANSWER_TIME, self.client.get("/api/v1/admin/doctor")).await;
+        let report = timeout(RESPONSE_TIMEOUT, self.client.get("/api/v1/admin/doctor")).await;
         let report =
             report.unwrap_or_else(|_| Err(CliError::unavailable("the node does not respond")));
         let report = report.map_err(|error| failed(&error, "").what)?;
@@ -73,7 +73,7 @@ impl Installation {
     /// The cluster overview, or this node's stale copy if there is no leader.
     async fn overview(&self) -> Value {
         for path in ["/api/v1/admin/overview", "/api/v1/admin/overview?stale=ok"] {
-            if let Ok(Ok(overview)) = timeout(ANSWER_TIME, self.client.get(path)).await {
+            if let Ok(Ok(overview)) = timeout(RESPONSE_TIMEOUT, self.client.get(path)).await {
                 return overview;
             }
         }
@@ -82,7 +82,7 @@ impl Installation {
 
     async fn metrics(&self) -> String {
         let mut page = Vec::new();
-        let _ = timeout(ANSWER_TIME, self.client.download("/metrics", &mut page)).await;
+        let _ = timeout(RESPONSE_TIMEOUT, self.client.download("/metrics", &mut page)).await;
         String::from_utf8_lossy(&page).into_owned()
     }
 }
@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_worst_warning_counts_and_says_what_to_type() {
+    fn worst_warning_sets_the_status_and_suggests_its_command() {
         let overview = json!({"warnings": [
             {"id": "disk.full", "level": "fail", "what": "Full.", "fix": "Make room.",
              "command": null},

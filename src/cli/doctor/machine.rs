@@ -17,7 +17,7 @@ const MEMORY_BYTES: u64 = 256 << 20;
 const FILES_WANTED: u64 = 4_096;
 
 /// Files that exist while a time synchronisation service runs.
-const CLOCK_KEEPERS: [(&str, &str); 5] = [
+const TIME_SYNC_SERVICES: [(&str, &str); 5] = [
     ("/run/systemd/timesync/synchronized", "systemd-timesyncd"),
     ("/run/chrony/chronyd.pid", "chronyd"),
     ("/run/chronyd.pid", "chronyd"),
@@ -29,10 +29,10 @@ const CLOCK_KEEPERS: [(&str, &str); 5] = [
 const OF_CONTAINERS: [&str; 3] = ["/run/systemd/container", "/run/.containerenv", "/.dockerenv"];
 
 /// Runs the machine checks.
-pub(super) fn look(patient: &Installation, board: &CheckResults) {
-    board.note("301", memory());
-    board.note("303", clock());
-    board.note("305", descriptors(patient.pid));
+pub(super) fn run_checks(installation: &Installation, results: &CheckResults) {
+    results.note("301", memory());
+    results.note("303", clock());
+    results.note("305", descriptors(installation.pid));
 }
 
 fn read(path: &str) -> String {
@@ -62,8 +62,9 @@ fn clock() -> CheckResult {
     if now < limit::CLOCK_EARLIEST_MS.unsigned_abs().into() {
         return CheckResult::fail("the clock is set to a time before this release was built", fix);
     }
-    if let Some((_, keeper)) = CLOCK_KEEPERS.iter().find(|(path, _)| Path::new(path).exists()) {
-        return CheckResult::ok(format!("{keeper} is running"));
+    if let Some((_, service)) = TIME_SYNC_SERVICES.iter().find(|(path, _)| Path::new(path).exists())
+    {
+        return CheckResult::ok(format!("{service} is running"));
     }
     if OF_CONTAINERS.iter().any(|path| Path::new(path).exists()) {
         return CheckResult::skipped("a container uses its host's clock; check the host");

@@ -11,10 +11,10 @@ use super::installation::{Installation, NodeDiagnostics};
 use crate::package_detection;
 
 /// How long a crash counts as recent.
-const LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+const RECENT: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Prefixes of the node's warnings that have their own checks.
-const LOOKED_AT: [&str; 9] = [
+const CHECKED_SEPARATELY: [&str; 9] = [
     "backup",
     "calibration",
     "certificate",
@@ -27,13 +27,13 @@ const LOOKED_AT: [&str; 9] = [
 ];
 
 /// Reports that no node responds, which is not a failure if none was ever started.
-pub(super) fn absent(patient: &Installation, why: &str, board: &CheckResults) {
+pub(super) fn absent(installation: &Installation, why: &str, results: &CheckResults) {
     let start = "sudo systemctl start greenroom; its log: journalctl -u greenroom";
-    board.note(
+    results.note(
         "401",
-        match patient.data_dir().join("node.json").exists() {
+        match installation.data_dir().join("node.json").exists() {
             // It is waiting for its cluster, hangs, or is too old to support this request.
-            true if DataDir::is_in_use(patient.data_dir()) => CheckResult::fail(
+            true if DataDir::is_in_use(installation.data_dir()) => CheckResult::fail(
                 format!("a node is using the data directory but does not respond: {why}"),
                 "check its log (journalctl -u greenroom), then: sudo systemctl restart greenroom",
             ),
@@ -43,9 +43,9 @@ pub(super) fn absent(patient: &Installation, why: &str, board: &CheckResults) {
                 "sudo /usr/lib/greenroom/service settings NAME, with the public host name; then: \
                  sudo /usr/lib/greenroom/service start",
             ),
-            false if package_detection::runs(patient.data_dir()) => CheckResult::fail(
+            false if package_detection::runs(installation.data_dir()) => CheckResult::fail(
                 "it was never started",
-                package_detection::start(patient.data_dir()),
+                package_detection::start(installation.data_dir()),
             ),
             false => CheckResult::skipped("no node has been started on this data directory yet"),
         },
@@ -53,13 +53,13 @@ pub(super) fn absent(patient: &Installation, why: &str, board: &CheckResults) {
 }
 
 /// Checks the node's own report.
-pub(super) fn look(node: &NodeDiagnostics, board: &CheckResults) {
+pub(super) fn run_checks(node: &NodeDiagnostics, results: &CheckResults) {
     let report = &node.report;
-    board.note("401", CheckResult::ok(format!("node {} is responding", report["node"])));
-    board.note("402", readiness(report));
+    results.note("401", CheckResult::ok(format!("node {} is responding", report["node"])));
+    results.note("402", readiness(report));
     let runs = report["version"].as_str().unwrap_or_default();
     let installed = env!("CARGO_PKG_VERSION");
-    board.note(
+    results.note(
         "403",
         match runs == installed {
             true => CheckResult::ok(format!("{runs} is running")),
@@ -69,8 +69,8 @@ pub(super) fn look(node: &NodeDiagnostics, board: &CheckResults) {
             ),
         },
     );
-    board.note("404", node.warns("no upgrade is pending", |id| id == "upgrade.waits"));
-    board.note(
+    results.note("404", node.warns("no upgrade is pending", |id| id == "upgrade.waits"));
+    results.note(
         "406",
         match report["set_up"] == true {
             true => CheckResult::ok("it has an organisation and an admin"),
@@ -80,9 +80,9 @@ pub(super) fn look(node: &NodeDiagnostics, board: &CheckResults) {
             ),
         },
     );
-    let is_new = |id: &str| !LOOKED_AT.contains(&id.split('.').next().unwrap_or(id));
-    board.note("408", node.warns("nothing", is_new));
-    board.note(
+    let is_new = |id: &str| !CHECKED_SEPARATELY.contains(&id.split('.').next().unwrap_or(id));
+    results.note("408", node.warns("nothing", is_new));
+    results.note(
         "409",
         node.warns("the selected calibration is in use", |id| id == "calibration.replaced"),
     );
@@ -107,11 +107,11 @@ fn readiness(report: &Value) -> CheckResult {
 }
 
 /// Looks for recent crash reports. This needs no running node.
-pub(super) fn crashes(patient: &Installation, board: &CheckResults) {
-    let notes = notes(patient.data_dir());
+pub(super) fn crashes(installation: &Installation, results: &CheckResults) {
+    let notes = notes(installation.data_dir());
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let lately = notes.iter().filter(|(at, _)| now.saturating_sub(*at) < LATELY).count();
-    board.note(
+    let lately = notes.iter().filter(|(at, _)| now.saturating_sub(*at) < RECENT).count();
+    results.note(
         "405",
         match (lately, notes.last()) {
             (1.., Some((_, name))) => CheckResult::warn(
@@ -145,7 +145,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_node_that_cannot_serve_says_why() {
+    fn unready_node_reports_the_reason() {
         let well = json!({"has_leader": true, "leaves": false, "stopped": null});
         assert_eq!(readiness(&well).status, CheckStatus::Ok);
         for (field, value, words) in [
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn crash_notes_are_found_in_their_order() {
+    fn crash_notes_are_sorted_by_time() {
         let dir = tempfile::tempdir().unwrap();
         for name in ["crash-2000.txt", "crash-900.txt", "crash-x.txt", "state.db"] {
             std::fs::write(dir.path().join(name), "").unwrap();

@@ -18,7 +18,7 @@ use super::installation::{Installation, NodeDiagnostics};
 use crate::client::url_probe::{ProbeConnection, ProbeError, ProbeTarget};
 
 /// The checks that need a connection to the public URL.
-const BEHIND_THE_NAME: [&str; 7] = ["503", "504", "505", "506", "507", "508", "509"];
+const NEED_CONNECTION: [&str; 7] = ["503", "504", "505", "506", "507", "508", "509"];
 
 /// The timeout per step. Users would give up after this long.
 const STEP: Duration = Duration::from_millis(2_500);
@@ -32,10 +32,10 @@ const DAY_SECONDS: i64 = 24 * 60 * 60;
 type ProbeResponse = Result<Response<Bytes>, String>;
 
 /// Checks the settings for public access.
-pub(super) fn named(patient: &Installation, board: &CheckResults) {
-    let settings = &patient.settings;
+pub(super) fn named(installation: &Installation, results: &CheckResults) {
+    let settings = &installation.settings;
     let fix = "greenroom config init --name HOST writes the settings for your public host name";
-    board.note(
+    results.note(
         "501",
         match settings.public_url.as_deref() {
             Some(url) if url.starts_with("https://") => CheckResult::ok(url),
@@ -54,17 +54,21 @@ pub(super) fn named(patient: &Installation, board: &CheckResults) {
 }
 
 /// Connects through the public URL, as users do.
-pub(super) async fn look(patient: &Installation, node: &NodeDiagnostics, board: &CheckResults) {
-    let Some(target) = patient.settings.public_url.as_deref().and_then(ProbeTarget::of) else {
+pub(super) async fn run_checks(
+    installation: &Installation,
+    node: &NodeDiagnostics,
+    results: &CheckResults,
+) {
+    let Some(target) = installation.settings.public_url.as_deref().and_then(ProbeTarget::of) else {
         let why = "public_url is not set";
-        board.note("502", CheckResult::skipped(why));
-        return board.skip(BEHIND_THE_NAME, why);
+        results.note("502", CheckResult::skipped(why));
+        return results.skip(NEED_CONNECTION, why);
     };
     let found = timeout(STEP, target.resolve()).await;
     let why = match found {
         Ok(Ok(found)) if !found.is_empty() => {
             let all: Vec<String> = found.iter().map(IpAddr::to_string).collect();
-            board.note("502", CheckResult::ok(format!("resolves to {}", all.join(" and "))));
+            results.note("502", CheckResult::ok(format!("resolves to {}", all.join(" and "))));
             None
         }
         Ok(Ok(_)) => Some("the name has no address".to_owned()),
@@ -73,19 +77,19 @@ pub(super) async fn look(patient: &Installation, node: &NodeDiagnostics, board: 
     };
     if let Some(why) = why {
         let fix = "add a DNS record that points the name to this machine or its proxy";
-        board.note("502", CheckResult::fail(why, fix));
-        return board.skip(BEHIND_THE_NAME, "the name does not resolve");
+        results.note("502", CheckResult::fail(why, fix));
+        return results.skip(NEED_CONNECTION, "the name does not resolve");
     }
-    let Some((here, trusted)) = certified(patient, &target, board).await else {
-        return board.skip(BEHIND_THE_NAME, "cannot connect to public_url");
+    let Some((local_ip, trusted)) = certified(installation, &target, results).await else {
+        return results.skip(NEED_CONNECTION, "cannot connect to public_url");
     };
-    let way = ProbeRoute { target, trusted };
+    let route = ProbeRoute { target, trusted };
     // Run concurrently to stay within the overall timeout.
     tokio::join!(
-        arrival(&way, here, node, board),
-        redirect(&way, board),
-        room(&way, board),
-        upload(&way, board)
+        reaches_cluster(&route, local_ip, node, results),
+        redirect(&route, results),
+        websocket(&route, results),
+        upload(&route, results)
     );
 }
 
@@ -107,32 +111,32 @@ impl ProbeRoute {
 
 /// Connects and checks the certificate. Also returns the CA file that was needed, if any.
 async fn certified(
-    patient: &Installation,
+    installation: &Installation,
     target: &ProbeTarget,
-    board: &CheckResults,
+    results: &CheckResults,
 ) -> Option<(IpAddr, Option<PathBuf>)> {
-    let own = patient.data_dir().join("local-authority.pem");
-    let own =
-        Some(own).filter(|at| at.exists() && patient.settings.schemes() != ListenSchemes::Plain);
+    let own = installation.data_dir().join("local-authority.pem");
+    let own = Some(own)
+        .filter(|at| at.exists() && installation.settings.schemes() != ListenSchemes::Plain);
     let mut untrusted = String::new();
     for trusted in [None].into_iter().chain(own.map(Some)) {
         let late = |_| Err(ProbeError::Unreachable("the connection timed out".to_owned()));
         match timeout(STEP, target.open(trusted.as_deref())).await.unwrap_or_else(late) {
             Ok(line) => {
-                board.note("504", whom(target, trusted.is_some()));
-                board.note("505", life(target, line.until));
-                return Some((line.here, trusted));
+                results.note("504", certificate_trust(target, trusted.is_some()));
+                results.note("505", certificate_expiry(target, line.until));
+                return Some((line.local_ip, trusted));
             }
             Err(ProbeError::Untrusted(why)) => untrusted = why,
             Err(ProbeError::Unreachable(why)) => {
                 let fix =
                     "check that the proxy or node listens there, and that no firewall blocks it";
-                board.note("503", CheckResult::fail(why, fix));
+                results.note("503", CheckResult::fail(why, fix));
                 return None;
             }
         }
     }
-    let tls = &patient.settings.tls;
+    let tls = &installation.settings.tls;
     let fix = match tls.local_authority == Some(true) && tls.certificate_file.is_none() {
         true => {
             "sudo systemctl restart greenroom reissues the certificate for the current name. If \
@@ -143,11 +147,11 @@ async fn certified(
              proxy), or let the node issue its own: tls.local_authority = true"
         }
     };
-    board.note("504", CheckResult::fail(untrusted, fix));
+    results.note("504", CheckResult::fail(untrusted, fix));
     None
 }
 
-fn whom(target: &ProbeTarget, own: bool) -> CheckResult {
+fn certificate_trust(target: &ProbeTarget, own: bool) -> CheckResult {
     match (target.is_secure(), own) {
         (false, _) => CheckResult::skipped("this name is used without https"),
         (true, false) => CheckResult::ok("this machine trusts it"),
@@ -155,7 +159,7 @@ fn whom(target: &ProbeTarget, own: bool) -> CheckResult {
     }
 }
 
-fn life(target: &ProbeTarget, until: Option<i64>) -> CheckResult {
+fn certificate_expiry(target: &ProbeTarget, until: Option<i64>) -> CheckResult {
     let Some(until) = until.filter(|_| target.is_secure()) else {
         return CheckResult::skipped("there is no certificate");
     };
@@ -168,46 +172,52 @@ fn life(target: &ProbeTarget, until: Option<i64>) -> CheckResult {
 }
 
 /// Sends a token obtained over the Unix socket, which only this cluster recognises.
-async fn arrival(way: &ProbeRoute, here: IpAddr, node: &NodeDiagnostics, board: &CheckResults) {
+async fn reaches_cluster(
+    route: &ProbeRoute,
+    local_ip: IpAddr,
+    node: &NodeDiagnostics,
+    results: &CheckResults,
+) {
     let path = format!("/api/v1/way/{}", node.report["way"].as_str().unwrap_or_default());
-    let answer = timeout(STEP, way.target.get(way.trusted.as_deref(), &path)).await;
-    let answer = answer.unwrap_or_else(|_| Err("the request timed out".to_owned()));
-    let (is_here, seen) = judged(answer, here);
-    board.note("503", is_here);
-    board.note("508", seen);
+    let response = timeout(STEP, route.target.get(route.trusted.as_deref(), &path)).await;
+    let response = response.unwrap_or_else(|_| Err("the request timed out".to_owned()));
+    let (is_here, seen) = interpret_probe(response, local_ip);
+    results.note("503", is_here);
+    results.note("508", seen);
 }
 
 /// Interprets the response: whether it is from this cluster, and which client address it saw.
-fn judged(answer: ProbeResponse, here: IpAddr) -> (CheckResult, CheckResult) {
-    let nobody = || CheckResult::skipped("the request did not reach this cluster");
-    let answer = match answer {
-        Ok(answer) => answer,
+fn interpret_probe(response: ProbeResponse, local_ip: IpAddr) -> (CheckResult, CheckResult) {
+    let not_reached = || CheckResult::skipped("the request did not reach this cluster");
+    let response = match response {
+        Ok(response) => response,
         Err(why) => {
             let fix = "check that the proxy forwards all requests to the node";
-            return (CheckResult::fail(why, fix), nobody());
+            return (CheckResult::fail(why, fix), not_reached());
         }
     };
-    let body: Value = serde_json::from_slice(answer.body()).unwrap_or_default();
-    match (answer.status().as_u16(), body["code"].as_str()) {
-        (200, None) if body["client"].is_string() => {
-            (CheckResult::ok(format!("node {} responded", body["node"])), seen(&body, here))
-        }
+    let body: Value = serde_json::from_slice(response.body()).unwrap_or_default();
+    match (response.status().as_u16(), body["code"].as_str()) {
+        (200, None) if body["client"].is_string() => (
+            CheckResult::ok(format!("node {} responded", body["node"])),
+            client_address(&body, local_ip),
+        ),
         (_, Some("setup.needed")) => {
-            (CheckResult::ok("a node that is not set up yet responded"), nobody())
+            (CheckResult::ok("a node that is not set up yet responded"), not_reached())
         }
         (_, Some("not_found")) => {
             let fix = "point the name to this machine, or correct public_url";
-            (CheckResult::fail("a different Greenroom responds there", fix), nobody())
+            (CheckResult::fail("a different Greenroom responds there", fix), not_reached())
         }
         (status, _) => {
             let what = format!("something else responds there, with status {status}");
             let fix = "check where the name points, and that the proxy forwards /api unchanged";
-            (CheckResult::fail(what, fix), nobody())
+            (CheckResult::fail(what, fix), not_reached())
         }
     }
 }
 
-fn seen(body: &Value, here: IpAddr) -> CheckResult {
+fn client_address(body: &Value, local_ip: IpAddr) -> CheckResult {
     let client = body["client"].as_str().unwrap_or_default();
     let proxy = &body["proxy"];
     let at = proxy["at"].as_str().unwrap_or_default();
@@ -220,33 +230,34 @@ fn seen(body: &Value, here: IpAddr) -> CheckResult {
         return CheckResult::fail(what, format!("nginx needs: {CLIENT_LINE}"));
     }
     match client.parse::<IpAddr>() {
-        Ok(address) if address.to_canonical() == here => {
+        Ok(address) if address.to_canonical() == local_ip => {
             CheckResult::ok(format!("this machine is seen as {client}"))
         }
         _ => CheckResult::warn(
-            format!("this machine connected from {here} but is seen as {client}"),
+            format!("this machine connected from {local_ip} but is seen as {client}"),
             "if remote users are also seen as this address, make the proxy send X-Forwarded-For \
              and add it to trusted_proxies",
         ),
     }
 }
 
-async fn redirect(way: &ProbeRoute, board: &CheckResults) {
-    let Some(clear) = way.target.in_clear().filter(|_| way.target.is_usual()) else {
-        return board
+async fn redirect(route: &ProbeRoute, results: &CheckResults) {
+    let Some(clear) = route.target.plain_http().filter(|_| route.target.is_default_https()) else {
+        return results
             .note("506", CheckResult::skipped("public_url is not https on the default port"));
     };
     let fix = "tls.redirect_listen = \"0.0.0.0:80\", or a redirect in the proxy";
-    let answer = timeout(STEP, clear.get(None, "/")).await.ok().and_then(Result::ok);
-    let to = answer.as_ref().and_then(|answer| answer.headers().get("location")?.to_str().ok());
-    board.note(
+    let response = timeout(STEP, clear.get(None, "/")).await.ok().and_then(Result::ok);
+    let to =
+        response.as_ref().and_then(|response| response.headers().get("location")?.to_str().ok());
+    results.note(
         "506",
-        match (&answer, to) {
+        match (&response, to) {
             (_, Some(to)) if to.starts_with("https://") => {
                 CheckResult::ok(format!("redirects to {to}"))
             }
-            (Some(answer), _) => CheckResult::fail(
-                format!("plain http responds with {} instead of a redirect", answer.status()),
+            (Some(response), _) => CheckResult::fail(
+                format!("plain http responds with {} instead of a redirect", response.status()),
                 fix,
             ),
             (None, _) => CheckResult::warn("nothing responds on port 80", fix),
@@ -254,12 +265,12 @@ async fn redirect(way: &ProbeRoute, board: &CheckResults) {
     );
 }
 
-async fn room(way: &ProbeRoute, board: &CheckResults) {
+async fn websocket(route: &ProbeRoute, results: &CheckResults) {
     // No room has this id, but the upgrade comes before the room is looked up.
     let path = format!("/api/v1/rooms/{}/socket", Uuid::now_v7());
-    let opened = async { way.open().await?.upgrade(&path).await };
+    let opened = async { route.open().await?.upgrade(&path).await };
     let opened = timeout(STEP, opened).await;
-    board.note(
+    results.note(
         "507",
         match opened.unwrap_or_else(|_| Err("the request timed out".to_owned())) {
             Ok(StatusCode::SWITCHING_PROTOCOLS) => CheckResult::ok("a WebSocket was opened"),
@@ -278,20 +289,20 @@ async fn room(way: &ProbeRoute, board: &CheckResults) {
     );
 }
 
-async fn upload(way: &ProbeRoute, board: &CheckResults) {
+async fn upload(route: &ProbeRoute, results: &CheckResults) {
     let bytes = limit::RECORDING_BYTES_MAX;
-    let sent = way.target.upload(way.trusted.as_deref(), "/api/v1/speech", bytes);
-    let answer = timeout(UPLOAD_TIME, sent).await;
-    board.note(
+    let sent = route.target.upload(route.trusted.as_deref(), "/api/v1/speech", bytes);
+    let response = timeout(UPLOAD_TIME, sent).await;
+    results.note(
         "509",
-        taken(answer.unwrap_or_else(|_| Err("the upload timed out".to_owned())), bytes),
+        upload_result(response.unwrap_or_else(|_| Err("the upload timed out".to_owned())), bytes),
     );
 }
 
 /// A 401 or 503 comes from the node, so the proxy accepted the upload's size.
-fn taken(answer: ProbeResponse, bytes: usize) -> CheckResult {
+fn upload_result(response: ProbeResponse, bytes: usize) -> CheckResult {
     let megabytes = bytes >> 20;
-    match answer.map(|answer| answer.status().as_u16()) {
+    match response.map(|response| response.status().as_u16()) {
         Ok(413) => CheckResult::fail(
             format!("the proxy refuses {megabytes} MiB"),
             "nginx needs: client_max_body_size 32m;",
@@ -310,13 +321,13 @@ mod tests {
     use super::*;
 
     fn answer(status: u16, body: &Value) -> ProbeResponse {
-        let answer = Response::builder().status(status).body(Bytes::from(body.to_string()));
-        Ok(answer.unwrap())
+        let response = Response::builder().status(status).body(Bytes::from(body.to_string()));
+        Ok(response.unwrap())
     }
 
     #[test]
-    fn whoever_answers_is_this_cluster_or_not() {
-        let here = IpAddr::from([10, 0, 0, 5]);
+    fn probe_detects_whether_this_cluster_responded() {
+        let local_ip = IpAddr::from([10, 0, 0, 5]);
         let proxy = |trusted: bool, client: Value| {
             json!({"at": "10.0.0.2", "trusted": trusted,
             "client": client})
@@ -344,14 +355,14 @@ mod tests {
             (200, json!("<html>"), CheckStatus::Fail, CheckStatus::Skipped),
             (502, Value::Null, CheckStatus::Fail, CheckStatus::Skipped),
         ] {
-            let (is_here, whom) = judged(answer(status, &body), here);
-            assert_eq!((is_here.status, whom.status), (reached, seen), "{status} {body}");
+            let (is_here, client_check) = interpret_probe(answer(status, &body), local_ip);
+            assert_eq!((is_here.status, client_check.status), (reached, seen), "{status} {body}");
         }
     }
 
     #[test]
-    fn a_file_that_is_too_large_for_the_proxy_is_its_fault() {
-        let found = |status| taken(answer(status, &Value::Null), 20 << 20).status;
+    fn status_413_from_the_proxy_fails_the_upload_check() {
+        let found = |status| upload_result(answer(status, &Value::Null), 20 << 20).status;
         assert_eq!(
             [413, 401, 200].map(found),
             [CheckStatus::Fail, CheckStatus::Ok, CheckStatus::Skipped]

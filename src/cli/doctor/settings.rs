@@ -16,8 +16,8 @@ use crate::{package_detection, serve};
 const FIRST_FREE_PORT: u16 = 1_024;
 
 /// Opens the files and ports that a start would open.
-pub(super) async fn opened(patient: &Installation, board: &CheckResults) {
-    let mut settings = patient.settings.clone();
+pub(super) async fn opened(installation: &Installation, results: &CheckResults) {
+    let mut settings = installation.settings.clone();
     let free = |address: &mut SocketAddr| {
         if address.port() < FIRST_FREE_PORT {
             address.set_port(0);
@@ -26,7 +26,7 @@ pub(super) async fn opened(patient: &Installation, board: &CheckResults) {
     free(&mut settings.listen);
     settings.cluster_listen.iter_mut().for_each(free);
     settings.tls.redirect_listen.iter_mut().for_each(free);
-    board.note(
+    results.note(
         "102",
         match serve::check(&settings).await {
             Ok(()) => CheckResult::ok("every configured file, folder and port is usable"),
@@ -36,12 +36,12 @@ pub(super) async fn opened(patient: &Installation, board: &CheckResults) {
 }
 
 /// Checks the settings file and the secret files.
-pub(super) fn look(patient: &Installation, board: &CheckResults) {
-    let settings = &patient.settings;
-    board.note("103", file(patient.file.as_deref()));
-    board.note("104", secrets(settings));
-    board.note("106", trials(settings));
-    board.note("107", freshness(patient));
+pub(super) fn run_checks(installation: &Installation, results: &CheckResults) {
+    let settings = &installation.settings;
+    results.note("103", file(installation.file.as_deref()));
+    results.note("104", secrets(settings));
+    results.note("106", trial_settings(settings));
+    results.note("107", freshness(installation));
 }
 
 fn file(path: Option<&Path>) -> CheckResult {
@@ -91,7 +91,7 @@ fn secrets(settings: &Settings) -> CheckResult {
     }
 }
 
-fn trials(settings: &Settings) -> CheckResult {
+fn trial_settings(settings: &Settings) -> CheckResult {
     let on = [
         ("allow_unverified_jwt_dev is on", settings.allow_unverified_jwt_dev),
         ("rate_limit.enabled is false", !settings.rate_limit_enabled),
@@ -105,19 +105,21 @@ fn trials(settings: &Settings) -> CheckResult {
 }
 
 /// Detects settings changed since startup. The node reads them just before creating its socket.
-fn freshness(patient: &Installation) -> CheckResult {
-    let port = patient.settings.listen.port();
+fn freshness(installation: &Installation) -> CheckResult {
+    let port = installation.settings.listen.port();
     if serve::opens_another(port) {
         let what =
             format!("`listen` uses port {port}, but systemd opens a different one for the node");
         return CheckResult::warn(what, package_detection::RESTART);
     }
-    if !DataDir::is_in_use(patient.data_dir()) {
+    if !DataDir::is_in_use(installation.data_dir()) {
         return CheckResult::skipped("no node is running");
     }
-    let Some(file) = &patient.file else { return CheckResult::skipped("no settings file is used") };
+    let Some(file) = &installation.file else {
+        return CheckResult::skipped("no settings file is used");
+    };
     let changed = |path: &Path| std::fs::metadata(path).and_then(|facts| facts.modified());
-    match (changed(file), changed(&socket_path(patient.data_dir()))) {
+    match (changed(file), changed(&socket_path(installation.data_dir()))) {
         (Ok(written), Ok(started)) if written > started => CheckResult::warn(
             "the settings file was changed after the node had started",
             "sudo systemctl restart greenroom",
@@ -132,7 +134,7 @@ fn freshness(patient: &Installation) -> CheckResult {
 /// A failure for a mode that is too permissive, with its automatic fix.
 pub(super) fn closed(what: String, path: &Path, mode: u32) -> CheckResult {
     let fix = format!("sudo chmod {mode:o} {}", path.display());
-    CheckResult::fail(what, fix).mended_by(AutoFix::Mode(path.to_owned(), mode))
+    CheckResult::fail(what, fix).with_auto_fix(AutoFix::Mode(path.to_owned(), mode))
 }
 
 /// A file's permission bits.

@@ -24,7 +24,7 @@ use super::node::notes;
 const NOTES_MAX: usize = 5;
 
 /// Shorter values are not redacted, because they occur in ordinary text.
-const COVERED_CHARS_MIN: usize = 4;
+const REDACTED_CHARS_MIN: usize = 4;
 
 /// The minimum length of a token. Code identifiers are shorter or have fewer digits.
 const TOKEN_CHARS_MIN: usize = 24;
@@ -39,23 +39,24 @@ const HARMLESS: [&str; 1] = ["log.filter"];
 pub(super) fn write(
     file: &Path,
     checks: &Value,
-    patient: Option<&Installation>,
+    installation: Option<&Installation>,
     node: Option<&NodeDiagnostics>,
 ) -> io::Result<()> {
-    let veil = Redactor::over(patient, node);
+    let redactor = Redactor::for_installation(installation, node);
     let file = File::options().write(true).create_new(true).mode(0o600).open(file)?;
     let mut zip = ZipWriter::new(file);
     let mut add = |name: &str, text: String| -> io::Result<()> {
         let options = SimpleFileOptions::default().unix_permissions(0o600);
         zip.start_file(name, options).map_err(io::Error::other)?;
-        zip.write_all(veil.cover(&text).as_bytes())
+        zip.write_all(redactor.redact(&text).as_bytes())
     };
     add("checks.json", format!("{checks:#}"))?;
     add("versions.json", format!("{:#}", versions()))?;
-    if let Some(patient) = patient {
-        add("settings.json", format!("{:#}", told(&patient.settings)))?;
-        for (_, name) in notes(patient.data_dir()).iter().rev().take(NOTES_MAX) {
-            let note = std::fs::read_to_string(patient.data_dir().join(name)).unwrap_or_default();
+    if let Some(installation) = installation {
+        add("settings.json", format!("{:#}", describe_settings(&installation.settings)))?;
+        for (_, name) in notes(installation.data_dir()).iter().rev().take(NOTES_MAX) {
+            let note =
+                std::fs::read_to_string(installation.data_dir().join(name)).unwrap_or_default();
             add(name, without_words(&note))?;
         }
     }
@@ -83,7 +84,7 @@ fn versions() -> Value {
 }
 
 /// Each setting with its origin, and its value unless that is free text.
-fn told(settings: &Settings) -> Value {
+fn describe_settings(settings: &Settings) -> Value {
     let all = show_json(settings);
     let rows =
         all["settings"].as_array().into_iter().flatten().zip(SETTINGS).map(|(row, setting)| {
@@ -118,7 +119,10 @@ fn without_words(note: &str) -> String {
 struct Redactor(Vec<(String, String)>);
 
 impl Redactor {
-    fn over(patient: Option<&Installation>, node: Option<&NodeDiagnostics>) -> Redactor {
+    fn for_installation(
+        installation: Option<&Installation>,
+        node: Option<&NodeDiagnostics>,
+    ) -> Redactor {
         let mut words = names(node.map(NodeDiagnostics::nodes).unwrap_or_default());
         let read = |path: &str| std::fs::read_to_string(path).unwrap_or_default();
         words.push((read("/proc/sys/kernel/hostname").trim().to_owned(), "(machine)".to_owned()));
@@ -129,8 +133,8 @@ impl Redactor {
                 words.push((fields[0].to_owned(), "(account)".to_owned()));
             }
         }
-        if let Some(patient) = patient {
-            let all = show_json(&patient.settings);
+        if let Some(installation) = installation {
+            let all = show_json(&installation.settings);
             let rows = all["settings"].as_array().into_iter().flatten().zip(SETTINGS);
             for (row, setting) in rows {
                 if matches!(
@@ -145,20 +149,21 @@ impl Redactor {
                     gather(&row["value"], &format!("({})", setting.key), &mut words);
                 }
             }
-            let file = patient.file.iter().map(|path| path.display().to_string());
+            let file = installation.file.iter().map(|path| path.display().to_string());
             words.extend(file.map(|path| (path, "(settings file)".to_owned())));
         }
-        let is_ours = |word: &str| word == "greenroom" || word.chars().count() < COVERED_CHARS_MIN;
-        words.retain(|(word, _)| !is_ours(word));
+        let is_harmless =
+            |word: &str| word == "greenroom" || word.chars().count() < REDACTED_CHARS_MIN;
+        words.retain(|(word, _)| !is_harmless(word));
         words.sort_by_key(|(word, _)| std::cmp::Reverse(word.len()));
         Redactor(words)
     }
 
-    fn cover(&self, text: &str) -> String {
+    fn redact(&self, text: &str) -> String {
         let mut text = text.to_owned();
         // Single words are matched only whole (below), because a host may be called `rooms`.
-        for (words, instead) in self.0.iter().filter(|(words, _)| !words.chars().all(inner)) {
-            text = text.replace(words.as_str(), instead);
+        for (words, replacement) in self.0.iter().filter(|(words, _)| !words.chars().all(inner)) {
+            text = text.replace(words.as_str(), replacement);
         }
         let mut page = String::with_capacity(text.len());
         let mut rest = text.as_str();
@@ -167,8 +172,8 @@ impl Redactor {
             let (word, after) = word.split_at(word.find(|c: char| !inner(c)).unwrap_or(word.len()));
             page += between;
             let bare = word.trim_end_matches('.');
-            page += if let Some((_, instead)) = self.0.iter().find(|(known, _)| known == bare) {
-                instead
+            page += if let Some((_, replacement)) = self.0.iter().find(|(known, _)| known == bare) {
+                replacement
             } else if word.contains('@') {
                 "(address)"
             } else if is_token(word) {
@@ -198,17 +203,17 @@ fn names(nodes: &[Value]) -> Vec<(String, String)> {
 }
 
 /// Collects a setting's string values, and the host of each URL separately.
-fn gather(value: &Value, instead: &str, words: &mut Vec<(String, String)>) {
+fn gather(value: &Value, replacement: &str, words: &mut Vec<(String, String)>) {
     match value {
         Value::String(text) => {
             if let Some((_, rest)) = text.split_once("://") {
                 let host = rest.split(['/', ':', '?']).next().unwrap_or_default();
-                words.push((host.to_owned(), instead.to_owned()));
+                words.push((host.to_owned(), replacement.to_owned()));
             }
-            words.push((text.clone(), instead.to_owned()));
+            words.push((text.clone(), replacement.to_owned()));
         }
-        Value::Array(items) => items.iter().for_each(|item| gather(item, instead, words)),
-        Value::Object(fields) => fields.values().for_each(|item| gather(item, instead, words)),
+        Value::Array(items) => items.iter().for_each(|item| gather(item, replacement, words)),
+        Value::Object(fields) => fields.values().for_each(|item| gather(item, replacement, words)),
         _ => {}
     }
 }
@@ -230,9 +235,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_addresses_and_tokens_are_covered() {
+    fn names_addresses_and_tokens_are_redacted() {
         let words = [("rooms.lighthouse.example".to_owned(), "(public_url)".to_owned())];
-        let veil = Redactor(words.to_vec());
+        let redactor = Redactor(words.to_vec());
         for (text, covered) in [
             ("to https://rooms.lighthouse.example/a", "to https://(public_url)/a"),
             ("<ada.lovelace@lighthouse.example>, 3", "<(address)>, 3"),
@@ -242,12 +247,12 @@ mod tests {
             ("core::panicking::panic_fmt at /src/a.rs:12:5", ""),
         ] {
             let wanted = if covered.is_empty() { text } else { covered };
-            assert_eq!(veil.cover(text), wanted);
+            assert_eq!(redactor.redact(text), wanted);
         }
     }
 
     #[test]
-    fn names_of_the_other_machines_are_covered() {
+    fn peer_host_names_are_redacted() {
         let nodes = [
             json!({"id": 1, "address": "10.0.0.1:8081", "http": "https://[fd00::1]:8443"}),
             json!({"id": 2, "address": "two.lighthouse.example:8081", "http": null}),
@@ -257,7 +262,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_panic_said_is_left_out_however_long_it_is() {
+    fn multi_line_panic_message_is_omitted() {
         let note = "Greenroom 1 stopped.\nWhat:   inside 'I led\nWhere: in Lisbon' of `x`\n\
             Where:  src/a.rs:1:2\nThread: main\n\n0: f\n";
         let left = without_words(note);

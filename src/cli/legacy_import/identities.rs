@@ -37,7 +37,7 @@ struct SessionOwner {
 
 impl OwnerSurvey {
     /// Collects evidence from one entry. Unreadable entries are ignored.
-    pub(super) fn look(&mut self, kind: LegacyStore, row: &ScannedEntry) {
+    pub(super) fn observe(&mut self, kind: LegacyStore, row: &ScannedEntry) {
         let (Ok(name), Ok(bytes)) = (&row.name, &row.value) else { return };
         match kind {
             LegacyStore::Context => {
@@ -65,17 +65,17 @@ impl OwnerSurvey {
         }
     }
 
-    fn note(&mut self, session: &Value, who: &str) {
-        let Some(session) = session.as_str().filter(|session| *session != who) else { return };
-        let known = self.hints.entry(session.to_owned()).or_insert_with(|| Some(who.to_owned()));
-        if known.as_deref() != Some(who) {
+    fn note(&mut self, session: &Value, user: &str) {
+        let Some(session) = session.as_str().filter(|session| *session != user) else { return };
+        let known = self.hints.entry(session.to_owned()).or_insert_with(|| Some(user.to_owned()));
+        if known.as_deref() != Some(user) {
             *known = None;
         }
     }
 
     /// Whether a context belongs to a person and not to a socket.
     pub(super) fn is_person(&self, name: &str, context: &Value) -> bool {
-        if is_nobody(name) {
+        if is_anonymous(name) {
             return false;
         }
         // Socket ids are always UUIDs, but people's ids may be too.
@@ -96,8 +96,8 @@ impl OwnerSurvey {
 
     /// The person linked to a session, if there is exactly one.
     pub(super) fn hint(&self, session: &str) -> Option<String> {
-        let who = self.hints.get(session).cloned().flatten();
-        who.filter(|who| who.len() <= limit::NAME_BYTES_MAX)
+        let user = self.hints.get(session).cloned().flatten();
+        user.filter(|user| user.len() <= limit::NAME_BYTES_MAX)
     }
 }
 
@@ -106,10 +106,10 @@ pub(super) fn owner(record: &Value) -> Result<Option<String>, String> {
     owner_in(&record["user_id"])
 }
 
-fn owner_in(said: &Value) -> Result<Option<String>, String> {
-    match said {
+fn owner_in(value: &Value) -> Result<Option<String>, String> {
+    match value {
         Value::Null => Ok(None),
-        Value::String(name) => Ok(Some(name.trim().to_owned()).filter(|name| !is_nobody(name))),
+        Value::String(name) => Ok(Some(name.trim().to_owned()).filter(|name| !is_anonymous(name))),
         Value::Number(name) => Ok(Some(name.to_string())),
         _ => Err("user_id is not a string or number".to_owned()),
     }
@@ -117,7 +117,7 @@ fn owner_in(said: &Value) -> Result<Option<String>, String> {
 
 /// Whether an id is a placeholder for "no user". Importing it would merge all anonymous users into
 /// one person.
-pub(super) fn is_nobody(name: &str) -> bool {
+pub(super) fn is_anonymous(name: &str) -> bool {
     ["", "None", "null", "undefined", "anonymous"].contains(&name)
 }
 
@@ -138,13 +138,13 @@ mod tests {
         let mut survey = OwnerSurvey::default();
         for (kind, name, value) in rows {
             let (name, value) = (Ok((*name).to_owned()), Ok(value.to_string().into_bytes()));
-            survey.look(*kind, &ScannedEntry { name, value, line: 1 });
+            survey.observe(*kind, &ScannedEntry { name, value, line: 1 });
         }
         survey
     }
 
     #[test]
-    fn a_context_is_a_person_s_if_something_says_so() {
+    fn context_belongs_to_a_person_only_with_evidence() {
         let survey = surveyed(&[
             (LegacyStore::Session, SOCKET, json!({"user_id": null})),
             (LegacyStore::Session, "s", json!({"user_id": PERSON})),
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_is_somebody_alone_who_had_to_do_with_it() {
+    fn owner_hint_requires_exactly_one_related_user() {
         let held = |session: &str| json!({"interview_history": [{"session_id": session}]});
         let survey = surveyed(&[
             (LegacyStore::Context, "ada", held("one")),

@@ -12,18 +12,18 @@ const NO_NUMBERS: [&[u8]; 3] = [b"NaN", b"Infinity", b"-Infinity"];
 const ESCAPE_BYTES: usize = 6;
 
 /// Applies these repairs and leaves any other errors in place.
-pub(super) fn mended(text: &[u8]) -> Vec<u8> {
-    let mut made = Vec::with_capacity(text.len());
+pub(super) fn repair(text: &[u8]) -> Vec<u8> {
+    let mut repaired = Vec::with_capacity(text.len());
     let (mut rest, mut is_quoted) = (text, false);
     while let Some(first) = rest.first() {
         let (length, instead) = if is_quoted { quoted(rest) } else { bare(rest) };
         // An escaped quote is consumed together with its backslash, so it never gets here.
         is_quoted ^= *first == b'"';
         let (taken, left) = rest.split_at(length.min(rest.len()));
-        made.extend_from_slice(instead.unwrap_or(taken));
+        repaired.extend_from_slice(instead.unwrap_or(taken));
         rest = left;
     }
-    made
+    repaired
 }
 
 /// The length of the next token outside a string, and its replacement, if any.
@@ -55,10 +55,10 @@ fn unit(rest: &[u8]) -> Option<u16> {
 
 #[cfg(test)]
 mod tests {
-    use super::mended;
+    use super::repair;
 
     #[test]
-    fn only_what_json_does_not_know_is_another_thing_afterwards() {
+    fn repair_changes_only_invalid_json() {
         for (text, wanted) in [
             (r#"{"a": NaN, "b": [-Infinity,Infinity]}"#, r#"{"a": null, "b": [null,null]}"#),
             (r#"["NaN", "\"NaN", "\\", NaN]"#, r#"["NaN", "\"NaN", "\\", null]"#),
@@ -69,7 +69,7 @@ mod tests {
             ("\"\\", "\"\\"),
             ("", ""),
         ] {
-            assert_eq!(String::from_utf8(mended(text.as_bytes())).unwrap(), wanted, "{text}");
+            assert_eq!(String::from_utf8(repair(text.as_bytes())).unwrap(), wanted, "{text}");
         }
     }
 }

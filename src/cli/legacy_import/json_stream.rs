@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use greenroom_domain::limit::import as limit;
 use serde::de::DeserializeOwned;
 
-use super::json_repair::mended;
+use super::json_repair::repair;
 use crate::exit::CliError;
 use crate::sudo_hint;
 
@@ -21,8 +21,8 @@ pub(super) struct StoreScanner<R = File> {
     path: PathBuf,
     read: u64,
     line: u64,
-    stands: ScanPosition,
-    may_break_off: bool,
+    position: ScanPosition,
+    allow_truncated: bool,
 }
 
 /// One entry.
@@ -48,7 +48,7 @@ enum ScanPosition {
 struct CappedBuffer {
     bytes: Vec<u8>,
     length: usize,
-    most: usize,
+    capacity: usize,
     /// The maximum nesting depth.
     depth: u64,
 }
@@ -56,7 +56,7 @@ struct CappedBuffer {
 /// Parses an entry's JSON text, repairing it if necessary.
 pub(super) fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, String> {
     // Most entries are valid and need only one pass.
-    let read = serde_json::from_slice(bytes).or_else(|_| serde_json::from_slice(&mended(bytes)));
+    let read = serde_json::from_slice(bytes).or_else(|_| serde_json::from_slice(&repair(bytes)));
     read.map_err(|error| {
         let words = error.to_string();
         // Drop the position, so that equal reasons are grouped in the report.
@@ -68,17 +68,17 @@ pub(super) fn parse<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, String> {
 /// The error for a file that cannot be opened or read.
 pub(super) fn unreadable(path: &Path, error: &io::Error) -> CliError {
     let wrong = CliError::refused(format!("cannot read {}", path.display())).why(error.to_string());
-    match sudo_hint::hand_over(path) {
+    match sudo_hint::copy_command(path) {
         Some(line) => wrong.next(line),
         None => wrong,
     }
 }
 
 impl StoreScanner {
-    /// Opens a store. With `may_break_off`, a truncated store ends with an error entry.
-    pub(super) fn open(path: &Path, may_break_off: bool) -> Result<StoreScanner, CliError> {
+    /// Opens a store. With `allow_truncated`, a truncated store ends with an error entry.
+    pub(super) fn open(path: &Path, allow_truncated: bool) -> Result<StoreScanner, CliError> {
         let file = File::open(path).map_err(|error| unreadable(path, &error))?;
-        Ok(StoreScanner { may_break_off, ..StoreScanner::of(file, path) })
+        Ok(StoreScanner { allow_truncated, ..StoreScanner::of(file, path) })
     }
 }
 
@@ -90,8 +90,8 @@ impl<R: Read> StoreScanner<R> {
             path,
             read: 0,
             line: 1,
-            stands: ScanPosition::Before,
-            may_break_off: false,
+            position: ScanPosition::Before,
+            allow_truncated: false,
         }
     }
 
@@ -103,8 +103,8 @@ impl<R: Read> StoreScanner<R> {
     /// The next entry; `None` after the last.
     pub(super) fn row(&mut self) -> Result<Option<ScannedEntry>, CliError> {
         let row = self.entry();
-        if row.is_err() && self.may_break_off && self.breaks_off()? {
-            self.stands = ScanPosition::Behind;
+        if row.is_err() && self.allow_truncated && self.breaks_off()? {
+            self.position = ScanPosition::Behind;
             let why = || "the store is truncated here".to_owned();
             return Ok(Some(ScannedEntry { name: Err(why()), value: Err(why()), line: self.line }));
         }
@@ -113,40 +113,40 @@ impl<R: Read> StoreScanner<R> {
 
     /// Whether the file ends before the closing brace.
     fn breaks_off(&mut self) -> Result<bool, CliError> {
-        Ok(matches!(self.stands, ScanPosition::AtFirst | ScanPosition::Within)
+        Ok(matches!(self.position, ScanPosition::AtFirst | ScanPosition::Within)
             && self.peek()?.is_none())
     }
 
     fn entry(&mut self) -> Result<Option<ScannedEntry>, CliError> {
-        match self.stands {
+        match self.position {
             ScanPosition::Behind => return Ok(None),
             ScanPosition::Before => self.begin()?,
             ScanPosition::AtFirst | ScanPosition::Within => {}
         }
-        match self.seen()? {
+        match self.peek_token()? {
             Some(b'}') => return self.end(),
-            Some(b',') if self.stands == ScanPosition::Within => self.take()?,
-            _ if self.stands == ScanPosition::AtFirst => {}
-            other => return Err(self.broken(other)),
+            Some(b',') if self.position == ScanPosition::Within => self.take()?,
+            _ if self.position == ScanPosition::AtFirst => {}
+            other => return Err(self.syntax_error(other)),
         }
-        self.stands = ScanPosition::Within;
+        self.position = ScanPosition::Within;
         self.expect(b'"')?;
         let line = self.line;
         let mut name = CappedBuffer::up_to(limit::NAME_BYTES_MAX);
         self.text(&mut name)?;
         self.expect(b':')?;
         self.take()?;
-        self.seen()?;
+        self.peek_token()?;
         let value = self.value()?;
-        let name = match name.is_whole() {
+        let name = match name.is_complete() {
             true => parse(&name.bytes),
             false => Err("its name is too long".to_owned()),
         };
-        let value = match value.is_whole() {
+        let value = match value.is_complete() {
             true if value.depth > limit::ROW_DEPTH_MAX => Err("it is nested too deeply".to_owned()),
             true => Ok(value.bytes),
             false => {
-                Err(format!("it is longer than {} KiB, the limit for a row", value.most >> 10))
+                Err(format!("it is longer than {} KiB, the limit for a row", value.capacity >> 10))
             }
         };
         Ok(Some(ScannedEntry { name, value, line }))
@@ -159,9 +159,9 @@ impl<R: Read> StoreScanner<R> {
                 self.take()?;
             }
         }
-        match self.seen()? {
+        match self.peek_token()? {
             Some(b'{') => {
-                self.stands = ScanPosition::AtFirst;
+                self.position = ScanPosition::AtFirst;
                 self.take()
             }
             None => Err(self.no_store("it is empty; was it copied completely?")),
@@ -172,10 +172,10 @@ impl<R: Read> StoreScanner<R> {
     /// Checks that nothing follows the closing brace.
     fn end(&mut self) -> Result<Option<ScannedEntry>, CliError> {
         self.take()?;
-        self.stands = ScanPosition::Behind;
-        match self.seen()? {
+        self.position = ScanPosition::Behind;
+        match self.peek_token()? {
             None => Ok(None),
-            other => Err(self.broken(other)),
+            other => Err(self.syntax_error(other)),
         }
     }
 
@@ -185,7 +185,7 @@ impl<R: Read> StoreScanner<R> {
         loop {
             self.run(&mut kept, |byte| matches!(byte, b'"' | b'{' | b'}' | b'[' | b']' | b','))?;
             match self.peek()? {
-                None => return Err(self.broken(None)),
+                None => return Err(self.syntax_error(None)),
                 Some(b',' | b'}') if depth == 0 => return Ok(kept),
                 Some(b'"') => {
                     self.text(&mut kept)?;
@@ -208,7 +208,7 @@ impl<R: Read> StoreScanner<R> {
         loop {
             self.run(kept, |byte| matches!(byte, b'"' | b'\\'))?;
             match self.peek()? {
-                None => return Err(self.broken(None)),
+                None => return Err(self.syntax_error(None)),
                 Some(b'\\') => {
                     self.pass(kept)?;
                     self.pass(kept)?;
@@ -242,14 +242,14 @@ impl<R: Read> StoreScanner<R> {
 
     /// Skips whitespace and checks that the next byte is `wanted`.
     fn expect(&mut self, wanted: u8) -> Result<(), CliError> {
-        match self.seen()? {
+        match self.peek_token()? {
             Some(byte) if byte == wanted => Ok(()),
-            other => Err(self.broken(other)),
+            other => Err(self.syntax_error(other)),
         }
     }
 
     /// Skips whitespace and peeks at the next byte.
-    fn seen(&mut self) -> Result<Option<u8>, CliError> {
+    fn peek_token(&mut self) -> Result<Option<u8>, CliError> {
         while let Some(b' ' | b'\t' | b'\r' | b'\n') = self.peek()? {
             self.take()?;
         }
@@ -271,7 +271,7 @@ impl<R: Read> StoreScanner<R> {
         Ok(())
     }
 
-    fn broken(&self, found: Option<u8>) -> CliError {
+    fn syntax_error(&self, found: Option<u8>) -> CliError {
         let Some(byte) = found else {
             return self.no_store(&format!("line {}: unexpected end of file", self.line)).next(
                 "copy it again while the old system is stopped; if the original is also \
@@ -290,19 +290,19 @@ impl<R: Read> StoreScanner<R> {
 }
 
 impl CappedBuffer {
-    fn up_to(most: usize) -> CappedBuffer {
-        CappedBuffer { bytes: Vec::new(), length: 0, most, depth: 0 }
+    fn up_to(capacity: usize) -> CappedBuffer {
+        CappedBuffer { bytes: Vec::new(), length: 0, capacity, depth: 0 }
     }
 
     fn add(&mut self, bytes: &[u8]) {
         self.length += bytes.len();
-        if self.length <= self.most {
+        if self.length <= self.capacity {
             self.bytes.extend_from_slice(bytes);
         }
     }
 
-    fn is_whole(&self) -> bool {
-        self.length <= self.most
+    fn is_complete(&self) -> bool {
+        self.length <= self.capacity
     }
 }
 
@@ -335,7 +335,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_come_as_a_reader_of_json_has_them() {
+    fn streamed_entries_match_serde_json() {
         for text in [
             "{}",
             " \n{ } \n",
@@ -344,8 +344,8 @@ mod tests {
             "{\"a\" :\t[ 1 ,\r\n2 ] ,\n \"b\":\"x,y}\"}",
         ] {
             let whole: serde_json::Map<String, Value> = serde_json::from_str(text).unwrap();
-            let (found, broke) = all(text.as_bytes());
-            assert_eq!(broke, None, "{text}");
+            let (found, error) = all(text.as_bytes());
+            assert_eq!(error, None, "{text}");
             let found: serde_json::Map<String, Value> =
                 found.into_iter().map(|(name, value)| (name, value.unwrap())).collect();
             assert_eq!(found, whole, "{text}");
@@ -353,7 +353,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bad_entry_is_one_and_those_around_it_are_read() {
+    fn bad_entry_does_not_affect_its_neighbours() {
         let deep = "[".repeat(100_000) + &"]".repeat(100_000);
         let long = format!("\"{}\"", "x".repeat(3 << 20));
         for (bad, why) in [
@@ -364,18 +364,18 @@ mod tests {
             (&long, "longer than 768 KiB"),
         ] {
             let text = format!("\u{feff}{{\"a\": 1, \"bad\": {bad}, \"a\": 2}}");
-            let (found, broke) = all(text.as_bytes());
-            assert_eq!((found.len(), broke), (3, None), "{why}");
+            let (found, error) = all(text.as_bytes());
+            assert_eq!((found.len(), error), (3, None), "{why}");
             assert_eq!((&found[0].1, &found[2].1), (&Ok(1.into()), &Ok(2.into())), "{why}");
-            let said = found[1].1.clone().unwrap_err();
-            assert!(said.contains(why), "{said}");
+            let message = found[1].1.clone().unwrap_err();
+            assert!(message.contains(why), "{message}");
         }
         let (found, _) = all(b"{\"a\": \"\xff\xfe\", \"b\": 1}");
         assert!(found[0].1.is_err() && found[1].1.is_ok());
     }
 
     #[test]
-    fn what_stands_before_a_store_breaks_off_is_read_if_somebody_wants_it() {
+    fn truncated_store_yields_complete_entries_if_allowed() {
         for (text, whole) in [
             ("{\"a\": 1, \"b\": {\"c\": ", 1),
             ("{\"a\": 1, \"b\": \"x", 1),
@@ -384,7 +384,7 @@ mod tests {
             ("{", 0),
         ] {
             let mut rows = StoreScanner::of(text.as_bytes(), Path::new("store.json"));
-            rows.may_break_off = true;
+            rows.allow_truncated = true;
             for _ in 0..whole {
                 assert!(rows.row().unwrap().unwrap().value.is_ok(), "{text}");
             }
@@ -393,7 +393,7 @@ mod tests {
         }
         for text in ["", "[1", "{\"a\": 1,}", "{\"a\" 1"] {
             let mut rows = StoreScanner::of(text.as_bytes(), Path::new("store.json"));
-            rows.may_break_off = true;
+            rows.allow_truncated = true;
             assert!(
                 std::iter::repeat_with(|| rows.row()).take(3).any(|row| row.is_err()),
                 "{text}"
@@ -402,7 +402,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_is_no_whole_store_says_where_it_breaks() {
+    fn malformed_store_reports_the_error_position() {
         for (text, why) in [
             ("", "it is empty"),
             ("\u{feff} ", "it is empty"),
@@ -414,8 +414,8 @@ mod tests {
             ("{a: 1}", "unexpected 'a'"),
             ("{\"a\": 1}{\"b\": 1}", "unexpected '{'"),
         ] {
-            let said = all(text.as_bytes()).1.unwrap();
-            assert!(said.contains(why), "{text}: {said}");
+            let message = all(text.as_bytes()).1.unwrap();
+            assert!(message.contains(why), "{text}: {message}");
         }
     }
 }

@@ -14,7 +14,7 @@ pub(super) struct ImportTally {
     pub(super) quarantined: u64,
     owners: HashSet<String>,
     /// The user ids whose address in the table was ignored.
-    unheard: HashSet<String>,
+    ignored_addresses: HashSet<String>,
     reasons: BTreeMap<(&'static str, String), ReasonCount>,
 }
 
@@ -60,10 +60,10 @@ impl ImportTally {
 
     /// Records an ignored address once, although the node reports it with every batch.
     pub(super) fn ignore_address(&mut self, word: &Value) {
-        let who = word["user_id"].as_str().unwrap_or_default();
-        if self.unheard.insert(who.to_owned()) {
+        let user_id = word["user_id"].as_str().unwrap_or_default();
+        if self.ignored_addresses.insert(user_id.to_owned()) {
             let why = word["reason"].as_str().unwrap_or("the node gave no reason");
-            self.note("address ignored", why, who);
+            self.note("address ignored", why, user_id);
         }
     }
 
@@ -91,7 +91,7 @@ impl ImportTally {
         });
         json!({
             "taken": self.taken, "skipped": self.skipped, "quarantined": self.quarantined,
-            "people": self.people(), "addresses_ignored": self.unheard.len(),
+            "people": self.people(), "addresses_ignored": self.ignored_addresses.len(),
             "dry_run": dry_run, "reasons": reasons.collect::<Vec<_>>(),
         })
     }

@@ -12,13 +12,13 @@ use greenroom_config::settings::Settings;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope, RotatedKeys};
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::schema_version::LOCKS;
-use greenroom_http::connection::local_addresses::reached;
+use greenroom_http::connection::local_addresses::primary_address;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::DataDir;
 use greenroom_store::query;
 use tokio::net::TcpListener;
 
-use super::listeners::{first_scheme, shut};
+use super::listeners::{bind_error, first_scheme};
 use crate::exit::CliError;
 
 /// The cluster listener and this node's advertised addresses.
@@ -32,10 +32,10 @@ pub(super) struct ClusterListener {
 const FIRST_NODE: u64 = 1;
 
 /// The polling interval while waiting for admission.
-const LOOK: Duration = Duration::from_millis(20);
+const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
 /// The interval between log lines while waiting.
-const PATIENCE: Duration = Duration::from_secs(5);
+const LOG_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Opens the cluster port: the configured one, the HTTP port plus one, or a free one that is
 /// remembered.
@@ -49,7 +49,7 @@ pub(super) async fn listen(
         return Err(super::removed());
     }
     let remembered = loaded.as_ref().and_then(|identity| identity.port);
-    let wanted = wanted(settings, http);
+    let wanted = listen_address(settings, http);
     let listener = match (wanted.port(), remembered) {
         (0, Some(port)) => match TcpListener::bind(SocketAddr::new(wanted.ip(), port)).await {
             Ok(listener) => listener,
@@ -76,13 +76,13 @@ pub(super) async fn listen(
     }
     Ok(ClusterListener {
         listener,
-        address: reached(address).to_string(),
-        http: format!("{}://{}", first_scheme(settings), reached(http)),
+        address: primary_address(address).to_string(),
+        http: format!("{}://{}", first_scheme(settings), primary_address(http)),
     })
 }
 
 /// The address for the cluster listener.
-pub(super) fn wanted(settings: &Settings, http: SocketAddr) -> SocketAddr {
+pub(super) fn listen_address(settings: &Settings, http: SocketAddr) -> SocketAddr {
     match settings.cluster_listen {
         Some(address) => address,
         None if settings.listen.port() == 0 => SocketAddr::new(http.ip(), 0),
@@ -93,12 +93,12 @@ pub(super) fn wanted(settings: &Settings, http: SocketAddr) -> SocketAddr {
 pub(super) async fn bind(address: SocketAddr) -> Result<TcpListener, CliError> {
     let what = || format!("cannot listen for other nodes on {address}");
     let bound = TcpListener::bind(address).await;
-    bound.map_err(|error| shut(&error, what(), "--cluster-listen"))
+    bound.map_err(|error| bind_error(&error, what(), "--cluster-listen"))
 }
 
 /// Initialises the cluster if this is its first node, or waits for admission. Returns the cluster's
 /// identity.
-pub(super) async fn take_part(
+pub(super) async fn init_or_join(
     replica: &Replica,
     directory: &DataDir,
 ) -> Result<query::cluster::ClusterIdentity, CliError> {
@@ -110,9 +110,9 @@ pub(super) async fn take_part(
     let known = replica.read(query::cluster::identity).await?;
     if is_guest {
         if known.is_some() {
-            replica.settle_level().await?;
+            replica.upgrade_schema_if_alone().await?;
         }
-        return wait_to_be_let_in(replica).await;
+        return wait_for_admission(replica).await;
     }
     let certified = identity.as_ref().is_some_and(|identity| identity.papers.is_some());
     if known.is_none() || !certified {
@@ -124,11 +124,11 @@ pub(super) async fn take_part(
         let cluster_id = ClusterId(fresh());
         do_or_fail(replica, Command::Found { cluster_id, signing_key, link_key }).await?;
     }
-    replica.settle_level().await?;
+    replica.upgrade_schema_if_alone().await?;
     replica.settle_clock_alone().await?;
     if let Some(PendingRecovery { reason, loss }) = identity.and_then(|identity| identity.anew) {
         // Rotate first, because that preserves the local CA's name from the old cluster.
-        change_locks(replica).await?;
+        rotate_keys(replica).await?;
         let cluster_id = ClusterId(fresh());
         do_or_fail(replica, Command::Refound { cluster_id, reason, loss }).await?;
     }
@@ -138,7 +138,7 @@ pub(super) async fn take_part(
 }
 
 /// Rotates all keys, because a restored copy has no record of later revocations.
-async fn change_locks(replica: &Replica) -> Result<(), CliError> {
+async fn rotate_keys(replica: &Replica) -> Result<(), CliError> {
     let (before, level) = replica
         .read(|db| Ok((query::cluster::identity(db)?, query::schema_version::current(db)?)))
         .await?;
@@ -176,9 +176,11 @@ async fn do_or_fail(replica: &Replica, command: Command) -> Result<(), CliError>
 
 /// Waits for a single node to win its election.
 async fn wait_to_lead(replica: &Replica) -> Result<(), CliError> {
-    let mut seat = replica.watch_seat();
-    let waiting =
-        tokio::time::timeout(PATIENCE, seat.wait_for(|seat| *seat == LeaderLocation::Here));
+    let mut leader = replica.watch_leader_location();
+    let waiting = tokio::time::timeout(
+        LOG_INTERVAL,
+        leader.wait_for(|leader| *leader == LeaderLocation::Here),
+    );
     match waiting.await {
         Ok(Ok(_)) => Ok(()),
         _ => Err(CliError::unavailable("this node did not become the leader of its cluster")
@@ -188,25 +190,27 @@ async fn wait_to_lead(replica: &Replica) -> Result<(), CliError> {
 
 /// Waits until the state includes this node. An earlier state may be from before a restore or
 /// recovery, and have other keys.
-async fn wait_to_be_let_in(replica: &Replica) -> Result<query::cluster::ClusterIdentity, CliError> {
+async fn wait_for_admission(
+    replica: &Replica,
+) -> Result<query::cluster::ClusterIdentity, CliError> {
     let node = replica.node();
-    let look = move |db: &query::Connection| match query::node::by_id(db, node)? {
+    let lookup = move |db: &query::Connection| match query::node::by_id(db, node)? {
         Some(_) => query::cluster::identity(db),
         None => Ok(None),
     };
     let mut since = tokio::time::Instant::now();
     loop {
-        if let Some(identity) = replica.read(look).await? {
+        if let Some(identity) = replica.read(lookup).await? {
             return Ok(identity);
         }
         tokio::select! {
-            () = tokio::time::sleep(LOOK) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
             ended = replica.stopped() => return Err(match ended {
                 StopReason::Fault(why) => Fault::plain(why).into(),
                 StopReason::Removed => super::removed(),
             }),
         }
-        if since.elapsed() >= PATIENCE {
+        if since.elapsed() >= LOG_INTERVAL {
             since = tokio::time::Instant::now();
             tracing::info!(
                 node = replica.node(),

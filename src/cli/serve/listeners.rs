@@ -16,7 +16,7 @@ use tokio::signal::unix::{Signal, SignalKind};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
-use super::systemd_notify::taken;
+use super::systemd_notify::in_use_exit;
 use crate::exit::{CliError, ExitKind};
 use crate::package_detection;
 
@@ -25,14 +25,14 @@ pub(super) struct PublicListeners {
     tls: Option<ServerTls>,
     hangup: Option<Signal>,
     plain: Option<TcpListener>,
-    crowd: Arc<ConnectionLimiter>,
+    connection_limiter: Arc<ConnectionLimiter>,
     address: SocketAddr,
 }
 
 /// Binds a public port.
 pub(super) async fn bind(address: SocketAddr, set_by: &str) -> Result<TcpListener, CliError> {
     let bound = TcpListener::bind(address).await;
-    bound.map_err(|error| shut(&error, format!("cannot listen on {address}"), set_by))
+    bound.map_err(|error| bind_error(&error, format!("cannot listen on {address}"), set_by))
 }
 
 /// Uses the socket passed by systemd, or else binds the address.
@@ -50,7 +50,7 @@ pub(super) async fn bind_unless(
 
 /// The error for a failed bind. A missing address may appear later during boot, but a missing
 /// permission will not.
-pub(super) fn shut(error: &io::Error, what: String, set_by: &str) -> CliError {
+pub(super) fn bind_error(error: &io::Error, what: String, set_by: &str) -> CliError {
     let other = format!("choose another address with {set_by}, for instance 127.0.0.1:0");
     let (exit, next) = match error.kind() {
         io::ErrorKind::PermissionDenied => {
@@ -61,7 +61,7 @@ pub(super) fn shut(error: &io::Error, what: String, set_by: &str) -> CliError {
                 format!("{root}\n{}\nOtherwise {other}", package_detection::RESTART),
             )
         }
-        _ => (taken(), other),
+        _ => (in_use_exit(), other),
     };
     CliError::new(exit, what).why(error.to_string()).next(next)
 }
@@ -95,9 +95,9 @@ impl PublicListeners {
             Some(address) => Some(bind_unless(plain, address, "tls.redirect_listen").await?),
             None => None,
         };
-        let crowd =
+        let connection_limiter =
             ConnectionLimiter::new(settings.connections_per_address, &settings.trusted_proxies);
-        Ok(PublicListeners { tls, hangup, plain, crowd, address: site.place.listen })
+        Ok(PublicListeners { tls, hangup, plain, connection_limiter, address: site.place.listen })
     }
 
     /// Starts serving on the listeners.
@@ -109,14 +109,15 @@ impl PublicListeners {
         stop: &watch::Receiver<bool>,
     ) -> Vec<JoinHandle<()>> {
         let port = self.address.port();
-        let door = ListenerConfig::new(settings, port, self.tls.clone(), self.crowd, routes);
+        let config =
+            ListenerConfig::new(settings, port, self.tls.clone(), self.connection_limiter, routes);
         let mut servers = Vec::new();
         if let Some(listener) = self.plain {
             let address = listener.local_addr().ok();
             tracing::info!(?address, "redirecting plain HTTP to https");
-            servers.push(tokio::spawn(server::tcp(listener, door.sends_on(), stop.clone())));
+            servers.push(tokio::spawn(server::tcp(listener, config.redirect_only(), stop.clone())));
         }
-        servers.push(tokio::spawn(server::tcp(listener, door, stop.clone())));
+        servers.push(tokio::spawn(server::tcp(listener, config, stop.clone())));
         if let (Some(tls), Some(mut hangup)) = (self.tls, self.hangup) {
             // The task needs no cleanup and ends with the runtime.
             tokio::spawn(tls.keep(async move || {

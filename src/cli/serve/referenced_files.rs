@@ -35,17 +35,26 @@ impl ConfiguredServices {
                 CliError::usage(what).because(error.into())
             })
         });
-        let told = (llm::from(settings), notifications::from(settings), speech::from(settings));
-        let known = (metrics_token(settings), outside(settings), sign_ins(settings));
-        match (told, known, (tls, backups)) {
+        let configured =
+            (llm::from(settings), notifications::from(settings), speech::from(settings));
+        let known = (metrics_token(settings), external_issuers(settings), sign_ins(settings));
+        match (configured, known, (tls, backups)) {
             (
                 (Ok(chat), Ok(post), Ok(speech)),
-                (Ok(metrics_token), Ok(outside), Ok(sign_ins)),
+                (Ok(metrics_token), Ok(issuers), Ok(sign_ins)),
                 (Ok(()), Ok(())),
-            ) => Ok(ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins }),
+            ) => Ok(ConfiguredServices {
+                metrics_token,
+                chat,
+                post,
+                speech,
+                outside: issuers,
+                sign_ins,
+            }),
             ((a, b, c), (d, e, f), (g, h)) => {
-                let told = [a.err(), b.err(), c.err()];
-                let wrong = told.into_iter().chain([d.err(), e.err(), f.err(), g.err(), h.err()]);
+                let configured = [a.err(), b.err(), c.err()];
+                let wrong =
+                    configured.into_iter().chain([d.err(), e.err(), f.err(), g.err(), h.err()]);
                 let wrong = CliError::all(wrong.flatten().collect());
                 Err(wrong.unwrap_or_else(|| CliError::usage("the settings cannot be used")))
             }
@@ -55,7 +64,7 @@ impl ConfiguredServices {
 
 /// Loads the external issuers. Unreadable keys stop the start, because valid users would be
 /// refused.
-fn outside(settings: &Settings) -> Result<ExternalIssuers, CliError> {
+fn external_issuers(settings: &Settings) -> Result<ExternalIssuers, CliError> {
     if settings.allow_unverified_jwt_dev {
         tracing::warn!(
             "allow_unverified_jwt_dev is on: any user on this machine can impersonate any account"

@@ -9,7 +9,7 @@ use super::systemd_notify::ServiceManager;
 pub(super) async fn run(app: SharedApp, mut hangup: Signal, manager: ServiceManager) {
     while hangup.recv().await.is_some() {
         manager.reloading().await;
-        for (issuer, read) in app.outside.read_again().await {
+        for (issuer, read) in app.outside.reload_all().await {
             match read {
                 Ok(()) => tracing::info!(issuer, "reloaded the keys of an external issuer"),
                 Err(why) => tracing::error!(

@@ -48,17 +48,17 @@ impl ActivatedSockets {
     pub(super) fn settle(&self, settings: &mut Settings) {
         let address = |socket: &TcpListener| socket.local_addr().ok();
         if let Some(open) = self.http.as_ref().and_then(address) {
-            tell("listen", Some(settings.listen), open);
+            warn_if_overridden("listen", Some(settings.listen), open);
             settings.listen = open;
         }
         if let Some(open) = self.redirect.as_ref().and_then(address) {
-            tell("tls.redirect_listen", settings.tls.redirect_listen, open);
+            warn_if_overridden("tls.redirect_listen", settings.tls.redirect_listen, open);
             settings.tls.redirect_listen = Some(open);
         }
     }
 }
 
-fn tell(setting: &str, set: Option<SocketAddr>, open: SocketAddr) {
+fn warn_if_overridden(setting: &str, set: Option<SocketAddr>, open: SocketAddr) {
     if set.is_none_or(|set| set.port() != open.port()) {
         tracing::warn!(
             %open,
@@ -75,7 +75,7 @@ fn unusable(name: &str, why: &str) -> CliError {
 }
 
 /// Whether systemd holds this port for the node, so that a check cannot bind it.
-pub(super) fn is_systemds(port: u16) -> bool {
+pub(super) fn is_held_by_systemd(port: u16) -> bool {
     is_named_in(Path::new(UNITS), port)
 }
 
@@ -90,11 +90,11 @@ fn is_another(units: &Path, port: u16) -> bool {
 
 fn is_named_in(units: &Path, port: u16) -> bool {
     let Ok(units) = std::fs::read_dir(units) else { return false };
-    let ours = units.flatten().filter(|unit| {
+    let own_units = units.flatten().filter(|unit| {
         let name = unit.file_name();
         name.to_string_lossy().starts_with("greenroom")
     });
-    ours.filter_map(|unit| std::fs::read_to_string(unit.path()).ok()).any(|unit| {
+    own_units.filter_map(|unit| std::fs::read_to_string(unit.path()).ok()).any(|unit| {
         let streams = unit.lines().filter_map(|line| line.strip_prefix("ListenStream="));
         streams.filter_map(|at| at.rsplit(':').next()).any(|at| at.trim().parse() == Ok(port))
     })
@@ -105,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ports_of_our_socket_units_are_systemds() {
+    fn ports_in_greenroom_socket_units_are_detected() {
         let dir = tempfile::tempdir().unwrap();
         for (name, text) in [
             ("greenroom.socket", "[Socket]\n# ListenStream=81\nListenStream=443\n"),
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn the_settings_tell_the_ports_that_are_open() {
+    fn activated_sockets_override_the_listen_settings() {
         let socket = TcpListener::bind("127.0.0.1:0").unwrap();
         let open = socket.local_addr().unwrap();
         let mut settings = Settings::of_text("g.toml", "listen = \"0.0.0.0:443\"").unwrap();

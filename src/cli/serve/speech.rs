@@ -26,10 +26,10 @@ pub(crate) fn from(settings: &Settings) -> Result<SpeechSettings, CliError> {
 }
 
 /// Builds the transcription scheduler, and logs problems that users would otherwise run into.
-pub(super) fn desk(settings: &Settings, speech: &SpeechSettings) -> TranscriptionScheduler {
-    let desk = TranscriptionScheduler::new(&speech::folder(&settings.data_dir), speech);
-    let desk = desk.with_way_out(transcription::way_out());
-    match desk.state() {
+pub(super) fn scheduler(settings: &Settings, speech: &SpeechSettings) -> TranscriptionScheduler {
+    let scheduler = TranscriptionScheduler::new(&speech::folder(&settings.data_dir), speech);
+    let scheduler = scheduler.with_way_out(transcription::http_sender());
+    match scheduler.state() {
         TranscriberState::Ready { reader, multilingual: false }
             if speech.language.as_deref() != Some("en") =>
         {
@@ -47,5 +47,5 @@ pub(super) fn desk(settings: &Settings, speech: &SpeechSettings) -> Transcriptio
         }
         TranscriberState::Broken(why) => tracing::warn!(why, "transcription is unavailable"),
     }
-    desk
+    scheduler
 }

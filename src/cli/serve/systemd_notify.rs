@@ -27,7 +27,7 @@ pub(super) struct ServiceManager {
 
 /// The exit code when the port or directory is in use. A service manager should retry, because it
 /// may be released; a person should choose another.
-pub(super) fn taken() -> ExitKind {
+pub(super) fn in_use_exit() -> ExitKind {
     match std::env::var_os("NOTIFY_SOCKET") {
         Some(_) => ExitKind::Unavailable,
         None => ExitKind::Refused,
@@ -35,7 +35,7 @@ pub(super) fn taken() -> ExitKind {
 }
 
 /// The send timeout, so that a stuck service manager cannot block the node.
-const PATIENCE: Duration = Duration::from_secs(1);
+const SEND_TIMEOUT: Duration = Duration::from_secs(1);
 
 impl ServiceManager {
     /// Connects to `NOTIFY_SOCKET`, if it is set.
@@ -53,70 +53,70 @@ impl ServiceManager {
 
     /// Reports that the node is starting.
     pub(super) async fn starting(&self) {
-        self.tell(&[Status("starting: loading data and connecting to the cluster")]).await;
+        self.notify(&[Status("starting: loading data and connecting to the cluster")]).await;
     }
 
     /// Reports readiness, then sends status updates and watchdog pings until the result is dropped.
     pub(super) async fn ready(&self, replica: &Replica, url: &str) -> JoinSet<()> {
-        let mut telling = JoinSet::new();
+        let mut tasks = JoinSet::new();
         if self.socket.is_none() {
-            return telling;
+            return tasks;
         }
-        let mut seat = replica.watch_seat();
-        let now = *seat.borrow_and_update();
-        self.tell(&[Ready, Status(&standing(now, url))]).await;
-        telling.spawn(self.clone().follow(seat, url.to_owned()));
+        let mut location = replica.watch_leader_location();
+        let now = *location.borrow_and_update();
+        self.notify(&[Ready, Status(&status_line(now, url))]).await;
+        tasks.spawn(self.clone().follow(location, url.to_owned()));
         if let Some(time) = sd_notify::watchdog_enabled().filter(|time| time.as_micros() > 1) {
-            telling.spawn(self.clone().show_pulse(replica.clone(), time / 2));
+            tasks.spawn(self.clone().ping_watchdog(replica.clone(), time / 2));
         }
-        telling
+        tasks
     }
 
     /// Reports that certificates and keys are being reloaded.
     pub(super) async fn reloading(&self) {
         match NotifyState::monotonic_usec_now() {
-            Ok(now) => self.tell(&[Reloading, now]).await,
+            Ok(now) => self.notify(&[Reloading, now]).await,
             Err(error) => tracing::warn!(%error, "cannot report the reload to the service manager"),
         }
     }
 
     /// Reports that the reload is complete.
     pub(super) async fn reloaded(&self) {
-        self.tell(&[Ready]).await;
+        self.notify(&[Ready]).await;
     }
 
     /// Reports that the node is shutting down.
     pub(super) async fn stopping(&self) {
-        self.tell(&[Stopping, Status("stopping: closing sockets and finishing requests")]).await;
+        self.notify(&[Stopping, Status("stopping: closing sockets and finishing requests")]).await;
     }
 
     /// Reports every change of leader.
-    async fn follow(self, mut seat: watch::Receiver<LeaderLocation>, url: String) {
-        while seat.changed().await.is_ok() {
-            let now = *seat.borrow_and_update();
-            self.tell(&[Status(&standing(now, &url))]).await;
+    async fn follow(self, mut location: watch::Receiver<LeaderLocation>, url: String) {
+        while location.changed().await.is_ok() {
+            let now = *location.borrow_and_update();
+            self.notify(&[Status(&status_line(now, &url))]).await;
         }
     }
 
     /// Pings the watchdog while the log makes progress, so that a hung node is restarted.
-    async fn show_pulse(self, replica: Replica, every: Duration) {
+    async fn ping_watchdog(self, replica: Replica, every: Duration) {
         let mut beats = interval(every);
         beats.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
             beats.tick().await;
-            if let Err(error) = replica.pulse().await {
+            if let Err(error) = replica.check_liveness().await {
                 tracing::debug!(%error, "stopped pinging the watchdog");
                 return;
             }
-            self.tell(&[Watchdog]).await;
+            self.notify(&[Watchdog]).await;
         }
     }
 
-    async fn tell(&self, states: &[NotifyState<'_>]) {
+    async fn notify(&self, states: &[NotifyState<'_>]) {
         let Some(socket) = &self.socket else { return };
         let words = states.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n");
-        let told = timeout(PATIENCE, socket.send(words.as_bytes())).await;
-        if let Err(error) = told.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
+        let sent = timeout(SEND_TIMEOUT, socket.send(words.as_bytes())).await;
+        if let Err(error) = sent.unwrap_or_else(|_| Err(io::ErrorKind::TimedOut.into())) {
             tracing::debug!(%error, words, "cannot notify the service manager");
         }
     }
@@ -134,8 +134,8 @@ fn connect(name: &OsStr) -> io::Result<UnixDatagram> {
     UnixDatagram::from_std(socket)
 }
 
-fn standing(seat: LeaderLocation, url: &str) -> String {
-    match seat {
+fn status_line(location: LeaderLocation, url: &str) -> String {
+    match location {
         LeaderLocation::Here => format!("leader; {url}"),
         LeaderLocation::There(leader) => format!("following node {leader}; {url}"),
         LeaderLocation::Nowhere => format!("no leader: most nodes cannot be reached; {url}"),

@@ -152,11 +152,11 @@ impl ProxyRules {
         let url = attempts.request.uri();
         let (host, port) = host_and_port(url);
         let key = format!("{host}:{port}");
-        let brief = Some(FIRST_ROUTE_TIMEOUT.min(attempts.remaining() / 3));
+        let short_timeout = Some(FIRST_ROUTE_TIMEOUT.min(attempts.remaining() / 3));
         let proxy_first = self.proxy_first().contains_key(&key);
         let mut direct = io::Error::from(ErrorKind::TimedOut);
         if !proxy_first {
-            direct = match attempts.on(None, brief).await {
+            direct = match attempts.on(None, short_timeout).await {
                 Err(HttpError::Connect(cause)) => cause,
                 sent => return sent,
             };

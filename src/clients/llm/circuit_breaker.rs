@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use greenroom_domain::limit;
 
-const REST: Duration = Duration::from_secs(limit::CHAT_REST_SECONDS);
+const OPEN_DURATION: Duration = Duration::from_secs(limit::CHAT_REST_SECONDS);
 
 /// Tracks consecutive failures.
 #[derive(Default)]
@@ -18,7 +18,7 @@ struct BreakerState {
     /// Failures since the last success.
     failures: u32,
     /// Requests are rejected until this time.
-    rests_until: Option<Instant>,
+    open_until: Option<Instant>,
 }
 
 impl CircuitBreaker {
@@ -26,12 +26,12 @@ impl CircuitBreaker {
     /// admitted and the others are rejected until it succeeds.
     pub(super) fn admit(&self, now: Instant) -> Result<(), Duration> {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
-        let Some(until) = state.rests_until else { return Ok(()) };
+        let Some(until) = state.open_until else { return Ok(()) };
         if now < until {
             return Err(until - now);
         }
         // Extend the pause now, because the trial request may be cancelled without a result.
-        state.rests_until = Some(now + REST);
+        state.open_until = Some(now + OPEN_DURATION);
         Ok(())
     }
 
@@ -47,9 +47,9 @@ impl CircuitBreaker {
         if state.failures < limit::CHAT_FAILURES_MAX {
             return false;
         }
-        let begins = state.rests_until.is_none();
-        state.rests_until = Some(now + REST);
-        begins
+        let opens = state.open_until.is_none();
+        state.open_until = Some(now + OPEN_DURATION);
+        opens
     }
 }
 
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn after_some_failures_it_rests_and_then_one_tries() {
+    fn breaker_opens_after_repeated_failures_then_admits_one_trial() {
         let (breaker, start) = (CircuitBreaker::default(), Instant::now());
         let at = |seconds: u64| start + Duration::from_secs(seconds);
         for n in 1..limit::CHAT_FAILURES_MAX {
@@ -67,12 +67,16 @@ mod tests {
         }
         assert!(breaker.failed(start), "the last one begins the rest");
         assert!(!breaker.failed(start), "one that was under way does not begin another");
-        assert_eq!(breaker.admit(at(1)), Err(REST - Duration::from_secs(1)));
+        assert_eq!(breaker.admit(at(1)), Err(OPEN_DURATION - Duration::from_secs(1)));
         let over = limit::CHAT_REST_SECONDS;
         assert_eq!(breaker.admit(at(over)), Ok(()));
-        assert_eq!(breaker.admit(at(over)), Err(REST), "the others wait for how that goes");
+        assert_eq!(
+            breaker.admit(at(over)),
+            Err(OPEN_DURATION),
+            "the others wait for how that goes"
+        );
         breaker.failed(at(over + 1));
-        assert_eq!(breaker.admit(at(over + 2)), Err(REST - Duration::from_secs(1)));
+        assert_eq!(breaker.admit(at(over + 2)), Err(OPEN_DURATION - Duration::from_secs(1)));
         assert_eq!(breaker.admit(at(2 * over + 1)), Ok(()));
         breaker.succeeded();
         assert_eq!(breaker.admit(at(2 * over + 1)), Ok(()));

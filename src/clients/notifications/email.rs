@@ -19,7 +19,7 @@ pub struct OutgoingEmail<'a> {
     /// The recipient.
     pub to: (&'a str, &'a str),
     /// The `Reply-To` mailbox.
-    pub answers: Option<(&'a str, &'a str)>,
+    pub reply_to: Option<(&'a str, &'a str)>,
     /// The subject line.
     pub subject: &'a str,
     /// The plain-text body.
@@ -28,48 +28,51 @@ pub struct OutgoingEmail<'a> {
     pub calendar: &'a str,
 }
 
-pub(super) fn message(from: &Address, mail: &OutgoingEmail<'_>) -> Result<Message, DeliveryError> {
-    let unfit = |error: &dyn std::fmt::Display| {
-        DeliveryError::lasting(format!("cannot build the email: {error}"))
+pub(super) fn message(
+    from: &Address,
+    outgoing: &OutgoingEmail<'_>,
+) -> Result<Message, DeliveryError> {
+    let build_error = |error: &dyn std::fmt::Display| {
+        DeliveryError::permanent(format!("cannot build the email: {error}"))
     };
     // Mail clients show RSVP buttons only if the header's method matches the file's.
-    let method = mail.calendar.lines().find_map(|line| line.strip_prefix("METHOD:"));
+    let method = outgoing.calendar.lines().find_map(|line| line.strip_prefix("METHOD:"));
     let kind = format!("text/calendar; charset=utf-8; method={}", method.unwrap_or("PUBLISH"));
-    let kind = ContentType::parse(&kind).map_err(|error| unfit(&error))?;
-    let calendar = SinglePart::builder().header(kind).body(lines(mail.calendar));
-    let words = SinglePart::plain(lines(mail.text));
+    let kind = ContentType::parse(&kind).map_err(|error| build_error(&error))?;
+    let calendar = SinglePart::builder().header(kind).body(lines(outgoing.calendar));
+    let text_part = SinglePart::plain(lines(outgoing.text));
     // Suppresses out-of-office replies (RFC 3834).
     let automatic = HeaderName::new_from_ascii_str("Auto-Submitted");
-    let to = mailbox(mail.to)?;
+    let to = mailbox(outgoing.to)?;
     // Set explicitly, because deriving it from the headers misparses some addresses.
     let envelope = Envelope::new(Some(from.clone()), vec![to.email.clone()]);
-    let mut letter = Message::builder()
-        .envelope(envelope.map_err(|error| unfit(&error))?)
-        .from(named(mail.by, from.clone()))
+    let mut builder = Message::builder()
+        .envelope(envelope.map_err(|error| build_error(&error))?)
+        .from(named(outgoing.by, from.clone()))
         .to(to)
-        .raw_header(super::subject::header(line(mail.subject)))
-        .message_id(Some(format!("<{}@{}>", mail.id, from.domain())))
+        .raw_header(super::subject::header(line(outgoing.subject)))
+        .message_id(Some(format!("<{}@{}>", outgoing.id, from.domain())))
         .raw_header(HeaderValue::new(automatic, "auto-generated".to_owned()));
     // An address that not every server accepts must not keep the email from its recipient.
-    let answers = mail.answers.and_then(|answers| mailbox(answers).ok());
-    if let Some(answers) = answers.filter(|answers| answers.email.user().is_ascii()) {
-        letter = letter.reply_to(answers);
+    let reply_to = outgoing.reply_to.and_then(|reply_to| mailbox(reply_to).ok());
+    if let Some(reply_to) = reply_to.filter(|reply_to| reply_to.email.user().is_ascii()) {
+        builder = builder.reply_to(reply_to);
     }
-    if mail.calendar.is_empty() {
-        return letter.singlepart(words).map_err(|error| unfit(&error));
+    if outgoing.calendar.is_empty() {
+        return builder.singlepart(text_part).map_err(|error| build_error(&error));
     }
-    let parts = MultiPart::alternative().singlepart(words).singlepart(calendar);
-    letter.multipart(parts).map_err(|error| unfit(&error))
+    let parts = MultiPart::alternative().singlepart(text_part).singlepart(calendar);
+    builder.multipart(parts).map_err(|error| build_error(&error))
 }
 
 fn mailbox((name, address): (&str, &str)) -> Result<Mailbox, DeliveryError> {
     // The reserved domain of placeholder addresses (RFC 2606).
     if address.ends_with(".invalid") {
-        return Err(DeliveryError::lasting("this person has no real email address"));
+        return Err(DeliveryError::permanent("this person has no real email address"));
     }
     let address = with_ascii_domain(address).and_then(|address| address.parse().ok());
     let address =
-        address.ok_or_else(|| DeliveryError::lasting("the email address is not valid"))?;
+        address.ok_or_else(|| DeliveryError::permanent("the email address is not valid"))?;
     Ok(named(name, address))
 }
 

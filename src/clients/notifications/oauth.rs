@@ -92,7 +92,7 @@ impl TokenSource {
         let pairs = fields.iter().chain(&secrets).map(|(name, value)| (*name, value.as_str()));
         let request = OutboundRequest::form(&self.url, form(&pairs.collect::<Vec<_>>()));
         let limits = RequestLimits {
-            patience: Duration::from_secs(OUTSIDE_ANSWER_SECONDS),
+            timeout: Duration::from_secs(OUTSIDE_ANSWER_SECONDS),
             bytes_max: OUTSIDE_ANSWER_BYTES_MAX,
         };
         let private: Vec<&str> = secrets.iter().map(|(_, value)| value.as_str()).collect();

@@ -82,7 +82,7 @@ impl SmtpClient {
         // Postfix reports a refused client or sender only here. The address need not be a mailbox.
         if let Err(error) = connection.command(Rcpt::new(self.from.clone(), Vec::new())).await
             && error.is_permanent()
-            && let refused @ DeliveryError { passes: true, .. } = self.refused(&error)
+            && let refused @ DeliveryError { is_transient: true, .. } = self.refused(&error)
         {
             return Err(refused);
         }
@@ -94,11 +94,11 @@ impl SmtpClient {
     pub(super) async fn send(&self, mail: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
         let seconds = limit::LETTER_SECONDS;
         let message = message(&self.from, mail)?;
-        let handed_over = timeout(Duration::from_secs(seconds), async {
+        let transfer = timeout(Duration::from_secs(seconds), async {
             let mut connection = self.session().await?;
             Ok((self.transfer(&mut connection, &message).await, connection))
         });
-        let (result, connection) = handed_over.await.unwrap_or_else(|_| {
+        let (result, connection) = transfer.await.unwrap_or_else(|_| {
             Err(DeliveryError::outage(format!(
                 "the mail server took longer than {seconds} seconds"
             )))
@@ -118,7 +118,7 @@ impl SmtpClient {
         let mut options = Vec::new();
         if recipients.iter().any(|to| !to.user().is_ascii()) {
             if !supports(Extension::SmtpUtfEight) {
-                return Err(DeliveryError::lasting(
+                return Err(DeliveryError::permanent(
                     "the address has non-ASCII characters before the @, and the mail server does \
                      not support SMTPUTF8",
                 ));
@@ -182,14 +182,14 @@ impl SmtpClient {
 
     async fn connect(&self) -> Result<AsyncSmtpConnection, Error> {
         let name = ClientId::Domain(self.from.domain().to_owned());
-        let (at_once, later) = match self.security {
+        let (implicit_tls, start_tls) = match self.security {
             MailSecurity::Tls => (self.tls.clone(), None),
             MailSecurity::StartTls | MailSecurity::None => (None, self.tls.clone()),
         };
         let host = (self.host.as_str(), self.port);
-        let connection = AsyncSmtpConnection::connect_tokio1(host, None, &name, at_once, None);
+        let connection = AsyncSmtpConnection::connect_tokio1(host, None, &name, implicit_tls, None);
         let mut connection = connection.await?;
-        if let Some(tls) = later {
+        if let Some(tls) = start_tls {
             connection.starttls(tls, &name).await?;
         }
         Ok(connection)
@@ -205,9 +205,9 @@ impl SmtpClient {
         let why = self.describe(error, &[]);
         match error.status().filter(|_| error.is_permanent()) {
             Some(code) if !refusal::is_about_settings(code.into(), &self.reply(error, &[])) => {
-                DeliveryError::lasting(why)
+                DeliveryError::permanent(why)
             }
-            _ => DeliveryError::passing(why),
+            _ => DeliveryError::transient(why),
         }
     }
 

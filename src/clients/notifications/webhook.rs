@@ -55,26 +55,29 @@ impl WebhookSender {
         })
     }
 
-    pub(super) fn hears(&self, event: &str) -> bool {
+    pub(super) fn subscribes_to(&self, event: &str) -> bool {
         self.events.iter().any(|known| known == event)
     }
 
-    pub(super) async fn tell(&self, news: &WebhookPayload<'_>) -> Result<(), DeliveryError> {
-        let id = news.id.to_string();
+    pub(super) async fn send_webhook(
+        &self,
+        payload: &WebhookPayload<'_>,
+    ) -> Result<(), DeliveryError> {
+        let id = payload.id.to_string();
         let body = json!({
-            "id": id, "event": news.event, "at": news.at, "interview_id": news.interview,
+            "id": id, "event": payload.event, "at": payload.at, "interview_id": payload.interview,
         });
-        let (body, second) = (body.to_string(), news.now.0.div_euclid(1_000));
+        let (body, second) = (body.to_string(), payload.now.0.div_euclid(1_000));
         let signature = self.signer.sign(&id, second, &body);
         let headers = vec![
             ("webhook-signature", signature.clone()),
             ("webhook-timestamp", second.to_string()),
             ("webhook-id", id),
         ];
-        let bounds =
-            RequestLimits { patience: Duration::from_secs(limit::WEBHOOK_SECONDS), bytes_max: 0 };
-        let question = OutboundRequest::message(&self.url, body, headers);
-        let Err(failure) = exchange(question, &TrustRoots::MACHINE, bounds).await else {
+        let limits =
+            RequestLimits { timeout: Duration::from_secs(limit::WEBHOOK_SECONDS), bytes_max: 0 };
+        let request = OutboundRequest::message(&self.url, body, headers);
+        let Err(failure) = exchange(request, &TrustRoots::MACHINE, limits).await else {
             return Ok(());
         };
         // Error pages repeat the path and the query, where many receivers keep a token.
@@ -82,9 +85,9 @@ impl WebhookSender {
         let mut private: Vec<&str> = parts.filter(|part| part.len() >= TOKEN_BYTES_MIN).collect();
         private.extend([self.secret.as_str(), &signature]);
         Err(DeliveryError {
-            passes: !refuses(&failure.error),
+            is_transient: !is_permanent(&failure.error),
             retry_after: failure.retry_after,
-            ..DeliveryError::lasting(failure.describe(&private))
+            ..DeliveryError::permanent(failure.describe(&private))
         })
     }
 }
@@ -102,7 +105,7 @@ pub fn advice(error: &str) -> &'static str {
 }
 
 /// Whether the failure is permanent: any 4xx status except 408, 425 and 429.
-fn refuses(failure: &OutboundError) -> bool {
+fn is_permanent(failure: &OutboundError) -> bool {
     matches!(failure, OutboundError::Status(400..=499))
         && !matches!(failure, OutboundError::Status(408 | 425 | 429))
 }
@@ -112,7 +115,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_refusal_is_final_and_trouble_is_not() {
+    fn client_errors_are_permanent_except_408_425_and_429() {
         for (failure, is_final) in [
             (OutboundError::Status(400), true),
             (OutboundError::Status(404), true),
@@ -125,7 +128,7 @@ mod tests {
             (OutboundError::Late(Duration::from_secs(15)), false),
             (OutboundError::Unreachable("refused".to_owned()), false),
         ] {
-            assert_eq!(refuses(&failure), is_final, "{failure}");
+            assert_eq!(is_permanent(&failure), is_final, "{failure}");
         }
     }
 }

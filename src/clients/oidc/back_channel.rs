@@ -120,11 +120,11 @@ pub async fn user_info(url: &str, token: &str) -> Result<ExternalClaims, UserInf
     let error = |why: String, refused| UserInfoError { why: format!("{url}: {why}"), refused };
     let authorization = HeaderValue::try_from(format!("Bearer {token}"));
     let authorization = authorization.map_err(|why| error(why.to_string(), false))?;
-    let answer = ask_detailed(OutboundRequest::read(url).authorized(Some(authorization))).await;
-    let answer = answer.map_err(|failure| {
+    let response = ask_detailed(OutboundRequest::read(url).authorized(Some(authorization))).await;
+    let response = response.map_err(|failure| {
         error(failure.describe(&[token]), matches!(failure.error, OutboundError::Status(401 | 403)))
     })?;
-    serde_json::from_slice(&answer).map_err(|_| error("not a JSON object".to_owned(), false))
+    serde_json::from_slice(&response).map_err(|_| error("not a JSON object".to_owned(), false))
 }
 
 /// Whether the token endpoint may have refused the client's authentication method. Providers use
@@ -165,7 +165,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_are_written_so_that_they_are_read_as_they_were() {
+    fn form_values_are_percent_encoded() {
         let written = form(&[("a", "x y&z=1"), ("b", "\u{e9}+/")]);
         assert_eq!(written, "a=x%20y%26z%3D1&b=%C3%A9%2B%2F");
     }

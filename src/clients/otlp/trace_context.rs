@@ -25,18 +25,18 @@ pub struct TraceContext {
 
 impl TraceContext {
     /// A child of the caller's span; `None` if `traceparent` is missing or invalid.
-    pub fn below(headers: &HeaderMap) -> Option<TraceContext> {
-        let mut told = headers.get_all(TRACEPARENT).iter();
-        let (Some(only), None) = (told.next(), told.next()) else { return None };
+    pub fn child_of(headers: &HeaderMap) -> Option<TraceContext> {
+        let mut values = headers.get_all(TRACEPARENT).iter();
+        let (Some(only), None) = (values.next(), values.next()) else { return None };
         let mut parts = only.to_str().ok()?.split('-');
         let [version, id, parent, flags] = [(); 4].map(|()| parts.next());
         let (version, id, parent, flags) = (version?, id?, parent?, flags?);
         // Later versions may append fields but keep these.
-        let is_whole = version != "ff" && (version != "00" || parts.next().is_none());
-        let is_good = is_hex(version, 2) && is_id(id, 32) && is_id(parent, 16) && is_hex(flags, 2);
+        let is_supported = version != "ff" && (version != "00" || parts.next().is_none());
+        let is_valid = is_hex(version, 2) && is_id(id, 32) && is_id(parent, 16) && is_hex(flags, 2);
         let sampled = u8::from_str_radix(flags, 16).is_ok_and(|flags| flags & 1 == 1);
         let parent = Some(parent.to_owned());
-        (is_whole && is_good).then(|| TraceContext {
+        (is_supported && is_valid).then(|| TraceContext {
             id: id.to_owned(),
             span: span(),
             parent,
@@ -45,7 +45,7 @@ impl TraceContext {
     }
 
     /// The root span of a new trace.
-    pub fn begun() -> TraceContext {
+    pub fn new_root() -> TraceContext {
         let id = Uuid::now_v7().simple().to_string();
         TraceContext { id, span: span(), parent: None, sampled: true }
     }
@@ -56,12 +56,12 @@ impl TraceContext {
     }
 
     /// The `traceresponse` value, if the caller sent `traceparent`.
-    pub fn answer(&self) -> Option<HeaderValue> {
-        self.parent.as_ref().and_then(|_| self.written())
+    pub fn response_header(&self) -> Option<HeaderValue> {
+        self.parent.as_ref().and_then(|_| self.to_header())
     }
 
     /// The `traceparent` value for a forwarded request.
-    pub fn written(&self) -> Option<HeaderValue> {
+    pub fn to_header(&self) -> Option<HeaderValue> {
         let TraceContext { id, span, sampled, .. } = self;
         HeaderValue::try_from(format!("00-{id}-{span}-0{}", u8::from(*sampled))).ok()
     }
@@ -87,37 +87,37 @@ mod tests {
 
     const TRACE: &str = "4bf92f3577b34da6a3ce929d0e0e4736";
 
-    fn below(told: &[&str]) -> Option<TraceContext> {
+    fn child_of(values: &[&str]) -> Option<TraceContext> {
         let mut headers = HeaderMap::new();
-        for told in told {
-            headers.append(TRACEPARENT, HeaderValue::from_str(told).unwrap());
+        for values in values {
+            headers.append(TRACEPARENT, HeaderValue::from_str(values).unwrap());
         }
-        TraceContext::below(&headers)
+        TraceContext::child_of(&headers)
     }
 
     #[test]
-    fn a_request_has_a_place_of_its_own_in_the_caller_s_trace() {
-        for (flags, told) in [("01", "01"), ("00", "00"), ("ff", "01")] {
+    fn request_gets_its_own_span_in_the_callers_trace() {
+        for (flags, expected_flags) in [("01", "01"), ("00", "00"), ("ff", "01")] {
             let caller = format!("00-{TRACE}-00f067aa0ba902b7-{flags}");
-            let trace = below(&[&caller]).unwrap();
+            let trace = child_of(&[&caller]).unwrap();
             assert_eq!(
                 (trace.id.as_str(), trace.parent.as_deref()),
                 (TRACE, Some("00f067aa0ba902b7"))
             );
             assert!(is_id(&trace.span, 16) && trace.span != "00f067aa0ba902b7");
-            let written = trace.written().unwrap();
-            assert_eq!(written, format!("00-{TRACE}-{}-{told}", trace.span).as_str());
+            let written = trace.to_header().unwrap();
+            assert_eq!(written, format!("00-{TRACE}-{}-{expected_flags}", trace.span).as_str());
             let next =
-                TraceContext::below(&HeaderMap::from_iter([(TRACEPARENT, written)])).unwrap();
+                TraceContext::child_of(&HeaderMap::from_iter([(TRACEPARENT, written)])).unwrap();
             assert!(next.id == trace.id && next.span != trace.span);
         }
-        let own = TraceContext::begun();
-        assert!(is_id(&own.id, 32) && own.answer().is_none(), "nobody has asked");
-        assert!(below(&[&format!("cc-{TRACE}-00f067aa0ba902b7-01-what-comes")]).is_some());
+        let own = TraceContext::new_root();
+        assert!(is_id(&own.id, 32) && own.response_header().is_none(), "nobody has asked");
+        assert!(child_of(&[&format!("cc-{TRACE}-00f067aa0ba902b7-01-what-comes")]).is_some());
     }
 
     #[test]
-    fn nonsense_is_no_trace() {
+    fn invalid_traceparent_is_ignored() {
         let good = format!("00-{TRACE}-00f067aa0ba902b7-01");
         for wrong in [
             good.to_uppercase(),
@@ -129,9 +129,9 @@ mod tests {
             good.replace("-01", "-1"),
             String::new(),
         ] {
-            assert_eq!(below(&[&wrong]), None, "{wrong}");
+            assert_eq!(child_of(&[&wrong]), None, "{wrong}");
         }
-        assert_eq!(below(&[&good, &good]), None, "two places are none");
-        assert_eq!(below(&[]), None);
+        assert_eq!(child_of(&[&good, &good]), None, "two places are none");
+        assert_eq!(child_of(&[]), None);
     }
 }

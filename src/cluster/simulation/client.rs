@@ -38,30 +38,34 @@ pub(super) struct SimWrite {
 }
 
 /// Performs random operations until told to stop.
-pub(super) async fn live(world: Arc<SimWorld>, client: usize, go_on: impl Fn() -> bool + Send) {
-    let mut deed = 0;
-    while go_on() {
-        deed += 1;
-        world.sleep(world.chance.millis(1, 400)).await;
-        match world.chance.between(0, 9) {
-            0..=2 => write_register(&world, (client as u64 + 1) * 100_000 + deed).await,
+pub(super) async fn run_client(
+    world: Arc<SimWorld>,
+    client: usize,
+    keep_running: impl Fn() -> bool + Send,
+) {
+    let mut op = 0;
+    while keep_running() {
+        op += 1;
+        world.sleep(world.rng.millis(1, 400)).await;
+        match world.rng.between(0, 9) {
+            0..=2 => write_register(&world, (client as u64 + 1) * 100_000 + op).await,
             3..=4 => read_register(&world).await,
-            5..=7 => say(&world, format!("{client}.{deed}")).await,
-            _ => look(&world).await,
+            5..=7 => say(&world, format!("{client}.{op}")).await,
+            _ => read_room(&world).await,
         }
     }
 }
 
 async fn write_register(world: &Arc<SimWorld>, value: u64) {
-    let register = world.chance.between(0, REGISTERS as u64 - 1) as usize;
+    let register = world.rng.between(0, REGISTERS as u64 - 1) as usize;
     let n = {
         let mut history = lock(&world.history);
-        let began = history.moment();
+        let began = history.tick();
         let operations = history.registers.entry(register).or_default();
-        operations.push(TimedOp { began, ended: None, deed: RegisterOp::Write(value) });
+        operations.push(TimedOp { began, ended: None, op: RegisterOp::Write(value) });
         operations.len() - 1
     };
-    let once = IdempotencyKey {
+    let idempotency_key = IdempotencyKey {
         scope: format!("person:{}", person(0)),
         key: format!("write {value}"),
         fingerprint: "PATCH".to_owned(),
@@ -73,11 +77,11 @@ async fn write_register(world: &Arc<SimWorld>, value: u64) {
         role: None,
         disabled: None,
     };
-    let tries = world.chance.between(1, 12);
-    match write(world, SimWrite { once: Some(once), command, tries }).await {
+    let tries = world.rng.between(1, 12);
+    match write(world, SimWrite { once: Some(idempotency_key), command, tries }).await {
         Some(CommandOutcome::Person { .. }) => {
             let mut history = lock(&world.history);
-            let ended = history.moment();
+            let ended = history.tick();
             history.registers.entry(register).or_default()[n].ended = Some(ended);
         }
         Some(other) => world.violated(format!("writing {value} led to {other:?}")),
@@ -86,52 +90,52 @@ async fn write_register(world: &Arc<SimWorld>, value: u64) {
 }
 
 async fn read_register(world: &Arc<SimWorld>) {
-    let register = world.chance.between(0, REGISTERS as u64 - 1) as usize;
-    let began = lock(&world.history).moment();
+    let register = world.rng.between(0, REGISTERS as u64 - 1) as usize;
+    let began = lock(&world.history).tick();
     let name = move |db: &query::Connection| {
         Ok(query::person::by_id(db, person(register + 1))?.map(|person| person.display_name))
     };
     let Some(name) = read(world, name).await else { return };
     let value = name.as_deref().unwrap_or_default().parse().unwrap_or(0);
     let mut history = lock(&world.history);
-    let ended = Some(history.moment());
+    let ended = Some(history.tick());
     let operations = history.registers.entry(register).or_default();
-    operations.push(TimedOp { began, ended, deed: RegisterOp::Read(value) });
+    operations.push(TimedOp { began, ended, op: RegisterOp::Read(value) });
 }
 
 async fn say(world: &Arc<SimWorld>, text: String) {
     let n = {
         let mut history = lock(&world.history);
-        let began = history.moment();
-        history.sayings.push(SayOp { began, ended: None, text: text.clone(), seq: None });
-        history.sayings.len() - 1
+        let began = history.tick();
+        history.say_ops.push(SayOp { began, ended: None, text: text.clone(), seq: None });
+        history.say_ops.len() - 1
     };
-    let once = IdempotencyKey {
+    let idempotency_key = IdempotencyKey {
         scope: format!("room:{ROOM}:{}", person(0)),
         key: text.clone(),
         fingerprint: String::new(),
     };
     let act = Box::new(RoomCommand::Say { question_id: None, text, words: None, spoken: None });
     let command = Command::Act { interview: ROOM, act };
-    let tries = world.chance.between(1, 12);
-    match write(world, SimWrite { once: Some(once), command, tries }).await {
+    let tries = world.rng.between(1, 12);
+    match write(world, SimWrite { once: Some(idempotency_key), command, tries }).await {
         Some(CommandOutcome::Acted { seq, .. }) => {
             let mut history = lock(&world.history);
-            let ended = Some(history.moment());
+            let ended = Some(history.tick());
             // The room's first event is its start, not a `say`.
-            (history.sayings[n].ended, history.sayings[n].seq) = (ended, seq.map(|seq| seq - 1));
+            (history.say_ops[n].ended, history.say_ops[n].seq) = (ended, seq.map(|seq| seq - 1));
         }
         Some(other) => world.violated(format!("saying led to {other:?}")),
         None => {}
     }
 }
 
-async fn look(world: &Arc<SimWorld>) {
-    let began = lock(&world.history).moment();
+async fn read_room(world: &Arc<SimWorld>) {
+    let began = lock(&world.history).tick();
     let Some(texts) = read(world, texts).await else { return };
     let mut history = lock(&world.history);
-    let ended = history.moment();
-    history.looks.push(RoomRead { began, ended, texts });
+    let ended = history.tick();
+    history.room_reads.push(RoomRead { began, ended, texts });
 }
 
 /// The texts said in the room, in order.
@@ -145,35 +149,43 @@ pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, greenroom_sto
 }
 
 /// Retries a write until its outcome is known or the attempts run out.
-pub(super) async fn write(world: &Arc<SimWorld>, wish: SimWrite) -> Option<CommandOutcome> {
+pub(super) async fn write(world: &Arc<SimWorld>, request: SimWrite) -> Option<CommandOutcome> {
     let mut next = None;
-    for _ in 0..wish.tries {
+    for _ in 0..request.tries {
         let known = next.take().or_else(|| world.leader().map(|(id, _)| id));
         let id = match known {
-            Some(id) if !world.chance.permille(100) => id,
-            _ => world.chance.pick(&world.running_ids())?,
+            Some(id) if !world.rng.permille(100) => id,
+            _ => world.rng.pick(&world.running_ids())?,
         };
-        world.sleep(world.chance.micros(20, 3_000)).await;
+        world.sleep(world.rng.micros(20, 3_000)).await;
         let Some(running) = world.running(id) else {
-            world.sleep(world.chance.millis(50, 300)).await;
+            world.sleep(world.rng.millis(50, 300)).await;
             continue;
         };
         let at = Time(running.now(world.wall_ms(id)));
-        let once = wish.once.clone().filter(|_| world.slip != InjectedBug::ForgetsKeys);
-        let command = wish.command.clone();
+        let idempotency_key =
+            request.once.clone().filter(|_| world.injected_bug != InjectedBug::ForgetsKeys);
+        let command = request.command.clone();
         let by = Some(person(0));
-        let envelope =
-            Envelope { v: ENVELOPE_VERSION, at, by, request_id: None, from: None, once, command };
-        let time = world.chance.millis(200, 3_000);
+        let envelope = Envelope {
+            v: ENVELOPE_VERSION,
+            at,
+            by,
+            request_id: None,
+            from: None,
+            once: idempotency_key,
+            command,
+        };
+        let time = world.rng.millis(200, 3_000);
         let proposal = Proposal::new(envelope);
         let writing = |raft: SimRaft| async move { raft.client_write(proposal).await };
         match running.ask(time, writing).await {
             // The response may be lost.
-            Some(Ok(_)) if !world.is_calm() && world.chance.permille(60) => {
+            Some(Ok(_)) if !world.is_calm() && world.rng.permille(60) => {
                 world.count("answers lost");
             }
             Some(Ok(written)) => {
-                world.sleep(world.chance.micros(20, 3_000)).await;
+                world.sleep(world.rng.micros(20, 3_000)).await;
                 world.count("writes acknowledged");
                 return match written.data.0? {
                     CommandOutcome::Replayed { first } => {
@@ -185,7 +197,7 @@ pub(super) async fn write(world: &Arc<SimWorld>, wish: SimWrite) -> Option<Comma
             }
             Some(Err(RaftError::APIError(ClientWriteError::ForwardToLeader(to)))) => {
                 next = to.leader_id;
-                world.sleep(world.chance.millis(5, 200)).await;
+                world.sleep(world.rng.millis(5, 200)).await;
             }
             Some(Err(_)) | None => world.count("outcomes unknown"),
         }
@@ -196,19 +208,19 @@ pub(super) async fn write(world: &Arc<SimWorld>, wish: SimWrite) -> Option<Comma
 /// Performs a linearizable read on a random node.
 async fn read<T: Send + 'static>(
     world: &Arc<SimWorld>,
-    look: impl FnOnce(&query::Connection) -> Result<T, greenroom_store::Fault> + Send + 'static,
+    run_query: impl FnOnce(&query::Connection) -> Result<T, greenroom_store::Fault> + Send + 'static,
 ) -> Option<T> {
-    world.sleep(world.chance.micros(20, 3_000)).await;
-    let id = world.chance.pick(&world.running_ids())?;
-    let here = world.running(id)?;
-    let by_lease = world.chance.permille(250);
-    let time = world.chance.millis(200, 2_000);
-    if world.slip != InjectedBug::ReadsWhatIsThere {
+    world.sleep(world.rng.micros(20, 3_000)).await;
+    let id = world.rng.pick(&world.running_ids())?;
+    let reader = world.running(id)?;
+    let by_lease = world.rng.permille(250);
+    let time = world.rng.millis(200, 2_000);
+    if world.injected_bug != InjectedBug::ReadsWhatIsThere {
         let policy = if by_lease { ReadPolicy::LeaseRead } else { ReadPolicy::ReadIndex };
-        linearize(world, &here, policy, time).await?;
+        linearize(world, &reader, policy, time).await?;
     }
-    let found = here.state.read(look);
-    world.sleep(world.chance.micros(20, 3_000)).await;
+    let found = reader.state.read(run_query);
+    world.sleep(world.rng.micros(20, 3_000)).await;
     match found {
         Ok(found) => {
             world.count("reads");
@@ -224,18 +236,18 @@ async fn read<T: Send + 'static>(
 /// Gets the read index from the leader and waits until this node has applied it.
 async fn linearize(
     world: &Arc<SimWorld>,
-    here: &SimProcess,
+    reader: &SimProcess,
     policy: ReadPolicy,
     time: Duration,
 ) -> Option<()> {
-    let there = world.running(here.leader()?)?;
-    world.sleep(world.chance.micros(20, 3_000)).await;
-    let asking = |raft: SimRaft| async move { raft.get_read_linearizer(policy).await.ok() };
-    let linearizer = there.ask(time, asking).await??;
-    world.sleep(world.chance.micros(20, 3_000)).await;
+    let leader = world.running(reader.leader()?)?;
+    world.sleep(world.rng.micros(20, 3_000)).await;
+    let call = |raft: SimRaft| async move { raft.get_read_linearizer(policy).await.ok() };
+    let linearizer = leader.ask(time, call).await??;
+    world.sleep(world.rng.micros(20, 3_000)).await;
     let waiting = |raft: SimRaft| async move { linearizer.await_ready(&raft).await.is_ok() };
-    here.ask(time, waiting).await?.then_some(())
+    reader.ask(time, waiting).await?.then_some(())
 }
 
 /// How long the cluster may take to converge after the faults end.
-pub(super) const PATIENCE: Duration = Duration::from_secs(90);
+pub(super) const RECOVERY_TIMEOUT: Duration = Duration::from_secs(90);

@@ -22,7 +22,7 @@ const SLOWNESS_MAX: u64 = 400;
 
 /// One disk, which survives its node's crashes.
 pub(super) struct SimDisk {
-    chance: SimRng,
+    rng: SimRng,
     /// The permanent slowdown factor.
     base: u64,
     /// An additional, temporary slowdown factor.
@@ -32,9 +32,9 @@ pub(super) struct SimDisk {
 }
 
 impl SimDisk {
-    pub(super) fn new(chance: SimRng, base: u64) -> Arc<SimDisk> {
+    pub(super) fn new(rng: SimRng, base: u64) -> Arc<SimDisk> {
         Arc::new(SimDisk {
-            chance,
+            rng,
             base,
             slowness: AtomicU64::new(1),
             is_failing: AtomicBool::new(false),
@@ -52,7 +52,7 @@ impl SimDisk {
     }
 
     /// Clears all faults, after a crash or at the end.
-    pub(super) fn mend(&self) {
+    pub(super) fn repair(&self) {
         self.is_failing.store(false, Ordering::Relaxed);
         self.slow_down(1);
     }
@@ -63,12 +63,12 @@ impl SimDisk {
 
     /// How long applying a batch, or copying a snapshot, takes.
     pub(super) fn work_time(&self) -> Duration {
-        self.chance.micros(20, 600) * self.slowness.load(Ordering::Relaxed) as u32
+        self.rng.micros(20, 600) * self.slowness.load(Ordering::Relaxed) as u32
     }
 
     fn sync_time(&self) -> Duration {
         let slowness = self.base * self.slowness.load(Ordering::Relaxed);
-        self.chance.micros(200, 4_000) * slowness.min(SLOWNESS_MAX) as u32
+        self.rng.micros(200, 4_000) * slowness.min(SLOWNESS_MAX) as u32
     }
 
     /// Syncs pending writes after a random delay. A crash in between loses them.
@@ -78,7 +78,7 @@ impl SimDisk {
             SimTasks::sleep(self.sync_time()).await;
             if self.is_failing() {
                 // A write whose fsync failed may or may not be on disk.
-                if self.chance.permille(500) {
+                if self.rng.permille(500) {
                     journal.step();
                 }
                 journal.fail();
@@ -93,7 +93,7 @@ impl SimDisk {
 pub(super) struct LogOnDisk {
     pub(super) log: LogAdapter<Simulated>,
     pub(super) disk: Arc<SimDisk>,
-    pub(super) slip: InjectedBug,
+    pub(super) injected_bug: InjectedBug,
 }
 
 impl RaftLogReader<SimTypes> for LogOnDisk {
@@ -147,7 +147,7 @@ impl RaftLogStorage<SimTypes> for LogOnDisk {
         I::IntoIter: OptionalSend,
     {
         self.disk.written.notify_one();
-        if self.slip == InjectedBug::TellsBeforeTheDisk {
+        if self.injected_bug == InjectedBug::TellsBeforeTheDisk {
             callback.io_completed(Ok(()));
             return self.log.append(entries, IOFlushed::noop()).await;
         }

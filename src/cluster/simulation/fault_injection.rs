@@ -20,57 +20,61 @@ use crate::raft_types::RaftPeer;
 const VOTERS: std::ops::RangeInclusive<usize> = 3..=5;
 
 /// Spawns a detached task.
-pub(super) fn beside(future: impl Future<Output = ()> + Send + 'static) {
+pub(super) fn spawn(future: impl Future<Output = ()> + Send + 'static) {
     let _detached = SimRuntime::spawn(future);
 }
 
 /// Injects random faults for a while. Several can be active at once.
-pub(super) async fn rage(world: &Arc<SimWorld>, time: Duration, living: &Arc<AtomicUsize>) {
+pub(super) async fn inject_faults(
+    world: &Arc<SimWorld>,
+    time: Duration,
+    active_tasks: &Arc<AtomicUsize>,
+) {
     let end = SimTypes::now() + time;
     while SimTypes::now() < end {
-        world.sleep(world.chance.millis(100, 2_500)).await;
-        let Some(id) = world.chance.pick(&world.ids()) else { return };
-        match world.chance.between(0, 99) {
+        world.sleep(world.rng.millis(100, 2_500)).await;
+        let Some(id) = world.rng.pick(&world.ids()) else { return };
+        match world.rng.between(0, 99) {
             0..=9 => crash_one(world, id, CrashKind::Process, 4_000),
             10..=18 => crash_one(world, id, CrashKind::Power, 4_000),
             19..=25 => crash_leader(world),
             26..=28 => crash_all(world),
-            29..=38 => part(world),
-            39..=46 => part_one_way(world, id),
+            29..=38 => partition(world),
+            39..=46 => partition_one_way(world, id),
             47..=52 => isolate_leader(world),
             53..=55 => slow_down(world, id),
-            56..=60 => crash_behind(world, id),
+            56..=60 => crash_with_slow_disk(world, id),
             61..=65 => fail_disk(world, id),
-            66..=73 => turn_clock(world, id),
+            66..=73 => skew_clock(world, id),
             74..=80 => pause(world, id),
             81..=84 => snapshot(world, id).await,
             85..=90 => transfer(world).await,
-            _ => beside_one(world, living, change),
+            _ => spawn_exclusive(world, active_tasks, change),
         }
     }
 }
 
 /// Spawns a membership change unless one is running, as an operator would.
-fn beside_one<F: Future<Output = ()> + Send + 'static>(
+fn spawn_exclusive<F: Future<Output = ()> + Send + 'static>(
     world: &Arc<SimWorld>,
-    living: &Arc<AtomicUsize>,
+    active_tasks: &Arc<AtomicUsize>,
     work: impl Fn(Arc<SimWorld>) -> F,
 ) {
     if world.is_changing.swap(true, Ordering::Relaxed) {
         return;
     }
-    let (world, living, work) = (world.clone(), living.clone(), work(world.clone()));
-    living.fetch_add(1, Ordering::Relaxed);
-    beside(async move {
+    let (world, active_tasks, work) = (world.clone(), active_tasks.clone(), work(world.clone()));
+    active_tasks.fetch_add(1, Ordering::Relaxed);
+    spawn(async move {
         work.await;
         world.is_changing.store(false, Ordering::Relaxed);
-        living.fetch_sub(1, Ordering::Relaxed);
+        active_tasks.fetch_sub(1, Ordering::Relaxed);
     });
 }
 
-fn crash_one(world: &Arc<SimWorld>, id: u64, how: CrashKind, back_ms: u64) {
-    world.count(if how == CrashKind::Power { "power cuts" } else { "crashes" });
-    world.crash(id, how);
+fn crash_one(world: &Arc<SimWorld>, id: u64, kind: CrashKind, back_ms: u64) {
+    world.count(if kind == CrashKind::Power { "power cuts" } else { "crashes" });
+    world.crash(id, kind);
     start_later(world, id, back_ms);
 }
 
@@ -78,59 +82,59 @@ fn crash_one(world: &Arc<SimWorld>, id: u64, how: CrashKind, back_ms: u64) {
 fn crash_leader(world: &Arc<SimWorld>) {
     let Some((leader, _)) = world.leader() else { return };
     world.count("leaders crashed");
-    let how = if world.chance.permille(500) { CrashKind::Power } else { CrashKind::Process };
-    crash_one(world, leader, how, 300);
+    let kind = if world.rng.permille(500) { CrashKind::Power } else { CrashKind::Process };
+    crash_one(world, leader, kind, 300);
 }
 
 fn crash_all(world: &Arc<SimWorld>) {
-    let how = if world.chance.permille(500) { CrashKind::Power } else { CrashKind::Process };
+    let kind = if world.rng.permille(500) { CrashKind::Power } else { CrashKind::Process };
     for id in world.ids() {
-        crash_one(world, id, how, 4_000);
+        crash_one(world, id, kind, 4_000);
     }
     world.count("crashes of all");
 }
 
 fn start_later(world: &Arc<SimWorld>, id: u64, within_ms: u64) {
-    let (world, time) = (world.clone(), world.chance.millis(1, within_ms));
-    beside(async move {
+    let (world, time) = (world.clone(), world.rng.millis(1, within_ms));
+    spawn(async move {
         world.sleep(time).await;
         world.start(id).await;
     });
 }
 
 /// Cuts network links for a while.
-fn cut(world: &Arc<SimWorld>, ways: Vec<(u64, u64)>) {
-    for (from, to) in &ways {
+fn cut(world: &Arc<SimWorld>, links: Vec<(u64, u64)>) {
+    for (from, to) in &links {
         world.trace(&format!("cut {from}>{to}"));
         world.cut(*from, *to);
     }
-    let (world, time) = (world.clone(), world.chance.millis(300, 6_000));
-    beside(async move {
+    let (world, time) = (world.clone(), world.rng.millis(300, 6_000));
+    spawn(async move {
         world.sleep(time).await;
-        for (from, to) in ways {
+        for (from, to) in links {
             world.join(from, to);
         }
     });
 }
 
-fn part(world: &Arc<SimWorld>) {
+fn partition(world: &Arc<SimWorld>) {
     world.count("partitions");
     let ids = world.ids();
-    let side: BTreeSet<u64> = ids.iter().copied().filter(|_| world.chance.permille(500)).collect();
+    let side: BTreeSet<u64> = ids.iter().copied().filter(|_| world.rng.permille(500)).collect();
     let apart = |a: &u64, b: &u64| side.contains(a) != side.contains(b);
     let pairs = ids.iter().flat_map(|a| ids.iter().map(move |b| (*a, *b)));
     cut(world, pairs.filter(|(a, b)| apart(a, b)).collect());
 }
 
-fn part_one_way(world: &Arc<SimWorld>, id: u64) {
+fn partition_one_way(world: &Arc<SimWorld>, id: u64) {
     world.count("one-way partitions");
     let others = world.ids().into_iter().filter(|other| *other != id);
-    let ways = match world.chance.between(0, 2) {
+    let links = match world.rng.between(0, 2) {
         0 => others.map(|other| (id, other)).collect(),
         1 => others.map(|other| (other, id)).collect(),
         _ => others.map(|other| (id, other)).take(1).collect(),
     };
-    cut(world, ways);
+    cut(world, links);
 }
 
 fn isolate_leader(world: &Arc<SimWorld>) {
@@ -143,21 +147,21 @@ fn isolate_leader(world: &Arc<SimWorld>) {
 fn slow_down(world: &Arc<SimWorld>, id: u64) {
     world.count("slow disks");
     let disk = world.node(id, |node| node.disk.clone());
-    disk.slow_down(world.chance.between(5, 400));
-    let (world, time) = (world.clone(), world.chance.millis(500, 5_000));
-    beside(async move {
+    disk.slow_down(world.rng.between(5, 400));
+    let (world, time) = (world.clone(), world.rng.millis(500, 5_000));
+    spawn(async move {
         world.sleep(time).await;
         disk.slow_down(1);
     });
 }
 
 /// Slows a node's disk until it lags behind the committed log, then crashes the node.
-fn crash_behind(world: &Arc<SimWorld>, id: u64) {
+fn crash_with_slow_disk(world: &Arc<SimWorld>, id: u64) {
     world.count("crashes behind");
     let disk = world.node(id, |node| node.disk.clone());
-    disk.slow_down(world.chance.between(100, 400));
-    let (world, time) = (world.clone(), world.chance.millis(300, 1_500));
-    beside(async move {
+    disk.slow_down(world.rng.between(100, 400));
+    let (world, time) = (world.clone(), world.rng.millis(300, 1_500));
+    spawn(async move {
         world.sleep(time).await;
         disk.slow_down(1);
         crash_one(&world, id, CrashKind::Process, 200);
@@ -171,11 +175,11 @@ fn fail_disk(world: &Arc<SimWorld>, id: u64) {
 }
 
 /// Skews a clock by up to three hours either way, well within the day that idempotency keys last.
-fn turn_clock(world: &Arc<SimWorld>, id: u64) {
+fn skew_clock(world: &Arc<SimWorld>, id: u64) {
     world.count("clock jumps");
     let hours = 3 * 60 * 60 * 1_000;
-    let reach = world.chance.pick(&[50, 5_000, hours]).unwrap_or(0);
-    let skew = world.chance.between(0, 2 * reach) as i64 - reach as i64;
+    let reach = world.rng.pick(&[50, 5_000, hours]).unwrap_or(0);
+    let skew = world.rng.between(0, 2 * reach) as i64 - reach as i64;
     world.trace(&format!("clock of {id} by {skew} ms"));
     world.node(id, |node| node.skew_ms = skew);
 }
@@ -185,8 +189,8 @@ fn pause(world: &Arc<SimWorld>, id: u64) {
     world.count("pauses");
     world.trace(&format!("pause {id}"));
     running.power.pause();
-    let (world, time) = (world.clone(), world.chance.millis(100, 4_000));
-    beside(async move {
+    let (world, time) = (world.clone(), world.rng.millis(100, 4_000));
+    spawn(async move {
         world.sleep(time).await;
         running.power.resume();
     });
@@ -194,17 +198,17 @@ fn pause(world: &Arc<SimWorld>, id: u64) {
 
 async fn snapshot(world: &Arc<SimWorld>, id: u64) {
     let Some(running) = world.running(id) else { return };
-    let asking = |raft: SimRaft| async move { raft.trigger().snapshot().await };
-    let _ = running.ask(Duration::from_secs(1), asking).await;
+    let call = |raft: SimRaft| async move { raft.trigger().snapshot().await };
+    let _ = running.ask(Duration::from_secs(1), call).await;
 }
 
 async fn transfer(world: &Arc<SimWorld>) {
     let Some((_, leader)) = world.leader() else { return };
-    let Some(to) = world.chance.pick(&world.ids()) else { return };
+    let Some(to) = world.rng.pick(&world.ids()) else { return };
     world.count("leaders transferred");
     world.trace(&format!("transfer to {to}"));
-    let asking = move |raft: SimRaft| async move { raft.trigger().transfer_leader(to).await };
-    let _ = leader.ask(Duration::from_secs(1), asking).await;
+    let call = move |raft: SimRaft| async move { raft.trigger().transfer_leader(to).await };
+    let _ = leader.ask(Duration::from_secs(1), call).await;
 }
 
 /// Adds or removes a node.
@@ -213,10 +217,10 @@ async fn change(world: Arc<SimWorld>) {
     let Some((_, leader)) = world.leader() else { return };
     let voters: Vec<u64> = leader.raft.voter_ids().collect();
     let grows = voters.len() == *VOTERS.start()
-        || (voters.len() < *VOTERS.end() && world.chance.permille(500));
+        || (voters.len() < *VOTERS.end() && world.rng.permille(500));
     if grows {
         admit(world).await;
-    } else if let Some(id) = world.chance.pick(&voters)
+    } else if let Some(id) = world.rng.pick(&voters)
         && voters.len() > *VOTERS.start()
     {
         remove(world, id).await;
@@ -229,14 +233,16 @@ pub(super) async fn admit(world: &Arc<SimWorld>) {
     world.trace(&format!("admit {id}"));
     world.add_node(id).await;
     let learner = ChangeMembers::AddNodes(BTreeMap::from([(id, RaftPeer::default())]));
-    if !persist(world, learner, |voters, learners| voters.contains(&id) || learners.contains(&id))
-        .await
+    if !retry_change(world, learner, |voters, learners| {
+        voters.contains(&id) || learners.contains(&id)
+    })
+    .await
     {
         return;
     }
-    world.sleep(world.chance.millis(10, 2_000)).await;
+    world.sleep(world.rng.millis(10, 2_000)).await;
     let voter = ChangeMembers::AddVoterIds(BTreeSet::from([id]));
-    if persist(world, voter, |voters, _| voters.contains(&id)).await {
+    if retry_change(world, voter, |voters, _| voters.contains(&id)).await {
         world.count("voters added");
     }
 }
@@ -245,34 +251,36 @@ pub(super) async fn admit(world: &Arc<SimWorld>) {
 async fn remove(world: &Arc<SimWorld>, id: u64) {
     world.trace(&format!("remove {id}"));
     let less = ChangeMembers::RemoveVoters(BTreeSet::from([id]));
-    if !persist(world, less, |voters, learners| !voters.contains(&id) && !learners.contains(&id))
-        .await
+    if !retry_change(world, less, |voters, learners| {
+        !voters.contains(&id) && !learners.contains(&id)
+    })
+    .await
     {
         return;
     }
     world.count("voters removed");
-    world.sleep(world.chance.millis(1, 2_000)).await;
+    world.sleep(world.rng.millis(1, 2_000)).await;
     world.crash(id, CrashKind::Process);
     world.node(id, |node| node.is_removed = true);
 }
 
 /// Retries a membership change on the leader until it is committed or the attempts run out.
-async fn persist(
+async fn retry_change(
     world: &Arc<SimWorld>,
     change: ChangeMembers<u64, RaftPeer>,
     is_seen: impl Fn(&[u64], &[u64]) -> bool,
 ) -> bool {
     for _ in 0..20 {
         if let Some((id, leader)) = world.leader() {
-            if takes_out(&change, id) {
+            if removes_voter(&change, id) {
                 // As the product does: a leader hands over before it is removed.
                 transfer(world).await;
-                world.sleep(world.chance.millis(100, 1_000)).await;
+                world.sleep(world.rng.millis(100, 1_000)).await;
                 continue;
             }
             let change = change.clone();
-            let asking = |raft: SimRaft| async move { raft.change_membership(change, false).await };
-            if let Some(Ok(_)) = leader.ask(Duration::from_secs(2), asking).await {
+            let call = |raft: SimRaft| async move { raft.change_membership(change, false).await };
+            if let Some(Ok(_)) = leader.ask(Duration::from_secs(2), call).await {
                 return true;
             }
             // An earlier attempt may have succeeded. Trust only what a majority confirms.
@@ -288,39 +296,39 @@ async fn persist(
                 }
             }
         }
-        world.sleep(world.chance.millis(100, 1_000)).await;
+        world.sleep(world.rng.millis(100, 1_000)).await;
     }
     false
 }
 
-fn takes_out(change: &ChangeMembers<u64, RaftPeer>, id: u64) -> bool {
+fn removes_voter(change: &ChangeMembers<u64, RaftPeer>, id: u64) -> bool {
     matches!(change, ChangeMembers::RemoveVoters(gone) if gone.contains(&id))
 }
 
 /// Restarts nodes that stopped on a disk fault, as a service manager would, and reports any other
 /// stop as a violation. It also compares the nodes' states.
-pub(super) async fn supervise(world: Arc<SimWorld>, go_on: impl Fn() -> bool + Send) {
-    while go_on() {
-        world.sleep(world.chance.millis(50, 250)).await;
+pub(super) async fn supervise(world: Arc<SimWorld>, keep_running: impl Fn() -> bool + Send) {
+    while keep_running() {
+        world.sleep(world.rng.millis(50, 250)).await;
         for id in world.running_ids() {
-            look_after(&world, id).await;
+            restart_if_stopped(&world, id).await;
         }
-        if let Some(id) = world.chance.pick(&world.running_ids()) {
-            if world.chance.permille(120) {
+        if let Some(id) = world.rng.pick(&world.running_ids()) {
+            if world.rng.permille(120) {
                 world.compare(id);
             }
-            if world.chance.permille(300) {
+            if world.rng.permille(300) {
                 world.node(id, |node| node.keep_image(&world));
             }
         }
     }
 }
 
-pub(super) async fn look_after(world: &Arc<SimWorld>, id: u64) {
+pub(super) async fn restart_if_stopped(world: &Arc<SimWorld>, id: u64) {
     let Some(running) = world.running(id) else { return };
     let Some(why) = running.stopped().await else { return };
-    let is_told = world.node(id, |node| node.disk.is_failing());
-    if !is_told || matches!(why, openraft::errors::Fatal::Panicked) {
+    let is_expected = world.node(id, |node| node.disk.is_failing());
+    if !is_expected || matches!(why, openraft::errors::Fatal::Panicked) {
         world.violated(format!("node {id} stopped by itself: {why}"));
     }
     world.crash(id, CrashKind::Process);

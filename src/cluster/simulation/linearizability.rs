@@ -16,7 +16,7 @@ pub(super) enum RegisterOp {
 pub(super) struct TimedOp {
     pub(super) began: u64,
     pub(super) ended: Option<u64>,
-    pub(super) deed: RegisterOp,
+    pub(super) op: RegisterOp,
 }
 
 /// A `say` command in the room.
@@ -40,28 +40,28 @@ pub(super) struct RoomRead {
 /// All operations of all clients.
 #[derive(Default)]
 pub(super) struct OpHistory {
-    moment: u64,
+    clock: u64,
     pub(super) registers: BTreeMap<usize, Vec<TimedOp>>,
-    pub(super) sayings: Vec<SayOp>,
-    pub(super) looks: Vec<RoomRead>,
+    pub(super) say_ops: Vec<SayOp>,
+    pub(super) room_reads: Vec<RoomRead>,
 }
 
 impl OpHistory {
     /// The next logical timestamp.
-    pub(super) fn moment(&mut self) -> u64 {
-        self.moment += 1;
-        self.moment
+    pub(super) fn tick(&mut self) -> u64 {
+        self.clock += 1;
+        self.clock
     }
 
     /// Checks that every register is linearizable. The initial value is 0.
     pub(super) fn check_registers(&self) -> Result<(), String> {
         for (register, operations) in &self.registers {
             if !is_linearizable(operations) {
-                let mut page = format!("register {register} is not linearizable:");
+                let mut message = format!("register {register} is not linearizable:");
                 for operation in operations {
-                    page.push_str(&format!("\n  {operation:?}"));
+                    message.push_str(&format!("\n  {operation:?}"));
                 }
-                return Err(page);
+                return Err(message);
             }
         }
         Ok(())
@@ -70,30 +70,30 @@ impl OpHistory {
     /// Checks that the room has each acknowledged text exactly once, at its position and in
     /// real-time order, and that every read saw a sufficiently recent prefix.
     pub(super) fn check_room(&self, texts: &[String]) -> Result<(), String> {
-        let mut places: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
+        let mut positions: BTreeMap<&str, Vec<u64>> = BTreeMap::new();
         for (n, text) in texts.iter().enumerate() {
-            places.entry(text).or_default().push(n as u64 + 1);
+            positions.entry(text).or_default().push(n as u64 + 1);
         }
-        let place =
-            |saying: &SayOp| places.get(saying.text.as_str()).map_or(&[][..], Vec::as_slice);
-        for saying in &self.sayings {
-            match (saying.seq, place(saying)) {
+        let position =
+            |say_op: &SayOp| positions.get(say_op.text.as_str()).map_or(&[][..], Vec::as_slice);
+        for say_op in &self.say_ops {
+            match (say_op.seq, position(say_op)) {
                 (Some(seq), [at]) if seq == *at => {}
                 (None, [] | [_]) => {}
                 (acknowledged, found) => {
                     return Err(format!(
                         "'{}' was acknowledged at {acknowledged:?} and stands at {found:?}",
-                        saying.text
+                        say_op.text
                     ));
                 }
             }
         }
-        for earlier in &self.sayings {
-            for later in &self.sayings {
+        for earlier in &self.say_ops {
+            for later in &self.say_ops {
                 let is_before = earlier.ended.is_some_and(|ended| ended < later.began);
                 if is_before
-                    && place(later).first() < place(earlier).first()
-                    && !place(later).is_empty()
+                    && position(later).first() < position(earlier).first()
+                    && !position(later).is_empty()
                 {
                     return Err(format!(
                         "'{}' was acknowledged before '{}' was said, and stands after it",
@@ -102,33 +102,36 @@ impl OpHistory {
                 }
             }
         }
-        self.looks.iter().try_for_each(|look| self.check_look(look, texts))?;
-        self.check_order_of_looks()
+        self.room_reads.iter().try_for_each(|room_read| self.check_read(room_read, texts))?;
+        self.check_read_order()
     }
 
-    fn check_look(&self, look: &RoomRead, texts: &[String]) -> Result<(), String> {
-        let length = look.texts.len();
-        if texts.len() < length || texts[..length] != look.texts[..] {
-            return Err(format!("a look at {} saw {length} events that are no more", look.began));
+    fn check_read(&self, room_read: &RoomRead, texts: &[String]) -> Result<(), String> {
+        let length = room_read.texts.len();
+        if texts.len() < length || texts[..length] != room_read.texts[..] {
+            return Err(format!(
+                "a look at {} saw {length} events that are no more",
+                room_read.began
+            ));
         }
-        for saying in &self.sayings {
-            let is_seen = look.texts.contains(&saying.text);
-            if !is_seen && saying.ended.is_some_and(|ended| ended < look.began) {
+        for say_op in &self.say_ops {
+            let is_seen = room_read.texts.contains(&say_op.text);
+            if !is_seen && say_op.ended.is_some_and(|ended| ended < room_read.began) {
                 return Err(format!(
                     "'{}' was acknowledged at {:?}, and a look that began at {} did not see it",
-                    saying.text, saying.ended, look.began
+                    say_op.text, say_op.ended, room_read.began
                 ));
             }
-            if is_seen && look.ended < saying.began {
-                return Err(format!("a look saw '{}' before it was said", saying.text));
+            if is_seen && room_read.ended < say_op.began {
+                return Err(format!("a look saw '{}' before it was said", say_op.text));
             }
         }
         Ok(())
     }
 
-    fn check_order_of_looks(&self) -> Result<(), String> {
-        for earlier in &self.looks {
-            for later in &self.looks {
+    fn check_read_order(&self) -> Result<(), String> {
+        for earlier in &self.room_reads {
+            for later in &self.room_reads {
                 if earlier.ended < later.began && later.texts.len() < earlier.texts.len() {
                     return Err(format!(
                         "a look at {} saw {} events, one at {} only {}",
@@ -148,9 +151,9 @@ impl OpHistory {
 /// latest write.
 pub(super) fn is_linearizable(operations: &[TimedOp]) -> bool {
     // Operations without an end are optional.
-    let must = operations.iter().filter(|operation| operation.ended.is_some()).count();
+    let required = operations.iter().filter(|operation| operation.ended.is_some()).count();
     let mut tried = BTreeSet::new();
-    let mut stack = vec![(vec![0_u64; operations.len().div_ceil(64)], 0_u64, must)];
+    let mut stack = vec![(vec![0_u64; operations.len().div_ceil(64)], 0_u64, required)];
     while let Some((done, value, left)) = stack.pop() {
         if left == 0 {
             return true;
@@ -163,7 +166,7 @@ pub(super) fn is_linearizable(operations: &[TimedOp]) -> bool {
         // An operation cannot precede one that ended before it began.
         let bound = open().filter_map(|(_, operation)| operation.ended).min().unwrap_or(u64::MAX);
         for (n, operation) in open().filter(|(_, operation)| operation.began < bound) {
-            let next = match operation.deed {
+            let next = match operation.op {
                 RegisterOp::Write(written) => written,
                 RegisterOp::Read(seen) if seen == value => value,
                 RegisterOp::Read(_) => continue,
@@ -181,16 +184,16 @@ mod tests {
     use super::*;
 
     fn write(began: u64, ended: u64, value: u64) -> TimedOp {
-        TimedOp { began, ended: (ended > 0).then_some(ended), deed: RegisterOp::Write(value) }
+        TimedOp { began, ended: (ended > 0).then_some(ended), op: RegisterOp::Write(value) }
     }
 
     fn read(began: u64, ended: u64, value: u64) -> TimedOp {
-        TimedOp { began, ended: Some(ended), deed: RegisterOp::Read(value) }
+        TimedOp { began, ended: Some(ended), op: RegisterOp::Read(value) }
     }
 
     #[test]
-    fn histories_of_one_register_are_judged() {
-        for (holds, operations) in [
+    fn checker_accepts_only_linearizable_register_histories() {
+        for (is_valid, operations) in [
             (true, vec![]),
             (true, vec![read(1, 2, 0)]),
             (false, vec![read(1, 2, 5)]),
@@ -209,37 +212,43 @@ mod tests {
             // A write that happened twice.
             (false, vec![write(1, 2, 5), write(3, 4, 6), read(5, 6, 6), read(7, 8, 5)]),
         ] {
-            assert_eq!(is_linearizable(&operations), holds, "{operations:?}");
+            assert_eq!(is_linearizable(&operations), is_valid, "{operations:?}");
         }
     }
 
     #[test]
-    fn histories_of_a_room_are_judged() {
-        let said = |began, ended, text: &str, seq| SayOp {
+    fn checker_accepts_only_linearizable_room_histories() {
+        let say = |began, ended, text: &str, seq| SayOp {
             began,
             ended: (ended > 0).then_some(ended),
             text: text.to_owned(),
             seq: (seq > 0).then_some(seq),
         };
         let texts = |all: &str| -> Vec<String> { all.chars().map(String::from).collect() };
-        let look = |began, ended, all: &str| RoomRead { began, ended, texts: texts(all) };
-        let sayings = vec![said(1, 4, "a", 1), said(5, 0, "b", 0), said(6, 8, "c", 2)];
-        for (holds, end, looks) in [
+        let room_read = |began, ended, all: &str| RoomRead { began, ended, texts: texts(all) };
+        let say_ops = vec![say(1, 4, "a", 1), say(5, 0, "b", 0), say(6, 8, "c", 2)];
+        for (is_valid, end, room_reads) in [
             (true, "ac", vec![]),
             (true, "acb", vec![]),
             (false, "c", vec![]),
             (false, "ca", vec![]),
             (false, "aac", vec![]),
             (false, "acbb", vec![]),
-            (true, "ac", vec![look(2, 3, ""), look(7, 9, "ac")]),
-            (false, "ac", vec![look(5, 6, "")]),
-            (false, "ac", vec![look(2, 3, "ac")]),
-            (false, "ac", vec![look(9, 10, "a")]),
-            (false, "acb", vec![look(7, 9, "acb"), look(10, 11, "ac")]),
-            (false, "ac", vec![look(7, 9, "acx")]),
+            (true, "ac", vec![room_read(2, 3, ""), room_read(7, 9, "ac")]),
+            (false, "ac", vec![room_read(5, 6, "")]),
+            (false, "ac", vec![room_read(2, 3, "ac")]),
+            (false, "ac", vec![room_read(9, 10, "a")]),
+            (false, "acb", vec![room_read(7, 9, "acb"), room_read(10, 11, "ac")]),
+            (false, "ac", vec![room_read(7, 9, "acx")]),
         ] {
-            let history = OpHistory { sayings: sayings.clone(), looks, ..OpHistory::default() };
-            assert_eq!(history.check_room(&texts(end)).is_ok(), holds, "{end} {:?}", history.looks);
+            let history =
+                OpHistory { say_ops: say_ops.clone(), room_reads, ..OpHistory::default() };
+            assert_eq!(
+                history.check_room(&texts(end)).is_ok(),
+                is_valid,
+                "{end} {:?}",
+                history.room_reads
+            );
         }
     }
 }

@@ -59,55 +59,55 @@ impl SimLink {
         handle: impl Fn(SimProcess) -> SimResponse<T> + Clone + Send + 'static,
     ) -> Result<T, RPCError<SimTypes>> {
         let (world, from, to) = (&self.world, self.from, self.to);
-        let (tell, told) = oneshot::channel();
-        let waiting: ResponseSlot<T> = Arc::new(Mutex::new(Some(tell)));
-        let copies = if self.happens(world.weather.doubling) { 2 } else { 1 };
+        let (sender, receiver) = oneshot::channel();
+        let waiting: ResponseSlot<T> = Arc::new(Mutex::new(Some(sender)));
+        let copies = if self.happens(world.conditions.duplication) { 2 } else { 1 };
         for _ in 0..copies {
             let (world, waiting, handle) = (world.clone(), waiting.clone(), handle.clone());
-            let lost = self.happens(world.weather.loss);
-            let (there, back) = (self.delay(), self.delay());
-            let comes_back = !self.happens(world.weather.loss);
+            let lost = self.happens(world.conditions.loss);
+            let (request_delay, response_delay) = (self.delay(), self.delay());
+            let response_arrives = !self.happens(world.conditions.loss);
             // A message in flight arrives even if its sender has crashed.
             let _message = openraft_rt_sim::SimRuntime::spawn(async move {
-                SimTasks::sleep(there).await;
+                SimTasks::sleep(request_delay).await;
                 if lost || world.is_cut(from, to) {
                     return;
                 }
                 world.trace(&format!("{what} {from}>{to}"));
-                let answer = match world.running(to) {
+                let response = match world.running(to) {
                     Some(running) => match running.power.spawn(handle(running.clone())).await {
-                        Ok(Some(answer)) => Some(answer),
+                        Ok(Some(response)) => Some(response),
                         _ => return,
                     },
                     // The node is down, which the sender sees as a refused connection.
                     None => None,
                 };
-                SimTasks::sleep(back).await;
-                if comes_back
+                SimTasks::sleep(response_delay).await;
+                if response_arrives
                     && !world.is_cut(to, from)
-                    && let Some(tell) = lock(&waiting).take()
+                    && let Some(sender) = lock(&waiting).take()
                 {
-                    let _ = tell.send(answer);
+                    let _ = sender.send(response);
                 }
             });
         }
-        match SimTasks::timeout(time, told).await {
-            Ok(Ok(Some(answer))) => Ok(answer),
+        match SimTasks::timeout(time, receiver).await {
+            Ok(Ok(Some(response))) => Ok(response),
             Ok(_) => Err(self.unreachable("it is down")),
             Err(_) => Err(self.unreachable("no answer in time")),
         }
     }
 
     fn happens(&self, share: u64) -> bool {
-        !self.world.is_calm() && self.world.chance.permille(share)
+        !self.world.is_calm() && self.world.rng.permille(share)
     }
 
     /// Most messages are quick; a few take so long that later ones overtake them.
     fn delay(&self) -> Duration {
-        let chance = &self.world.chance;
+        let rng = &self.world.rng;
         match self.happens(50) {
-            true => chance.micros(50, 10_000 * self.world.weather.delay_ms),
-            false => chance.micros(50, 1_000 * self.world.weather.delay_ms),
+            true => rng.micros(50, 10_000 * self.world.conditions.delay_ms),
+            false => rng.micros(50, 1_000 * self.world.conditions.delay_ms),
         }
     }
 
@@ -116,29 +116,30 @@ impl SimLink {
     }
 
     /// Copies the snapshot file to the other node, as it is at the time of reading.
-    async fn carry(
+    async fn send_snapshot(
         &self,
         vote: Vote,
         snapshot: Snapshot,
     ) -> Result<SnapshotResponse<SimTypes>, RPCError<SimTypes>> {
         let world = &self.world;
         // Connecting may take a while, and the file may change meanwhile.
-        let dialling = if self.happens(300) { world.chance.millis(0, 3_000) } else { self.delay() };
-        world.sleep(dialling).await;
-        let carried = world.folder.join(format!("carried-{:016x}.db", world.chance.next()));
-        std::fs::copy(&snapshot.snapshot, &carried)
+        let connect_delay =
+            if self.happens(300) { world.rng.millis(0, 3_000) } else { self.delay() };
+        world.sleep(connect_delay).await;
+        let copy = world.folder.join(format!("carried-{:016x}.db", world.rng.next()));
+        std::fs::copy(&snapshot.snapshot, &copy)
             .map_err(|_| self.unreachable("the file is gone"))?;
-        world.sleep(world.chance.millis(1, 200)).await;
-        let sent = Snapshot { meta: snapshot.meta, snapshot: carried };
+        world.sleep(world.rng.millis(1, 200)).await;
+        let sent = Snapshot { meta: snapshot.meta, snapshot: copy };
         let handle = move |running: SimProcess| -> SimResponse<SnapshotResponse<SimTypes>> {
             let sent = Snapshot { meta: sent.meta.clone(), snapshot: sent.snapshot.clone() };
             Box::pin(async move { running.raft.install_full_snapshot(vote, sent).await.ok() })
         };
-        let answer = self.call("snapshot", Duration::from_secs(10), handle).await;
-        if answer.is_ok() {
+        let response = self.call("snapshot", Duration::from_secs(10), handle).await;
+        if response.is_ok() {
             world.count("snapshots installed");
         }
-        answer
+        response
     }
 }
 
@@ -203,7 +204,7 @@ impl RaftNetworkV2<SimTypes> for SimLink {
         tokio::select! {
             biased;
             closed = cancel => Err(StreamingError::Closed(closed)),
-            sent = self.carry(vote, snapshot) => sent.map_err(StreamingError::from),
+            sent = self.send_snapshot(vote, snapshot) => sent.map_err(StreamingError::from),
         }
     }
 }

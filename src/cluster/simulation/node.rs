@@ -68,7 +68,7 @@ impl SimNode {
     pub(super) fn new(world: &SimWorld, id: u64) -> SimNode {
         SimNode {
             id,
-            disk: SimDisk::new(world.chance.clone(), world.weather.disk_slowness),
+            disk: SimDisk::new(world.rng.clone(), world.conditions.disk_slowness),
             running: None,
             is_removed: false,
             is_starting: false,
@@ -80,15 +80,15 @@ impl SimNode {
     }
 
     /// Stops the node abruptly and keeps what a real disk would hold.
-    pub(super) fn crash(&mut self, how: CrashKind, world: &SimWorld) {
+    pub(super) fn crash(&mut self, kind: CrashKind, world: &SimWorld) {
         let Some(running) = self.running.take() else { return };
         self.copies += 1;
         let (old, new) =
             (self.home.clone(), world.folder.join(format!("{}-{}", self.id, self.copies)));
         // Copy before closing the connections, which would clean up the crash's traces.
         copy(&old, &new);
-        if how == CrashKind::Power
-            && let Some(image) = self.left_behind(world)
+        if kind == CrashKind::Power
+            && let Some(image) = self.pick_disk_image(world)
         {
             for name in ["state.db", "state.db-wal"] {
                 let _ = std::fs::remove_file(new.join(name));
@@ -99,13 +99,13 @@ impl SimNode {
         drop(running);
         self.home = new;
         std::fs::remove_dir_all(old).unwrap();
-        self.disk.mend();
+        self.disk.repair();
     }
 
     /// The state is not synced, so a power cut can leave any earlier version that the snapshot and
     /// journal can catch up.
-    fn left_behind(&self, world: &SimWorld) -> Option<PathBuf> {
-        let back = world.chance.between(0, self.images.len() as u64) as usize;
+    fn pick_disk_image(&self, world: &SimWorld) -> Option<PathBuf> {
+        let back = world.rng.between(0, self.images.len() as u64) as usize;
         self.images.get(back).cloned()
     }
 
@@ -150,10 +150,10 @@ impl SimProcess {
             let newest = state.read(query::cluster::newest_time).map_err(|e| e.to_string())?;
             let clock = Arc::new(AtomicI64::new(newest.0));
             let mut log = LogAdapter::new(journal);
-            let told = world.clone();
+            let traced_world = world.clone();
             let on_applied: OnApplied = Box::new(move |envelope, applied| {
                 let what = envelope.once.as_ref().map_or("-", |once| once.key.as_str());
-                told.trace(&format!("apply {id} {what}: {:?}", applied.outcome));
+                traced_world.trace(&format!("apply {id} {what}: {:?}", applied.outcome));
             });
             let mut machine = MachineAdapter {
                 runtime: Simulated,
@@ -163,17 +163,20 @@ impl SimProcess {
                 metrics: Metrics::new(),
                 clock: clock.clone(),
             };
-            if world.slip != InjectedBug::LeavesStateAhead {
-                startup_check::cover(&mut log, &mut machine).await.map_err(|e| e.to_string())?;
+            if world.injected_bug != InjectedBug::LeavesStateAhead {
+                startup_check::ensure_snapshot(&mut log, &mut machine)
+                    .await
+                    .map_err(|e| e.to_string())?;
             }
-            let log = LogOnDisk { log, disk, slip: world.slip };
+            let log = LogOnDisk { log, disk, injected_bug: world.injected_bug };
             let election = Duration::from_millis(limit::ELECTION_MS);
             let mut config = timing::config(election).map_err(|e| e.to_string())?;
-            if world.slip == InjectedBug::LeadsOnAfterStart {
+            if world.injected_bug == InjectedBug::LeadsOnAfterStart {
                 config.enable_leader_restore = Some(true);
             }
-            config.snapshot_policy = SnapshotPolicy::LogsSinceLast(world.weather.snapshot_entries);
-            config.max_in_snapshot_log_to_keep = world.weather.log_tail_entries;
+            config.snapshot_policy =
+                SnapshotPolicy::LogsSinceLast(world.conditions.snapshot_entries);
+            config.max_in_snapshot_log_to_keep = world.conditions.log_tail_entries;
             let network = SimNetwork { world, from: id };
             let raft: SimRaft = Raft::new(id, Arc::new(config), network, log, machine)
                 .await
@@ -204,19 +207,19 @@ impl SimProcess {
         T: Send + 'static,
         F: Future<Output = T> + Send + 'static,
     {
-        let asking = self.power.spawn(ask(self.raft.clone()));
-        match SimTasks::timeout(time, asking).await {
-            Ok(answer) => answer.ok(),
+        let call = self.power.spawn(ask(self.raft.clone()));
+        match SimTasks::timeout(time, call).await {
+            Ok(response) => response.ok(),
             Err(_) => None,
         }
     }
 
     /// Whether this node is the leader and has applied all earlier writes.
     pub(super) async fn is_confirmed(&self) -> bool {
-        let asking = |raft: SimRaft| async move {
+        let call = |raft: SimRaft| async move {
             raft.ensure_linearizable(ReadPolicy::ReadIndex).await.is_ok()
         };
-        self.ask(Duration::from_secs(1), asking).await == Some(true)
+        self.ask(Duration::from_secs(1), call).await == Some(true)
     }
 
     pub(super) fn leader(&self) -> Option<u64> {
@@ -225,8 +228,8 @@ impl SimProcess {
 
     /// Why Raft stopped, if it did. It must be polled, because a panic is not reported.
     pub(super) async fn stopped(&self) -> Option<Fatal<SimTypes>> {
-        let asking = |raft: SimRaft| async move { raft.is_initialized().await };
-        self.ask(Duration::from_millis(100), asking).await?.err()
+        let call = |raft: SimRaft| async move { raft.is_initialized().await };
+        self.ask(Duration::from_millis(100), call).await?.err()
     }
 
     /// The last applied log index.

@@ -20,7 +20,7 @@ use openraft::async_runtime::watch::WatchReceiver;
 use openraft::type_config::TypeConfigExt;
 use openraft_rt_sim::SimRuntime;
 
-use super::client::{self, PATIENCE, ROOM, SimWrite, person};
+use super::client::{self, RECOVERY_TIMEOUT, ROOM, SimWrite, person};
 use super::linearizability::{RegisterOp, TimedOp};
 use super::node::CrashKind;
 use super::world::{SimWorld, lock};
@@ -38,13 +38,13 @@ pub(super) struct SimReport {
 }
 
 /// Runs a seed.
-pub(super) fn run(seed: u64, slip: InjectedBug) -> SimReport {
+pub(super) fn run(seed: u64, injected_bug: InjectedBug) -> SimReport {
     let folder = folder();
     let world = {
         let mut runtime = SimRuntime::with_seed(seed);
         runtime.block_on(async {
-            let world = SimWorld::new(seed, slip, folder.path().to_owned());
-            let verdict = live_and_judge(&world).await;
+            let world = SimWorld::new(seed, injected_bug, folder.path().to_owned());
+            let verdict = run_and_check(&world).await;
             if let Err(why) = verdict {
                 world.violated(why);
             }
@@ -55,7 +55,7 @@ pub(super) fn run(seed: u64, slip: InjectedBug) -> SimReport {
             world
         })
     };
-    SimReport { verdict: world.verdict(), trace: world.trace_sum(), counts: world.counts() }
+    SimReport { verdict: world.verdict(), trace: world.trace_hash(), counts: world.counts() }
 }
 
 /// A directory in memory if possible, since durability is simulated anyway.
@@ -67,36 +67,36 @@ fn folder() -> tempfile::TempDir {
     }
 }
 
-async fn live_and_judge(world: &Arc<SimWorld>) -> Result<(), String> {
-    found(world).await?;
+async fn run_and_check(world: &Arc<SimWorld>) -> Result<(), String> {
+    bootstrap(world).await?;
     for _ in 0..2 {
         fault_injection::admit(world).await;
     }
     world.verdict()?;
     let is_over = Arc::new(AtomicBool::new(false));
-    let living = Arc::new(AtomicUsize::new(0));
+    let active_tasks = Arc::new(AtomicUsize::new(0));
     for n in 0..CLIENTS {
-        let (world, is_over, living) = (world.clone(), is_over.clone(), living.clone());
-        living.fetch_add(1, Ordering::Relaxed);
-        fault_injection::beside(async move {
-            let go_on = || !is_over.load(Ordering::Relaxed) && world.verdict().is_ok();
-            client::live(world.clone(), n, go_on).await;
-            living.fetch_sub(1, Ordering::Relaxed);
+        let (world, is_over, active_tasks) = (world.clone(), is_over.clone(), active_tasks.clone());
+        active_tasks.fetch_add(1, Ordering::Relaxed);
+        fault_injection::spawn(async move {
+            let keep_running = || !is_over.load(Ordering::Relaxed) && world.verdict().is_ok();
+            client::run_client(world.clone(), n, keep_running).await;
+            active_tasks.fetch_sub(1, Ordering::Relaxed);
         });
     }
     let watched = is_over.clone();
-    fault_injection::beside(fault_injection::supervise(world.clone(), move || {
+    fault_injection::spawn(fault_injection::supervise(world.clone(), move || {
         !watched.load(Ordering::Relaxed)
     }));
     world.set_calm(false);
-    fault_injection::rage(world, world.chance.millis(6_000, 18_000), &living).await;
+    fault_injection::inject_faults(world, world.rng.millis(6_000, 18_000), &active_tasks).await;
     is_over.store(true, Ordering::Relaxed);
-    settle(world, &living).await?;
-    judge(world).await
+    settle(world, &active_tasks).await?;
+    check_invariants(world).await
 }
 
 /// Creates one node with an organisation, people and a started room.
-async fn found(world: &Arc<SimWorld>) -> Result<(), String> {
+async fn bootstrap(world: &Arc<SimWorld>) -> Result<(), String> {
     world.add_node(1).await;
     let first = world.running(1).ok_or("node 1 does not run")?;
     first
@@ -143,8 +143,8 @@ async fn found(world: &Arc<SimWorld>) -> Result<(), String> {
     let people = (1..=REGISTERS).map(|n| new_person(n, Role::Candidate));
     commands.extend(people.map(|person| Command::AddPerson { person }));
     for command in commands {
-        let wish = SimWrite { once: None, command, tries: 20 };
-        match client::write(world, wish).await {
+        let request = SimWrite { once: None, command, tries: 20 };
+        match client::write(world, request).await {
             None | Some(CommandOutcome::Refused { .. }) => return Err("founding failed".to_owned()),
             Some(_) => {}
         }
@@ -165,31 +165,34 @@ fn new_person(n: usize, role: Role) -> Box<NewPerson> {
 }
 
 /// Heals all faults and waits until all nodes have converged.
-async fn settle(world: &Arc<SimWorld>, living: &AtomicUsize) -> Result<(), String> {
+async fn settle(world: &Arc<SimWorld>, active_tasks: &AtomicUsize) -> Result<(), String> {
     world.trace("settle");
     world.set_calm(true);
     world.join_all();
-    let end = SimTypes::now() + PATIENCE;
+    let end = SimTypes::now() + RECOVERY_TIMEOUT;
     loop {
         world.verdict()?;
         world.join_all();
         for id in world.ids() {
             world.node(id, |node| node.disk.slow_down(1));
-            fault_injection::look_after(world, id).await;
+            fault_injection::restart_if_stopped(world, id).await;
             world.start(id).await;
         }
-        if living.load(Ordering::Relaxed) == 0 && is_level(world).await {
+        if active_tasks.load(Ordering::Relaxed) == 0 && is_caught_up(world).await {
             return Ok(());
         }
         if SimTypes::now() > end {
-            return Err(format!("not well again after {PATIENCE:?}: {}", standing(world)));
+            return Err(format!(
+                "not well again after {RECOVERY_TIMEOUT:?}: {}",
+                describe_nodes(world)
+            ));
         }
         world.sleep(Duration::from_millis(200)).await;
     }
 }
 
 /// Whether there is a confirmed leader and every member has applied its whole log.
-async fn is_level(world: &Arc<SimWorld>) -> bool {
+async fn is_caught_up(world: &Arc<SimWorld>) -> bool {
     let Some((_, leader)) = world.leader() else { return false };
     if !leader.is_confirmed().await {
         return false;
@@ -202,7 +205,7 @@ async fn is_level(world: &Arc<SimWorld>) -> bool {
 }
 
 /// Every node's status, for failure messages.
-fn standing(world: &SimWorld) -> String {
+fn describe_nodes(world: &SimWorld) -> String {
     let of = |id: u64| match world.running(id) {
         Some(running) => {
             let metrics = running.raft.metrics().borrow_watched().clone();
@@ -214,7 +217,7 @@ fn standing(world: &SimWorld) -> String {
 }
 
 /// Checks all invariants at the end of a run.
-async fn judge(world: &Arc<SimWorld>) -> Result<(), String> {
+async fn check_invariants(world: &Arc<SimWorld>) -> Result<(), String> {
     let Some((_, leader)) = world.leader() else { return Err("nobody leads".to_owned()) };
     let config = leader.raft.metrics().borrow_watched().membership_config.clone();
     for (id, _) in config.membership().nodes() {
@@ -232,10 +235,10 @@ async fn judge(world: &Arc<SimWorld>) -> Result<(), String> {
     let (names, events, texts) = leader.state.read(read).map_err(|e| e.to_string())?;
     let mut history = lock(&world.history);
     for (register, name) in names.iter().enumerate() {
-        let (began, value) = (history.moment(), name.parse().unwrap_or(u64::MAX));
-        let ended = Some(history.moment());
+        let (began, value) = (history.tick(), name.parse().unwrap_or(u64::MAX));
+        let ended = Some(history.tick());
         let operations = history.registers.entry(register).or_default();
-        operations.push(TimedOp { began, ended, deed: RegisterOp::Read(value) });
+        operations.push(TimedOp { began, ended, op: RegisterOp::Read(value) });
     }
     history.check_registers()?;
     history.check_room(&texts)?;

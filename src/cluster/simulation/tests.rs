@@ -34,41 +34,45 @@ fn no_seed_breaks_the_cluster() {
 }
 
 #[test]
-fn a_seed_goes_the_same_way_again() {
+fn same_seed_gives_the_same_trace() {
     let (first, second) = (run(3, InjectedBug::None), run(3, InjectedBug::None));
     assert_eq!(first.trace, second.trace);
     assert_eq!(first.counts, second.counts);
 }
 
 /// Runs seeds until one detects the injected bug. `first` is a seed known to do so, to save time.
-fn assert_found(slip: InjectedBug, first: u64) {
-    let find = |seed| run(seed, slip).verdict.err().map(|why| (seed, why));
-    let (seed, why) =
-        (first..first + 100).find_map(find).unwrap_or_else(|| panic!("no seed finds {slip:?}"));
-    eprintln!("{slip:?} is found by seed {seed}: {}", why.lines().next().unwrap_or_default());
+fn assert_detected(injected_bug: InjectedBug, first: u64) {
+    let find = |seed| run(seed, injected_bug).verdict.err().map(|why| (seed, why));
+    let (seed, why) = (first..first + 100)
+        .find_map(find)
+        .unwrap_or_else(|| panic!("no seed finds {injected_bug:?}"));
+    eprintln!(
+        "{injected_bug:?} is found by seed {seed}: {}",
+        why.lines().next().unwrap_or_default()
+    );
 }
 
 #[test]
-fn it_is_found_if_a_command_is_applied_twice() {
-    assert_found(InjectedBug::ForgetsKeys, 0);
+fn detects_a_command_applied_twice() {
+    assert_detected(InjectedBug::ForgetsKeys, 0);
 }
 
 #[test]
-fn it_is_found_if_a_read_is_stale() {
-    assert_found(InjectedBug::ReadsWhatIsThere, 0);
+fn detects_a_stale_read() {
+    assert_detected(InjectedBug::ReadsWhatIsThere, 0);
 }
 
 #[test]
-fn it_is_found_if_the_log_tells_before_the_disk() {
-    assert_found(InjectedBug::TellsBeforeTheDisk, 11);
+fn detects_an_append_acknowledged_before_fsync() {
+    assert_detected(InjectedBug::TellsBeforeTheDisk, 11);
 }
 
 #[test]
-fn it_is_found_if_a_leader_leads_on_after_a_start() {
-    assert_found(InjectedBug::LeadsOnAfterStart, 8);
+fn detects_a_leader_that_resumes_leading_after_a_restart() {
+    assert_detected(InjectedBug::LeadsOnAfterStart, 8);
 }
 
 #[test]
-fn it_is_found_if_a_state_is_left_ahead_of_the_journal() {
-    assert_found(InjectedBug::LeavesStateAhead, 4);
+fn detects_a_state_left_ahead_of_the_journal() {
+    assert_detected(InjectedBug::LeavesStateAhead, 4);
 }

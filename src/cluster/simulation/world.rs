@@ -24,7 +24,7 @@ pub(super) struct SimConditions {
     /// Lost messages per thousand.
     pub(super) loss: u64,
     /// Duplicated messages per thousand.
-    pub(super) doubling: u64,
+    pub(super) duplication: u64,
     /// The maximum delay of a normal message.
     pub(super) delay_ms: u64,
     /// The slowdown factor of every disk.
@@ -34,10 +34,10 @@ pub(super) struct SimConditions {
 }
 
 pub(super) struct SimWorld {
-    pub(super) chance: SimRng,
+    pub(super) rng: SimRng,
     pub(super) folder: PathBuf,
-    pub(super) weather: SimConditions,
-    pub(super) slip: InjectedBug,
+    pub(super) conditions: SimConditions,
+    pub(super) injected_bug: InjectedBug,
     pub(super) history: Mutex<OpHistory>,
     nodes: Mutex<BTreeMap<u64, SimNode>>,
     /// The cut links, each in one direction.
@@ -46,7 +46,7 @@ pub(super) struct SimWorld {
     counts: Mutex<BTreeMap<&'static str, u64>>,
     /// For each compared log index, the first node seen there and its rows.
     states: Mutex<BTreeMap<u64, (u64, String)>>,
-    wrong: Mutex<Option<String>>,
+    violation: Mutex<Option<String>>,
     is_calm: Mutex<bool>,
     /// Whether a membership change is in progress.
     pub(super) is_changing: AtomicBool,
@@ -54,35 +54,35 @@ pub(super) struct SimWorld {
 
 /// A hash of all events. Runs with the same hash behaved identically.
 struct TraceHash {
-    sum: u64,
+    hash: u64,
     is_shown: bool,
 }
 
 impl SimWorld {
-    pub(super) fn new(seed: u64, slip: InjectedBug, folder: PathBuf) -> Arc<SimWorld> {
-        let chance = SimRng::new(seed);
-        let rough = chance.permille(600);
-        let weather = SimConditions {
-            loss: if rough { chance.between(1, 80) } else { 0 },
-            doubling: if rough { chance.between(1, 80) } else { 0 },
-            delay_ms: if rough { chance.between(2, 60) } else { 2 },
-            disk_slowness: if chance.permille(250) { chance.between(3, 30) } else { 1 },
-            snapshot_entries: chance.between(12, 80),
-            log_tail_entries: chance.between(0, 20),
+    pub(super) fn new(seed: u64, injected_bug: InjectedBug, folder: PathBuf) -> Arc<SimWorld> {
+        let rng = SimRng::new(seed);
+        let is_lossy = rng.permille(600);
+        let conditions = SimConditions {
+            loss: if is_lossy { rng.between(1, 80) } else { 0 },
+            duplication: if is_lossy { rng.between(1, 80) } else { 0 },
+            delay_ms: if is_lossy { rng.between(2, 60) } else { 2 },
+            disk_slowness: if rng.permille(250) { rng.between(3, 30) } else { 1 },
+            snapshot_entries: rng.between(12, 80),
+            log_tail_entries: rng.between(0, 20),
         };
         let is_shown = std::env::var_os("SIM_TRACE").is_some();
         Arc::new(SimWorld {
-            chance,
+            rng,
             folder,
-            weather,
-            slip,
+            conditions,
+            injected_bug,
             history: Mutex::default(),
             nodes: Mutex::default(),
             cuts: Mutex::default(),
-            trace: Mutex::new(TraceHash { sum: 0xcbf2_9ce4_8422_2325, is_shown }),
+            trace: Mutex::new(TraceHash { hash: 0xcbf2_9ce4_8422_2325, is_shown }),
             counts: Mutex::default(),
             states: Mutex::default(),
-            wrong: Mutex::default(),
+            violation: Mutex::default(),
             is_calm: Mutex::new(true),
             is_changing: AtomicBool::new(false),
         })
@@ -95,15 +95,15 @@ impl SimWorld {
         let mut trace = lock(&self.trace);
         // FNV-1a.
         for byte in line.bytes() {
-            trace.sum = (trace.sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+            trace.hash = (trace.hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
         }
         if trace.is_shown {
             eprint!("{line}");
         }
     }
 
-    pub(super) fn trace_sum(&self) -> u64 {
-        lock(&self.trace).sum
+    pub(super) fn trace_hash(&self) -> u64 {
+        lock(&self.trace).hash
     }
 
     pub(super) fn count(&self, what: &'static str) {
@@ -118,11 +118,11 @@ impl SimWorld {
     pub(super) fn violated(&self, what: String) {
         // Do not trace its text, which may contain wall-clock times.
         self.trace("something is wrong");
-        lock(&self.wrong).get_or_insert(what);
+        lock(&self.violation).get_or_insert(what);
     }
 
     pub(super) fn verdict(&self) -> Result<(), String> {
-        lock(&self.wrong).clone().map_or(Ok(()), Err)
+        lock(&self.violation).clone().map_or(Ok(()), Err)
     }
 
     /// While calm, every message arrives exactly once.
@@ -173,15 +173,15 @@ impl SimWorld {
             Ok(running) => self.node(id, |node| node.running = Some(running)),
             // The disk failed during startup. A service manager would retry.
             Err(_) if self.node(id, |node| node.disk.is_failing()) => {
-                self.node(id, |node| node.disk.mend());
+                self.node(id, |node| node.disk.repair());
             }
             Err(why) => self.violated(format!("node {id} does not start: {why}")),
         }
     }
 
-    pub(super) fn crash(&self, id: u64, how: CrashKind) {
-        self.trace(&format!("crash {id} {how:?}"));
-        self.node(id, |node| node.crash(how, self));
+    pub(super) fn crash(&self, id: u64, kind: CrashKind) {
+        self.trace(&format!("crash {id} {kind:?}"));
+        self.node(id, |node| node.crash(kind, self));
     }
 
     pub(super) fn node<T>(&self, id: u64, with: impl FnOnce(&mut SimNode) -> T) -> T {
@@ -211,9 +211,10 @@ impl SimWorld {
     /// The leader according to most nodes.
     pub(super) fn leader(&self) -> Option<(u64, SimProcess)> {
         let of = |id: &u64| self.running(*id).and_then(|running| running.leader());
-        let told: Vec<u64> = self.running_ids().iter().filter_map(of).collect();
-        let most = told.iter().max_by_key(|id| (told.iter().filter(|n| n == id).count(), **id))?;
-        self.running(*most).map(|running| (*most, running))
+        let reported: Vec<u64> = self.running_ids().iter().filter_map(of).collect();
+        let leader =
+            reported.iter().max_by_key(|id| (reported.iter().filter(|n| n == id).count(), **id))?;
+        self.running(*leader).map(|running| (*leader, running))
     }
 
     /// What a node's clock shows.
@@ -225,22 +226,22 @@ impl SimWorld {
     /// Compares a node's state with the others' at the same log index.
     pub(super) fn compare(&self, id: u64) {
         let Some(running) = self.running(id) else { return };
-        let place = running.applied();
+        let index = running.applied();
         let rows = match running.state.read(greenroom_store::state_checksum::dump) {
             Ok(rows) => rows,
             Err(fault) => return self.violated(format!("node {id} cannot be read: {fault}")),
         };
         let mut states = lock(&self.states);
-        let (first, had) = states.entry(place).or_insert_with(|| (id, rows.clone()));
+        let (first, had) = states.entry(index).or_insert_with(|| (id, rows.clone()));
         if *had != rows {
-            let mut page =
-                format!("nodes {first} and {id} differ at the place {place} of the log:");
+            let mut message =
+                format!("nodes {first} and {id} differ at the place {index} of the log:");
             let lines = |rows: &str| rows.lines().map(str::to_owned).collect::<BTreeSet<_>>();
             let (had, has) = (lines(had), lines(&rows));
-            had.difference(&has).for_each(|line| page.push_str(&format!("\n  {first}:{line}")));
-            has.difference(&had).for_each(|line| page.push_str(&format!("\n  {id}:{line}")));
+            had.difference(&has).for_each(|line| message.push_str(&format!("\n  {first}:{line}")));
+            has.difference(&had).for_each(|line| message.push_str(&format!("\n  {id}:{line}")));
             drop(states);
-            self.violated(page);
+            self.violated(message);
         }
     }
 

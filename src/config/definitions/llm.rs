@@ -169,13 +169,13 @@ pub(super) fn model_name(text: &str) -> Result<String, String> {
 
 /// Validates a base URL and removes its trailing slash.
 pub(super) fn base(text: &str) -> Result<String, String> {
-    let wrong = || "expected a URL such as http://127.0.0.1:11434/v1".to_owned();
-    let (scheme, rest) = text.trim().split_once("://").ok_or_else(wrong)?;
+    let invalid = || "expected a URL such as http://127.0.0.1:11434/v1".to_owned();
+    let (scheme, rest) = text.trim().split_once("://").ok_or_else(invalid)?;
     let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
     let origin = value::origin(&format!("{scheme}://{authority}"))?;
     let plain = |c: char| c.is_ascii_alphanumeric() || "-._~/".contains(c);
     if !path.chars().all(plain) {
-        return Err(wrong());
+        return Err(invalid());
     }
     Ok(format!("{origin}/{path}").trim_end_matches('/').to_owned())
 }
@@ -185,7 +185,7 @@ mod tests {
     use super::base;
 
     #[test]
-    fn a_base_url_has_a_scheme_that_is_spoken_and_no_query() {
+    fn base_url_must_be_http_or_https_without_a_query() {
         for (text, is) in [
             ("http://127.0.0.1:11434/v1/", "http://127.0.0.1:11434/v1"),
             ("http://models:8000", "http://models:8000"),
@@ -194,7 +194,7 @@ mod tests {
         ] {
             assert_eq!(base(text), Ok(is.to_owned()));
         }
-        for wrong in [
+        for invalid in [
             "",
             "models:80",
             "ftp://a/v1",
@@ -203,7 +203,7 @@ mod tests {
             "http://a b/",
             "https://u@a",
         ] {
-            assert!(base(wrong).is_err(), "{wrong:?}");
+            assert!(base(invalid).is_err(), "{invalid:?}");
         }
     }
 }

@@ -86,8 +86,8 @@ pub(super) const FROM: Setting = Setting {
     set: |settings, value| {
         let address = Email::parse("mail.from", value.text()?).map_err(|error| error.detail)?;
         let address = with_ascii_domain(address.as_str()).filter(|address| address.is_ascii());
-        let wrong = "must have a valid domain, and only ASCII characters before the @";
-        settings.mail.from = Some(address.ok_or(wrong)?);
+        let invalid = "must have a valid domain, and only ASCII characters before the @";
+        settings.mail.from = Some(address.ok_or(invalid)?);
         Ok(())
     },
     get: |settings| settings.mail.from.clone().map(SettingValue::Text),

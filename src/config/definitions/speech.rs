@@ -52,7 +52,7 @@ pub(super) const KEY_FILE: Setting = Setting {
     flagged: |_| None,
 };
 
-pub(super) const OUTSIDE_MODEL: Setting = Setting {
+pub(super) const REMOTE_MODEL: Setting = Setting {
     key: "speech.outside_model",
     env: "GREENROOM_SPEECH_OUTSIDE_MODEL",
     flag: None,
@@ -116,25 +116,26 @@ mod tests {
     }
 
     #[test]
-    fn the_address_of_an_outside_reader_may_be_short_or_whole() {
+    fn transcription_url_may_be_a_base_url_or_the_full_endpoint() {
         let whole = "https://voice.example.org/v1/audio/transcriptions";
         for text in [whole, "https://voice.example.org/v1", "https://Voice.example.org/v1/"] {
             assert_eq!(set(&URL, text).unwrap().speech.url.as_deref(), Some(whole), "{text}");
         }
-        for wrong in ["voice:80", "ftp://voice/v1", "https://u@voice/v1", "https://voice/v1?k=1"] {
-            assert!(set(&URL, wrong).is_err(), "{wrong}");
+        for invalid in ["voice:80", "ftp://voice/v1", "https://u@voice/v1", "https://voice/v1?k=1"]
+        {
+            assert!(set(&URL, invalid).is_err(), "{invalid}");
         }
     }
 
     #[test]
-    fn a_language_is_a_code_or_found_out() {
+    fn language_is_a_code_or_auto() {
         for (text, wanted) in [("en", Some("en")), ("DE", Some("de")), ("yue", Some("yue"))] {
             assert_eq!(set(&LANGUAGE, text).unwrap().speech.language.as_deref(), wanted);
         }
         assert_eq!(set(&LANGUAGE, "auto").unwrap().speech.language, None);
-        for wrong in ["english", "e", "e1", "en-GB"] {
-            let why = set(&LANGUAGE, wrong).unwrap_err();
-            assert!(why.contains(wrong) && why.contains("auto"), "{why}");
+        for invalid in ["english", "e", "e1", "en-GB"] {
+            let why = set(&LANGUAGE, invalid).unwrap_err();
+            assert!(why.contains(invalid) && why.contains("auto"), "{why}");
         }
     }
 }

@@ -17,8 +17,8 @@ pub(super) const OTLP_URL: Setting = Setting {
          content. Requests never wait for the collector; spans that it does not accept are \
          dropped and counted in `greenroom_spans_total`.",
     set: |settings, value| {
-        let wrong = |_| "expected a URL such as http://127.0.0.1:4318".to_owned();
-        settings.otlp_url = Some(base(value.text()?).map_err(wrong)?);
+        let invalid = |_| "expected a URL such as http://127.0.0.1:4318".to_owned();
+        settings.otlp_url = Some(base(value.text()?).map_err(invalid)?);
         Ok(())
     },
     get: |settings| settings.otlp_url.clone().map(SettingValue::Text),

@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn the_largest_results_that_are_kept_are_within_the_bound() {
+    fn largest_stored_results_fit_the_size_limit() {
         let id = Uuid::from_u128(u128::MAX);
         // In JSON a quotation mark takes two bytes.
         let name = "\"".repeat(limit::NAME_BYTES_MAX);

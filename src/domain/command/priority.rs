@@ -10,9 +10,9 @@ impl Command {
     /// when the disk is too full for new content.
     pub fn is_vital(&self) -> bool {
         match self {
-            Command::Act { act, .. } => {
+            Command::Act { act: room_command, .. } => {
                 matches!(
-                    **act,
+                    **room_command,
                     RoomCommand::Finish {}
                         | RoomCommand::Cancel {}
                         | RoomCommand::RemoveMember { .. }
@@ -50,12 +50,12 @@ impl Command {
 
     /// The person whom the command signs in. The write counts against their quota, although the
     /// request is not authenticated yet.
-    pub fn lets_in(&self) -> Option<PersonId> {
+    pub fn signing_in_person(&self) -> Option<PersonId> {
         match self {
             Command::OpenSession { session } | Command::OpenSessionWith { session, .. } => {
                 Some(session.person)
             }
-            Command::Batch(batch) => batch.main.lets_in(),
+            Command::Batch(batch) => batch.main.signing_in_person(),
             _ => None,
         }
     }

@@ -74,10 +74,11 @@ pub fn changes(before: &Kit, after: &Kit) -> Vec<KitChange> {
     // Use one competency name on both sides, so that a rename is not reported for each question.
     let name = |id: &str| {
         let all = after.competencies.iter().chain(&before.competencies);
-        all.clone().find(|one| one.id == id).map_or(id, |one| &one.name).to_owned()
+        all.clone().find(|known| known.id == id).map_or(id, |known| &known.name).to_owned()
     };
-    let [old, new] = [before, after]
-        .map(|kit| kit.questions.iter().map(|one| question(one, name(&one.competency))).collect());
+    let [old, new] = [before, after].map(|kit| {
+        kit.questions.iter().map(|known| question(known, name(&known.competency))).collect()
+    });
     compare_all(&mut found, ChangeTarget::Question, old, new, &after.title);
     found
 }
@@ -93,54 +94,55 @@ fn about(kit: &Kit) -> Vec<(String, String)> {
     fields.map(|(name, text)| (name.to_owned(), text.to_owned())).into()
 }
 
-fn competency(one: &Competency) -> DiffItem<'_> {
-    let own = [("name", &one.name), ("about", &one.about)];
+fn competency(competency: &Competency) -> DiffItem<'_> {
+    let own = [("name", &competency.name), ("about", &competency.about)];
     let own = own.into_iter().map(|(name, text)| (name.to_owned(), text.clone()));
-    let levels = (1..).zip(&one.anchors).map(|(n, text)| (format!("level {n}"), text.clone()));
-    DiffItem { id: &one.id, name: &one.name, fields: own.chain(levels).collect() }
+    let levels =
+        (1..).zip(&competency.anchors).map(|(n, text)| (format!("level {n}"), text.clone()));
+    DiffItem { id: &competency.id, name: &competency.name, fields: own.chain(levels).collect() }
 }
 
-fn question(one: &KitQuestion, competency: String) -> DiffItem<'_> {
+fn question(question: &KitQuestion, competency: String) -> DiffItem<'_> {
     let fields = [
-        ("text", one.text.clone()),
+        ("text", question.text.clone()),
         ("competency", competency),
-        ("looks_for", one.looks_for.join("\n")),
-        ("follow_ups", one.follow_ups.join("\n")),
-        ("example", one.example.clone().unwrap_or_default()),
-        ("reference", one.reference.clone().unwrap_or_default()),
-        ("red_flags", one.red_flags.join("\n")),
-        ("focus", one.focus.join("\n")),
-        ("probes", one.probes.join("\n")),
-        ("minutes", one.minutes.map(|minutes| minutes.to_string()).unwrap_or_default()),
-        ("asks", one.asks.map(QuestionType::name).unwrap_or_default().to_owned()),
+        ("looks_for", question.looks_for.join("\n")),
+        ("follow_ups", question.follow_ups.join("\n")),
+        ("example", question.example.clone().unwrap_or_default()),
+        ("reference", question.reference.clone().unwrap_or_default()),
+        ("red_flags", question.red_flags.join("\n")),
+        ("focus", question.focus.join("\n")),
+        ("probes", question.probes.join("\n")),
+        ("minutes", question.minutes.map(|minutes| minutes.to_string()).unwrap_or_default()),
+        ("asks", question.asks.map(QuestionType::name).unwrap_or_default().to_owned()),
     ];
     let fields = fields.map(|(name, text)| (name.to_owned(), text)).into();
-    DiffItem { id: &one.id, name: &one.text, fields }
+    DiffItem { id: &question.id, name: &question.text, fields }
 }
 
 fn compare_all(
     found: &mut Vec<KitChange>,
-    of: ChangeTarget,
+    target: ChangeTarget,
     before: Vec<DiffItem<'_>>,
     after: Vec<DiffItem<'_>>,
     title: &str,
 ) {
     let whole = |kind, item: &DiffItem<'_>| {
         let name = item.name.to_owned();
-        KitChange { kind, of, name, field: None, before: None, after: None }
+        KitChange { kind, of: target, name, field: None, before: None, after: None }
     };
     for new in &after {
         match before.iter().find(|old| old.id == new.id) {
-            Some(old) => compare(found, of, old, new),
+            Some(old) => compare(found, target, old, new),
             None => found.push(whole(ChangeKind::Added, new)),
         }
     }
     let is_in = |items: &[DiffItem<'_>], id: &str| items.iter().any(|item| item.id == id);
-    let gone = before.iter().filter(|old| !is_in(&after, old.id));
-    found.extend(gone.map(|old| whole(ChangeKind::Removed, old)));
+    let removed = before.iter().filter(|old| !is_in(&after, old.id));
+    found.extend(removed.map(|old| whole(ChangeKind::Removed, old)));
     let kept = before.iter().map(|item| item.id).filter(|id| is_in(&after, id));
     if !kept.eq(after.iter().map(|item| item.id).filter(|id| is_in(&before, id))) {
-        let noun = if of == ChangeTarget::Competency { "competencies" } else { "questions" };
+        let noun = if target == ChangeTarget::Competency { "competencies" } else { "questions" };
         let (kind, name) = (ChangeKind::Changed, title.to_owned());
         let field = Some(format!("order of {noun}"));
         found.push(KitChange {
@@ -155,7 +157,12 @@ fn compare_all(
 }
 
 /// One change for each field that differs.
-fn compare(found: &mut Vec<KitChange>, of: ChangeTarget, old: &DiffItem<'_>, new: &DiffItem<'_>) {
+fn compare(
+    found: &mut Vec<KitChange>,
+    target: ChangeTarget,
+    old: &DiffItem<'_>,
+    new: &DiffItem<'_>,
+) {
     let value = |item: &DiffItem<'_>, name: &str| {
         let field = item.fields.iter().find(|(known, _)| known == name);
         field.map(|(_, text)| text.clone()).filter(|text| !text.is_empty())
@@ -165,7 +172,14 @@ fn compare(found: &mut Vec<KitChange>, of: ChangeTarget, old: &DiffItem<'_>, new
         let (before, after) = (value(old, name), value(new, name));
         if before != after {
             let (kind, field) = (ChangeKind::Changed, Some(name.clone()));
-            found.push(KitChange { kind, of, name: new.name.to_owned(), field, before, after });
+            found.push(KitChange {
+                kind,
+                of: target,
+                name: new.name.to_owned(),
+                field,
+                before,
+                after,
+            });
         }
     }
 }
@@ -204,21 +218,21 @@ mod tests {
     fn found(edit: impl FnOnce(&mut Kit)) -> Vec<String> {
         let mut after = kit();
         edit(&mut after);
-        let told = |one: KitChange| {
-            let [field, before, after] = [one.field, one.before, one.after]
+        let describe = |change: KitChange| {
+            let [field, before, after] = [change.field, change.before, change.after]
                 .map(|text| text.unwrap_or_else(|| "-".to_owned()).replace('\n', "/"));
-            format!("{:?} {:?} {}, {field}: {before}, {after}", one.kind, one.of, one.name)
+            format!("{:?} {:?} {}, {field}: {before}, {after}", change.kind, change.of, change.name)
         };
-        changes(&kit(), &after).into_iter().map(told).collect()
+        changes(&kit(), &after).into_iter().map(describe).collect()
     }
 
     #[test]
-    fn nothing_changes_with_the_version_alone() {
+    fn version_change_alone_gives_an_empty_diff() {
         assert_eq!(found(|kit| kit.version = 7), Vec::<String>::new());
     }
 
     #[test]
-    fn each_field_is_told_with_both_texts() {
+    fn changed_field_is_reported_with_old_and_new_text() {
         let all = found(|kit| {
             kit.description = "Bakes.".to_owned();
             kit.competencies[0].name = "Heat".to_owned();
@@ -247,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn another_order_is_one_change_and_a_new_question_is_none_of_it() {
+    fn reordering_is_one_change_and_adding_a_question_is_not_a_reorder() {
         let order = "Changed Kit Kit, order of questions: -, -";
         assert_eq!(found(|kit| kit.questions.reverse()), [order]);
         let all = found(|kit| {
@@ -260,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_there_is_left_out_of_the_data() {
+    fn absent_fields_are_omitted_from_json() {
         let mut after = kit();
         after.questions.pop();
         let all = serde_json::to_string(&changes(&kit(), &after)).unwrap();

@@ -46,7 +46,9 @@ impl Kit {
     pub fn problems(&self) -> Vec<FieldError> {
         let mut found = self.check().err().unwrap_or_default();
         let refused: BTreeSet<String> = found.iter().map(|error| error.field.clone()).collect();
-        found.extend(self.warnings().into_iter().filter(|one| !refused.contains(&one.field)));
+        found.extend(
+            self.warnings().into_iter().filter(|warning| !refused.contains(&warning.field)),
+        );
         found
     }
 
@@ -57,8 +59,8 @@ impl Kit {
         for name in names.chain([&mut self.title, &mut self.role]) {
             *name = text_validation::without_direction_marks(name);
         }
-        number_repeats(self.competencies.iter_mut().map(|one| &mut one.id).collect());
-        number_repeats(self.questions.iter_mut().map(|one| &mut one.id).collect());
+        number_repeats(self.competencies.iter_mut().map(|item| &mut item.id).collect());
+        number_repeats(self.questions.iter_mut().map(|item| &mut item.id).collect());
         self
     }
 }

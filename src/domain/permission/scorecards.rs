@@ -68,15 +68,15 @@ impl CardProgress {
 }
 
 pub(super) fn on_cards(
-    who: Actor,
+    actor: Actor,
     action: CardPermission,
     room: &Room,
-    standing: &CardProgress,
+    progress: &CardProgress,
 ) -> Result<(), Refusal> {
     let absent = || Refusal::not_found("interview");
-    let person = who.person.ok_or_else(absent)?;
+    let person = actor.person.ok_or_else(absent)?;
     let part = room.part(person);
-    if part.is_none() && !who.oversees(room) {
+    if part.is_none() && !actor.oversees(room) {
         return Err(absent());
     }
     if room.plan.kind == InterviewKind::Practice {
@@ -89,7 +89,7 @@ pub(super) fn on_cards(
         ));
     }
     let interviewer = part == Some(MemberRole::Interviewer);
-    let above = who.is_above();
+    let above = actor.is_manager_or_admin();
     if !interviewer && !above {
         return Err(Refusal::denied(
             "only interviewers, managers and admins can access scorecards",
@@ -97,16 +97,16 @@ pub(super) fn on_cards(
     }
     match action {
         CardPermission::SeeStates => Ok(()),
-        CardPermission::Rate => rate(person, interviewer, standing),
-        CardPermission::Read => read(person, (interviewer, above), room, standing),
+        CardPermission::Rate => rate(person, interviewer, progress),
+        CardPermission::Read => read(person, (interviewer, above), room, progress),
         CardPermission::Look if !above => {
             Err(Refusal::denied("only a manager or an admin can do this"))
         }
         // An interviewer who declined to rate has no card due.
         CardPermission::Look
             if interviewer
-                && !standing.looked.contains(&person)
-                && standing.cards.get(&person) != Some(&CardState::Declined) =>
+                && !progress.looked.contains(&person)
+                && progress.cards.get(&person) != Some(&CardState::Declined) =>
         {
             let detail = "you are an interviewer here: submit your own scorecard to see the others";
             Err(Refusal::denied(detail))
@@ -115,7 +115,7 @@ pub(super) fn on_cards(
         CardPermission::Decide if !above => {
             Err(Refusal::denied("only a manager or an admin can decide"))
         }
-        CardPermission::Decide if interviewer && standing.missing(room).contains(&person) => {
+        CardPermission::Decide if interviewer && progress.missing(room).contains(&person) => {
             let detail =
                 "you are also an interviewer here: submit your own scorecard before you decide";
             Err(Refusal::denied(detail))
@@ -124,8 +124,8 @@ pub(super) fn on_cards(
     }
 }
 
-fn rate(person: PersonId, interviewer: bool, standing: &CardProgress) -> Result<(), Refusal> {
-    if standing.looked.contains(&person) {
+fn rate(person: PersonId, interviewer: bool, progress: &CardProgress) -> Result<(), Refusal> {
+    if progress.looked.contains(&person) {
         let detail = "you read the other scorecards before submitting one, so you can no longer \
              rate this interview";
         return Err(Refusal::denied(detail));
@@ -140,12 +140,12 @@ fn read(
     person: PersonId,
     (interviewer, above): (bool, bool),
     room: &Room,
-    standing: &CardProgress,
+    progress: &CardProgress,
 ) -> Result<(), Refusal> {
-    if standing.is_in(person) || standing.looked.contains(&person) {
+    if progress.is_in(person) || progress.looked.contains(&person) {
         return Ok(());
     }
-    if interviewer && standing.cards.get(&person) != Some(&CardState::Declined) {
+    if interviewer && progress.cards.get(&person) != Some(&CardState::Declined) {
         let detail = "submit your own scorecard first to see the others";
         return Err(Refusal::denied(detail));
     }
@@ -153,8 +153,8 @@ fn read(
         let detail = "you did not rate this interview, so you cannot see the other scorecards";
         return Err(Refusal::denied(detail));
     }
-    match standing.missing(room).len() {
-        0 if standing.has_ratings() => Ok(()),
+    match progress.missing(room).len() {
+        0 if progress.has_ratings() => Ok(()),
         0 => Err(Refusal::denied("no scorecard has been submitted yet")),
         n => {
             let cards = if n == 1 { "scorecard is" } else { "scorecards are" };
@@ -206,7 +206,7 @@ mod tests {
         Room::new(plan, members, Vec::new())
     }
 
-    fn standing(cards: &[(u128, CardState)], looked: &[u128]) -> CardProgress {
+    fn progress(cards: &[(u128, CardState)], looked: &[u128]) -> CardProgress {
         CardProgress {
             cards: cards.iter().map(|(n, state)| (id(*n), *state)).collect(),
             looked: looked.iter().map(|n| id(*n)).collect(),
@@ -215,7 +215,7 @@ mod tests {
     }
 
     /// Each person's permissions: read, rate, look early, decide.
-    fn rights(standing: &CardProgress) -> String {
+    fn rights(progress: &CardProgress) -> String {
         let everybody = [
             (ANN, Role::Interviewer),
             (BEN, Role::Admin),
@@ -229,9 +229,9 @@ mod tests {
             (CardPermission::Decide, 'd'),
         ];
         let of = |(n, role): (u128, Role)| -> String {
-            let who = Actor { person: Some(id(n)), role: Some(role), visits: false };
+            let actor = Actor { person: Some(id(n)), role: Some(role), visits: false };
             let room = room();
-            let may = |action| may(who, AccessRequest::Cards(action, &room, standing)).is_ok();
+            let may = |action| may(actor, AccessRequest::Cards(action, &room, progress)).is_ok();
             letters
                 .iter()
                 .map(|(action, letter)| if may(*action) { *letter } else { '-' })
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn a_card_is_closed_until_the_own_one_is_in() {
+    fn other_scorecards_are_hidden_until_ones_own_is_submitted() {
         use CardState::{Declined, Draft, Submitted};
         // Ann is an interviewer, Ben an interviewer and admin, and the candidate is also a manager.
         for (cards, looked, expected) in [
@@ -257,15 +257,15 @@ mod tests {
             // An admin who looked early and was then added as an interviewer.
             (&[(ANN, Submitted)], &[BEN], "rw-- r-ld ---- r-ld"),
         ] {
-            assert_eq!(rights(&standing(cards, looked)), expected, "{cards:?} {looked:?}");
+            assert_eq!(rights(&progress(cards, looked)), expected, "{cards:?} {looked:?}");
         }
     }
 
     #[test]
-    fn whoever_was_let_out_is_waited_for() {
+    fn scorecard_of_a_removed_interviewer_is_still_awaited() {
         let mut room = room();
         room.members.remove(&id(BEN));
-        let cards = standing(&[(ANN, CardState::Submitted), (BEN, CardState::Draft)], &[]);
+        let cards = progress(&[(ANN, CardState::Submitted), (BEN, CardState::Draft)], &[]);
         assert!(cards.is_complete(&room), "a draft from before it began is none of this interview");
         let begun = CardProgress { unfinished: [id(BEN)].into(), ..cards };
         assert_eq!(begun.missing(&room), [id(BEN)]);
@@ -274,11 +274,11 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_no_member_and_not_above_does_not_hear_of_it() {
+    fn non_member_who_is_no_manager_gets_not_found() {
         let room = room();
-        let who = Actor { person: Some(id(7)), role: Some(Role::Interviewer), visits: false };
+        let actor = Actor { person: Some(id(7)), role: Some(Role::Interviewer), visits: false };
         let refusal = may(
-            who,
+            actor,
             AccessRequest::Cards(CardPermission::SeeStates, &room, &CardProgress::default()),
         );
         assert_eq!(refusal.unwrap_err().code, crate::refusal::RefusalCode::NotFound);

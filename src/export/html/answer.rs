@@ -7,7 +7,7 @@ use super::super::escape::html as safe;
 use super::super::highlights::{CodePointIndex, SentencePieces, cut};
 use super::super::labels::{self, amount, figure, plain, signal_title};
 use super::super::waterfall::steps;
-use super::{drivers, further, table};
+use super::{drivers, table, unweighted_counts};
 
 /// Quotes of one signal in the table; all of them are marked in the text.
 const QUOTES_MAX: usize = 12;
@@ -116,7 +116,7 @@ fn signals(out: &mut String, n: usize, text: &str, analysis: &Analysis) {
     out.push_str("</tbody>\n</table>\n");
     let values = analysis.signals.iter();
     let values = values.map(|(name, signal)| (name, signal.value));
-    further(out, &labels::further(values));
+    unweighted_counts(out, &labels::unweighted_counts(values));
 }
 
 fn quotes(out: &mut String, points: &CodePointIndex<'_>, evidence: &[Evidence]) {

@@ -49,7 +49,7 @@ impl CalendarFile {
 pub(super) fn text(typed: &str) -> String {
     // Some parsers treat each of these as a line break.
     let lines = typed.replace("\r\n", "\n").replace(['\r', '\u{85}', '\u{2028}', '\u{2029}'], "\n");
-    lines.replace(|letter: char| letter.is_control() && !matches!(letter, '\t' | '\n'), "")
+    lines.replace(|character: char| character.is_control() && !matches!(character, '\t' | '\n'), "")
 }
 
 /// A name as the value of a parameter, which has one line and no quotation marks.

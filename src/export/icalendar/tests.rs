@@ -127,7 +127,7 @@ fn read(file: &str) -> Vec<ContentLine> {
         assert!(line.len() <= 75 && !line.contains(breaks), "{line:?}");
     }
     let whole = file.replace("\r\n ", "");
-    let lines: Vec<ContentLine> = whole.split_terminator("\r\n").map(take_apart).collect();
+    let lines: Vec<ContentLine> = whole.split_terminator("\r\n").map(parse_line).collect();
     let mut open = Vec::new();
     for line in &lines {
         match line.name.as_str() {
@@ -141,15 +141,15 @@ fn read(file: &str) -> Vec<ContentLine> {
 }
 
 /// Includes characters that only some parsers treat as line breaks.
-fn breaks(letter: char) -> bool {
-    letter.is_control() && letter != '\t' || matches!(letter, '\u{2028}' | '\u{2029}')
+fn breaks(character: char) -> bool {
+    character.is_control() && character != '\t' || matches!(character, '\u{2028}' | '\u{2029}')
 }
 
-fn take_apart(line: &str) -> ContentLine {
+fn parse_line(line: &str) -> ContentLine {
     let mut is_quoted = false;
-    let colon = line.find(|letter| {
-        is_quoted ^= letter == '"';
-        letter == ':' && !is_quoted
+    let colon = line.find(|character| {
+        is_quoted ^= character == '"';
+        character == ':' && !is_quoted
     });
     let (property, value) = (&line[..colon.unwrap()], &line[colon.unwrap() + 1..]);
     let (name, parameters) = property.split_once(';').unwrap_or((property, ""));
@@ -172,9 +172,9 @@ fn unescape(value: &str) -> String {
         Some(match letters.next()? {
             '\\' => match letters.next().unwrap() {
                 'n' => '\n',
-                letter => letter,
+                character => character,
             },
-            letter => letter,
+            character => character,
         })
     };
     std::iter::from_fn(next).collect()
@@ -244,7 +244,7 @@ fn days(starts: &str, rule: Option<&str>) -> Vec<DateTime> {
 }
 
 #[test]
-fn the_golden_appointments_give_the_golden_files() {
+fn invites_match_the_golden_files() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/golden/calendar");
     for (name, file, times) in files() {
         let path = PathBuf::from(folder).join(name).with_extension("ics");
@@ -267,8 +267,8 @@ fn the_golden_appointments_give_the_golden_files() {
 }
 
 #[test]
-fn a_zone_in_a_file_changes_its_clocks_when_the_world_does() {
-    let (mut told, mut in_utc) = (0, 0);
+fn exported_time_zone_transitions_match_the_tz_database() {
+    let (mut zoned, mut in_utc) = (0, 0);
     for name in jiff::tz::db().available() {
         let zone = TimeZone::get(name.as_str()).unwrap();
         for starts in ["2026-11-01T05:30:00Z", "2027-07-01T12:00:00Z", "2031-03-30T01:00:00Z"] {
@@ -280,7 +280,7 @@ fn a_zone_in_a_file_changes_its_clocks_when_the_world_does() {
                 in_utc += 1;
                 continue;
             }
-            told += 1;
+            zoned += 1;
             let year = |n: i64| Timestamp::from_millisecond(at.as_millisecond() + n * 365 * DAY_MS);
             let (from, to) = (year(-1).unwrap(), year(2).unwrap());
             let changes = zone.following(from).map(|change| change.timestamp());
@@ -292,11 +292,11 @@ fn a_zone_in_a_file_changes_its_clocks_when_the_world_does() {
             }
         }
     }
-    assert!(told > 10 * in_utc, "{told} were told, {in_utc} were not");
+    assert!(zoned > 10 * in_utc, "{zoned} were told, {in_utc} were not");
 }
 
 #[test]
-fn what_a_zone_cannot_say_is_said_in_utc() {
+fn times_that_a_zone_cannot_express_use_utc() {
     for (zone, starts) in [
         // The second occurrence of a repeated hour.
         ("Europe/Berlin", "2027-10-31T01:30:00Z"),
@@ -311,7 +311,7 @@ fn what_a_zone_cannot_say_is_said_in_utc() {
 }
 
 #[test]
-fn the_method_fits_who_can_answer() {
+fn method_depends_on_whether_there_is_an_organiser() {
     let with = plain("Etc/UTC", "2027-01-14T10:00:00Z");
     let without = CalendarInvite { organiser: None, ..with.clone() };
     let off =
@@ -332,7 +332,7 @@ fn the_method_fits_who_can_answer() {
 }
 
 #[test]
-fn text_comes_back_as_it_was_but_for_control_characters() {
+fn text_round_trips_except_for_control_characters() {
     let lines = read(&invite(&hostile()));
     let should = "Depot; lead, \\n 50 %\nATTENDEE:mailto:eve@example.org\nEND:VEVENT\n\
         BEGIN:VALARM\nX:1\nY:2\nZ:3A:4B:5[2J 面接 👩\u{200D}💻👩\u{200D}💻👩\u{200D}💻👩\u{200D}💻\
@@ -344,16 +344,16 @@ fn text_comes_back_as_it_was_but_for_control_characters() {
 }
 
 #[test]
-fn a_long_text_comes_back_whole() {
-    let calm = plain("Etc/UTC", "2027-01-14T10:00:00Z");
+fn long_text_round_trips() {
+    let benign = plain("Etc/UTC", "2027-01-14T10:00:00Z");
     for text in ["👩".repeat(40) + &" ".repeat(200), "é, \\;".repeat(2_000)] {
-        let lines = read(&invite(&CalendarInvite { title: &text, ..calm.clone() }));
+        let lines = read(&invite(&CalendarInvite { title: &text, ..benign.clone() }));
         assert_eq!(unescape(value(&lines, "SUMMARY")), text);
     }
 }
 
 #[test]
-fn a_name_of_a_zone_has_one_spelling() {
+fn only_canonical_zone_names_are_accepted() {
     for name in ["Europe/Berlin", "America/Argentina/Buenos_Aires", "Etc/UTC", "UTC"] {
         assert!(is_zone(name), "{name}");
     }
@@ -363,7 +363,7 @@ fn a_name_of_a_zone_has_one_spelling() {
 }
 
 #[test]
-fn a_time_in_words_names_its_zone() {
+fn formatted_time_includes_its_zone() {
     let time = at("2027-01-14T09:00:00Z");
     for (zone, words) in [
         ("Europe/Berlin", "Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1)"),
@@ -385,18 +385,18 @@ proptest! {
     })]
 
     #[test]
-    fn no_text_adds_a_property(letters in prop::collection::vec(any::<char>(), 0..200)) {
+    fn text_cannot_inject_a_property(letters in prop::collection::vec(any::<char>(), 0..200)) {
         let text: String = letters.into_iter().collect();
-        let calm = plain("Europe/Berlin", "2027-01-14T09:00:00Z");
-        let wild = CalendarInvite {
+        let benign = plain("Europe/Berlin", "2027-01-14T09:00:00Z");
+        let hostile_invite = CalendarInvite {
             uid: &text,
             title: &text,
             description: &text,
             location: Some(&text),
             organiser: Some(person(&text, &text)),
             attendees: vec![person(&text, "ben@example.org"), person("Ben", &text)],
-            ..calm.clone()
+            ..benign.clone()
         };
-        prop_assert_eq!(names(&invite(&wild)), names(&invite(&calm)));
+        prop_assert_eq!(names(&invite(&hostile_invite)), names(&invite(&benign)));
     }
 }

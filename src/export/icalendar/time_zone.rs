@@ -57,7 +57,7 @@ impl CalendarZone {
     /// UTC, which has no transitions.
     pub(super) fn utc() -> CalendarZone {
         let zone = TimeZone::UTC;
-        let changes = vec![still(&zone, Time(0))];
+        let changes = vec![fixed_observance(&zone, Time(0))];
         CalendarZone { zone, changes }
     }
 
@@ -68,7 +68,7 @@ impl CalendarZone {
 
     /// Formats a time in this zone's local time.
     pub(super) fn local(&self, time: Time) -> String {
-        written(self.zone.to_datetime(moment(time)))
+        format_local(self.zone.to_datetime(moment(time)))
     }
 
     /// Writes the `VTIMEZONE` component.
@@ -83,7 +83,7 @@ impl Observance {
     fn part(&self) -> Part {
         let kind = if self.to > self.from { Kind::Daylight } else { Kind::Standard };
         let mut part = Part::new(kind);
-        part.add_property(Property::Dtstart, written(self.starts));
+        part.add_property(Property::Dtstart, format_local(self.starts));
         part.add_property(Property::Tzoffsetfrom, digits(self.from));
         part.add_property(Property::Tzoffsetto, digits(self.to));
         part.add_property(Property::Tzname, self.name.as_str());
@@ -101,7 +101,7 @@ pub(super) fn find(name: &str) -> Option<TimeZone> {
 
 /// A time in UTC, as calendars write it.
 pub(super) fn in_utc(time: Time) -> String {
-    format!("{}Z", written(Offset::UTC.to_datetime(moment(time))))
+    format!("{}Z", format_local(Offset::UTC.to_datetime(moment(time))))
 }
 
 /// Formats a time for people, with its zone; in UTC if the zone is unknown.
@@ -121,7 +121,7 @@ pub(super) fn in_words(time: Time, zone: &str) -> String {
 fn changes(zone: &TimeZone, time: Time) -> Option<Vec<Observance>> {
     let since = moment(time.plus_ms(-YEAR_MS));
     if zone.following(since).next().is_none() {
-        return Some(vec![still(zone, time)]);
+        return Some(vec![fixed_observance(zone, time)]);
     }
     // Start two transitions before that year, so that all of it is covered.
     let first = zone.preceding(since).nth(1)?;
@@ -131,7 +131,7 @@ fn changes(zone: &TimeZone, time: Time) -> Option<Vec<Observance>> {
 }
 
 /// The single observance of a zone without transitions.
-fn still(zone: &TimeZone, time: Time) -> Observance {
+fn fixed_observance(zone: &TimeZone, time: Time) -> Observance {
     let now = zone.to_offset_info(moment(time));
     Observance {
         // Any early date would do; other programs use this one.
@@ -174,7 +174,7 @@ fn moment(time: Time) -> Timestamp {
     Timestamp::from_millisecond(time.0).unwrap_or(Timestamp::UNIX_EPOCH)
 }
 
-fn written(at: DateTime) -> String {
+fn format_local(at: DateTime) -> String {
     at.strftime("%Y%m%dT%H%M%S").to_string()
 }
 

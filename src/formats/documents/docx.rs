@@ -28,17 +28,17 @@ const STYLES: &str = "word/styles.xml";
 
 /// Parts read before and after the body, with an optional number in their names. Footers go first
 /// too: they often hold contact details, which at the end would seem part of the last job.
-const ABOVE: [&str; 2] = ["word/header", "word/footer"];
-const BELOW: [&str; 2] = ["word/footnotes", "word/endnotes"];
+const PARTS_BEFORE_BODY: [&str; 2] = ["word/header", "word/footer"];
+const PARTS_AFTER_BODY: [&str; 2] = ["word/footnotes", "word/endnotes"];
 
 /// Parts read of each kind: a section has three headers, and a CV a few sections.
-const BESIDE_MAX: usize = 9;
+const PARTS_PER_KIND_MAX: usize = 9;
 
 pub(super) fn read(bytes: &[u8]) -> ExtractResult {
-    let mut archive =
-        ZipArchive::new(Cursor::new(bytes)).map_err(|_| broken("is damaged or incomplete"))?;
+    let mut archive = ZipArchive::new(Cursor::new(bytes))
+        .map_err(|_| damaged_message("is damaged or incomplete"))?;
     if archive.len() > ENTRIES_MAX {
-        return Err(broken("has too many parts"));
+        return Err(damaged_message("has too many parts"));
     }
     let named = part(&mut archive, PARTS)?.and_then(|xml| main_part(&xml));
     let document = named.as_deref().unwrap_or(DOCUMENT);
@@ -46,19 +46,19 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         return Err(format!("this archive contains no Word document; {INSTEAD}"));
     }
     let styles = match part(&mut archive, STYLES)? {
-        Some(xml) => DocxStyles::read(&xml).map_err(|what| broken(&what))?,
+        Some(xml) => DocxStyles::read(&xml).map_err(|what| damaged_message(&what))?,
         None => DocxStyles::default(),
     };
     let mut texts: Vec<String> = Vec::new();
     let numbered = |kind: &'static str| {
-        let numbers = (1..=BESIDE_MAX).map(move |number| format!("{kind}{number}.xml"));
+        let numbers = (1..=PARTS_PER_KIND_MAX).map(move |number| format!("{kind}{number}.xml"));
         [format!("{kind}.xml")].into_iter().chain(numbers)
     };
-    let names = ABOVE.into_iter().flat_map(numbered).chain([document.to_owned()]);
-    for name in names.chain(BELOW.into_iter().flat_map(numbered)) {
+    let names = PARTS_BEFORE_BODY.into_iter().flat_map(numbered).chain([document.to_owned()]);
+    for name in names.chain(PARTS_AFTER_BODY.into_iter().flat_map(numbered)) {
         let Some(xml) = part(&mut archive, &name)? else { continue };
         let text = PartParser { styles: Some(&styles), ..PartParser::default() };
-        let text = text.read(&xml).map_err(|what| broken(&what))?;
+        let text = text.read(&xml).map_err(|what| damaged_message(&what))?;
         // The header of the first page and that of the others are often the same.
         if !texts.contains(&text) {
             texts.push(text);
@@ -83,7 +83,7 @@ fn main_part(xml: &[u8]) -> Option<String> {
     }
 }
 
-fn broken(what: &str) -> String {
+fn damaged_message(what: &str) -> String {
     format!("this DOCX file {what}; {INSTEAD}")
 }
 
@@ -91,16 +91,16 @@ fn broken(what: &str) -> String {
 fn part(archive: &mut ZipArchive<Cursor<&[u8]>>, name: &str) -> Result<Option<Vec<u8>>, String> {
     let Ok(entry) = archive.by_name(name) else { return Ok(None) };
     if entry.size() > XML_BYTES_MAX {
-        return Err(broken("is too large when it is unpacked"));
+        return Err(damaged_message("is too large when it is unpacked"));
     }
     let mut xml = Vec::new();
     // The declared size cannot be trusted.
     let read = entry.take(XML_BYTES_MAX + 1).read_to_end(&mut xml);
     if read.is_err() {
-        return Err(broken("is damaged or incomplete"));
+        return Err(damaged_message("is damaged or incomplete"));
     }
     if xml.len() as u64 > XML_BYTES_MAX {
-        return Err(broken("is too large when it is unpacked"));
+        return Err(damaged_message("is too large when it is unpacked"));
     }
     Ok(Some(xml))
 }
@@ -151,7 +151,7 @@ struct PartParser<'a> {
     hidden: Option<bool>,
     /// Whether the parser is inside paragraph properties, and whether the paragraph mark is a
     /// tracked deletion, which joins the next paragraph to it.
-    manner: bool,
+    in_properties: bool,
     joined: bool,
     /// The selected entry of a drop-down list, and the number of entries read.
     chosen: Option<usize>,
@@ -175,8 +175,8 @@ impl PartParser<'_> {
                 }
                 Event::Empty(element) => self.mark(&element),
                 Event::End(element) => self.end(element.local_name().as_ref()),
-                Event::Text(piece) => self.say(piece.as_ref()),
-                Event::GeneralRef(name) => self.say(entity(&name).encode_utf8(&mut [0; 4])),
+                Event::Text(piece) => self.append_text(piece.as_ref()),
+                Event::GeneralRef(name) => self.append_text(entity(&name).encode_utf8(&mut [0; 4])),
                 // Refuse DTDs, whose entities can expand a kilobyte into a gigabyte.
                 Event::DocType(_) => return Err("has a document type declaration".to_owned()),
                 Event::Eof => break,
@@ -197,7 +197,7 @@ impl PartParser<'_> {
             }
             "t" => self.letters = true,
             "p" => self.paragraphs.push(self.hides(None)),
-            "pPr" => self.manner = true,
+            "pPr" => self.in_properties = true,
             "ddList" => (self.chosen, self.entries) = (None, 0),
             "r" => (self.styled, self.hidden) = (false, None),
             "tr" => self.rows.push(Vec::new()),
@@ -213,7 +213,7 @@ impl PartParser<'_> {
         match element {
             _ if skipped => {}
             "t" => self.letters = false,
-            "pPr" => self.manner = false,
+            "pPr" => self.in_properties = false,
             "p" => {
                 self.paragraphs.pop();
                 if !std::mem::take(&mut self.joined) {
@@ -228,7 +228,7 @@ impl PartParser<'_> {
             }
             "tr" => {
                 let row = self.rows.pop().unwrap_or_default();
-                self.push(&beside(&row));
+                self.push(&join_cells(&row));
             }
             // A text box is anchored in a paragraph, and is output before it.
             "txbxContent" => {
@@ -249,10 +249,10 @@ impl PartParser<'_> {
             _ if self.skipped.is_some() => {}
             "br" | "cr" => self.push("\n"),
             // In paragraph properties, `tab` defines a tab stop.
-            "tab" | "ptab" if !self.manner => self.push("\t"),
+            "tab" | "ptab" if !self.in_properties => self.push("\t"),
             "noBreakHyphen" => self.push("-"),
             // Outside paragraph properties, `del` deletes text or a table row.
-            "del" => self.joined |= self.manner,
+            "del" => self.joined |= self.in_properties,
             "sym" => {
                 let code =
                     attribute(element, "char").and_then(|code| u32::from_str_radix(&code, 16).ok());
@@ -291,7 +291,7 @@ impl PartParser<'_> {
         self.styles.is_some_and(|styles| styles.hide(style))
     }
 
-    fn say(&mut self, words: &str) {
+    fn append_text(&mut self, words: &str) {
         // Hiding is a toggle property: two styles that both hide text cancel out.
         let styled = || {
             let usual = self.styles.is_some_and(|styles| styles.all_hidden);
@@ -317,7 +317,7 @@ impl PartParser<'_> {
 
 /// Joins the cells of a row. If one cell has several lines, such as duties beside dates, its first
 /// line joins the other cells. If several have, they are columns and follow each other.
-pub(super) fn beside(row: &[String]) -> String {
+pub(super) fn join_cells(row: &[String]) -> String {
     let cells: Vec<&str> = row.iter().map(|cell| cell.trim_matches('\n')).collect();
     if cells.iter().filter(|cell| cell.contains('\n')).count() > 1 {
         return cells.join("\n") + "\n";

@@ -8,7 +8,7 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
 
-use super::docx::{DEPTH_MAX, XML_BYTES_MAX, attribute, beside, entity};
+use super::docx::{DEPTH_MAX, XML_BYTES_MAX, attribute, entity, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
 
 /// Elements whose text is not on the page: deletions, comments, footnote marks, descriptions of
@@ -91,9 +91,9 @@ impl OdtParser {
                     self.end(element.name().as_ref());
                 }
                 Event::End(element) => self.end(element.name().as_ref()),
-                Event::Text(piece) => self.say(piece.as_ref()),
-                Event::CData(piece) => self.say(piece.as_ref()),
-                Event::GeneralRef(name) => self.say(entity(&name).encode_utf8(&mut [0; 4])),
+                Event::Text(piece) => self.append_text(piece.as_ref()),
+                Event::CData(piece) => self.append_text(piece.as_ref()),
+                Event::GeneralRef(name) => self.append_text(entity(&name).encode_utf8(&mut [0; 4])),
                 Event::Eof if self.depth > 0 => return Err("is incomplete"),
                 Event::Eof => return Ok(self.frames.concat() + &std::mem::take(&mut self.notes)),
                 _ => {}
@@ -157,7 +157,7 @@ impl OdtParser {
             }
             "table:table-row" => {
                 let row = self.rows.pop().unwrap_or_default();
-                self.push(&beside(&row));
+                self.push(&join_cells(&row));
             }
             "text:note" => {
                 let note = self.close();
@@ -175,7 +175,7 @@ impl OdtParser {
     }
 
     /// Adds a paragraph's characters. Runs of white space count as one space.
-    fn say(&mut self, text: &str) {
+    fn append_text(&mut self, text: &str) {
         let is_shown = self.skipped.is_none() && matches!(self.paragraphs.last(), Some((_, true)));
         let Some(frame) = self.frames.last_mut().filter(|_| is_shown) else { return };
         for c in text.chars() {

@@ -57,7 +57,7 @@ pub(super) async fn run(
     input: [&[u8]; 2],
     advice: &str,
 ) -> Result<Result<Bytes, Refusal>, Fault> {
-    let _slot = CHILDREN.place().await.map_err(Fault::busy)?;
+    let _slot = CHILDREN.acquire().await.map_err(Fault::busy)?;
     if !child_process::is_enabled() {
         let input = input.concat();
         let output = tokio::task::spawn_blocking(move || parser(kind, &input)).await;

@@ -10,9 +10,9 @@ use std::collections::{HashMap, HashSet};
 use pdfboss_core::{Document, Error, ObjRef, Page};
 use pdfboss_text::{ReadingOrder, TextSpan, extract_spans};
 use reading_order::{TextCell, TextRow};
-use right_to_left::{as_read, as_typed, in_order, is_from_right};
+use right_to_left::{as_read, as_typed, in_order, is_right_to_left};
 
-use super::{ExtractResult, ExtractedText, INSTEAD, is_unseen};
+use super::{ExtractResult, ExtractedText, INSTEAD, is_invisible};
 
 /// Pages of a CV, academic ones included.
 const PAGES_MAX: usize = 50;
@@ -35,7 +35,7 @@ const TAB: f32 = 2.0;
 const LETTER: f32 = 0.5;
 
 /// This many single letters are one letter-spaced word, not a list.
-const APART_MIN: usize = 4;
+const SPACED_LETTERS_MIN: usize = 4;
 
 /// This many consecutive spaces count as a tab.
 const TYPED_TAB: usize = 6;
@@ -150,14 +150,14 @@ struct TextLine {
 fn lines(spans: &[TextSpan]) -> Vec<TextLine> {
     // Keep the direction that most text has, which drops notes rotated along the margin.
     let turn = |span: &TextSpan| span.rotate.rem_euclid(360);
-    let letters = |way: &i32| -> usize {
-        spans.iter().filter(|span| turn(span) == *way).map(|span| span.text.len()).sum()
+    let letters = |direction: &i32| -> usize {
+        spans.iter().filter(|span| turn(span) == *direction).map(|span| span.text.len()).sum()
     };
-    let way = [270, 180, 90, 0].into_iter().max_by_key(letters).unwrap_or(0);
+    let direction = [270, 180, 90, 0].into_iter().max_by_key(letters).unwrap_or(0);
     let mut lines: Vec<TextLine> = Vec::new();
-    let spans = spans.iter().filter(|span| turn(span) == way);
+    let spans = spans.iter().filter(|span| turn(span) == direction);
     let mut runs: Vec<(TextRun, &str)> =
-        spans.map(|span| (TextRun::of(span, way), span.font_name.as_str())).collect();
+        spans.map(|span| (TextRun::of(span, direction), span.font_name.as_str())).collect();
     let wide = wide_fonts(&runs);
     for (run, _) in runs.iter_mut().filter(|(_, font)| wide.contains(font)) {
         run.end = run.x + (run.end - run.x) * 1000.0 / 2048.0;
@@ -165,10 +165,12 @@ fn lines(spans: &[TextSpan]) -> Vec<TextLine> {
     let runs: Vec<TextRun> = runs.into_iter().map(|(run, _)| run).collect();
     let is_new = |(at, run): &(usize, TextRun)| {
         !run.text.is_empty()
-            && !runs[at.saturating_sub(DRAWN_BEFORE)..*at].iter().any(|one| one.is_under(run))
+            && !runs[at.saturating_sub(OVERPRINT_RUNS_MAX)..*at]
+                .iter()
+                .any(|one| one.is_overprinted_by(run))
     };
     for (_, run) in runs.iter().cloned().enumerate().filter(is_new) {
-        match lines.last_mut().filter(|line| line.goes_on(&run)) {
+        match lines.last_mut().filter(|line| line.is_continued_by(&run)) {
             Some(line) => line.add(run),
             None if run.text == " " => {}
             None => {
@@ -181,7 +183,7 @@ fn lines(spans: &[TextSpan]) -> Vec<TextLine> {
 }
 
 /// Some programs fake bold by drawing text twice, slightly offset, up to this many runs apart.
-const DRAWN_BEFORE: usize = 64;
+const OVERPRINT_RUNS_MAX: usize = 64;
 
 /// The glyph pairs needed to judge a font's widths.
 const PAIRS_MIN: usize = 8;
@@ -207,8 +209,8 @@ fn wide_fonts<'a>(runs: &[(TextRun, &'a str)]) -> HashSet<&'a str> {
 }
 
 impl TextRun {
-    fn of(span: &TextSpan, way: i32) -> TextRun {
-        let (x, end, y) = match way {
+    fn of(span: &TextSpan, direction: i32) -> TextRun {
+        let (x, end, y) = match direction {
             90 => (span.y, span.end_y, -span.x),
             180 => (-span.x, -span.end_x, -span.y),
             270 => (-span.y, -span.end_y, span.x),
@@ -220,12 +222,12 @@ impl TextRun {
     }
 
     /// Its end, given the end of the text before it.
-    fn behind(&self, end: f32) -> f32 {
+    fn end_after(&self, end: f32) -> f32 {
         if self.drawn { end.max(self.x) + self.size * LETTER } else { self.end }
     }
 
     /// Whether a run duplicates this one in the same place. Zero-width glyphs are exempt.
-    fn is_under(&self, run: &TextRun) -> bool {
+    fn is_overprinted_by(&self, run: &TextRun) -> bool {
         let near = |one: f32, other: f32| (one - other).abs() < 0.15 * run.size;
         let same = self.text == run.text && run.text != " " && !run.drawn;
         same && near(self.x, run.x) && near(self.y, run.y)
@@ -234,12 +236,12 @@ impl TextRun {
 
 impl TextLine {
     /// Whether a run continues this line. Right-to-left lines may also grow leftwards.
-    fn goes_on(&self, run: &TextRun) -> bool {
+    fn is_continued_by(&self, run: &TextRun) -> bool {
         let (small, big) = (self.size.min(run.size), self.size.max(run.size));
         let off = (run.y - self.y).abs();
         // Superscripts and subscripts are smaller than their neighbours.
         let raised = small < 0.85 * big && small > 0.5 * big && off <= 0.45 * big;
-        let leftwards = || self.runs.iter().chain([run]).any(|run| is_from_right(&run.text));
+        let leftwards = || self.runs.iter().chain([run]).any(|run| is_right_to_left(&run.text));
         (off <= 0.35 * small || raised)
             && (run.x > self.to - 0.9 * big
                 || run.end < self.from + 0.6 * big
@@ -258,7 +260,7 @@ impl TextLine {
 
     /// Splits the line into cells; `None` if it is blank. A right-to-left line is one cell.
     fn row(self) -> Option<TextRow> {
-        let whole = self.runs.iter().any(|run| is_from_right(&run.text));
+        let whole = self.runs.iter().any(|run| is_right_to_left(&run.text));
         let mut parts: Vec<TextLine> = Vec::new();
         for run in self.runs {
             // Programs put a space at both ends of a tab, so measure gaps between letters.
@@ -266,7 +268,7 @@ impl TextLine {
             match parts.last_mut() {
                 Some(part) if whole || !letters || run.x - part.to <= TAB * self.size => {
                     if letters {
-                        (part.from, part.to) = (part.from.min(run.x), run.behind(part.to));
+                        (part.from, part.to) = (part.from.min(run.x), run.end_after(part.to));
                     }
                     part.runs.push(run);
                 }
@@ -280,27 +282,27 @@ impl TextLine {
     }
 
     /// The letter spacing, as in headings such as "S K I L L S".
-    fn apart(&self, runs: &[TextRun]) -> f32 {
+    fn letter_spacing(&self, runs: &[TextRun]) -> f32 {
         let letters: Vec<&TextRun> = runs.iter().filter(|run| run.text != " ").collect();
         let single = letters.iter().filter(|run| run.text.chars().count() == 1).count();
         let mut gaps: Vec<f32> = letters.windows(2).map(|two| two[1].x - two[0].end).collect();
         gaps.sort_by(f32::total_cmp);
         // Word gaps are larger, so use the lower quartile.
         let usual = gaps.get(gaps.len() / 4).copied().unwrap_or(0.0);
-        let is_apart = single >= APART_MIN
+        let is_spaced = single >= SPACED_LETTERS_MIN
             && single * 5 >= letters.len() * 4
             && (SPACE * self.size..TAB * self.size).contains(&usual);
-        if is_apart { usual } else { 0.0 }
+        if is_spaced { usual } else { 0.0 }
     }
 
     fn text(&self) -> String {
         let mut runs = self.runs.clone();
-        let from_right = runs.iter().any(|run| is_from_right(&run.text));
+        let from_right = runs.iter().any(|run| is_right_to_left(&run.text));
         if from_right {
             runs.sort_by(|a, b| a.x.total_cmp(&b.x));
         }
         let (mut text, mut end, mut spaced) = (String::new(), self.from, false);
-        let apart = self.apart(&runs);
+        let spacing = self.letter_spacing(&runs);
         for (at, run) in runs.iter().enumerate() {
             if run.text == " " {
                 spaced = true;
@@ -317,7 +319,7 @@ impl TextLine {
             // An accent may start before or after its letter.
             let alone = run.text.chars().count() == 1 && run.text.starts_with(is_accent);
             let next = runs.get(at + 1).filter(|_| alone);
-            let gap = next.map_or(run.x, |next| next.x.min(run.x)) - end - apart;
+            let gap = next.map_or(run.x, |next| next.x.min(run.x)) - end - spacing;
             let space = if run.drawn { 2.0 * LETTER } else { SPACE };
             if gap > TAB * self.size || run.text.starts_with('\t') {
                 text.truncate(text.trim_end().len());
@@ -329,7 +331,7 @@ impl TextLine {
             }
             let whole = text.ends_with([' ', '\t']);
             text.push_str(if whole { run.text.trim_start() } else { &run.text });
-            end = run.behind(end);
+            end = run.end_after(end);
             spaced = false;
         }
         if from_right { as_typed(&in_order(text.trim())) } else { text.trim().to_owned() }
@@ -379,7 +381,7 @@ fn typed(span: &TextSpan) -> String {
             '\u{ad}' => text.push('-'),
             // Icon font glyphs, such as an envelope or a telephone.
             '\u{e000}'..='\u{f8ff}' => {}
-            c if is_unseen(c) => {}
+            c if is_invisible(c) => {}
             c if c.is_control() || c.is_whitespace() => spaces += 1,
             c => {
                 if spaces > 0 {
@@ -394,5 +396,5 @@ fn typed(span: &TextSpan) -> String {
         text.push(if spaces < TYPED_TAB || text.is_empty() { ' ' } else { '\t' });
     }
     // Reverse text in logical order, so that reversing its whole line later restores it.
-    if span.logical && is_from_right(&text) { as_read(&text) } else { text }
+    if span.logical && is_right_to_left(&text) { as_read(&text) } else { text }
 }

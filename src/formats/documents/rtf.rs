@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use encoding_rs::{Encoding, WINDOWS_1252};
 
-use super::docx::{DEPTH_MAX, beside};
+use super::docx::{DEPTH_MAX, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
 
 /// Groups that have no text for the page. Unknown groups that start with `\*` have none either.
@@ -162,7 +162,7 @@ impl RtfParser<'_> {
             Some(b'*') => self.is_optional = true,
             Some(b'~') => self.byte(b' '),
             Some(b'_') => self.byte(b'-'),
-            Some(b'\r' | b'\n') => self.say("\n"),
+            Some(b'\r' | b'\n') => self.append_text("\n"),
             _ => {}
         }
     }
@@ -211,16 +211,16 @@ impl RtfParser<'_> {
                 self.row.push(std::mem::take(&mut self.cell));
             }
             "row" if is_body => self.end_table(),
-            "par" | "line" | "page" | "sect" | "row" | "nestrow" => self.say("\n"),
-            "tab" | "cell" | "nestcell" => self.say("\t"),
-            "emspace" | "enspace" | "qmspace" => self.say(" "),
-            "emdash" => self.say("—"),
-            "endash" => self.say("–"),
-            "bullet" => self.say("•"),
-            "lquote" => self.say("‘"),
-            "rquote" => self.say("’"),
-            "ldblquote" => self.say("“"),
-            "rdblquote" => self.say("”"),
+            "par" | "line" | "page" | "sect" | "row" | "nestrow" => self.append_text("\n"),
+            "tab" | "cell" | "nestcell" => self.append_text("\t"),
+            "emspace" | "enspace" | "qmspace" => self.append_text(" "),
+            "emdash" => self.append_text("—"),
+            "endash" => self.append_text("–"),
+            "bullet" => self.append_text("•"),
+            "lquote" => self.append_text("‘"),
+            "rquote" => self.append_text("’"),
+            "ldblquote" => self.append_text("“"),
+            "rdblquote" => self.append_text("”"),
             _ => {}
         }
     }
@@ -234,7 +234,7 @@ impl RtfParser<'_> {
         let mut row = std::mem::take(&mut self.row);
         row.extend(Some(std::mem::take(&mut self.cell)).filter(|cell| !cell.trim().is_empty()));
         if !row.is_empty() {
-            self.body += &beside(&row);
+            self.body += &join_cells(&row);
         }
     }
 
@@ -254,7 +254,7 @@ impl RtfParser<'_> {
         }
     }
 
-    fn say(&mut self, text: &str) {
+    fn append_text(&mut self, text: &str) {
         if self.is_shown() {
             self.flush_bytes();
             self.flush_units();

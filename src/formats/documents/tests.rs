@@ -51,7 +51,7 @@ proptest! {
     }
 
     #[test]
-    fn any_rtf_is_read_or_refused_and_pictures_stay_out(
+    fn any_rtf_is_parsed_or_rejected_and_pictures_are_skipped(
         source in pieces(r"{|}|\|\*|\'|\'e9|\u|\u-1|\uc9|\bin|\bin3|\cell|\row|\par|\f1|\v|a| |é"),
     ) {
         match rtf::read(format!("{{\\rtf1{{\\pict 0f0f}}{source}}}").as_bytes()) {
@@ -61,7 +61,7 @@ proptest! {
     }
 
     #[test]
-    fn any_odt_is_read_or_refused_and_comments_stay_out(source in pieces(
+    fn any_odt_is_parsed_or_rejected_and_comments_are_skipped(source in pieces(
         "<text:p>a</text:p>|<table:table-cell/>|<table:table-row/>|<text:note/>|<draw:frame/>|\
          <text:s text:c=\"99999999999\"/>|<office:annotation><text:p>no</text:p>\
          </office:annotation>|&x;|</text:p>",

@@ -27,7 +27,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_bank_is_broad_and_every_question_is_its_own() {
+    fn bank_is_broad_and_has_no_duplicates() {
         let bank = bank();
         assert!(bank.len() >= 60, "{}", bank.len());
         let ids: BTreeSet<&str> = bank.iter().map(|question| question.id.as_str()).collect();

@@ -15,7 +15,7 @@ use greenroom_services::app::{App, SharedApp};
 use greenroom_store::query::tokens_and_keys::ApiToken;
 use greenroom_store::{Fault, query};
 
-use super::credentials::{bearer, cookie, says_json};
+use super::credentials::{bearer, cookie, is_json_content};
 use super::external_identity;
 use super::guest_session;
 use crate::error::ApiError;
@@ -65,7 +65,7 @@ pub(crate) struct GuardConfig {
     /// Whether API tokens are refused.
     pub(crate) in_person: bool,
     /// Whether the credentials are in the body, so that cookies are ignored.
-    pub(crate) proves_itself: bool,
+    pub(crate) has_own_credentials: bool,
     /// The rate limit class.
     pub(crate) class: Option<RateClass>,
     /// Whether the route may use the pools' reserved capacity.
@@ -108,7 +108,7 @@ impl Caller {
     }
 
     /// The interview that a guest session is limited to.
-    pub fn visits(&self) -> Option<InterviewId> {
+    pub fn guest_interview(&self) -> Option<InterviewId> {
         match self {
             Caller::Person(_, CallerCredential::Visit(_, interview)) => Some(*interview),
             _ => None,
@@ -117,7 +117,7 @@ impl Caller {
 
     /// The session, if it was opened with a link to one interview.
     pub fn guest_session(&self) -> Option<SessionId> {
-        self.visits().and(self.session())
+        self.guest_interview().and(self.session())
     }
 
     /// The session, if it is an API token's.
@@ -172,7 +172,10 @@ impl FromRequestParts<SharedApp> for Caller {
 }
 
 /// The rate limit key and tier of a request. Anonymous callers are counted by address.
-pub(crate) fn counted_as(caller: Option<&Caller>, from: ClientNetwork) -> (RequesterId, RateTier) {
+pub(crate) fn rate_limit_key(
+    caller: Option<&Caller>,
+    from: ClientNetwork,
+) -> (RequesterId, RateTier) {
     match caller {
         Some(Caller::Person(person, _)) => {
             (RequesterId::Person(person.id), RateTier::of(person.role))
@@ -183,10 +186,10 @@ pub(crate) fn counted_as(caller: Option<&Caller>, from: ClientNetwork) -> (Reque
 }
 
 /// Refuses routes that are not available before setup.
-pub(crate) async fn open_yet(guarded: &GuardConfig, operator: bool) -> Result<(), ApiError> {
+pub(crate) async fn require_setup(config: &GuardConfig, operator: bool) -> Result<(), ApiError> {
     // The operator may form a cluster before setup.
-    let early = guarded.before_setup && (guarded.permission == Permission::Public || operator);
-    if !early && !guarded.app.look_whether_set_up().await? {
+    let early = config.before_setup && (config.permission == Permission::Public || operator);
+    if !early && !config.app.check_set_up().await? {
         return Err(setup_needed().into());
     }
     Ok(())
@@ -194,7 +197,7 @@ pub(crate) async fn open_yet(guarded: &GuardConfig, operator: bool) -> Result<()
 
 /// Checks CSRF protection, token restrictions and the route's permission.
 pub(crate) fn admit(
-    guarded: &GuardConfig,
+    config: &GuardConfig,
     method: &Method,
     headers: &HeaderMap,
     (caller, with_cookie): (Caller, bool),
@@ -204,20 +207,22 @@ pub(crate) fn admit(
     }
     let caller = match with_cookie && !is_safe(method) {
         // Ignore an existing session. This is safe because a cross-site form cannot send JSON.
-        true if guarded.proves_itself && says_json(headers) == Some(true) => Caller::Anonymous,
-        true => check_csrf(&guarded.app, &caller, headers).map(|()| caller)?,
+        true if config.has_own_credentials && is_json_content(headers) == Some(true) => {
+            Caller::Anonymous
+        }
+        true => check_csrf(&config.app, &caller, headers).map(|()| caller)?,
         false => caller,
     };
     let role = match &caller {
         Caller::Person(person, _) => Some(person.role),
         _ => None,
     };
-    let who = permission::Actor {
+    let actor = permission::Actor {
         role,
-        visits: caller.visits().is_some(),
+        visits: caller.guest_interview().is_some(),
         ..permission::Actor::default()
     };
-    if guarded.in_person {
+    if config.in_person {
         caller.in_person()?;
     }
     if let Caller::Person(_, CallerCredential::Token(_, token)) = &caller
@@ -226,7 +231,7 @@ pub(crate) fn admit(
     {
         return Err(Refusal::denied("this API token is read-only").into());
     }
-    match (permission::may(who, AccessRequest::In(guarded.permission)), &caller) {
+    match (permission::may(actor, AccessRequest::In(config.permission)), &caller) {
         (Ok(()), _) => Ok(caller),
         (Err(_), Caller::Anonymous) => Err(missing().into()),
         (Err(refusal), _) => Err(refusal.into()),
@@ -239,16 +244,16 @@ pub(crate) async fn identify(
     headers: &HeaderMap,
     permission: Permission,
 ) -> Result<(Caller, bool), ApiError> {
-    let open_to_all = permission == Permission::Public;
+    let is_public = permission == Permission::Public;
     let found = if let Some(token) = bearer(headers) {
         if let Some(link) = token.strip_prefix(API_TOKEN_PREFIX) {
-            return match program(app, link).await? {
+            return match api_token_caller(app, link).await? {
                 Some(caller) => Ok((caller, false)),
-                None if open_to_all => Ok((Caller::Anonymous, false)),
-                None => Err(no_token().into()),
+                None if is_public => Ok((Caller::Anonymous, false)),
+                None => Err(invalid_api_token().into()),
             };
         }
-        match external_identity::person(app, token, !open_to_all).await {
+        match external_identity::person(app, token, !is_public).await {
             Ok(Some((person, until))) => {
                 return Ok((
                     Caller::Person(Box::new(person), CallerCredential::Outside(until)),
@@ -256,14 +261,14 @@ pub(crate) async fn identify(
                 ));
             }
             Ok(None) => {}
-            Err(ApiError::Refused(_)) if open_to_all => return Ok((Caller::Anonymous, false)),
+            Err(ApiError::Refused(_)) if is_public => return Ok((Caller::Anonymous, false)),
             Err(error) => return Err(error),
         }
-        app.renew_keys().await?;
+        app.refresh_keys().await?;
         match app.secrets.read_access(token, app.replica.now(), &app.issuer) {
             Ok(claims) => Some((claims.sid, claims.interview, false)),
             // Stale credentials must not block public routes.
-            Err(_) if open_to_all => None,
+            Err(_) if is_public => None,
             Err(refusal) => return Err(refusal.into()),
         }
     } else if let Some(cookie) = cookie(headers, SESSION_COOKIE) {
@@ -275,18 +280,20 @@ pub(crate) async fn identify(
     let Some((session_id, interview, with_cookie)) = found else {
         return Ok((Caller::Anonymous, false));
     };
-    let proof = match (login(app, session_id).await?, interview) {
+    let credential = match (login(app, session_id).await?, interview) {
         (Some((person, session)), None) => Some((person, CallerCredential::Login(session))),
-        (Some((person, session)), Some(only))
-            if guest_session::holds(app, &person, only).await? =>
+        (Some((person, session)), Some(guest_interview))
+            if guest_session::is_valid(app, &person, guest_interview).await? =>
         {
-            Some((person, CallerCredential::Visit(session, only)))
+            Some((person, CallerCredential::Visit(session, guest_interview)))
         }
         _ => None,
     };
-    match proof {
-        Some((person, proof)) => Ok((Caller::Person(Box::new(person), proof), with_cookie)),
-        None if open_to_all => Ok((Caller::Anonymous, false)),
+    match credential {
+        Some((person, credential)) => {
+            Ok((Caller::Person(Box::new(person), credential), with_cookie))
+        }
+        None if is_public => Ok((Caller::Anonymous, false)),
         None => {
             Err(Refusal::new(RefusalCode::AuthExpired, "your session has ended; sign in again")
                 .into())
@@ -295,7 +302,7 @@ pub(crate) async fn identify(
 }
 
 /// The caller for an API token, if the token is valid.
-async fn program(app: &SharedApp, link: &str) -> Result<Option<Caller>, Fault> {
+async fn api_token_caller(app: &SharedApp, link: &str) -> Result<Option<Caller>, Fault> {
     let Some((id, _)) = app.secrets.open_link(TokenPurpose::ApiToken, link) else {
         return Ok(None);
     };
@@ -309,13 +316,13 @@ async fn program(app: &SharedApp, link: &str) -> Result<Option<Caller>, Fault> {
     Ok(token.map(|token| Caller::Person(Box::new(person), CallerCredential::Token(session, token))))
 }
 
-fn no_token() -> Refusal {
+fn invalid_api_token() -> Refusal {
     let detail = "this API token is invalid, expired or revoked; create a new one or ask an admin";
     Refusal::new(RefusalCode::AuthInvalid, detail)
 }
 
 /// The session named by a request's access token or cookie, even if it has ended.
-pub fn named_login(app: &App, headers: &HeaderMap) -> Option<SessionId> {
+pub fn session_id_from_headers(app: &App, headers: &HeaderMap) -> Option<SessionId> {
     if let Some(token) = bearer(headers) {
         let claims = app.secrets.read_access(token, app.replica.now(), &app.issuer);
         return claims.ok().map(|claims| claims.sid);
@@ -339,8 +346,8 @@ fn check_csrf(app: &SharedApp, caller: &Caller, headers: &HeaderMap) -> Result<(
     let Some(session) = caller.session() else { return Ok(()) };
     let sent = headers.get(CSRF_HEADER).and_then(|value| value.to_str().ok());
     let same = sent.is_some() && sent == cookie(headers, CSRF_COOKIE);
-    let ours = sent.and_then(|token| app.secrets.open_link(TokenPurpose::Csrf, token));
-    if same && ours.is_some_and(|(id, _)| id == session.0) {
+    let claims = sent.and_then(|token| app.secrets.open_link(TokenPurpose::Csrf, token));
+    if same && claims.is_some_and(|(id, _)| id == session.0) {
         return Ok(());
     }
     Err(Refusal::denied(

@@ -21,7 +21,7 @@ pub fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
 }
 
 /// Whether the `Content-Type` is JSON; `None` if the header is absent.
-pub(crate) fn says_json(headers: &HeaderMap) -> Option<bool> {
+pub(crate) fn is_json_content(headers: &HeaderMap) -> Option<bool> {
     let value = headers.get(header::CONTENT_TYPE)?;
     let media = value.to_str().unwrap_or_default().split(';').next().unwrap_or_default();
     let media = media.trim().to_ascii_lowercase();

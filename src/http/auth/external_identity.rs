@@ -7,7 +7,7 @@ use greenroom_auth::external_token::claim_rules::{
     ClaimedRole, GroupsGap, check_domain, claimed_role, trusted_email,
 };
 use greenroom_auth::external_token::{
-    ExpectedClaims, ExternalClaims, ExternalUser, peek, read_unverified, stranger,
+    ExpectedClaims, ExternalClaims, ExternalUser, external_user, peek, read_unverified,
 };
 use greenroom_cluster::fresh;
 use greenroom_config::identity_providers::ClaimRules;
@@ -41,7 +41,7 @@ impl ClaimedIdentity {
         now: Time,
     ) -> Result<ClaimedIdentity, Refusal> {
         let email = trusted_email(claims, rules);
-        let user = ExternalUser { email, ..stranger(rules.issuer, claims, now)? };
+        let user = ExternalUser { email, ..external_user(rules.issuer, claims, now)? };
         let role = claimed_role(claims, rules);
         Ok(ClaimedIdentity { issuer: rules.issuer.to_owned(), user, role })
     }
@@ -52,58 +52,58 @@ impl ClaimedIdentity {
 pub(crate) async fn person(
     app: &SharedApp,
     token: &str,
-    welcome: bool,
+    may_provision: bool,
 ) -> Result<Option<(Person, Option<Time>)>, ApiError> {
     if app.outside.issuers.is_empty() && !app.outside.unverified {
         return Ok(None);
     }
     // Boxed, or every request would carry this large future.
-    Box::pin(look_up(app, token, welcome)).await
+    Box::pin(look_up(app, token, may_provision)).await
 }
 
 async fn look_up(
     app: &SharedApp,
     token: &str,
-    welcome: bool,
+    may_provision: bool,
 ) -> Result<Option<(Person, Option<Time>)>, ApiError> {
-    let outside = &app.outside;
-    let Some((_, said)) = peek(token) else { return Ok(None) };
-    let named = said.get("iss").and_then(|name| name.as_str()).unwrap_or_default();
-    if named == app.issuer {
+    let external = &app.outside;
+    let Some((_, unverified)) = peek(token) else { return Ok(None) };
+    let issuer_name = unverified.get("iss").and_then(|name| name.as_str()).unwrap_or_default();
+    if issuer_name == app.issuer {
         return Ok(None);
     }
-    let known = outside.issuers.iter().find(|(issuer, _)| issuer.issuer == named);
+    let known = external.issuers.iter().find(|(issuer, _)| issuer.issuer == issuer_name);
     let now = app.replica.now();
     let (identity, claims) = match known {
-        Some((issuer, ring)) => {
-            let expected = ExpectedClaims { issuer: named, audience: &issuer.audience };
-            let claims = ring.verify(token, &expected, now).await.map_err(Refusal::from)?;
+        Some((issuer, cache)) => {
+            let expected = ExpectedClaims { issuer: issuer_name, audience: &issuer.audience };
+            let claims = cache.verify(token, &expected, now).await.map_err(Refusal::from)?;
             check_domain(&claims, &issuer.rules()).map_err(|why| {
                 Refusal::new(RefusalCode::AuthInvalid, format!("{why}; ask an admin"))
             })?;
             (ClaimedIdentity::read(&claims, &issuer.rules(), now)?, claims)
         }
-        None if outside.unverified => {
+        None if external.unverified => {
             let claims = read_unverified(token, now).map_err(Refusal::from)?;
-            let said = claims.get("role").and_then(|role| role.as_str());
-            let role = said.and_then(Role::parse).filter(|role| *role != Role::Service);
+            let unverified = claims.get("role").and_then(|role| role.as_str());
+            let role = unverified.and_then(Role::parse).filter(|role| *role != Role::Service);
             let role = ClaimedRole { role: role.unwrap_or(Role::Candidate), gap: None };
-            let issuer = format!("{UNVERIFIED}{named}");
-            let user = stranger(&issuer, &claims, now).map_err(Refusal::from)?;
+            let issuer = format!("{UNVERIFIED}{issuer_name}");
+            let user = external_user(&issuer, &claims, now).map_err(Refusal::from)?;
             (ClaimedIdentity { issuer, user, role }, claims)
         }
         None => return Ok(None),
     };
-    let person = identified(app, &identity, welcome).await?;
-    let ends = claims.get("exp").and_then(serde_json::Value::as_f64);
-    Ok(person.map(|person| (person, ends.map(|seconds| Time((seconds * 1_000.0) as i64)))))
+    let person = identified(app, &identity, may_provision).await?;
+    let expiry = claims.get("exp").and_then(serde_json::Value::as_f64);
+    Ok(person.map(|person| (person, expiry.map(|seconds| Time((seconds * 1_000.0) as i64)))))
 }
 
 /// Finds, updates or creates the account for an identity.
 pub async fn identified(
     app: &SharedApp,
     identity: &ClaimedIdentity,
-    welcome: bool,
+    may_provision: bool,
 ) -> Result<Option<Person>, ApiError> {
     let ClaimedIdentity { issuer, user, role: claimed } = identity;
     let (name, subject, said_at) = (issuer.clone(), user.subject.clone(), user.said_at);
@@ -125,10 +125,10 @@ pub async fn identified(
         Some((known, person)) if known.role == claimed.role || claimed.gap.is_some() => {
             (person, known.role)
         }
-        _ if !welcome => return Ok(None),
+        _ if !may_provision => return Ok(None),
         _ => (provision(app, identity).await?, claimed.role),
     };
-    if !welcome {
+    if !may_provision {
         return Ok(Some(person));
     }
     let mut problems = Vec::new();
@@ -164,13 +164,13 @@ async fn provision(app: &SharedApp, identity: &ClaimedIdentity) -> Result<Person
         password_hash: None,
         invite_expires_at: None,
     });
-    let outsider = Box::new(ExternalSubject {
+    let external_subject = Box::new(ExternalSubject {
         issuer: identity.issuer.clone(),
         subject: user.subject,
         said_at: user.said_at,
         own_address: user.own_address,
     });
-    let command = Command::Welcome { outsider, person };
+    let command = Command::Welcome { outsider: external_subject, person };
     match app.replica.propose(Envelope::own(app.replica.now(), command)).await? {
         CommandOutcome::Person { person } if !person.disabled => Ok(*person),
         CommandOutcome::Refused { refusal } => Err(refusal.into()),

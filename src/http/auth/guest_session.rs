@@ -14,7 +14,7 @@ const INTERVIEWS: &str = "/api/v1/interviews/";
 
 /// Whether a guest session is still valid. A guest who was removed from the interview gets the
 /// usual 404 from it. A guest whose role was raised must sign in.
-pub(crate) async fn holds(
+pub(crate) async fn is_valid(
     app: &App,
     person: &Person,
     interview: InterviewId,
@@ -50,7 +50,7 @@ pub(crate) fn interview_segment(path: &str) -> Option<&str> {
 }
 
 /// Refuses paths of other interviews. A percent-encoded id counts as another interview.
-pub(crate) fn stays(interview: InterviewId, path: &str) -> Result<(), Refusal> {
+pub(crate) fn check_path_in_interview(interview: InterviewId, path: &str) -> Result<(), Refusal> {
     match interview_segment(path).is_none_or(|asked| asked.parse() == Ok(interview)) {
         true => Ok(()),
         false => Err(Refusal::not_found("interview")),
@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_holds_for_a_while_after_the_end_and_for_no_interviewer() {
+    fn guest_link_expires_after_a_grace_period_and_excludes_interviewers() {
         let end = Time(1_000);
         let last = end.plus_ms(limit::VISIT_AFTER_END_SECONDS * 1_000);
         for (part, ended, now, open) in [
@@ -76,10 +76,10 @@ mod tests {
     }
 
     #[test]
-    fn a_visit_stays_in_its_interview_however_another_one_is_written() {
+    fn guest_session_cannot_reach_another_interview_in_any_encoding() {
         let id = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b";
-        let only: InterviewId = id.parse().unwrap();
-        for (path, stays_there) in [
+        let guest_interview: InterviewId = id.parse().unwrap();
+        for (path, is_allowed) in [
             ("/api/v1/me".to_owned(), true),
             ("/api/v1/interviews".to_owned(), true),
             (format!("{INTERVIEWS}{id}"), true),
@@ -88,7 +88,11 @@ mod tests {
             (format!("{INTERVIEWS}{}", id.replacen('0', "%30", 1)), false),
             (INTERVIEWS.to_owned(), false),
         ] {
-            assert_eq!(stays(only, &path).is_ok(), stays_there, "{path}");
+            assert_eq!(
+                check_path_in_interview(guest_interview, &path).is_ok(),
+                is_allowed,
+                "{path}"
+            );
         }
     }
 }

@@ -14,11 +14,11 @@ const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// Replaces the proxy's address with the client's. Otherwise a proxy on this machine would give
 /// remote clients access to loopback-only routes.
-pub(crate) fn settle(request: &mut Request, trusted: &[IpNetwork]) {
+pub(crate) fn resolve(request: &mut Request, trusted: &[IpNetwork]) {
     let peer = request.extensions().get::<ConnectInfo<RemoteAddr>>();
-    let Some(near) = peer.and_then(|ConnectInfo(peer)| peer.address()) else { return };
-    let client = client(near.ip(), request.headers(), trusted);
-    if client != near.ip() {
+    let Some(peer_address) = peer.and_then(|ConnectInfo(peer)| peer.address()) else { return };
+    let client = client(peer_address.ip(), request.headers(), trusted);
+    if client != peer_address.ip() {
         let address = SocketAddr::new(client, 0);
         request.extensions_mut().insert(ConnectInfo(RemoteAddr::elsewhere(Some(address))));
     }
@@ -46,9 +46,9 @@ pub(crate) fn network(extensions: &Extensions) -> Option<String> {
 }
 
 /// Walks `X-Forwarded-For` from the right to the first address that is not a trusted proxy.
-fn client(near: IpAddr, headers: &HeaderMap, trusted: &[IpNetwork]) -> IpAddr {
+fn client(peer_address: IpAddr, headers: &HeaderMap, trusted: &[IpNetwork]) -> IpAddr {
     let is_trusted = |address: IpAddr| trusted.iter().any(|network| network.contains(address));
-    let mut at = near;
+    let mut at = peer_address;
     // Repeated headers form one list, in order.
     let lines = headers.get_all(FORWARDED_FOR);
     let lines: Vec<&str> = lines.iter().map(|line| line.to_str().unwrap_or_default()).collect();
@@ -81,20 +81,20 @@ mod tests {
 
     use super::*;
 
-    fn found(near: &str, lines: &[&str], trusted: &[&str]) -> String {
+    fn found(peer_address: &str, lines: &[&str], trusted: &[&str]) -> String {
         let mut headers = HeaderMap::new();
         for line in lines {
             headers.append(FORWARDED_FOR, HeaderValue::from_str(line).unwrap());
         }
         let trusted: Vec<IpNetwork> =
             trusted.iter().map(|n| IpNetwork::parse(n).unwrap()).collect();
-        client(near.parse().unwrap(), &headers, &trusted).to_string()
+        client(peer_address.parse().unwrap(), &headers, &trusted).to_string()
     }
 
     #[test]
-    fn the_header_counts_only_from_a_trusted_proxy_and_from_its_right_end() {
+    fn forwarded_for_is_read_right_to_left_and_only_from_trusted_proxies() {
         let proxies = ["10.0.0.0/8", "::1"];
-        for (near, lines, trusted, wanted) in [
+        for (peer_address, lines, trusted, expected) in [
             ("192.0.2.1", vec!["198.51.100.9"], &proxies[..0], "192.0.2.1"),
             ("192.0.2.1", vec!["198.51.100.9"], &proxies, "192.0.2.1"),
             ("10.0.0.1", vec!["198.51.100.9"], &proxies, "198.51.100.9"),
@@ -109,7 +109,11 @@ mod tests {
             ("::1", vec!["[2001:db8::7]"], &proxies, "2001:db8::7"),
             ("::ffff:10.0.0.1", vec!["::ffff:198.51.100.9"], &proxies, "198.51.100.9"),
         ] {
-            assert_eq!(found(near, &lines, trusted), wanted, "{near} {lines:?} {trusted:?}");
+            assert_eq!(
+                found(peer_address, &lines, trusted),
+                expected,
+                "{peer_address} {lines:?} {trusted:?}"
+            );
         }
         let long = vec!["10.0.0.2"; 10_000].join(",");
         assert_eq!(found("10.0.0.1", &[&long], &proxies), "10.0.0.2");

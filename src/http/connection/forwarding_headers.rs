@@ -19,22 +19,22 @@ use super::request_info::{
 const CALLER: HeaderName = HeaderName::from_static("greenroom-caller");
 
 /// The client's connection info.
-const WAY: HeaderName = HeaderName::from_static("greenroom-way");
+const CONNECTION_INFO: HeaderName = HeaderName::from_static("greenroom-way");
 
 /// Marks a request from the operator's Unix socket.
 const OPERATOR: HeaderName = HeaderName::from_static("greenroom-operator");
 
 /// Marks a request that was interrupted by a leader change.
-const LOST: HeaderName = HeaderName::from_static("greenroom-lost");
+const FAILOVER: HeaderName = HeaderName::from_static("greenroom-lost");
 
 /// Marks a preflight, which asks whether to read the body. Its value is the real method.
-const KNOCKS: HeaderName = HeaderName::from_static("greenroom-knocks");
+const PREFLIGHT: HeaderName = HeaderName::from_static("greenroom-knocks");
 
 /// Accepts a preflight and names the person that the body counts against.
-const WELCOMED: HeaderName = HeaderName::from_static("greenroom-welcomed");
+const PREFLIGHT_ACCEPTED: HeaderName = HeaderName::from_static("greenroom-welcomed");
 
 /// Hop-by-hop headers (RFC 9110, section 7.6.1) and others that each connection sets itself.
-const OF_ONE_CONNECTION: [HeaderName; 9] = [
+const HOP_BY_HOP: [HeaderName; 9] = [
     header::CONNECTION,
     header::PROXY_AUTHENTICATE,
     header::PROXY_AUTHORIZATION,
@@ -47,36 +47,37 @@ const OF_ONE_CONNECTION: [HeaderName; 9] = [
 ];
 
 /// Moves the forwarding headers of an incoming request into its extensions.
-pub(crate) fn arrive(request: &mut Request, node: u64) {
+pub(crate) fn accept_forwarded(request: &mut Request, node: u64) {
     let headers = request.headers_mut();
     let caller = headers.remove(CALLER);
     let operator = headers.remove(OPERATOR).is_some();
-    let way = headers.remove(WAY).as_ref().and_then(ConnectionInfo::read).unwrap_or_default();
-    let knocks = headers.remove(KNOCKS);
-    let knocks = knocks.and_then(|method| Method::from_bytes(method.as_bytes()).ok());
+    let connection_info =
+        headers.remove(CONNECTION_INFO).as_ref().and_then(ConnectionInfo::read).unwrap_or_default();
+    let preflight = headers.remove(PREFLIGHT);
+    let preflight = preflight.and_then(|method| Method::from_bytes(method.as_bytes()).ok());
     let address = caller.as_ref().and_then(|value| value.to_str().ok()?.parse().ok());
     let extensions = request.extensions_mut();
     extensions.insert(ThroughPeer { node });
-    extensions.insert(way);
+    extensions.insert(connection_info);
     extensions.insert(ConnectInfo(RemoteAddr::elsewhere(address)));
     if operator {
         extensions.insert(ThroughOperatorSocket);
     }
-    if let Some(method) = knocks {
+    if let Some(method) = preflight {
         extensions.insert(BodyPreflight);
         *request.method_mut() = method;
     }
 }
 
 /// Adds the headers that the forwarding node needs to a response.
-pub(crate) fn depart(mut response: Response) -> Response {
-    let lost = response.extensions().get::<Problem>().and_then(Problem::lost);
+pub(crate) fn encode_forwarded_response(mut response: Response) -> Response {
+    let lost = response.extensions().get::<Problem>().and_then(Problem::failover_outcome);
     if let Some(lost) = lost {
-        let word = match lost {
+        let outcome = match lost {
             FailoverOutcome::Untouched => "untouched",
             FailoverOutcome::Unknown => "unknown",
         };
-        response.headers_mut().insert(LOST, HeaderValue::from_static(word));
+        response.headers_mut().insert(FAILOVER, HeaderValue::from_static(outcome));
     }
     if let Some(PreflightAccepted(who)) = response.extensions().get() {
         let person = match who {
@@ -84,19 +85,20 @@ pub(crate) fn depart(mut response: Response) -> Response {
             _ => String::new(),
         };
         if let Ok(person) = HeaderValue::try_from(person) {
-            response.headers_mut().insert(WELCOMED, person);
+            response.headers_mut().insert(PREFLIGHT_ACCEPTED, person);
         }
     }
     response
 }
 
 /// Adds the headers that describe the client, replacing any that the client sent.
-pub fn introduce(headers: &mut HeaderMap, from: &Extensions) {
-    for name in [CALLER, WAY, OPERATOR, LOST, KNOCKS] {
+pub fn add_forwarding_headers(headers: &mut HeaderMap, from: &Extensions) {
+    for name in [CALLER, CONNECTION_INFO, OPERATOR, FAILOVER, PREFLIGHT] {
         headers.remove(name);
     }
-    if let Some(way) = from.get::<ConnectionInfo>().and_then(ConnectionInfo::written) {
-        headers.insert(WAY, way);
+    if let Some(connection_info) = from.get::<ConnectionInfo>().and_then(ConnectionInfo::to_header)
+    {
+        headers.insert(CONNECTION_INFO, connection_info);
     }
     let peer = from.get::<ConnectInfo<RemoteAddr>>();
     let address = peer.and_then(|ConnectInfo(peer)| peer.address());
@@ -116,36 +118,36 @@ pub fn introduce(headers: &mut HeaderMap, from: &Extensions) {
 /// Builds the forwarded request, or its preflight if `body` is `None`. An older node responds to a
 /// preflight with 405, which counts as accepted.
 pub(crate) fn outgoing(head: &Parts, body: Option<Body>) -> hyper::Request<Body> {
-    let knocks = body.is_none();
+    let is_preflight = body.is_none();
     let mut request = hyper::Request::new(body.unwrap_or_default());
-    *request.method_mut() = if knocks { Method::OPTIONS } else { head.method.clone() };
+    *request.method_mut() = if is_preflight { Method::OPTIONS } else { head.method.clone() };
     let target = head.uri.path_and_query().cloned();
     *request.uri_mut() = target.map(Into::into).unwrap_or_default();
     let headers = request.headers_mut();
     *headers = head.headers.clone();
     strip(headers);
-    introduce(headers, &head.extensions);
-    if knocks {
+    add_forwarding_headers(headers, &head.extensions);
+    if is_preflight {
         headers.remove(header::CONTENT_LENGTH);
         if let Ok(method) = HeaderValue::try_from(head.method.as_str()) {
-            headers.insert(KNOCKS, method);
+            headers.insert(PREFLIGHT, method);
         }
     }
     request
 }
 
 /// `Some` if the preflight was accepted, with the person that the body counts against, if any.
-pub(crate) fn welcomed(response: &Response) -> Option<Option<PersonId>> {
-    match response.headers().get(WELCOMED) {
+pub(crate) fn preflight_result(response: &Response) -> Option<Option<PersonId>> {
+    match response.headers().get(PREFLIGHT_ACCEPTED) {
         Some(person) => Some(person.to_str().ok().and_then(|id| id.parse().ok())),
         None => (response.status() == StatusCode::METHOD_NOT_ALLOWED).then_some(None),
     }
 }
 
 /// Reads the header that marks a request as interrupted by a leader change.
-pub(crate) fn lost(response: &hyper::Response<Incoming>) -> Option<FailoverOutcome> {
-    let word = response.headers().get(LOST)?;
-    Some(if word.as_bytes() == b"untouched" {
+pub(crate) fn failover_outcome(response: &hyper::Response<Incoming>) -> Option<FailoverOutcome> {
+    let outcome = response.headers().get(FAILOVER)?;
+    Some(if outcome.as_bytes() == b"untouched" {
         FailoverOutcome::Untouched
     } else {
         FailoverOutcome::Unknown
@@ -156,7 +158,7 @@ pub(crate) fn lost(response: &hyper::Response<Incoming>) -> Option<FailoverOutco
 pub(crate) fn incoming(mut response: Response) -> Response {
     let headers = response.headers_mut();
     strip(headers);
-    headers.remove(LOST);
+    headers.remove(FAILOVER);
     response
 }
 
@@ -168,7 +170,7 @@ fn strip(headers: &mut HeaderMap) {
         .flat_map(|value| value.split(','))
         .filter_map(|name| name.trim().parse().ok())
         .collect();
-    for name in named.into_iter().chain(OF_ONE_CONNECTION) {
+    for name in named.into_iter().chain(HOP_BY_HOP) {
         headers.remove(name);
     }
 }
@@ -182,7 +184,7 @@ mod tests {
     }
 
     #[test]
-    fn what_concerns_one_connection_stays_there() {
+    fn hop_by_hop_headers_are_stripped() {
         let mut headers = HeaderMap::new();
         for (name, text) in [
             ("connection", "close, X-Hop"),
@@ -204,28 +206,28 @@ mod tests {
     }
 
     #[test]
-    fn what_a_caller_says_of_itself_is_not_passed_on() {
+    fn forged_forwarding_headers_are_not_forwarded() {
         let mut headers = HeaderMap::new();
-        for name in [CALLER, WAY, OPERATOR, LOST, KNOCKS] {
+        for name in [CALLER, CONNECTION_INFO, OPERATOR, FAILOVER, PREFLIGHT] {
             headers.insert(name, value("forged"));
         }
-        introduce(&mut headers, &Extensions::new());
+        add_forwarding_headers(&mut headers, &Extensions::new());
         assert!(headers.is_empty());
         let mut known = Extensions::new();
         known.insert(ThroughOperatorSocket);
         known.insert(RequestId("id-1".to_owned()));
         headers.insert(OPERATOR, value("forged"));
-        introduce(&mut headers, &known);
+        add_forwarding_headers(&mut headers, &known);
         assert_eq!(headers[OPERATOR], "yes");
         assert_eq!(headers["x-request-id"], "id-1");
     }
 
     #[test]
-    fn the_leader_keeps_what_a_node_says_and_takes_it_off() {
+    fn leader_moves_forwarding_headers_into_extensions() {
         let mut request = Request::new(Body::empty());
         request.headers_mut().insert(CALLER, value("192.0.2.7:4711"));
         request.headers_mut().insert(OPERATOR, value("yes"));
-        arrive(&mut request, 3);
+        accept_forwarded(&mut request, 3);
         assert!(request.headers().is_empty());
         let extensions = request.extensions();
         assert_eq!(extensions.get::<ThroughPeer>().map(|peer| peer.node), Some(3));
@@ -233,7 +235,7 @@ mod tests {
         let ConnectInfo(peer) = extensions.get::<ConnectInfo<RemoteAddr>>().copied().unwrap();
         assert_eq!(peer.address().map(|a| a.to_string()), Some("192.0.2.7:4711".to_owned()));
         let mut silent = Request::new(Body::empty());
-        arrive(&mut silent, 3);
+        accept_forwarded(&mut silent, 3);
         let ConnectInfo(peer) =
             silent.extensions().get::<ConnectInfo<RemoteAddr>>().copied().unwrap();
         assert!(!peer.is_loopback(), "nobody is local only because nothing was said");

@@ -40,7 +40,7 @@ pub struct ProxyInfo {
 }
 
 /// Headers that proxies set and browsers do not.
-const OF_PROXIES: [HeaderName; 6] = [
+const PROXY_HEADERS: [HeaderName; 6] = [
     HeaderName::from_static("x-forwarded-for"),
     HeaderName::from_static("x-forwarded-proto"),
     HeaderName::from_static("x-forwarded-host"),
@@ -61,35 +61,36 @@ impl ConnectionInfo {
 
     /// Determines the connection info of a request that was not forwarded by another node.
     pub(crate) fn of(request: &Request, trusted: &[IpNetwork], names: &[String]) -> ConnectionInfo {
-        let line = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
+        let endpoint = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
         let peer = request.extensions().get::<ConnectInfo<RemoteAddr>>();
-        let Some(near) = peer.and_then(|ConnectInfo(peer)| peer.address()) else {
+        let Some(peer_ip) = peer.and_then(|ConnectInfo(peer)| peer.address()) else {
             // The operator's Unix socket has no host name or proxy.
             return ConnectionInfo::default();
         };
         let headers = request.headers();
-        let near = near.ip().to_canonical();
-        let is_trusted = trusted.iter().any(|network| network.contains(near));
+        let peer_ip = peer_ip.ip().to_canonical();
+        let is_trusted = trusted.iter().any(|network| network.contains(peer_ip));
         let forwarded = first(headers, "x-forwarded-proto") == Some("https")
-            || first(headers, "forwarded").is_some_and(|said| said.contains("proto=https"));
+            || first(headers, "forwarded").is_some_and(|value| value.contains("proto=https"));
         // `Origin` reveals HTTPS even if the proxy does not report it.
         let page = text(headers, &header::ORIGIN).is_some_and(|page| page.starts_with("https://"));
-        let proxy = is_passed_on(request).then(|| ProxyInfo {
-            at: near,
+        let proxy = is_proxied(request).then(|| ProxyInfo {
+            at: peer_ip,
             trusted: is_trusted,
-            client: first_from_right(headers),
+            client: last_forwarded_ip(headers),
         });
-        let called = match first(headers, "x-forwarded-host") {
+        let host_name = match first(headers, "x-forwarded-host") {
             Some(host) if is_trusted => Some(host),
             _ => text(headers, &header::HOST),
         };
-        let scheme = if line.tls || is_trusted && forwarded { "https" } else { "http" };
-        let site = called.and_then(|called| origin(&format!("{scheme}://{called}")).ok());
+        let scheme = if endpoint.tls || is_trusted && forwarded { "https" } else { "http" };
+        let base_url =
+            host_name.and_then(|host_name| origin(&format!("{scheme}://{host_name}")).ok());
         // An untrusted proxy may have rewritten `Host`.
-        let site = site.filter(|site| {
-            is_trusted || proxy.is_none() && is_ours(host_of(site), line.own, names)
+        let base_url = base_url.filter(|base_url| {
+            is_trusted || proxy.is_none() && is_own_host(host_of(base_url), endpoint.own, names)
         });
-        ConnectionInfo { secure: line.tls || forwarded || page, site, proxy }
+        ConnectionInfo { secure: endpoint.tls || forwarded || page, site: base_url, proxy }
     }
 
     /// The connection info stored in a request's extensions.
@@ -98,12 +99,12 @@ impl ConnectionInfo {
     }
 
     /// Whether the client connected without a proxy and used one of our host names.
-    pub fn is_straight(&self) -> bool {
+    pub fn is_direct(&self) -> bool {
         self.proxy.is_none() && self.site.is_some()
     }
 
     /// Encodes it as a header value for another node.
-    pub(crate) fn written(&self) -> Option<HeaderValue> {
+    pub(crate) fn to_header(&self) -> Option<HeaderValue> {
         HeaderValue::try_from(serde_json::to_string(self).ok()?).ok()
     }
 
@@ -116,19 +117,20 @@ impl ConnectionInfo {
 /// The address under which wrong passwords for an account are counted. Behind an untrusted proxy
 /// all clients share one address, so one visitor could lock the owner out. They are hashed into a
 /// few buckets instead, which also limits the gain from forging addresses.
-pub fn visitor(extensions: &Extensions) -> IpAddr {
-    let proxy =
-        ConnectionInfo::known(extensions).and_then(|way| way.proxy).filter(|proxy| !proxy.trusted);
+pub fn rate_limit_address(extensions: &Extensions) -> IpAddr {
+    let proxy = ConnectionInfo::known(extensions)
+        .and_then(|connection_info| connection_info.proxy)
+        .filter(|proxy| !proxy.trusted);
     let Some(ProxyInfo { at, client: Some(client), .. }) = proxy else {
         return client_ip::of(extensions);
     };
-    let sum =
+    let hash =
         |address: IpAddr| -> [u8; 32] { Sha256::digest(address.to_canonical().to_string()).into() };
-    let (near, far) = (sum(at), sum(client));
-    let place = u16::from(far[0]) % limit::UNTRUSTED_CLIENTS;
+    let (proxy_hash, client_hash) = (hash(at), hash(client));
+    let bucket = u16::from(client_hash[0]) % limit::UNTRUSTED_CLIENTS;
     // Use the discard prefix (RFC 6666), which no real client has.
-    let two = |at: usize| u16::from_be_bytes([near[at], near[at + 1]]);
-    Ipv6Addr::new(0x100, two(0), two(2), place, 0, 0, 0, 0).into()
+    let two = |at: usize| u16::from_be_bytes([proxy_hash[at], proxy_hash[at + 1]]);
+    Ipv6Addr::new(0x100, two(0), two(2), bucket, 0, 0, 0, 0).into()
 }
 
 /// Whether an address is not routable on the internet.
@@ -153,11 +155,11 @@ pub(crate) fn is_private(address: IpAddr) -> bool {
 
 /// Whether a host is safe to use in links: a private address or name, the connection's local
 /// address, or a configured name.
-fn is_ours(called: &str, own: Option<IpAddr>, names: &[String]) -> bool {
-    let bare = called.trim_start_matches('[').trim_end_matches(']');
+fn is_own_host(host_name: &str, own: Option<IpAddr>, names: &[String]) -> bool {
+    let bare = host_name.trim_start_matches('[').trim_end_matches(']');
     match bare.parse::<IpAddr>() {
         Ok(address) => is_private(address) || Some(address) == own.map(|own| own.to_canonical()),
-        Err(_) => is_private_name(called) || names.iter().any(|name| name == called),
+        Err(_) => is_private_name(host_name) || names.iter().any(|name| name == host_name),
     }
 }
 
@@ -170,8 +172,8 @@ pub(crate) fn is_private_name(name: &str) -> bool {
 }
 
 /// The host of an origin, including IPv6 brackets.
-pub fn host_of(site: &str) -> &str {
-    let authority = site.rsplit("//").next().unwrap_or_default();
+pub fn host_of(base_url: &str) -> &str {
+    let authority = base_url.rsplit("//").next().unwrap_or_default();
     match authority.rsplit_once(':') {
         Some((host, port)) if !port.ends_with(']') => host,
         _ => authority,
@@ -188,11 +190,11 @@ pub fn is_loopback(name: &str) -> bool {
 
 /// Whether a request came through a proxy. An unconfigured proxy uses HTTP/1.0 or sends
 /// `Connection: upgrade` without `Upgrade`; current browsers do neither.
-pub(crate) fn is_passed_on(request: &Request) -> bool {
+pub(crate) fn is_proxied(request: &Request) -> bool {
     let headers = request.headers();
     let upgrades = text(headers, &header::CONNECTION)
-        .is_some_and(|said| said.to_ascii_lowercase().contains("upgrade"));
-    OF_PROXIES.iter().any(|name| headers.contains_key(name))
+        .is_some_and(|value| value.to_ascii_lowercase().contains("upgrade"));
+    PROXY_HEADERS.iter().any(|name| headers.contains_key(name))
         || request.version() == Version::HTTP_10
         || upgrades && !headers.contains_key(header::UPGRADE)
 }
@@ -209,9 +211,9 @@ fn first<'a>(headers: &'a HeaderMap, name: &'static str) -> Option<&'a str> {
 }
 
 /// The client address reported by the nearest proxy.
-fn first_from_right(headers: &HeaderMap) -> Option<IpAddr> {
-    let said = headers.get_all("x-forwarded-for").iter().next_back();
-    let line = said.or_else(|| headers.get("x-real-ip"))?.to_str().ok()?;
+fn last_forwarded_ip(headers: &HeaderMap) -> Option<IpAddr> {
+    let value = headers.get_all("x-forwarded-for").iter().next_back();
+    let line = value.or_else(|| headers.get("x-real-ip"))?.to_str().ok()?;
     line.rsplit(',').next()?.trim().parse().ok()
 }
 
@@ -221,7 +223,7 @@ mod tests {
 
     use super::*;
 
-    fn way(from: &str, headers: &[(&str, &str)], trusted: &str) -> ConnectionInfo {
+    fn info_for(from: &str, headers: &[(&str, &str)], trusted: &str) -> ConnectionInfo {
         let mut request = Request::new(Body::empty());
         for (name, value) in headers {
             let name: HeaderName = name.parse().unwrap();
@@ -239,9 +241,9 @@ mod tests {
     }
 
     #[test]
-    fn a_name_is_believed_that_no_stranger_can_have_chosen() {
+    fn host_is_accepted_only_if_private_configured_or_from_a_trusted_proxy() {
         let forwarded = ("x-forwarded-host", "a.example.org");
-        for (headers, trusted, wanted) in [
+        for (headers, trusted, expected) in [
             (vec![("host", "10.0.0.1:80")], "192.0.2.9", Some("http://10.0.0.1")),
             (vec![("host", "198.51.100.5:81")], "192.0.2.9", Some("http://198.51.100.5:81")),
             (vec![("host", "8.8.8.8")], "192.0.2.9", None),
@@ -255,26 +257,30 @@ mod tests {
             (vec![("host", "10.0.0.1"), forwarded], "192.0.2.1", Some("http://a.example.org")),
             (vec![("host", "evil.example.org")], "192.0.2.1", Some("http://evil.example.org")),
         ] {
-            let found = way("192.0.2.1:4", &headers, trusted);
-            assert_eq!(found.site.as_deref(), wanted, "{headers:?} {trusted}");
-            assert_eq!(ConnectionInfo::read(&found.written().unwrap()), Some(found));
+            let found = info_for("192.0.2.1:4", &headers, trusted);
+            assert_eq!(found.site.as_deref(), expected, "{headers:?} {trusted}");
+            assert_eq!(ConnectionInfo::read(&found.to_header().unwrap()), Some(found));
         }
     }
 
     #[test]
-    fn clients_of_a_proxy_that_may_not_be_believed_have_a_few_places() {
-        let places = |clients: &[&str]| {
+    fn clients_of_an_untrusted_proxy_share_a_bounded_set_of_buckets() {
+        let buckets = |clients: &[&str]| {
             let all = clients.iter().map(|client| {
                 let mut extensions = Extensions::new();
-                extensions.insert(way("127.0.0.1:4", &[("x-forwarded-for", client)], "192.0.2.9"));
-                visitor(&extensions)
+                extensions.insert(info_for(
+                    "127.0.0.1:4",
+                    &[("x-forwarded-for", client)],
+                    "192.0.2.9",
+                ));
+                rate_limit_address(&extensions)
             });
             all.collect::<std::collections::HashSet<_>>().len()
         };
-        assert_eq!(places(&["203.0.113.9", "198.51.100.7", "198.51.100.7"]), 2);
+        assert_eq!(buckets(&["203.0.113.9", "198.51.100.7", "198.51.100.7"]), 2);
         let many: Vec<String> =
             (0..500).map(|n| format!("203.0.{}.{}", n / 250, n % 250)).collect();
         let many: Vec<&str> = many.iter().map(String::as_str).collect();
-        assert_eq!(places(&many), usize::from(limit::UNTRUSTED_CLIENTS));
+        assert_eq!(buckets(&many), usize::from(limit::UNTRUSTED_CLIENTS));
     }
 }

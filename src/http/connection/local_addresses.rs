@@ -7,7 +7,7 @@ const SHOWN_MAX: usize = 3;
 
 /// The addresses at which a listener is reachable, the default route's first. Falls back to
 /// loopback.
-pub fn reaching(listener: SocketAddr) -> Vec<SocketAddr> {
+pub fn reachable_addresses(listener: SocketAddr) -> Vec<SocketAddr> {
     if !listener.ip().is_unspecified() {
         return vec![listener];
     }
@@ -24,16 +24,16 @@ pub fn reaching(listener: SocketAddr) -> Vec<SocketAddr> {
 }
 
 /// The best single address for a listener.
-pub fn reached(listener: SocketAddr) -> SocketAddr {
-    reaching(listener).first().copied().unwrap_or(listener)
+pub fn primary_address(listener: SocketAddr) -> SocketAddr {
+    reachable_addresses(listener).first().copied().unwrap_or(listener)
 }
 
 /// This machine's addresses, except loopback and link-local ones.
 fn addresses() -> Vec<IpAddr> {
     let mut found: Vec<IpAddr> = route().into_iter().collect();
-    let four = std::fs::read_to_string("/proc/net/fib_trie").unwrap_or_default();
-    let six = std::fs::read_to_string("/proc/net/if_inet6").unwrap_or_default();
-    for address in local_v4(&four).into_iter().map(IpAddr::V4).chain(local_v6(&six)) {
+    let ipv4_table = std::fs::read_to_string("/proc/net/fib_trie").unwrap_or_default();
+    let ipv6_table = std::fs::read_to_string("/proc/net/if_inet6").unwrap_or_default();
+    for address in local_v4(&ipv4_table).into_iter().map(IpAddr::V4).chain(local_v6(&ipv6_table)) {
         if !found.contains(&address) {
             found.push(address);
         }
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_tables_of_the_kernel_are_read() {
+    fn kernel_address_tables_are_parsed() {
         let table = "Main:\n  +-- 0.0.0.0/0 3 0 5\n     |-- 10.1.0.0\n        /24 link UNICAST\n\
             |-- 10.1.0.7\n /32 host LOCAL\n |-- 127.0.0.1\n /32 host LOCAL\n\
             |-- 10.1.0.255\n /32 link BROADCAST\n";
@@ -92,12 +92,12 @@ mod tests {
     }
 
     #[test]
-    fn a_listener_on_one_address_is_reached_there() {
+    fn listener_bound_to_one_address_is_reachable_at_that_address() {
         for address in ["127.0.0.1:80", "192.0.2.1:80", "[::1]:80"] {
             let address: SocketAddr = address.parse().unwrap();
-            assert_eq!(reaching(address), [address]);
+            assert_eq!(reachable_addresses(address), [address]);
         }
-        let all = reached("0.0.0.0:80".parse().unwrap());
+        let all = primary_address("0.0.0.0:80".parse().unwrap());
         assert!(!all.ip().is_unspecified() && all.port() == 80, "{all}");
     }
 }

@@ -21,25 +21,26 @@ impl FromRequestParts<SharedApp> for BaseUrl {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, app: &SharedApp) -> Result<BaseUrl, ApiError> {
-        Ok(BaseUrl(site(app, &parts.headers, &parts.extensions)))
+        Ok(BaseUrl(resolve(app, &parts.headers, &parts.extensions)))
     }
 }
 
 /// `public_url`, or else the URL that the caller used. Loopback is used only if the node has no
 /// other address.
-fn site(app: &App, headers: &HeaderMap, extensions: &Extensions) -> String {
+fn resolve(app: &App, headers: &HeaderMap, extensions: &Extensions) -> String {
     if let Some(public) = &app.public_url {
         return public.clone();
     }
-    let way = extensions.get::<ConnectionInfo>().and_then(|way| way.site.clone());
+    let request_site =
+        extensions.get::<ConnectionInfo>().and_then(|request_site| request_site.site.clone());
     let own = &app.own_url;
-    let useful = |site: &String| !is_loopback(host_of(site)) || is_loopback(host_of(own));
-    own_page(headers).or(way).filter(useful).unwrap_or_else(|| own.clone())
+    let useful = |base_url: &String| !is_loopback(host_of(base_url)) || is_loopback(host_of(own));
+    page_origin(headers).or(request_site).filter(useful).unwrap_or_else(|| own.clone())
 }
 
 /// The `Origin` of a request from our own web app. Cookie requests have passed the CSRF check
 /// (`caller`), so the header can be trusted.
-pub fn own_page(headers: &HeaderMap) -> Option<String> {
+pub fn page_origin(headers: &HeaderMap) -> Option<String> {
     if bearer(headers).is_some() || cookie(headers, SESSION_COOKIE).is_none() {
         return None;
     }

@@ -15,7 +15,7 @@ use crate::error::ApiError;
 #[derive(Clone, Default)]
 pub(crate) struct BufferedBody {
     bytes: Bytes,
-    _place: Option<Arc<PoolPermit>>,
+    _permit: Option<Arc<PoolPermit>>,
 }
 
 /// Hands the buffered body back to the forwarding middleware for a retry.
@@ -32,21 +32,21 @@ impl BufferedBody {
     ) -> Result<BufferedBody, ApiError> {
         let declared = declared_bytes(headers);
         if declared.is_some_and(|bytes| bytes > bytes_max as u64) {
-            return Err(unread(true, bytes_max));
+            return Err(body_read_error(true, bytes_max));
         }
-        let mut place = pool.take(Requester::current(), 0).map_err(too_much)?;
+        let mut permit = pool.take(Requester::current(), 0).map_err(too_much_data)?;
         // Reserve memory as data arrives, so that a large `Content-Length` alone holds none.
         let mut bytes = Vec::new();
         while let Some(frame) = body.frame().await {
-            let frame = frame.map_err(|_| unread(false, bytes_max))?;
+            let frame = frame.map_err(|_| body_read_error(false, bytes_max))?;
             let Ok(data) = frame.into_data() else { continue };
             if bytes.len() + data.len() > bytes_max {
-                return Err(unread(true, bytes_max));
+                return Err(body_read_error(true, bytes_max));
             }
-            place.grow(data.len()).map_err(too_much)?;
+            permit.grow(data.len()).map_err(too_much_data)?;
             bytes.extend_from_slice(&data);
         }
-        Ok(BufferedBody { bytes: bytes.into(), _place: Some(Arc::new(place)) })
+        Ok(BufferedBody { bytes: bytes.into(), _permit: Some(Arc::new(permit)) })
     }
 
     /// The bytes as a body for a handler or another node.
@@ -56,9 +56,9 @@ impl BufferedBody {
 }
 
 impl BodySlot {
-    pub(crate) fn leave(&self, whole: &BufferedBody) {
+    pub(crate) fn store(&self, buffered: &BufferedBody) {
         // The first body wins.
-        let _ = self.0.set(whole.clone());
+        let _ = self.0.set(buffered.clone());
     }
 
     pub(crate) fn take(&self) -> Option<BufferedBody> {
@@ -72,7 +72,7 @@ pub(crate) fn declared_bytes(headers: &HeaderMap) -> Option<u64> {
 }
 
 /// The error for a body that was too large or incomplete.
-pub(crate) fn unread(too_large: bool, bytes_max: usize) -> ApiError {
+pub(crate) fn body_read_error(too_large: bool, bytes_max: usize) -> ApiError {
     if too_large {
         let detail = format!("the body is larger than {bytes_max} bytes");
         return Refusal::new(RefusalCode::InputTooLarge, detail).into();
@@ -82,7 +82,7 @@ pub(crate) fn unread(too_large: bool, bytes_max: usize) -> ApiError {
     Refusal::field("body", detail).into()
 }
 
-fn too_much(_: PoolFull) -> ApiError {
+fn too_much_data(_: PoolFull) -> ApiError {
     let detail = "you are sending too much data at once; wait for some of your requests to finish";
     Refusal::new(RefusalCode::RateLimited, detail).into()
 }

@@ -52,13 +52,13 @@ impl Paging {
 
     /// Paginates a short in-memory list. Without a `limit` it returns all remaining items. The
     /// cursor is an offset.
-    pub fn part_of<T>(&self, mut whole: Vec<T>) -> Result<Page<T>, Refusal> {
-        let from = self.cursor::<usize>()?.unwrap_or(0).min(whole.len());
-        let most = self.limit.map_or(Ok(whole.len()), |_| self.limit())?;
-        let to = from.saturating_add(most).min(whole.len());
-        let next = (to < whole.len()).then(|| to.to_string());
-        whole.truncate(to);
-        Ok(Page { items: whole.split_off(from), next })
+    pub fn paginate<T>(&self, mut all: Vec<T>) -> Result<Page<T>, Refusal> {
+        let from = self.cursor::<usize>()?.unwrap_or(0).min(all.len());
+        let page_size = self.limit.map_or(Ok(all.len()), |_| self.limit())?;
+        let to = from.saturating_add(page_size).min(all.len());
+        let next = (to < all.len()).then(|| to.to_string());
+        all.truncate(to);
+        Ok(Page { items: all.split_off(from), next })
     }
 }
 
@@ -113,10 +113,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_short_list_is_cut_where_somebody_asks_for_less() {
+    fn in_memory_list_is_paginated_by_limit_and_cursor() {
         let part = |limit: Option<usize>, cursor: Option<&str>| {
             let paging = Paging { limit, cursor: cursor.map(str::to_owned) };
-            paging.part_of(vec!["a", "b", "c"]).map(|page| json!(page))
+            paging.paginate(vec!["a", "b", "c"]).map(|page| json!(page))
         };
         for (limit, cursor, items, next) in [
             (None, None, json!(["a", "b", "c"]), Value::Null),

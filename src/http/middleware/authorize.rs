@@ -12,7 +12,7 @@ use hyper::body::Body;
 
 use super::position_filter;
 use super::rate_limit;
-use crate::auth::caller::{Caller, GuardConfig, admit, counted_as, identify, open_yet};
+use crate::auth::caller::{Caller, GuardConfig, admit, identify, rate_limit_key, require_setup};
 use crate::auth::credentials::bearer;
 use crate::auth::guest_session;
 use crate::connection::client_ip;
@@ -40,7 +40,7 @@ struct GuardResult {
 /// Admits an authorised request and passes its caller to the handler. The body is read only after
 /// that, and all resources used count against the caller.
 pub(crate) async fn guard(
-    State(guarded): State<GuardConfig>,
+    State(config): State<GuardConfig>,
     mut request: Request,
     next: Next,
 ) -> Response {
@@ -51,78 +51,77 @@ pub(crate) async fn guard(
         from: ClientNetwork::of(client_ip::of(request.extensions())),
         operator: request.extensions().get::<ThroughOperatorSocket>().is_some(),
     };
-    let vital = guarded.vital || head.operator;
-    let checked = match Requester::DOOR.during(check(&guarded, &head)).await {
+    let vital = config.vital || head.operator;
+    let checked = match Requester::AUTHENTICATION.during(check(&config, &head)).await {
         Ok(checked) => checked,
         Err(error) => return error.into_response(),
     };
-    let GuardResult { who, admitted, counted } = checked;
+    let GuardResult { who: requester_id, admitted, counted } = checked;
     let mut response = match admitted {
         Ok(_) if request.extensions().get::<BodyPreflight>().is_some() => {
             // The real request follows and is counted then.
             if let Some((class, _)) = counted {
-                guarded.app.limiter.uncount(who, class);
+                config.app.limiter.uncount(requester_id, class);
             }
-            (StatusCode::NO_CONTENT, Extension(PreflightAccepted(who))).into_response()
+            (StatusCode::NO_CONTENT, Extension(PreflightAccepted(requester_id))).into_response()
         }
         Ok(caller) => {
             request.extensions_mut().insert(caller);
-            Requester { who, vital }.during(answer(&guarded, request, next)).await
+            Requester { who: requester_id, vital }.during(run_handler(&config, request, next)).await
         }
         Err(error) => error.into_response(),
     };
-    if let Some((class, standing)) = counted {
-        rate_limit::tell(response.headers_mut(), class, &standing);
+    if let Some((class, status)) = counted {
+        rate_limit::set_headers(response.headers_mut(), class, &status);
     }
     response
 }
 
-async fn check(guarded: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResult, ApiError> {
-    open_yet(guarded, head.operator).await?;
+async fn check(config: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResult, ApiError> {
+    require_setup(config, head.operator).await?;
     // These routes sign tokens and need the newest key, which another node may have created.
-    if guarded.class == Some(RateClass::Auth) {
-        guarded.app.renew_keys().await?;
+    if config.class == Some(RateClass::Auth) {
+        config.app.refresh_keys().await?;
     }
-    let asking = match head.operator && bearer(head.headers).is_none() {
+    let identified = match head.operator && bearer(head.headers).is_none() {
         true => Ok((Caller::Operator, false)),
-        false => identify(&guarded.app, head.headers, guarded.permission).await,
+        false => identify(&config.app, head.headers, config.permission).await,
     };
     // Count before refusing, so that guessing tokens or permissions is rate limited too.
-    let known = asking.as_ref().ok().map(|(caller, _)| caller);
-    let (who, tier) = counted_as(known, head.from);
-    let counted = rate_limit::count(&guarded.app, guarded.class, who, tier).await;
+    let known = identified.as_ref().ok().map(|(caller, _)| caller);
+    let (requester_id, tier) = rate_limit_key(known, head.from);
+    let counted = rate_limit::count(&config.app, config.class, requester_id, tier).await;
     let admitted = match &counted {
-        Some((class, standing)) if !standing.within => {
-            Err(rate_limit::too_many(&format!("requests of class {}", class.as_str()), standing))
+        Some((class, status)) if !status.within => {
+            Err(rate_limit::too_many(&format!("requests of class {}", class.as_str()), status))
         }
-        _ => asking.and_then(|asking| {
-            let caller = admit(guarded, head.method, head.headers, asking)?;
-            if let Some(only) = caller.visits() {
-                guest_session::stays(only, head.path)?;
+        _ => identified.and_then(|identified| {
+            let caller = admit(config, head.method, head.headers, identified)?;
+            if let Some(guest_interview) = caller.guest_interview() {
+                guest_session::check_path_in_interview(guest_interview, head.path)?;
             }
             Ok(caller)
         }),
     };
     let admitted = match admitted {
-        Ok(caller) => position_filter::check(&guarded.app, caller, head.path).await,
+        Ok(caller) => position_filter::check(&config.app, caller, head.path).await,
         refused => refused,
     };
-    Ok(GuardResult { who, admitted, counted })
+    Ok(GuardResult { who: requester_id, admitted, counted })
 }
 
-async fn answer(guarded: &GuardConfig, request: Request, next: Next) -> Response {
+async fn run_handler(config: &GuardConfig, request: Request, next: Next) -> Response {
     let (parts, body) = request.into_parts();
     if body.is_end_stream() {
         return next.run(Request::from_parts(parts, body)).await;
     }
-    let read =
-        BufferedBody::read(&parts.headers, body, guarded.body_bytes_max, &guarded.app.bodies);
-    let whole = match read.await {
-        Ok(whole) => whole,
+    let read = BufferedBody::read(&parts.headers, body, config.body_bytes_max, &config.app.bodies);
+    let buffered = match read.await {
+        Ok(buffered) => buffered,
         Err(error) => return error.into_response(),
     };
-    if let Some(left) = parts.extensions.get::<BodySlot>() {
-        left.leave(&whole);
+    if let Some(slot) = parts.extensions.get::<BodySlot>() {
+        slot.store(&buffered);
     }
-    next.run(Request::from_parts(parts, whole.body())).await
+    next.run(Request::from_parts(parts, buffered.body())).await
 }

@@ -21,7 +21,7 @@ use greenroom_config::cidr::IpNetwork;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 
 use super::request_context;
-use crate::connection::info::{host_of, is_loopback, is_passed_on, is_private, text};
+use crate::connection::info::{host_of, is_loopback, is_private, is_proxied, text};
 use crate::connection::request_info::{LocalEndpoint, RemoteAddr};
 use crate::error::Problem;
 use crate::tls::ServerTls;
@@ -38,64 +38,79 @@ pub(crate) struct HttpsGuide {
 
 /// Paths that anyone may use over plain HTTP. They carry no secrets: a joining node proves that it
 /// knows the token without sending it.
-const OPEN: [&str; 3] = ["/livez", "/readyz", "/api/v1/cluster/join"];
+const EXEMPT_PATHS: [&str; 3] = ["/livez", "/readyz", "/api/v1/cluster/join"];
 
 /// Adds the middleware to a router.
-pub(crate) fn guided(routes: Router, guide: HttpsGuide) -> Router {
-    routes.layer(from_fn_with_state(Arc::new(guide), greet))
+pub(crate) fn with_redirect(routes: Router, guide: HttpsGuide) -> Router {
+    routes.layer(from_fn_with_state(Arc::new(guide), redirect_or_serve))
 }
 
-async fn greet(State(guide): State<Arc<HttpsGuide>>, request: Request, next: Next) -> Response {
-    let line = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
+async fn redirect_or_serve(
+    State(guide): State<Arc<HttpsGuide>>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let endpoint = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
     let certificate = guide.tls.as_ref().and_then(ServerTls::authority);
-    if let Some(answer) = certificate_page::files(&request, certificate) {
-        return dressed(answer);
+    if let Some(response) = certificate_page::files(&request, certificate) {
+        return with_common_headers(response);
     }
-    if line.tls {
+    if endpoint.tls {
         return next.run(request).await;
     }
     // The requested port also serves HTTPS, even if it is mapped to another number.
-    let on = target(guide.public_url.as_deref(), asked_port(&request), &request);
-    if is_person(&request, guide.public_url.as_deref()) {
-        if let (Some(tls), Some(certificate), Some(on)) = (&guide.tls, certificate, &on) {
+    let https_url = target(guide.public_url.as_deref(), requested_port(&request), &request);
+    if is_browser_navigation(&request, guide.public_url.as_deref()) {
+        if let (Some(tls), Some(certificate), Some(https_url)) =
+            (&guide.tls, certificate, &https_url)
+        {
             let host = text(request.headers(), &header::HOST).unwrap_or_default();
-            tls.answer_to(host_of(host).trim_matches(['[', ']']));
-            return dressed(certificate_page::before_https(&request, on, certificate));
+            tls.add_host_name(host_of(host).trim_matches(['[', ']']));
+            return with_common_headers(certificate_page::before_https(
+                &request,
+                https_url,
+                certificate,
+            ));
         }
         if let Some(public) = &guide.public_url {
-            return dressed(certificate_page::elsewhere(public, on.as_deref().unwrap_or(public)));
+            return with_common_headers(certificate_page::elsewhere(
+                public,
+                https_url.as_deref().unwrap_or(public),
+            ));
         }
     }
-    if guide.tls.is_some() && guide.is_far(&request, line.own) && !is_open(&request) {
-        return answer(request.method(), on);
+    if guide.tls.is_some() && guide.is_remote(&request, endpoint.own) && !is_exempt(&request) {
+        return redirect_response(request.method(), https_url);
     }
     next.run(request).await
 }
 
 impl HttpsGuide {
     /// Whether the request came from a public address that is not a trusted proxy.
-    fn is_far(&self, request: &Request, own: Option<IpAddr>) -> bool {
+    fn is_remote(&self, request: &Request, own: Option<IpAddr>) -> bool {
         let peer = request.extensions().get::<ConnectInfo<RemoteAddr>>();
-        let Some(near) = peer.and_then(|ConnectInfo(peer)| peer.address()) else { return false };
-        let near = near.ip().to_canonical();
-        let here = own.is_some_and(|own| own.to_canonical() == near);
-        !here && !is_private(near) && !self.trusted.iter().any(|network| network.contains(near))
+        let Some(peer_ip) = peer.and_then(|ConnectInfo(peer)| peer.address()) else { return false };
+        let peer_ip = peer_ip.ip().to_canonical();
+        let is_local = own.is_some_and(|own| own.to_canonical() == peer_ip);
+        !is_local
+            && !is_private(peer_ip)
+            && !self.trusted.iter().any(|network| network.contains(peer_ip))
     }
 }
 
 /// The port in `Host`, or 80.
-fn asked_port(request: &Request) -> u16 {
+fn requested_port(request: &Request) -> u16 {
     let host = text(request.headers(), &header::HOST).unwrap_or_default();
     host.parse::<Uri>().ok().and_then(|uri| uri.port_u16()).unwrap_or(80)
 }
 
-fn is_open(request: &Request) -> bool {
-    OPEN.contains(&request.uri().path())
+fn is_exempt(request: &Request) -> bool {
+    EXEMPT_PATHS.contains(&request.uri().path())
 }
 
 /// Whether a browser requests a page from an insecure context. Browsers send `Sec-Fetch-Mode` only
 /// over HTTPS (which a proxy may have terminated) and to localhost.
-fn is_person(request: &Request, public_url: Option<&str>) -> bool {
+fn is_browser_navigation(request: &Request, public_url: Option<&str>) -> bool {
     let headers = request.headers();
     let host = text(headers, &header::HOST).unwrap_or_default();
     let host = host_of(host);
@@ -103,13 +118,13 @@ fn is_person(request: &Request, public_url: Option<&str>) -> bool {
         && !request.uri().path().starts_with("/api/")
         && text(headers, &header::ACCEPT).is_some_and(|types| types.contains("text/html"))
         && !headers.contains_key("sec-fetch-mode")
-        && !is_passed_on(request)
+        && !is_proxied(request)
         && !is_loopback(host)
         && public_url.is_none_or(|public| host_of(public) != host)
 }
 
 /// Adds the standard headers to a response that bypasses the other middleware.
-fn dressed(mut response: Response) -> Response {
+fn with_common_headers(mut response: Response) -> Response {
     request_context::put_headers(&mut response, &fresh().to_string());
     response
 }
@@ -119,13 +134,13 @@ pub(crate) fn router(public_url: Option<String>, port: u16) -> Router {
     let public_url = public_url.filter(|url| url.starts_with("https://"));
     Router::new().fallback(move |request: Request| {
         let target = target(public_url.as_deref(), port, &request);
-        async move { answer(request.method(), target) }
+        async move { redirect_response(request.method(), target) }
     })
 }
 
-fn answer(method: &Method, target: Option<String>) -> Response {
-    let reads = matches!(*method, Method::GET | Method::HEAD);
-    let location = target.filter(|_| reads).and_then(|to| HeaderValue::from_str(&to).ok());
+fn redirect_response(method: &Method, target: Option<String>) -> Response {
+    let is_read = matches!(*method, Method::GET | Method::HEAD);
+    let location = target.filter(|_| is_read).and_then(|to| HeaderValue::from_str(&to).ok());
     let id = fresh().to_string();
     let mut response = match location {
         Some(location) => {
@@ -169,13 +184,13 @@ mod tests {
 
     use super::*;
 
-    fn asked(host: &str, path: &str) -> Request {
+    fn request_for(host: &str, path: &str) -> Request {
         Request::builder().uri(path).header(header::HOST, host).body(Body::empty()).unwrap()
     }
 
     #[test]
-    fn the_way_on_is_the_same_path_on_https() {
-        for (public, port, host, path, wanted) in [
+    fn redirect_target_is_the_same_path_on_https() {
+        for (public, port, host, path, expected) in [
             (None, 443, "rooms.example.org", "/a?b=c", Some("https://rooms.example.org/a?b=c")),
             (None, 8443, "rooms.example.org:80", "/", Some("https://rooms.example.org:8443/")),
             (None, 8443, "[::1]:80", "/", Some("https://[::1]:8443/")),
@@ -183,8 +198,8 @@ mod tests {
             (None, 443, "", "/", None),
             (Some("https://r.example"), 1, "evil.example", "/x", Some("https://r.example/x")),
         ] {
-            let found = target(public, port, &asked(host, path));
-            assert_eq!(found.as_deref(), wanted, "{host}");
+            let found = target(public, port, &request_for(host, path));
+            assert_eq!(found.as_deref(), expected, "{host}");
         }
     }
 }

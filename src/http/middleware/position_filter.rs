@@ -15,11 +15,11 @@ pub(crate) async fn check(app: &App, mut caller: Caller, path: &str) -> Result<C
     let (Caller::Person(person, _), Some(segment)) = (&mut caller, interview_segment(path)) else {
         return Ok(caller);
     };
-    let absent = || Refusal::not_found("interview").into();
+    let not_found = || Refusal::not_found("interview").into();
     let interview = match segment.parse() {
         Ok(interview) => interview,
         // The router would decode it, and the handler would then see an id that was not checked.
-        Err(_) if segment.contains('%') => return Err(absent()),
+        Err(_) if segment.contains('%') => return Err(not_found()),
         Err(_) => return Ok(caller),
     };
     let (id, role) = (person.id, person.role);
@@ -28,7 +28,7 @@ pub(crate) async fn check(app: &App, mut caller: Caller, path: &str) -> Result<C
         Ok((is_hidden, position_access::is_demoted(db, interview, (id, role))?))
     };
     match app.replica.read(read).await? {
-        (true, _) => return Err(absent()),
+        (true, _) => return Err(not_found()),
         (false, true) => person.role = Role::Interviewer,
         (false, false) => {}
     }

@@ -25,13 +25,13 @@ pub(crate) async fn count(
     tier: RateTier,
 ) -> Option<(RateClass, RateStatus)> {
     let class = class?;
-    look(app).await;
-    app.limiter.count(who, tier, class, Instant::now()).map(|standing| (class, standing))
+    refresh_if_due(app).await;
+    app.limiter.count(who, tier, class, Instant::now()).map(|status| (class, status))
 }
 
 /// Adds the `RateLimit-Policy` and `RateLimit` headers.
-pub(crate) fn tell(headers: &mut HeaderMap, class: RateClass, standing: &RateStatus) {
-    let RateStatus { policy, remaining, reset, .. } = standing;
+pub(crate) fn set_headers(headers: &mut HeaderMap, class: RateClass, status: &RateStatus) {
+    let RateStatus { policy, remaining, reset, .. } = status;
     let name = class.as_str();
     let reset = reset.as_millis().div_ceil(1_000);
     let lines = [
@@ -46,16 +46,16 @@ pub(crate) fn tell(headers: &mut HeaderMap, class: RateClass, standing: &RateSta
 }
 
 /// The 429 error for an exceeded limit.
-pub(crate) fn too_many(what: &str, standing: &RateStatus) -> ApiError {
-    let policy = standing.policy;
+pub(crate) fn too_many(what: &str, status: &RateStatus) -> ApiError {
+    let policy = status.policy;
     let (requests, window) = (policy.requests, policy.window_seconds);
-    let seconds = standing.wait.as_millis().div_ceil(1_000);
+    let seconds = status.wait.as_millis().div_ceil(1_000);
     ApiError::Limited {
         detail: format!(
             "too many {what}: the limit is {requests} per {window} seconds; try again in \
              {seconds} seconds"
         ),
-        retry_after: standing.wait,
+        retry_after: status.wait,
     }
 }
 
@@ -68,20 +68,20 @@ pub fn attempt(app: &App, attempt: AuthAttempt) -> Result<(), ApiError> {
         AuthAttempt::Share(_) => "invalid share links from your address",
     };
     match app.limiter.attempt(attempt, Instant::now()) {
-        Some(standing) if !standing.within => Err(too_many(what, &standing)),
+        Some(status) if !status.within => Err(too_many(what, &status)),
         _ => Ok(()),
     }
 }
 
 /// Periodically reloads the policies, which an admin may have changed on another node.
-async fn look(app: &SharedApp) {
+async fn refresh_if_due(app: &SharedApp) {
     let pause = Duration::from_millis(limit::RATE_LOOK_MS);
     {
-        let mut looked = app.limits_looked_at.lock().unwrap_or_else(PoisonError::into_inner);
-        if looked.is_some_and(|at| at.elapsed() < pause) {
+        let mut checked_at = app.limits_checked_at.lock().unwrap_or_else(PoisonError::into_inner);
+        if checked_at.is_some_and(|at| at.elapsed() < pause) {
             return;
         }
-        *looked = Some(Instant::now());
+        *checked_at = Some(Instant::now());
     }
     if let Err(error) = refresh(app).await {
         tracing::error!(?error, "cannot reload the rate limit policies; keeping the previous ones");

@@ -36,7 +36,7 @@ const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; st
 
 /// The request details needed for logs, metrics and traces.
 struct RequestRecord {
-    began: Instant,
+    started_at: Instant,
     id: String,
     method: Method,
     route: Option<String>,
@@ -50,30 +50,30 @@ pub(crate) async fn around(
     mut request: Request,
     next: Next,
 ) -> Response {
-    let asked = RequestRecord::of(&app, &request);
-    if let Some(place) = asked.trace.as_ref().and_then(TraceContext::written) {
+    let record = RequestRecord::of(&app, &request);
+    if let Some(trace_header) = record.trace.as_ref().and_then(TraceContext::to_header) {
         // Make this span the parent of a forwarded request.
-        request.headers_mut().insert(TRACEPARENT, place);
+        request.headers_mut().insert(TRACEPARENT, trace_header);
     }
-    if asked.passed_by.is_none() {
+    if record.passed_by.is_none() {
         // Only the node that accepted the connection knows these details. It forwards them.
-        let way = ConnectionInfo::of(&request, &app.trusted_proxies, &app.names);
-        way.report_proxy(&app.notices);
-        request.extensions_mut().insert(way);
-        client_ip::settle(&mut request, &app.trusted_proxies);
+        let connection_info = ConnectionInfo::of(&request, &app.trusted_proxies, &app.names);
+        connection_info.report_proxy(&app.notices);
+        request.extensions_mut().insert(connection_info);
+        client_ip::resolve(&mut request, &app.trusted_proxies);
     }
-    let plain = asked.passed_by.is_none() && !is_secure(&app, &request);
-    request.extensions_mut().insert(RequestId(asked.id.clone()));
+    let plain = record.passed_by.is_none() && !is_secure(&app, &request);
+    request.extensions_mut().insert(RequestId(record.id.clone()));
     let hsts = app.hsts.clone().filter(|_| !is_for_localhost(&request));
-    let limit = patience(asked.route.as_deref());
-    let answer = async {
+    let limit = timeout_for(record.route.as_deref());
+    let handle = async {
         match () {
-            () if !is_addressed(&request) => Problem::of(unaddressed()).into_response(),
-            () if is_packed(&request) => Problem::of(packed()).into_response(),
+            () if !has_valid_host(&request) => Problem::of(invalid_host()).into_response(),
+            () if is_compressed(&request) => Problem::of(compression_refusal()).into_response(),
             () => next.run(request).await,
         }
     };
-    let mut response = match tokio::time::timeout(limit, answer).await {
+    let mut response = match tokio::time::timeout(limit, handle).await {
         Ok(response) => response,
         Err(_) => Problem::bare(
             StatusCode::SERVICE_UNAVAILABLE,
@@ -82,38 +82,38 @@ pub(crate) async fn around(
         )
         .into_response(),
     };
-    write_problem(&app, &mut response, &asked.id);
-    put_headers(&mut response, &asked.id);
-    if let Some(place) = asked.trace.as_ref().and_then(TraceContext::answer) {
-        response.headers_mut().insert(TRACERESPONSE, place);
+    write_problem(&app, &mut response, &record.id);
+    put_headers(&mut response, &record.id);
+    if let Some(trace_header) = record.trace.as_ref().and_then(TraceContext::response_header) {
+        response.headers_mut().insert(TRACERESPONSE, trace_header);
     }
     if plain {
-        bare_cookies(response.headers_mut());
+        strip_secure_attribute(response.headers_mut());
     }
     if let Some(hsts) = hsts {
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, hsts);
     }
-    asked.answered(&app, &response);
+    record.log_response(&app, &response);
     response
 }
 
 impl RequestRecord {
     fn of(app: &SharedApp, request: &Request) -> RequestRecord {
         let extensions = request.extensions();
-        let begins = || app.spans.as_ref().map(|_| TraceContext::begun());
+        let new_trace = || app.spans.as_ref().map(|_| TraceContext::new_root());
         RequestRecord {
-            began: Instant::now(),
+            started_at: Instant::now(),
             id: request_id(request),
             method: request.method().clone(),
             route: extensions.get::<MatchedPath>().map(|path| path.as_str().to_owned()),
-            trace: TraceContext::below(request.headers()).or_else(begins),
+            trace: TraceContext::child_of(request.headers()).or_else(new_trace),
             passed_by: extensions.get::<ThroughPeer>().map(|peer| peer.node),
         }
     }
 
     /// Records the request's metrics, log line and span.
-    fn answered(&self, app: &SharedApp, response: &Response) {
-        let (method, route, took) = (self.method.as_str(), &self.route, self.began.elapsed());
+    fn log_response(&self, app: &SharedApp, response: &Response) {
+        let (method, route, took) = (self.method.as_str(), &self.route, self.started_at.elapsed());
         let status = response.status().as_u16();
         app.metrics.request(method, route.as_deref(), status, took.as_secs_f64());
         tracing::info!(
@@ -130,7 +130,7 @@ impl RequestRecord {
             "request"
         );
         if let (Some(spans), Some(trace)) = (&app.spans, &self.trace) {
-            spans.tell(RequestSpan {
+            spans.export_span(RequestSpan {
                 trace: trace.clone(),
                 request_id: self.id.clone(),
                 method: SpanExporter::named(method),
@@ -144,7 +144,7 @@ impl RequestRecord {
 }
 
 /// The timeout for a route.
-fn patience(route: Option<&str>) -> Duration {
+fn timeout_for(route: Option<&str>) -> Duration {
     Duration::from_secs(match route {
         Some(route) if route.starts_with(SLOW) => limit::BACKUP_SECONDS,
         Some(SPEECH) => limit::RECORDING_ANSWER_SECONDS,
@@ -154,7 +154,7 @@ fn patience(route: Option<&str>) -> Duration {
 
 /// Whether the request has exactly one valid `Host` (RFC 9112, section 3.2), so that proxies cannot
 /// disagree about it. Forwarded requests were checked by the first node.
-fn is_addressed(request: &Request) -> bool {
+fn has_valid_host(request: &Request) -> bool {
     let extensions = request.extensions();
     let known = extensions.get::<ThroughPeer>().is_some()
         || extensions.get::<ThroughOperatorSocket>().is_some();
@@ -181,19 +181,19 @@ fn is_host(text: &str) -> bool {
     named && port.is_some_and(|port| port.bytes().all(|b| b.is_ascii_digit()) && port.len() <= 5)
 }
 
-fn unaddressed() -> Refusal {
+fn invalid_host() -> Refusal {
     let detail = "the Host header is missing, repeated or invalid; send exactly one";
     Refusal::new(RefusalCode::InputInvalid, detail)
 }
 
 /// Whether the body is compressed. Bodies are never decompressed, which rules out compression
 /// bombs. Without this check the client would get a confusing JSON error.
-fn is_packed(request: &Request) -> bool {
+fn is_compressed(request: &Request) -> bool {
     let encodings = request.headers().get_all(header::CONTENT_ENCODING);
     encodings.iter().any(|value| !value.as_bytes().eq_ignore_ascii_case(b"identity"))
 }
 
-fn packed() -> Refusal {
+fn compression_refusal() -> Refusal {
     let detail = "compressed bodies are not supported; send the body without Content-Encoding";
     Refusal::new(RefusalCode::InputUnsupportedType, detail)
 }
@@ -266,17 +266,20 @@ fn write_problem(app: &SharedApp, response: &mut Response, id: &str) {
 fn is_secure(app: &SharedApp, request: &Request) -> bool {
     match &app.public_url {
         Some(public) => public.starts_with("https://"),
-        None => request.extensions().get::<ConnectionInfo>().is_some_and(|way| way.secure),
+        None => request
+            .extensions()
+            .get::<ConnectionInfo>()
+            .is_some_and(|connection_info| connection_info.secure),
     }
 }
 
 /// Removes `Secure` from cookies, because a browser on plain HTTP would never send them back.
-fn bare_cookies(headers: &mut HeaderMap) {
+fn strip_secure_attribute(headers: &mut HeaderMap) {
     const SECURE: &str = "; Secure";
     for cookie in headers.iter_mut().filter(|(name, _)| **name == header::SET_COOKIE) {
-        let bare = cookie.1.to_str().ok().and_then(|text| text.strip_suffix(SECURE));
-        if let Some(Ok(bare)) = bare.map(HeaderValue::from_str) {
-            *cookie.1 = bare;
+        let stripped = cookie.1.to_str().ok().and_then(|text| text.strip_suffix(SECURE));
+        if let Some(Ok(stripped)) = stripped.map(HeaderValue::from_str) {
+            *cookie.1 = stripped;
         }
     }
 }
@@ -322,12 +325,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cookie_is_bare_where_the_browser_has_no_tls() {
+    fn secure_attribute_is_stripped_from_cookies_without_tls() {
         let mut headers = HeaderMap::new();
         for cookie in ["a=b; Path=/; Secure", "c=d; Path=/", "e=; HttpOnly; Secure"] {
             headers.append(header::SET_COOKIE, HeaderValue::from_static(cookie));
         }
-        bare_cookies(&mut headers);
+        strip_secure_attribute(&mut headers);
         let left: Vec<_> = headers.get_all(header::SET_COOKIE).iter().collect();
         assert_eq!(left, ["a=b; Path=/", "c=d; Path=/", "e=; HttpOnly"]);
     }

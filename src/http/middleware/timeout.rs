@@ -28,9 +28,9 @@ pub(crate) struct TimeoutBody {
     body: Option<Incoming>,
     pause: Pin<Box<Sleep>>,
     /// The timer starts at the first poll, because a handler may do other work first.
-    began: bool,
+    started: bool,
     /// Whether the client waits for `100 Continue`.
-    asks: bool,
+    expects_continue: bool,
     from: ClientNetwork,
 }
 
@@ -38,10 +38,10 @@ static UNWANTED: LazyLock<Pool> = LazyLock::new(|| Pool::new(pools::UNWANTED));
 
 impl TimeoutBody {
     pub(crate) fn with(headers: &HeaderMap, body: Incoming, peer: RemoteAddr) -> TimeoutBody {
-        let asks = headers.contains_key(header::EXPECT);
+        let expects_continue = headers.contains_key(header::EXPECT);
         let from = peer.address().map_or(IpAddr::from([0; 4]), |address| address.ip());
-        let (pause, from) = (Box::pin(sleep(longest())), ClientNetwork::of(from));
-        TimeoutBody { body: Some(body), pause, began: false, asks, from }
+        let (pause, from) = (Box::pin(sleep(idle_timeout())), ClientNetwork::of(from));
+        TimeoutBody { body: Some(body), pause, started: false, expects_continue, from }
     }
 }
 
@@ -55,9 +55,9 @@ impl Body for TimeoutBody {
     ) -> Poll<Option<Result<Frame<Bytes>, axum::BoxError>>> {
         let Some(body) = &mut self.body else { return Poll::Ready(None) };
         let frame = Pin::new(body).poll_frame(context);
-        if !self.began || frame.is_ready() {
-            self.began = true;
-            self.pause.as_mut().reset(Instant::now() + longest());
+        if !self.started || frame.is_ready() {
+            self.started = true;
+            self.pause.as_mut().reset(Instant::now() + idle_timeout());
         }
         if let Poll::Ready(frame) = frame {
             return Poll::Ready(frame.map(|frame| frame.map_err(Into::into)));
@@ -80,22 +80,22 @@ impl Drop for TimeoutBody {
     fn drop(&mut self) {
         let Some(body) = self.body.take().filter(|body| !body.is_end_stream()) else { return };
         // Polling the body would send `100 Continue`.
-        if self.asks && !self.began {
+        if self.expects_continue && !self.started {
             return;
         }
-        let place = UNWANTED.take(Requester::of(RequesterId::Address(self.from)), 1);
-        if let (Ok(place), Ok(runtime)) = (place, Handle::try_current()) {
+        let permit = UNWANTED.take(Requester::of(RequesterId::Address(self.from)), 1);
+        if let (Ok(permit), Ok(runtime)) = (permit, Handle::try_current()) {
             runtime.spawn(async move {
-                let patience = Duration::from_secs(limit::UNWANTED_BODY_SECONDS);
-                let _ = timeout(patience, throw_away(body)).await;
-                drop(place);
+                let max_wait = Duration::from_secs(limit::UNWANTED_BODY_SECONDS);
+                let _ = timeout(max_wait, discard(body)).await;
+                drop(permit);
             });
         }
     }
 }
 
 /// Drains an unread body, up to the largest size that any route accepts.
-async fn throw_away(mut body: Incoming) {
+async fn discard(mut body: Incoming) {
     let mut left = limit::RECORDING_BYTES_MAX + limit::FORM_BYTES_MAX;
     while let Some(Ok(frame)) = body.frame().await {
         let bytes = frame.data_ref().map_or(0, Bytes::len);
@@ -104,34 +104,34 @@ async fn throw_away(mut body: Incoming) {
     }
 }
 
-fn longest() -> Duration {
+fn idle_timeout() -> Duration {
     Duration::from_secs(limit::REQUEST_BODY_PAUSE_SECONDS)
 }
 
 /// A stream whose writes time out if the peer stops reading.
 pub(crate) struct WriteTimeout<S> {
     stream: S,
-    longest: Duration,
+    stall_timeout: Duration,
     /// The timer, while a write is blocked.
     pause: Option<Pin<Box<Sleep>>>,
 }
 
 impl<S> WriteTimeout<S> {
-    pub(crate) fn within(longest: Duration, stream: S) -> WriteTimeout<S> {
-        WriteTimeout { stream, longest, pause: None }
+    pub(crate) fn within(stall_timeout: Duration, stream: S) -> WriteTimeout<S> {
+        WriteTimeout { stream, stall_timeout, pause: None }
     }
 
     /// Returns the result of a write, or a timeout error if it has been blocked too long.
-    fn in_time<T>(
+    fn poll_with_timeout<T>(
         &mut self,
         context: &mut Context<'_>,
-        tried: Poll<io::Result<T>>,
+        result: Poll<io::Result<T>>,
     ) -> Poll<io::Result<T>> {
-        if tried.is_ready() {
+        if result.is_ready() {
             self.pause = None;
-            return tried;
+            return result;
         }
-        let pause = self.pause.get_or_insert_with(|| Box::pin(sleep(self.longest)));
+        let pause = self.pause.get_or_insert_with(|| Box::pin(sleep(self.stall_timeout)));
         ready!(pause.as_mut().poll(context));
         Poll::Ready(Err(io::Error::new(io::ErrorKind::TimedOut, "the client stopped reading")))
     }
@@ -153,17 +153,17 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for WriteTimeout<S> {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        let tried = Pin::new(&mut self.stream).poll_write(context, bytes);
-        self.in_time(context, tried)
+        let result = Pin::new(&mut self.stream).poll_write(context, bytes);
+        self.poll_with_timeout(context, result)
     }
 
     fn poll_write_vectored(
         mut self: Pin<&mut Self>,
         context: &mut Context<'_>,
-        pieces: &[IoSlice<'_>],
+        buffers: &[IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        let tried = Pin::new(&mut self.stream).poll_write_vectored(context, pieces);
-        self.in_time(context, tried)
+        let result = Pin::new(&mut self.stream).poll_write_vectored(context, buffers);
+        self.poll_with_timeout(context, result)
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -171,13 +171,13 @@ impl<S: AsyncWrite + Unpin> AsyncWrite for WriteTimeout<S> {
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        let tried = Pin::new(&mut self.stream).poll_flush(context);
-        self.in_time(context, tried)
+        let result = Pin::new(&mut self.stream).poll_flush(context);
+        self.poll_with_timeout(context, result)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        let tried = Pin::new(&mut self.stream).poll_shutdown(context);
-        self.in_time(context, tried)
+        let result = Pin::new(&mut self.stream).poll_shutdown(context);
+        self.poll_with_timeout(context, result)
     }
 }
 
@@ -188,7 +188,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn who_takes_nothing_of_an_answer_loses_the_connection() {
+    async fn write_times_out_when_the_client_stops_reading() {
         let (ours, mut theirs) = tokio::io::duplex(8);
         let mut ours = WriteTimeout::within(Duration::from_millis(1), ours);
         ours.write_all(b"an answ").await.unwrap();

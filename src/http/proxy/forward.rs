@@ -26,8 +26,10 @@ use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 
 use crate::connection::client_ip;
-pub use crate::connection::forwarding_headers::introduce;
-use crate::connection::forwarding_headers::{incoming, lost, outgoing, welcomed};
+pub use crate::connection::forwarding_headers::add_forwarding_headers;
+use crate::connection::forwarding_headers::{
+    failover_outcome, incoming, outgoing, preflight_result,
+};
 use crate::connection::request_info::{ForwardedTo, ThroughOperatorSocket, ThroughPeer};
 use crate::error::{ApiError, FailoverOutcome, Problem};
 use crate::extract::body_reader::{BodySlot, BufferedBody, declared_bytes};
@@ -54,7 +56,7 @@ struct PendingRequest {
     keyed: bool,
     vital: bool,
     head: Parts,
-    load: PendingBody,
+    pending_body: PendingBody,
 }
 
 /// The state of its body.
@@ -81,12 +83,12 @@ enum ForwardResult {
 const APPLIED: HeaderName = HeaderName::from_static("greenroom-applied");
 
 /// The middleware for every route that the leader handles.
-pub(crate) async fn door(
-    State(door): State<ForwardConfig>,
+pub(crate) async fn forward_to_leader(
+    State(config): State<ForwardConfig>,
     request: Request,
     next: Next,
 ) -> Response {
-    let ForwardConfig { app, peers, body_bytes_max, keyed, vital } = door;
+    let ForwardConfig { app, peers, body_bytes_max, keyed, vital } = config;
     if is_stale(&request) {
         // An isolated node may miss revocations, so it serves only the operator, for diagnosis.
         let operator = request.extensions().get::<ThroughOperatorSocket>().is_some();
@@ -99,45 +101,46 @@ pub(crate) async fn door(
         return response;
     }
     if request.extensions().get::<ThroughPeer>().is_some() {
-        return match up_to_date(&app).await {
+        return match ensure_current_leader(&app).await {
             Ok(()) => next.run(request).await,
             Err(unavailable) => ApiError::from(unavailable).into_response(),
         };
     }
     let (head, body) = request.into_parts();
-    let load = match body.is_end_stream() {
+    let pending_body = match body.is_end_stream() {
         true => PendingBody::Whole(BufferedBody::default()),
         false => PendingBody::Coming(body),
     };
-    PendingRequest { peers, body_bytes_max, keyed, vital, head, load }.run(&app, next).await
+    PendingRequest { peers, body_bytes_max, keyed, vital, head, pending_body }.run(&app, next).await
 }
 
 /// Confirms that this node is the leader and has applied all earlier writes.
-pub async fn up_to_date(app: &SharedApp) -> Result<(), Unavailable> {
-    if app.replica.seat() != LeaderLocation::Here {
+pub async fn ensure_current_leader(app: &SharedApp) -> Result<(), Unavailable> {
+    if app.replica.leader_location() != LeaderLocation::Here {
         return Err(Unavailable::NoLeader);
     }
     if app.replica.is_alone_and_current() {
         return Ok(());
     }
-    let patience = Duration::from_millis(limit::LEADER_WAIT_MS);
-    timeout(patience, Box::pin(app.replica.linearize())).await.unwrap_or(Err(Unavailable::NoLeader))
+    let max_wait = Duration::from_millis(limit::LEADER_WAIT_MS);
+    timeout(max_wait, Box::pin(app.replica.linearize())).await.unwrap_or(Err(Unavailable::NoLeader))
 }
 
 /// Waits for a leader, and for `pause` first if it is still `tried`. Returns false on timeout.
 pub(crate) async fn next_leader(
-    seats: &mut watch::Receiver<LeaderLocation>,
+    leaders: &mut watch::Receiver<LeaderLocation>,
     tried: LeaderLocation,
     pause: Duration,
     until: Instant,
 ) -> bool {
-    let leads = |seat: &LeaderLocation| *seat != LeaderLocation::Nowhere;
-    if leads(&tried) {
+    let has_leader = |leader: &LeaderLocation| *leader != LeaderLocation::Nowhere;
+    if has_leader(&tried) {
         // The same leader may succeed next time, for example after a broken connection.
-        let other = seats.wait_for(|seat| leads(seat) && *seat != tried);
+        let other = leaders.wait_for(|leader| has_leader(leader) && *leader != tried);
         let _ = timeout(pause, other).await;
     }
-    matches!(timeout_at(until, seats.wait_for(leads)).await, Ok(Ok(_))) && Instant::now() < until
+    matches!(timeout_at(until, leaders.wait_for(has_leader)).await, Ok(Ok(_)))
+        && Instant::now() < until
 }
 
 fn is_stale(request: &Request) -> bool {
@@ -151,19 +154,21 @@ fn is_read(method: &Method) -> bool {
 
 impl PendingRequest {
     async fn run(mut self, app: &SharedApp, next: Next) -> Response {
-        let mut seats = app.replica.watch_seat();
+        let mut leaders = app.replica.watch_leader_location();
         let mut last = None;
         let mut until = None;
         for _ in 0..limit::FORWARD_TRIES_MAX {
-            let seat = *seats.borrow_and_update();
-            let leg = match seat {
-                LeaderLocation::Here => self.stay(app, &next).await,
+            let leader = *leaders.borrow_and_update();
+            let attempt = match leader {
+                LeaderLocation::Here => self.run_locally(app, &next).await,
                 // Boxed, or every request on the leader would carry its large future.
-                LeaderLocation::There(node) => Box::pin(self.travel(app, node)).await,
+                LeaderLocation::There(node) => Box::pin(self.forward_to(app, node)).await,
                 LeaderLocation::Nowhere => ForwardResult::Untouched(no_leader()),
             };
-            last = match leg {
-                ForwardResult::Untouched(response) if !matches!(self.load, PendingBody::Gone) => {
+            last = match attempt {
+                ForwardResult::Untouched(response)
+                    if !matches!(self.pending_body, PendingBody::Gone) =>
+                {
                     Some(response)
                 }
                 ForwardResult::Unknown(response) if self.may_repeat() => Some(response),
@@ -174,10 +179,10 @@ impl PendingRequest {
                 }
             };
             // The deadline starts at the first failure, so a slow attempt does not use it up.
-            let patience = Duration::from_millis(limit::LEADER_WAIT_MS);
-            let until = *until.get_or_insert_with(|| Instant::now() + patience);
+            let timeout = Duration::from_millis(limit::LEADER_WAIT_MS);
+            let until = *until.get_or_insert_with(|| Instant::now() + timeout);
             let pause = Duration::from_millis(limit::LEADER_RETRY_MS);
-            if !next_leader(&mut seats, seat, pause, until).await {
+            if !next_leader(&mut leaders, leader, pause, until).await {
                 break;
             }
         }
@@ -185,18 +190,18 @@ impl PendingRequest {
     }
 
     /// Handles the request locally, as the leader.
-    async fn stay(&mut self, app: &SharedApp, next: &Next) -> ForwardResult {
-        if let Err(unavailable) = up_to_date(app).await {
+    async fn run_locally(&mut self, app: &SharedApp, next: &Next) -> ForwardResult {
+        if let Err(unavailable) = ensure_current_leader(app).await {
             return ForwardResult::Untouched(ApiError::from(unavailable).into_response());
         }
-        let (body, left) = (self.body(), BodySlot::default());
+        let (body, slot) = (self.body(), BodySlot::default());
         let mut request = Request::from_parts(self.head.clone(), body);
-        request.extensions_mut().insert(left.clone());
+        request.extensions_mut().insert(slot.clone());
         let response = next.clone().run(request).await;
-        if let (PendingBody::Gone, Some(whole)) = (&self.load, left.take()) {
-            self.load = PendingBody::Whole(whole);
+        if let (PendingBody::Gone, Some(buffered)) = (&self.pending_body, slot.take()) {
+            self.pending_body = PendingBody::Whole(buffered);
         }
-        match response.extensions().get::<Problem>().and_then(Problem::lost) {
+        match response.extensions().get::<Problem>().and_then(Problem::failover_outcome) {
             Some(FailoverOutcome::Untouched) => ForwardResult::Untouched(response),
             Some(FailoverOutcome::Unknown) => ForwardResult::Unknown(response),
             None => ForwardResult::Answer(response),
@@ -204,24 +209,24 @@ impl PendingRequest {
     }
 
     /// Forwards the request. A large body is read only after the leader has accepted the caller.
-    async fn travel(&mut self, app: &SharedApp, node: u64) -> ForwardResult {
-        let stranger =
+    async fn forward_to(&mut self, app: &SharedApp, node: u64) -> ForwardResult {
+        let anonymous =
             RequesterId::Address(ClientNetwork::of(client_ip::of(&self.head.extensions)));
-        let mut who = stranger;
-        if matches!(self.load, PendingBody::Coming(_)) && !self.is_small() {
-            let knock = outgoing(&self.head, None);
-            let sent = send(app, &self.peers, node, knock, self.may_repeat());
-            let leg = Requester::of(who).during(sent).await;
-            let ForwardResult::Answer(response) = leg else { return leg };
-            match welcomed(&response) {
-                Some(person) => who = person.map_or(stranger, RequesterId::Person),
+        let mut requester_id = anonymous;
+        if matches!(self.pending_body, PendingBody::Coming(_)) && !self.is_small() {
+            let preflight = outgoing(&self.head, None);
+            let sent = send(app, &self.peers, node, preflight, self.may_repeat());
+            let attempt = Requester::of(requester_id).during(sent).await;
+            let ForwardResult::Answer(response) = attempt else { return attempt };
+            match preflight_result(&response) {
+                Some(person) => requester_id = person.map_or(anonymous, RequesterId::Person),
                 None => return ForwardResult::Answer(response),
             }
         }
-        let asker = Requester { who, vital: self.vital };
-        asker
+        let requester = Requester { who: requester_id, vital: self.vital };
+        requester
             .during(async {
-                if let Err(error) = self.fill(app).await {
+                if let Err(error) = self.buffer_body(app).await {
                     return ForwardResult::Answer(error.into_response());
                 }
                 let body = self.body();
@@ -233,36 +238,36 @@ impl PendingRequest {
 
     /// Whether the body is small enough to read before authentication.
     fn is_small(&self) -> bool {
-        let most = limit::BODY_OF_STRANGER_BYTES_MAX;
+        let bytes_max = limit::BODY_OF_STRANGER_BYTES_MAX;
         let declared = declared_bytes(&self.head.headers);
-        self.body_bytes_max <= most || declared.is_some_and(|bytes| bytes <= most as u64)
+        self.body_bytes_max <= bytes_max || declared.is_some_and(|bytes| bytes <= bytes_max as u64)
     }
 
     /// Whether the request is idempotent and its body is still available.
     fn may_repeat(&self) -> bool {
         let key = self.keyed && self.head.headers.contains_key("idempotency-key");
-        let once = is_read(&self.head.method) || key;
-        once && !matches!(self.load, PendingBody::Gone)
+        let is_idempotent = is_read(&self.head.method) || key;
+        is_idempotent && !matches!(self.pending_body, PendingBody::Gone)
     }
 
     /// Buffers the whole body, so that it can be sent again.
-    async fn fill(&mut self, app: &SharedApp) -> Result<(), ApiError> {
-        match std::mem::replace(&mut self.load, PendingBody::Gone) {
+    async fn buffer_body(&mut self, app: &SharedApp) -> Result<(), ApiError> {
+        match std::mem::replace(&mut self.pending_body, PendingBody::Gone) {
             PendingBody::Coming(body) => {
                 let headers = &self.head.headers;
-                let whole =
+                let buffered =
                     BufferedBody::read(headers, body, self.body_bytes_max, &app.bodies).await?;
-                self.load = PendingBody::Whole(whole);
+                self.pending_body = PendingBody::Whole(buffered);
             }
-            load => self.load = load,
+            pending_body => self.pending_body = pending_body,
         }
         Ok(())
     }
 
     fn body(&mut self) -> Body {
-        match &self.load {
-            PendingBody::Whole(whole) => whole.body(),
-            _ => match std::mem::replace(&mut self.load, PendingBody::Gone) {
+        match &self.pending_body {
+            PendingBody::Whole(buffered) => buffered.body(),
+            _ => match std::mem::replace(&mut self.pending_body, PendingBody::Gone) {
                 PendingBody::Coming(body) => body,
                 _ => Body::empty(),
             },
@@ -276,28 +281,28 @@ async fn send(
     peers: &PeerPool,
     node: u64,
     request: hyper::Request<Body>,
-    again: bool,
+    may_retry: bool,
 ) -> ForwardResult {
-    let Ok(_place) = peers.place().await else {
+    let Ok(_permit) = peers.acquire().await else {
         return ForwardResult::Answer(ApiError::from(Unavailable::Busy).into_response());
     };
-    let Ok(mut line) = peers.to(&app.replica, node).await else {
+    let Ok(mut connection) = peers.to(&app.replica, node).await else {
         return ForwardResult::Untouched(no_leader());
     };
-    let answer = tokio::select! {
-        answer = line.send(request) => answer,
+    let result = tokio::select! {
+        result = connection.send(request) => result,
         // Stop waiting if the leader changed or went silent (it hangs, or this node is cut off).
-        () = moved_from(app.replica.watch_seat(), node), if again => {
+        () = leader_changed(app.replica.watch_leader_location(), node), if may_retry => {
             return ForwardResult::Unknown(unknown());
         }
     };
-    let response = match answer {
+    let response = match result {
         Ok(response) => response,
         Err(FailoverOutcome::Untouched) => return ForwardResult::Untouched(no_leader()),
         Err(FailoverOutcome::Unknown) => return ForwardResult::Unknown(unknown()),
     };
-    peers.keep(node, line);
-    let lost = lost(&response);
+    peers.keep(node, connection);
+    let lost = failover_outcome(&response);
     let mut response = incoming(response.map(Body::new));
     response.extensions_mut().insert(ForwardedTo(node));
     match lost {
@@ -307,8 +312,8 @@ async fn send(
     }
 }
 
-async fn moved_from(mut seats: watch::Receiver<LeaderLocation>, node: u64) {
-    if seats.wait_for(|seat| *seat != LeaderLocation::There(node)).await.is_err() {
+async fn leader_changed(mut leaders: watch::Receiver<LeaderLocation>, node: u64) {
+    if leaders.wait_for(|leader| *leader != LeaderLocation::There(node)).await.is_err() {
         // Raft has stopped, so the leader will not change again.
         std::future::pending().await
     }

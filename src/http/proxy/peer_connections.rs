@@ -19,25 +19,25 @@ use crate::error::FailoverOutcome;
 
 /// The pooled connections, by node id.
 pub(crate) struct PeerPool {
-    kept: Mutex<HashMap<u64, Vec<PeerConnection>>>,
-    places: Pool,
+    idle: Mutex<HashMap<u64, Vec<PeerConnection>>>,
+    permits: Pool,
 }
 
 /// One connection.
 pub(crate) struct PeerConnection {
     sender: SendRequest<Body>,
-    used: Instant,
+    last_used: Instant,
 }
 
 impl PeerPool {
     /// An empty pool.
     pub(crate) fn new() -> PeerPool {
-        PeerPool { kept: Mutex::default(), places: Pool::new(pools::FORWARDS) }
+        PeerPool { idle: Mutex::default(), permits: Pool::new(pools::FORWARDS) }
     }
 
     /// Waits for a forwarding permit. Requesters are served in turn.
-    pub(crate) async fn place(&self) -> Result<PoolPermit, PoolFull> {
-        self.places.place().await
+    pub(crate) async fn acquire(&self) -> Result<PoolPermit, PoolFull> {
+        self.permits.acquire().await
     }
 
     /// Returns an idle connection to the node, or opens a new one.
@@ -46,31 +46,33 @@ impl PeerPool {
         replica: &Replica,
         node: u64,
     ) -> Result<PeerConnection, Unavailable> {
-        if let Some(line) = self.kept(node) {
-            return Ok(line);
+        if let Some(connection) = self.take_idle(node) {
+            return Ok(connection);
         }
-        let patience = Duration::from_secs(limit::PEER_DIAL_SECONDS);
-        let dialled = timeout(patience, async { open(replica.dial(node).await?).await });
+        let max_wait = Duration::from_secs(limit::PEER_DIAL_SECONDS);
+        let dialled = timeout(max_wait, async { open(replica.dial(node).await?).await });
         dialled.await.unwrap_or(Err(Unavailable::NoLeader))
     }
 
     /// Returns a connection to the pool. It may still be streaming a response body.
-    pub(crate) fn keep(&self, node: u64, line: PeerConnection) {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        let lines = kept.entry(node).or_default();
-        if lines.len() < limit::PEER_LINES_MAX {
-            lines.push(line);
+    pub(crate) fn keep(&self, node: u64, connection: PeerConnection) {
+        let mut pooled = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        let connections = pooled.entry(node).or_default();
+        if connections.len() < limit::PEER_LINES_MAX {
+            connections.push(connection);
         }
     }
 
-    fn kept(&self, node: u64) -> Option<PeerConnection> {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
-        let lines = kept.get_mut(&node)?;
+    fn take_idle(&self, node: u64) -> Option<PeerConnection> {
+        let mut pooled = self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        let connections = pooled.get_mut(&node)?;
         let idle = Duration::from_secs(limit::PEER_LINE_IDLE_SECONDS);
-        lines.retain(|line| !line.sender.is_closed() && line.used.elapsed() < idle);
+        connections.retain(|connection| {
+            !connection.sender.is_closed() && connection.last_used.elapsed() < idle
+        });
         // The most recently used connection is the least likely to have been closed.
-        let free = lines.iter().rposition(|line| line.sender.is_ready())?;
-        Some(lines.swap_remove(free))
+        let free = connections.iter().rposition(|connection| connection.sender.is_ready())?;
+        Some(connections.swap_remove(free))
     }
 }
 
@@ -80,7 +82,7 @@ impl PeerConnection {
         &mut self,
         request: Request<Body>,
     ) -> Result<Response<Incoming>, FailoverOutcome> {
-        self.used = Instant::now();
+        self.last_used = Instant::now();
         self.sender.try_send_request(request).await.map_err(|mut error| {
             // hyper returns the request only if none of it was written.
             let untouched = error.take_message().is_some();
@@ -103,5 +105,5 @@ where
             tracing::debug!(%error, "a connection to another node ended");
         }
     });
-    Ok(PeerConnection { sender, used: Instant::now() })
+    Ok(PeerConnection { sender, last_used: Instant::now() })
 }

@@ -23,8 +23,8 @@ use futures_util::{SinkExt, StreamExt};
 use greenroom_cluster::{LeaderLocation, Unavailable};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::limit;
-use greenroom_room::disconnect::{closing, come_back_ms};
-use greenroom_room::protocol::tunnel_frames::passing;
+use greenroom_room::disconnect::{close_frame, reconnect_delay_ms};
+use greenroom_room::protocol::tunnel_frames::leader_frame_of;
 use greenroom_room::protocol::{CloseReason, HelloFrame, SUBPROTOCOL};
 use greenroom_room::send_queue::OutgoingFrame;
 use greenroom_runtime::telemetry::metrics::FrameDirection;
@@ -40,20 +40,20 @@ use tokio_tungstenite::{WebSocketStream, client_async_with_config};
 
 use super::forward::next_leader;
 use crate::server;
-use crate::websocket::{SocketSink, close_code, in_time, send};
+use crate::websocket::{SocketSink, close_code, send, send_in_time};
 
 /// A tunnel's room and client.
 pub struct TunnelRequest {
     /// The room.
     pub interview: InterviewId,
     /// The forwarding headers that describe the client.
-    pub introduction: HeaderMap,
+    pub forwarded_headers: HeaderMap,
     /// The client's first frame.
     pub first: String,
     /// The first frame, parsed.
     pub hello: HelloFrame,
     /// This node's router, used if it becomes the leader.
-    pub home: Router,
+    pub local_router: Router,
 }
 
 /// A bidirectional byte stream.
@@ -87,69 +87,70 @@ const BUFFER_BYTES: usize = 4_096;
 const RETRY: Duration = Duration::from_millis(5 * limit::LEADER_RETRY_MS);
 
 /// Proxies a client's socket until it closes.
-pub async fn carry(
+pub async fn serve_socket(
     app: &SharedApp,
-    visit: TunnelRequest,
+    tunnel: TunnelRequest,
     sink: &mut SocketSink,
     stream: &mut SplitStream<WebSocket>,
 ) {
-    let trail = Mutex::new(ResumeState::new(visit.first.clone(), visit.hello.after));
-    let mut seats = app.replica.watch_seat();
+    let resume = Mutex::new(ResumeState::new(tunnel.first.clone(), tunnel.hello.after));
+    let mut leaders = app.replica.watch_leader_location();
     let mut until = Instant::now() + Duration::from_millis(limit::REDIAL_MS);
     for _ in 0..=limit::REDIALS_MAX {
         let reached = tokio::select! {
-            reached = reach(app, &visit, &mut seats, until) => reached,
+            reached = connect_to_leader(app, &tunnel, &mut leaders, until) => reached,
             () = app.stopping() => {
-                say(sink, stream, draining()).await;
+                close_client(sink, stream, draining()).await;
                 return;
             }
         };
-        let Some((line, seat)) = reached else { break };
-        let (out, into) = line.split();
-        let moved = moved(app.replica.watch_seat(), seat);
+        let Some((upstream, seat)) = reached else { break };
+        let (leader_sink, leader_stream) = upstream.split();
+        let changed = leader_changed(app.replica.watch_leader_location(), seat);
         let end = tokio::select! {
-            end = up(stream, out, &trail) => end,
-            end = down(app, into, sink, &trail) => end,
-            () = moved => TunnelEnd::Moved,
+            end = pump_to_leader(stream, leader_sink, &resume) => end,
+            end = pump_to_client(app, leader_stream, sink, &resume) => end,
+            () = changed => TunnelEnd::Moved,
             () = app.stopping() => TunnelEnd::Close(draining()),
         };
         match end {
             TunnelEnd::Gone => return,
             TunnelEnd::Close(last) => {
-                say(sink, stream, last).await;
+                close_client(sink, stream, last).await;
                 return;
             }
-            TunnelEnd::Moved if !open(&trail).can_go_on() => break,
+            TunnelEnd::Moved if !lock(&resume).can_resume() => break,
             TunnelEnd::Moved => {}
         }
-        tracing::debug!(interview = %visit.interview, ?seat, "a tunnel is reconnecting to the \
+        tracing::debug!(interview = %tunnel.interview, ?seat, "a tunnel is reconnecting to the \
             leader");
-        if open(&trail).is_greeted() {
+        if lock(&resume).is_welcomed() {
             until = Instant::now() + Duration::from_millis(limit::REDIAL_MS);
         }
-        if !next_leader(&mut seats, seat, RETRY, until).await {
+        if !next_leader(&mut leaders, seat, RETRY, until).await {
             break;
         }
     }
-    say(sink, stream, closing(CloseReason::LeaderChanged, Some(come_back_ms()))).await;
+    close_client(sink, stream, close_frame(CloseReason::LeaderChanged, Some(reconnect_delay_ms())))
+        .await;
 }
 
 /// Connects to the current leader, retrying until the deadline.
-async fn reach(
+async fn connect_to_leader(
     app: &SharedApp,
-    visit: &TunnelRequest,
-    seats: &mut watch::Receiver<LeaderLocation>,
+    tunnel: &TunnelRequest,
+    leaders: &mut watch::Receiver<LeaderLocation>,
     until: Instant,
 ) -> Option<(LeaderSocket, LeaderLocation)> {
     loop {
-        let seat = *seats.borrow_and_update();
+        let seat = *leaders.borrow_and_update();
         if seat != LeaderLocation::Nowhere {
-            match dial(app, visit, seat).await {
-                Ok(line) => return Some((line, seat)),
+            match dial(app, tunnel, seat).await {
+                Ok(upstream) => return Some((upstream, seat)),
                 Err(error) => tracing::debug!(%error, ?seat, "cannot open a tunnel"),
             }
         }
-        if !next_leader(seats, seat, RETRY, until).await {
+        if !next_leader(leaders, seat, RETRY, until).await {
             return None;
         }
     }
@@ -157,20 +158,20 @@ async fn reach(
 
 async fn dial(
     app: &SharedApp,
-    visit: &TunnelRequest,
-    seat: LeaderLocation,
+    tunnel: &TunnelRequest,
+    leader: LeaderLocation,
 ) -> Result<LeaderSocket, Unavailable> {
-    let Ok(_place) = app.tunnel_dials.acquire().await else { return Err(Unavailable::Busy) };
-    let patience = Duration::from_secs(limit::PEER_DIAL_SECONDS);
-    let opened = timeout(patience, async {
-        let stream: Box<dyn TunnelIo> = match seat {
+    let Ok(_permit) = app.tunnel_dials.acquire().await else { return Err(Unavailable::Busy) };
+    let max_wait = Duration::from_secs(limit::PEER_DIAL_SECONDS);
+    let opened = timeout(max_wait, async {
+        let stream: Box<dyn TunnelIo> = match leader {
             LeaderLocation::There(node) => Box::new(app.replica.dial(node).await?),
             // This node became the leader. Keep the tunnel, over an in-memory pipe.
             LeaderLocation::Here => {
-                let (near, far) = tokio::io::duplex(LOOP_BYTES);
+                let (client_end, server_end) = tokio::io::duplex(LOOP_BYTES);
                 let own = app.replica.status().node;
-                tokio::spawn(server::peer(far, visit.home.clone(), own));
-                Box::new(near)
+                tokio::spawn(server::peer(server_end, tunnel.local_router.clone(), own));
+                Box::new(client_end)
             }
             LeaderLocation::Nowhere => return Err(Unavailable::NoLeader),
         };
@@ -179,39 +180,39 @@ async fn dial(
             .write_buffer_size(BUFFER_BYTES)
             .max_message_size(Some(limit::TUNNEL_FRAME_BYTES_MAX))
             .max_frame_size(Some(limit::TUNNEL_FRAME_BYTES_MAX));
-        let opened = client_async_with_config(request(visit)?, stream, Some(config)).await;
-        let (line, _) = opened.map_err(|error| {
+        let opened = client_async_with_config(request(tunnel)?, stream, Some(config)).await;
+        let (upstream, _) = opened.map_err(|error| {
             tracing::debug!(%error, "the leader did not accept a WebSocket");
             Unavailable::NoLeader
         })?;
-        Ok(line)
+        Ok(upstream)
     });
     opened.await.unwrap_or(Err(Unavailable::NoLeader))
 }
 
-fn request(visit: &TunnelRequest) -> Result<Request<()>, Unavailable> {
-    let url = format!("ws://leader/api/v1/rooms/{}/socket", visit.interview);
+fn request(tunnel: &TunnelRequest) -> Result<Request<()>, Unavailable> {
+    let url = format!("ws://leader/api/v1/rooms/{}/socket", tunnel.interview);
     let mut request = url.into_client_request().map_err(|_| Unavailable::NoLeader)?;
     let headers = request.headers_mut();
-    headers.extend(visit.introduction.clone());
+    headers.extend(tunnel.forwarded_headers.clone());
     let subprotocol = HeaderValue::from_static(SUBPROTOCOL);
     headers.insert(header::SEC_WEBSOCKET_PROTOCOL, subprotocol);
     Ok(request)
 }
 
 /// Forwards frames from the client to the leader.
-async fn up(
+async fn pump_to_leader(
     stream: &mut SplitStream<WebSocket>,
-    mut line: LeaderSink,
-    trail: &Mutex<ResumeState>,
+    mut upstream: LeaderSink,
+    resume: &Mutex<ResumeState>,
 ) -> TunnelEnd {
-    let opening = open(trail).opening();
+    let opening = lock(resume).opening();
     for text in opening {
-        if !in_time(line.feed(tungstenite::Message::text(text))).await {
+        if !send_in_time(upstream.feed(tungstenite::Message::text(text))).await {
             return TunnelEnd::Moved;
         }
     }
-    if !in_time(line.flush()).await {
+    if !send_in_time(upstream.flush()).await {
         return TunnelEnd::Moved;
     }
     let silence = Duration::from_secs(limit::SILENCE_SECONDS);
@@ -220,7 +221,7 @@ async fn up(
         for message in batch {
             let frame = match message {
                 Ok(Message::Text(text)) => {
-                    open(trail).note_sent(&text);
+                    lock(resume).record_sent(&text);
                     match Utf8Bytes::try_from(Bytes::from(text)) {
                         Ok(text) => tungstenite::Message::Text(text),
                         Err(_) => continue,
@@ -228,44 +229,44 @@ async fn up(
                 }
                 Ok(Message::Binary(bytes)) => tungstenite::Message::Binary(bytes),
                 Ok(Message::Ping(_) | Message::Pong(_)) => continue,
-                Ok(Message::Close(_)) => return gone(line).await,
+                Ok(Message::Close(_)) => return close_upstream(upstream).await,
                 Err(error) => {
                     return TunnelEnd::Close(OutgoingFrame::Close(None, close_code(&error)));
                 }
             };
-            if !in_time(line.feed(frame)).await {
+            if !send_in_time(upstream.feed(frame)).await {
                 return TunnelEnd::Moved;
             }
         }
-        if !in_time(line.flush()).await {
+        if !send_in_time(upstream.flush()).await {
             return TunnelEnd::Moved;
         }
     }
-    gone(line).await
+    close_upstream(upstream).await
 }
 
 /// Tells the leader that the client has left.
-async fn gone(mut line: LeaderSink) -> TunnelEnd {
-    let patience = Duration::from_secs(limit::CLOSE_SECONDS);
-    let _ = timeout(patience, line.close()).await;
+async fn close_upstream(mut upstream: LeaderSink) -> TunnelEnd {
+    let max_wait = Duration::from_secs(limit::CLOSE_SECONDS);
+    let _ = timeout(max_wait, upstream.close()).await;
     TunnelEnd::Gone
 }
 
 /// Forwards frames from the leader to the client.
-async fn down(
+async fn pump_to_client(
     app: &SharedApp,
-    line: LeaderStream,
+    upstream: LeaderStream,
     sink: &mut SocketSink,
-    trail: &Mutex<ResumeState>,
+    resume: &Mutex<ResumeState>,
 ) -> TunnelEnd {
     let pause = Duration::from_secs(limit::PING_SECONDS);
     let mut ping = interval_at(Instant::now() + pause, pause);
-    let mut batches = line.ready_chunks(FRAMES_AT_ONCE);
+    let mut batches = upstream.ready_chunks(FRAMES_AT_ONCE);
     loop {
         let batch = tokio::select! {
             batch = batches.next() => batch,
             _ = ping.tick() => {
-                if !in_time(sink.send(Message::Ping(Default::default()))).await {
+                if !send_in_time(sink.send(Message::Ping(Default::default()))).await {
                     return TunnelEnd::Gone;
                 }
                 continue;
@@ -273,22 +274,22 @@ async fn down(
         };
         let Some(batch) = batch else { return TunnelEnd::Moved };
         for message in batch {
-            if let Some(end) = pass(app, message, sink, trail).await {
+            if let Some(end) = relay_frame(app, message, sink, resume).await {
                 // Deliver the frames that came before the end.
-                return if in_time(sink.flush()).await { end } else { TunnelEnd::Gone };
+                return if send_in_time(sink.flush()).await { end } else { TunnelEnd::Gone };
             }
         }
-        if !in_time(sink.flush()).await {
+        if !send_in_time(sink.flush()).await {
             return TunnelEnd::Gone;
         }
     }
 }
 
-async fn pass(
+async fn relay_frame(
     app: &SharedApp,
     message: Result<tungstenite::Message, tungstenite::Error>,
     sink: &mut SocketSink,
-    trail: &Mutex<ResumeState>,
+    resume: &Mutex<ResumeState>,
 ) -> Option<TunnelEnd> {
     let text = match message {
         Ok(tungstenite::Message::Text(text)) => text,
@@ -301,44 +302,48 @@ async fn pass(
         Ok(tungstenite::Message::Close(None)) | Err(_) => return Some(TunnelEnd::Moved),
         Ok(_) => return None,
     };
-    let passing = passing(&text);
-    match open(trail).judge(&passing) {
+    let leader_frame = leader_frame_of(&text);
+    match lock(resume).action_for(&leader_frame) {
         FrameAction::Pass => {}
         FrameAction::Swallow => return None,
         FrameAction::Move => return Some(TunnelEnd::Moved),
         FrameAction::Reset => {
-            let wait = Some(come_back_ms());
-            return Some(TunnelEnd::Close(closing(CloseReason::LeaderChanged, wait)));
+            let wait = Some(reconnect_delay_ms());
+            return Some(TunnelEnd::Close(close_frame(CloseReason::LeaderChanged, wait)));
         }
     }
     let Ok(text) = Bytes::from(text).try_into() else { return None };
-    if !in_time(sink.feed(Message::Text(text))).await {
+    if !send_in_time(sink.feed(Message::Text(text))).await {
         return Some(TunnelEnd::Gone);
     }
     app.metrics.frame(FrameDirection::Out, "frame");
-    open(trail).note_passed(&passing);
+    lock(resume).record_relayed(&leader_frame);
     None
 }
 
 /// Waits until another node is the leader.
-async fn moved(mut seats: watch::Receiver<LeaderLocation>, from: LeaderLocation) {
-    let elsewhere = |seat: &LeaderLocation| *seat != LeaderLocation::Nowhere && *seat != from;
-    if seats.wait_for(elsewhere).await.is_err() {
+async fn leader_changed(mut leaders: watch::Receiver<LeaderLocation>, from: LeaderLocation) {
+    let elsewhere = |leader: &LeaderLocation| *leader != LeaderLocation::Nowhere && *leader != from;
+    if leaders.wait_for(elsewhere).await.is_err() {
         std::future::pending().await
     }
 }
 
 /// Sends the last frame and waits briefly for the client's close frame.
-async fn say(sink: &mut SocketSink, stream: &mut SplitStream<WebSocket>, last: OutgoingFrame) {
+async fn close_client(
+    sink: &mut SocketSink,
+    stream: &mut SplitStream<WebSocket>,
+    last: OutgoingFrame,
+) {
     send(sink, last).await;
-    let answer = async { while let Some(Ok(_)) = stream.next().await {} };
-    let _ = timeout(Duration::from_secs(limit::CLOSE_SECONDS), answer).await;
+    let drain = async { while let Some(Ok(_)) = stream.next().await {} };
+    let _ = timeout(Duration::from_secs(limit::CLOSE_SECONDS), drain).await;
 }
 
 fn draining() -> OutgoingFrame {
-    closing(CloseReason::Draining, Some(come_back_ms()))
+    close_frame(CloseReason::Draining, Some(reconnect_delay_ms()))
 }
 
-fn open(trail: &Mutex<ResumeState>) -> MutexGuard<'_, ResumeState> {
-    trail.lock().unwrap_or_else(PoisonError::into_inner)
+fn lock(resume: &Mutex<ResumeState>) -> MutexGuard<'_, ResumeState> {
+    resume.lock().unwrap_or_else(PoisonError::into_inner)
 }

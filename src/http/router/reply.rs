@@ -10,7 +10,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use utoipa::openapi::{RefOr, Schema};
 
-use crate::write::{WriteOutcome, answer};
+use crate::write::{WriteOutcome, build_response};
 
 /// A JSON response with a body of type `T`. Unlike [`Json`], it can have headers and any status.
 pub struct Reply<T, const STATUS: u16 = 200> {
@@ -102,7 +102,7 @@ impl WriteOutcome {
 /// Not generic, so that it is compiled once. A body that failed to serialise keeps its status.
 fn finish(body: Response, status: u16, replayed: bool) -> Response {
     match StatusCode::from_u16(status) {
-        Ok(status) if body.status().is_success() => answer(status, body, replayed),
+        Ok(status) if body.status().is_success() => build_response(status, body, replayed),
         _ => body,
     }
 }
@@ -115,7 +115,7 @@ impl<T, const STATUS: u16> IntoResponse for Reply<T, STATUS> {
 
 impl IntoResponse for NoContent {
     fn into_response(self) -> Response {
-        answer(StatusCode::NO_CONTENT, (), self.replayed)
+        build_response(StatusCode::NO_CONTENT, (), self.replayed)
     }
 }
 

@@ -11,15 +11,15 @@ use greenroom_config::cidr::IpNetwork;
 
 /// Counts the open connections per address.
 pub struct ConnectionLimiter {
-    most: u64,
+    max_per_address: u64,
     /// Trusted proxies, which are exempt because each serves many clients.
     uncounted: Vec<IpNetwork>,
-    there: Mutex<HashMap<IpAddr, u64>>,
+    open_counts: Mutex<HashMap<IpAddr, u64>>,
 }
 
 /// Counts one connection until dropped.
 pub(crate) struct ConnectionPermit {
-    crowd: Arc<ConnectionLimiter>,
+    limiter: Arc<ConnectionLimiter>,
     address: IpAddr,
 }
 
@@ -36,9 +36,13 @@ impl From<Option<ConnectionPermit>> for SharedPermit {
 }
 
 impl ConnectionLimiter {
-    /// Allows `most` connections per address. Loopback and `proxies` are exempt.
-    pub fn new(most: u64, proxies: &[IpNetwork]) -> Arc<ConnectionLimiter> {
-        Arc::new(ConnectionLimiter { most, uncounted: proxies.to_vec(), there: Mutex::default() })
+    /// Allows `max_per_address` connections per address. Loopback and `proxies` are exempt.
+    pub fn new(max_per_address: u64, proxies: &[IpNetwork]) -> Arc<ConnectionLimiter> {
+        Arc::new(ConnectionLimiter {
+            max_per_address,
+            uncounted: proxies.to_vec(),
+            open_counts: Mutex::default(),
+        })
     }
 
     /// Counts a new connection, or fails at the limit. Returns `None` for exempt addresses.
@@ -51,14 +55,14 @@ impl ConnectionLimiter {
         if address.is_loopback() || proxy {
             return Ok(None);
         }
-        let address = one_holder(address);
-        let mut there = self.there.lock().unwrap_or_else(PoisonError::into_inner);
-        let count = there.entry(address).or_default();
-        if *count >= self.most {
+        let address = address_key(address);
+        let mut open_counts = self.open_counts.lock().unwrap_or_else(PoisonError::into_inner);
+        let count = open_counts.entry(address).or_default();
+        if *count >= self.max_per_address {
             return Err(TooManyConnections);
         }
         *count += 1;
-        Ok(Some(ConnectionPermit { crowd: self.clone(), address }))
+        Ok(Some(ConnectionPermit { limiter: self.clone(), address }))
     }
 }
 
@@ -68,18 +72,19 @@ pub(crate) struct TooManyConnections;
 
 impl Drop for ConnectionPermit {
     fn drop(&mut self) {
-        let mut there = self.crowd.there.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(count) = there.get_mut(&self.address) {
+        let mut open_counts =
+            self.limiter.open_counts.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(count) = open_counts.get_mut(&self.address) {
             *count -= 1;
             if *count == 0 {
-                there.remove(&self.address);
+                open_counts.remove(&self.address);
             }
         }
     }
 }
 
 /// Maps an IPv6 address to its /64, because one client usually controls all of it.
-fn one_holder(address: IpAddr) -> IpAddr {
+fn address_key(address: IpAddr) -> IpAddr {
     match address {
         IpAddr::V6(v6) => Ipv6Addr::from_bits(v6.to_bits() & (u128::MAX << 64)).into(),
         v4 => v4,
@@ -95,21 +100,21 @@ mod tests {
     }
 
     #[test]
-    fn an_address_has_its_share_and_no_other_one_pays_for_it() {
-        let crowd = ConnectionLimiter::new(2, &[IpNetwork::parse("10.9.0.0/16").unwrap()]);
+    fn connection_limit_applies_to_each_address_separately() {
+        let limiter = ConnectionLimiter::new(2, &[IpNetwork::parse("10.9.0.0/16").unwrap()]);
         let held: Vec<_> =
-            ["192.0.2.1", "::ffff:192.0.2.1"].map(|a| crowd.enter(at(a)).unwrap()).into();
-        assert!(crowd.enter(at("192.0.2.1")).is_err(), "a third one, in whichever spelling");
-        assert!(crowd.enter(at("192.0.2.2")).is_ok());
-        let _two = ["2001:db8::1", "2001:db8::2"].map(|a| crowd.enter(at(a)).unwrap());
-        assert!(crowd.enter(at("2001:db8::3")).is_err(), "the same /64");
-        assert!(crowd.enter(at("2001:db8:0:1::1")).is_ok());
+            ["192.0.2.1", "::ffff:192.0.2.1"].map(|a| limiter.enter(at(a)).unwrap()).into();
+        assert!(limiter.enter(at("192.0.2.1")).is_err(), "a third one, in whichever spelling");
+        assert!(limiter.enter(at("192.0.2.2")).is_ok());
+        let _two = ["2001:db8::1", "2001:db8::2"].map(|a| limiter.enter(at(a)).unwrap());
+        assert!(limiter.enter(at("2001:db8::3")).is_err(), "the same /64");
+        assert!(limiter.enter(at("2001:db8:0:1::1")).is_ok());
         for free in ["127.0.0.1", "::1", "10.9.1.1"] {
-            assert!((0..5).all(|_| matches!(crowd.enter(at(free)), Ok(None))), "{free}");
+            assert!((0..5).all(|_| matches!(limiter.enter(at(free)), Ok(None))), "{free}");
         }
         drop(held);
-        assert!(crowd.enter(at("192.0.2.1")).is_ok(), "places come back");
+        assert!(limiter.enter(at("192.0.2.1")).is_ok(), "places come back");
         drop(_two);
-        assert!(crowd.there.lock().unwrap().is_empty(), "who has none is forgotten");
+        assert!(limiter.open_counts.lock().unwrap().is_empty(), "who has none is forgotten");
     }
 }

@@ -67,14 +67,14 @@ struct CertNames {
 
 impl LocalCa {
     /// Derives the CA and writes its certificate to the data directory.
-    pub(super) fn open(site: &LocalCaInputs<'_>, names: &[String]) -> Result<LocalCa, String> {
-        let key = site.secrets.authority_key().map_err(|error| error.to_string())?;
-        let hosts = hosts(&site.place, names);
+    pub(super) fn open(inputs: &LocalCaInputs<'_>, names: &[String]) -> Result<LocalCa, String> {
+        let key = inputs.secrets.authority_key().map_err(|error| error.to_string())?;
+        let hosts = hosts(&inputs.place, names);
         for host in &hosts {
             san(host)?;
         }
-        let params = params(site.cluster, &hosts)?;
-        let certificate = put_down(site, &params, &pair(&key)?)?;
+        let params = params(inputs.cluster, &hosts)?;
+        let certificate = store_certificate(inputs, &params, &pair(&key)?)?;
         let names = Mutex::new(CertNames { set: hosts.len(), all: hosts });
         Ok(LocalCa { key, params, certificate, names })
     }
@@ -86,7 +86,7 @@ impl LocalCa {
 
     /// Adds a private host name or address. Returns false if it is known or not private.
     pub(super) fn learn(&self, host: &str) -> bool {
-        let fit = match host.parse::<IpAddr>() {
+        let is_allowed = match host.parse::<IpAddr>() {
             Ok(address) => is_private(address),
             Err(_) => is_private_name(host) && san(host).is_ok(),
         };
@@ -98,14 +98,14 @@ impl LocalCa {
             }
             return false;
         }
-        if fit {
+        if is_allowed {
             // Clients can invent names, so evict the least recently used one.
             if all.len() - *set >= limit::TLS_NAMES_LEARNED_MAX {
                 all.remove(*set);
             }
             all.push(host.to_owned());
         }
-        fit
+        is_allowed
     }
 
     /// Issues a server certificate. Its key is never written to disk.
@@ -123,8 +123,8 @@ impl LocalCa {
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         params.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
         // Backdate by one day for clocks that are behind.
-        params.not_before = moment(today, -1)?;
-        params.not_after = moment(today, LIFE_DAYS)?;
+        params.not_before = add_days(today, -1)?;
+        params.not_after = add_days(today, LIFE_DAYS)?;
         let certificate = params.signed_by(&pair, &issuer).map_err(|e| e.to_string())?;
         let key = PrivatePkcs8KeyDer::from(pair.serialize_der());
         Ok((vec![certificate.der().clone()], PrivateKeyDer::from(key)))
@@ -138,22 +138,24 @@ fn pair(key: &[u8]) -> Result<KeyPair, String> {
 
 /// Writes the CA certificate unless the file has an equivalent one. ECDSA signatures differ each
 /// time, and a changed file would suggest that it must be installed again.
-fn put_down(
-    site: &LocalCaInputs<'_>,
+fn store_certificate(
+    inputs: &LocalCaInputs<'_>,
     params: &CertificateParams,
     pair: &KeyPair,
 ) -> Result<CaCertificate, String> {
-    let path = site.directory.local_authority();
-    let made = params.self_signed(pair).map_err(|e| e.to_string())?;
-    let there = std::fs::read_to_string(&path).ok();
+    let path = inputs.directory.local_authority();
+    let generated = params.self_signed(pair).map_err(|e| e.to_string())?;
+    let existing = std::fs::read_to_string(&path).ok();
     let der = |pem: &String| CertificateDer::from_pem_slice(pem.as_bytes()).ok();
-    let same = |pem: &String| der(pem).is_some_and(|there| said(&there) == said(made.der()));
-    let pem = match there.filter(same) {
-        Some(there) => there,
+    let same = |pem: &String| {
+        der(pem).is_some_and(|existing| signed_part(&existing) == signed_part(generated.der()))
+    };
+    let pem = match existing.filter(same) {
+        Some(existing) => existing,
         None => {
-            let written = site.directory.write_secret(&path, &made.pem());
+            let written = inputs.directory.write_secret(&path, &generated.pem());
             written.map_err(|error| error.to_string())?;
-            made.pem()
+            generated.pem()
         }
     };
     let digits = der(&pem).map(|shown| Sha256::digest(&shown)).unwrap_or_default();
@@ -168,24 +170,24 @@ fn put_down(
 }
 
 /// The signed part of a certificate.
-fn said(certificate: &CertificateDer<'_>) -> Option<Vec<u8>> {
+fn signed_part(certificate: &CertificateDer<'_>) -> Option<Vec<u8>> {
     let (_, parsed) = X509Certificate::from_der(certificate).ok()?;
     Some(parsed.tbs_certificate.as_ref().to_vec())
 }
 
 /// The node's host names and addresses, without duplicates.
-fn hosts(place: &NodeAddresses, names: &[String]) -> Vec<String> {
-    let authority = place.public_url.rsplit("//").next().unwrap_or_default();
+fn hosts(addresses: &NodeAddresses, names: &[String]) -> Vec<String> {
+    let authority = addresses.public_url.rsplit("//").next().unwrap_or_default();
     let public = match authority.strip_prefix('[') {
         Some(rest) => rest.split(']').next(),
         None => authority.split(':').next(),
     };
     let mut hosts = vec!["localhost".to_owned(), "127.0.0.1".to_owned(), "::1".to_owned()];
     let more = public.map(str::to_owned).into_iter();
-    let more = more.chain([place.listen.ip().to_string()]).chain(names.iter().cloned());
+    let more = more.chain([addresses.listen.ip().to_string()]).chain(names.iter().cloned());
     for host in more {
-        let nowhere = host.parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified());
-        if !host.is_empty() && !nowhere && !hosts.contains(&host) {
+        let is_unspecified = host.parse::<IpAddr>().is_ok_and(|ip| ip.is_unspecified());
+        if !host.is_empty() && !is_unspecified && !hosts.contains(&host) {
             hosts.push(host);
         }
     }
@@ -213,7 +215,7 @@ fn params(cluster: ClusterId, hosts: &[String]) -> Result<CertificateParams, Str
     params.distinguished_name = name;
     params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::DigitalSignature];
-    let year = founded(cluster)?;
+    let year = creation_year(cluster)?;
     params.not_before = date_time_ymd(i32::from(year), 1, 1);
     params.not_after = date_time_ymd(i32::from(year) + AUTHORITY_YEARS, 1, 1);
     let mut permitted: Vec<_> = PRIVATE_NAMES.iter().map(|name| dns(name)).collect();
@@ -222,12 +224,12 @@ fn params(cluster: ClusterId, hosts: &[String]) -> Result<CertificateParams, Str
         permitted.extend(match host.parse::<IpAddr>() {
             Ok(address) if is_private(address) => None,
             Ok(IpAddr::V4(address)) => {
-                let one = CidrSubnet::from_v4_prefix(address.octets(), 32);
-                Some(GeneralSubtree::IpAddress(one))
+                let subnet = CidrSubnet::from_v4_prefix(address.octets(), 32);
+                Some(GeneralSubtree::IpAddress(subnet))
             }
             Ok(IpAddr::V6(address)) => {
-                let one = CidrSubnet::from_v6_prefix(address.octets(), 128);
-                Some(GeneralSubtree::IpAddress(one))
+                let subnet = CidrSubnet::from_v6_prefix(address.octets(), 128);
+                Some(GeneralSubtree::IpAddress(subnet))
             }
             Err(_) if is_private_name(host) => None,
             Err(_) => Some(dns(host)),
@@ -263,9 +265,9 @@ const PRIVATE_V6: [(Ipv6Addr, u8); 3] = [
 ];
 
 fn private_networks() -> impl Iterator<Item = CidrSubnet> {
-    let four = PRIVATE_V4.iter().map(|(base, prefix)| CidrSubnet::from_v4_prefix(*base, *prefix));
-    let six = PRIVATE_V6.iter();
-    four.chain(six.map(|(base, prefix)| CidrSubnet::from_v6_prefix(base.octets(), *prefix)))
+    let ipv4 = PRIVATE_V4.iter().map(|(base, prefix)| CidrSubnet::from_v4_prefix(*base, *prefix));
+    let ipv6 = PRIVATE_V6.iter();
+    ipv4.chain(ipv6.map(|(base, prefix)| CidrSubnet::from_v6_prefix(base.octets(), *prefix)))
 }
 
 fn is_private(address: IpAddr) -> bool {
@@ -282,14 +284,14 @@ fn is_private(address: IpAddr) -> bool {
 }
 
 /// The year in which the cluster was created, taken from its UUIDv7.
-fn founded(cluster: ClusterId) -> Result<i16, String> {
-    let made = cluster.0.get_timestamp().ok_or("the cluster id contains no timestamp")?;
-    let seconds = i64::try_from(made.to_unix().0).unwrap_or_default();
-    let made = jiff::Timestamp::from_second(seconds).map_err(|error| error.to_string())?;
-    Ok(made.to_zoned(jiff::tz::TimeZone::UTC).year())
+fn creation_year(cluster: ClusterId) -> Result<i16, String> {
+    let generated = cluster.0.get_timestamp().ok_or("the cluster id contains no timestamp")?;
+    let seconds = i64::try_from(generated.to_unix().0).unwrap_or_default();
+    let generated = jiff::Timestamp::from_second(seconds).map_err(|error| error.to_string())?;
+    Ok(generated.to_zoned(jiff::tz::TimeZone::UTC).year())
 }
 
-fn moment(day: Date, days: i64) -> Result<time::OffsetDateTime, String> {
+fn add_days(day: Date, days: i64) -> Result<time::OffsetDateTime, String> {
     let day = day.checked_add(jiff::Span::new().days(days)).map_err(|error| error.to_string())?;
     let (month, day_of) = (day.month().unsigned_abs(), day.day().unsigned_abs());
     Ok(date_time_ymd(i32::from(day.year()), month, day_of))

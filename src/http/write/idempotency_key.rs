@@ -31,7 +31,7 @@ pub(super) struct FingerprintInput {
 impl FingerprintInput {
     /// From a raw body.
     pub(super) fn of(target: &str, body: &[u8]) -> FingerprintInput {
-        let (body, secret) = apart(body);
+        let (body, secret) = split_secrets(body);
         FingerprintInput { plain: sha256([target.as_bytes(), b"\0", &body]), secret }
     }
 
@@ -67,9 +67,9 @@ impl ScopedKey {
     /// same passwords.
     pub(super) async fn fingerprint(&self, app: &SharedApp) -> Result<String, ApiError> {
         let Some(secret) = &self.material.secret else { return Ok(self.material.plain.clone()) };
-        let whole = Sha256::digest(self.digest());
+        let key_hash = Sha256::digest(self.digest());
         let mut salt = [0; DIGEST_SALT_BYTES];
-        salt.copy_from_slice(&whole[..DIGEST_SALT_BYTES]);
+        salt.copy_from_slice(&key_hash[..DIGEST_SALT_BYTES]);
         let secret = app.passwords.digest(secret.clone(), salt).await?;
         Ok(sha256([self.material.plain.as_bytes(), &secret]))
     }
@@ -96,7 +96,7 @@ pub(super) fn mismatch() -> Refusal {
 }
 
 /// Splits a body into everything but its password fields, and those fields.
-fn apart(body: &[u8]) -> (Vec<u8>, Option<String>) {
+fn split_secrets(body: &[u8]) -> (Vec<u8>, Option<String>) {
     let is_secret = |name: &str| name.ends_with("password");
     match serde_json::from_slice::<serde_json::Value>(body) {
         Ok(serde_json::Value::Object(mut fields)) if fields.keys().any(|name| is_secret(name)) => {

@@ -18,7 +18,7 @@ use crate::auth::caller::Caller;
 use crate::connection::client_ip;
 use crate::connection::request_info::RequestId;
 use crate::error::ApiError;
-use crate::extract::body_reader::unread;
+use crate::extract::body_reader::body_read_error;
 
 /// The fields of a request, and its file if it is a form. The route limits the file's size.
 pub struct JsonOrFile<T> {
@@ -33,9 +33,10 @@ impl<T: DeserializeOwned> FromRequest<SharedApp> for WriteRequest<JsonOrFile<T>>
 
     async fn from_request(request: Request, app: &SharedApp) -> Result<Self, ApiError> {
         let (write, file) = json_and_file(request, app).boxed().await?;
-        let WriteRequest { body, caller, staged, request_id, from, given, key, flight } = write;
+        let WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight } =
+            write;
         let body = JsonOrFile { fields: parse(&body)?, file };
-        Ok(WriteRequest { body, caller, staged, request_id, from, given, key, flight })
+        Ok(WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight })
     }
 }
 
@@ -47,7 +48,7 @@ async fn json_and_file(
     if !media_type.is_some_and(|media| media.to_lowercase().starts_with("multipart/form-data")) {
         let write = unparsed(request, app).await?;
         return match write.body.len() > limit::BODY_BYTES_MAX {
-            true => Err(unread(true, limit::BODY_BYTES_MAX)),
+            true => Err(body_read_error(true, limit::BODY_BYTES_MAX)),
             false => Ok((write, None)),
         };
     }
@@ -58,13 +59,16 @@ async fn json_and_file(
     let target = format!("{} {}", parts.method, parts.uri.path());
     let key = read_key(&parts.headers)?;
     let (body, file) = form(Request::from_parts(parts, body)).await?;
-    let given = key.map(|key| {
+    let unscoped_key = key.map(|key| {
         let parts = [target.as_bytes(), file.name.as_bytes(), &body, &file.bytes];
         UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
     });
-    let (key, flight) = enter(app, &caller, given.as_ref())?;
+    let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
     let staged = StagedCommands::default();
-    Ok((WriteRequest { body, caller, staged, request_id, from, given, key, flight }, Some(file)))
+    Ok((
+        WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight },
+        Some(file),
+    ))
 }
 
 /// The options and the file of a form.

@@ -37,7 +37,7 @@ impl<'a> Writer<'a> {
     pub(super) fn replay(self, app: &'a SharedApp) -> Pending<'a, Option<WriteOutcome>> {
         Box::pin(async move {
             let Some(key) = self.key else { return Ok(None) };
-            if let Some((fingerprint, outcome)) = kept(app, key).await? {
+            if let Some((fingerprint, outcome)) = stored_outcome(app, key).await? {
                 return match key.fingerprint(app).await? == fingerprint {
                     true => Ok(Some(WriteOutcome { outcome, replayed: true })),
                     false => Err(mismatch().into()),
@@ -181,7 +181,7 @@ impl<'a> Writer<'a> {
 }
 
 /// The fingerprint and outcome stored under a key.
-pub(super) async fn kept(
+pub(super) async fn stored_outcome(
     app: &SharedApp,
     key: &ScopedKey,
 ) -> Result<Option<(String, CommandOutcome)>, Fault> {

@@ -13,7 +13,7 @@ use crate::auth::caller::Caller;
 use crate::connection::client_ip;
 use crate::connection::request_info::RequestId;
 use crate::error::ApiError;
-use crate::extract::body_reader::unread;
+use crate::extract::body_reader::body_read_error;
 
 /// A transcript file with its speakers.
 pub struct TranscriptForm {
@@ -44,7 +44,7 @@ impl TranscriptForm {
         }
         let file = file.ok_or_else(|| Refusal::field("file", "the form contains no file"))?;
         if file.len() > Self::FILE_BYTES_MAX {
-            return Err(unread(true, Self::FILE_BYTES_MAX));
+            return Err(body_read_error(true, Self::FILE_BYTES_MAX));
         }
         Ok(TranscriptForm { file, speakers: speakers.unwrap_or_default() })
     }
@@ -61,12 +61,12 @@ impl FromRequest<SharedApp> for WriteRequest<TranscriptForm> {
         let target = format!("{} {}", parts.method, parts.uri.path());
         let key = read_key(&parts.headers)?;
         let body = TranscriptForm::read(Request::from_parts(parts, body)).await?;
-        let given = key.map(|key| {
+        let unscoped_key = key.map(|key| {
             let parts = [target.as_bytes(), &body.speakers, b"", &body.file];
             UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
         });
-        let (key, flight) = enter(app, &caller, given.as_ref())?;
+        let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
         let (request_id, staged) = (request_id.unwrap_or_default(), StagedCommands::default());
-        Ok(WriteRequest { body, caller, staged, request_id, from, given, key, flight })
+        Ok(WriteRequest { body, caller, staged, request_id, from, unscoped_key, key, in_flight })
     }
 }

@@ -14,7 +14,7 @@ use crate::auth::caller::Caller;
 use crate::connection::client_ip;
 use crate::connection::request_info::RequestId;
 use crate::error::ApiError;
-use crate::extract::body_reader::unread;
+use crate::extract::body_reader::body_read_error;
 
 /// An uploaded file of at most `BYTES_MAX` bytes, by default the limit for a CV.
 pub struct Upload<const BYTES_MAX: usize = { limit::CV_FILE_BYTES_MAX }> {
@@ -38,12 +38,12 @@ impl<const BYTES_MAX: usize> FromRequest<SharedApp> for WriteRequest<Upload<BYTE
         let key = read_key(&parts.headers)?;
         let body: Upload<BYTES_MAX> = form_of(Request::from_parts(parts, body)).await?;
         // Fingerprint the file, not the body: clients pick a new boundary for each retry.
-        let given = key.map(|key| {
+        let unscoped_key = key.map(|key| {
             let name = [body.name.as_bytes(), body.media_type.as_bytes()];
             let parts = [target.as_bytes(), name[0], name[1], &body.bytes];
             UnscopedKey { key, material: FingerprintInput::of_parts(parts) }
         });
-        let (key, flight) = enter(app, &caller, given.as_ref())?;
+        let (key, in_flight) = enter(app, &caller, unscoped_key.as_ref())?;
         let request_id = request_id.unwrap_or_default();
         Ok(WriteRequest {
             body,
@@ -51,9 +51,9 @@ impl<const BYTES_MAX: usize> FromRequest<SharedApp> for WriteRequest<Upload<BYTE
             staged: StagedCommands::default(),
             request_id,
             from,
-            given,
+            unscoped_key,
             key,
-            flight,
+            in_flight,
         })
     }
 }
@@ -74,10 +74,10 @@ async fn file_of<const BYTES_MAX: usize>(
     let Some(field) = form.next_field().await.map_err(broken)? else {
         return Err(Refusal::field("file", "the form contains no file").into());
     };
-    let (name, media_type) = described(&field);
+    let (name, media_type) = name_and_media_type(&field);
     let bytes = field.bytes().await.map_err(broken)?;
     if bytes.len() > BYTES_MAX {
-        return Err(unread(true, BYTES_MAX));
+        return Err(body_read_error(true, BYTES_MAX));
     }
     if form.next_field().await.map_err(broken)?.is_some() {
         return Err(Refusal::field("file", "the form contains more than one file").into());
@@ -85,7 +85,7 @@ async fn file_of<const BYTES_MAX: usize>(
     Ok(Upload { name, media_type, bytes })
 }
 
-fn described(field: &Field<'_>) -> (String, String) {
+fn name_and_media_type(field: &Field<'_>) -> (String, String) {
     let name = field.file_name().unwrap_or_default().to_owned();
     let media_type = field.content_type().unwrap_or_default();
     let media_type = media_type.split(';').next().unwrap_or_default().trim();
@@ -99,7 +99,7 @@ pub(super) fn no_form() -> Refusal {
 
 pub(super) fn broken(error: &MultipartError, bytes_max: usize) -> ApiError {
     match error.status().as_u16() {
-        413 => unread(true, bytes_max),
+        413 => body_read_error(true, bytes_max),
         _ => Refusal::field(
             "file",
             format!("the multipart form is malformed: {}", error.body_text()),

@@ -80,7 +80,7 @@ impl DebertaEncoder {
             hidden = feed_forward(layer, &hidden, &context);
         }
         let mut pooled = self.weights.pooler.apply(&hidden);
-        vector::bend(&mut pooled);
+        vector::gelu(&mut pooled);
         let logits = self.weights.classifier.apply(&pooled);
         if logits.iter().any(|logit| !logit.is_finite()) {
             return Err(damaged("its output is not a number".to_owned()));
@@ -139,7 +139,7 @@ impl DebertaEncoder {
                 for ((score, by_key), bucket) in columns.zip(&buckets[m - 1 - i..]) {
                     *score += by_query[*bucket] + by_key[*bucket];
                 }
-                vector::weigh(row);
+                vector::softmax(row);
             }
             for observer in observers {
                 vector::add(observed, &scores[observer * n..][..n]);
@@ -171,7 +171,7 @@ fn feed_forward(layer: &Layer, input: &[f32], context: &[f32]) -> Vec<f32> {
     vector::add(&mut attended, input);
     let attended = layer.attention_norm.apply(&attended);
     let mut wide = layer.intermediate.apply(&attended);
-    vector::bend(&mut wide);
+    vector::gelu(&mut wide);
     let mut output = layer.output.apply(&wide);
     vector::add(&mut output, &attended);
     layer.output_norm.apply(&output)

@@ -71,7 +71,7 @@ impl EntailmentModel {
         let mut verdicts = vec![EntailmentVerdict::default(); statements.len()];
         for window in windows::split(&answer, task.sentences()) {
             for batch in checked.chunks((BATCH_TOKENS_MAX / (window.len() + longest)).max(1)) {
-                if stop.is_told() {
+                if stop.is_cancelled() {
                     return Ok(None);
                 }
                 let pair = |n: &usize| self.sequence(window, &statements[*n]);

@@ -99,7 +99,7 @@ mod tests {
     }
 
     #[test]
-    fn a_short_sentence_with_much_attention_beats_a_long_one_with_a_little_everywhere() {
+    fn concentrated_attention_beats_diffuse_attention() {
         let attention = [[1.0; 9].as_slice(), &[4.0]].concat();
         assert_eq!(most_attended(&tokens(10), &attention, &[(0, 9), (9, 10)]), Some((9, 10)));
     }

@@ -126,7 +126,7 @@ fn stage(
     let mut head = Vec::new();
     let read = (&mut source).take(whisper::HEAD_BYTES).read_to_end(&mut head);
     read.map_err(ModelInstallError::BrokeOff)?;
-    let about = whisper::look_at_head(&head)?;
+    let about = whisper::inspect_header(&head)?;
     let file = TempModelFile(folder.join("unfinished"));
     let (bytes, sha256) = receive(head.as_slice().chain(source), &file.0, folder)?;
     Ok(StagedModel { file, about, bytes, sha256, lock })

@@ -26,10 +26,10 @@ type WorkerJob = Box<dyn FnOnce(&ModelCache) + Send>;
 pub(super) struct SpeechWorkers(Arc<WorkerShared>);
 
 struct WorkerShared {
-    bench: Mutex<WorkerQueue>,
+    queue: Mutex<WorkerQueue>,
     wake: Condvar,
     /// How long an idle worker waits before it exits.
-    rest: Duration,
+    idle_timeout: Duration,
     figures: Arc<SpeechMetrics>,
 }
 
@@ -39,7 +39,7 @@ struct WorkerQueue {
     jobs: VecDeque<WorkerJob>,
     idle: usize,
     /// The model cache that the workers share.
-    shelf: Weak<ModelCache>,
+    cache: Weak<ModelCache>,
 }
 
 /// Cancels the job when the caller's future is dropped.
@@ -50,15 +50,15 @@ const PRIORITY: i32 = 19;
 
 impl Drop for StopOnDrop {
     fn drop(&mut self) {
-        self.0.tell();
+        self.0.cancel();
     }
 }
 
 impl SpeechWorkers {
     /// Creates the pool. Threads start on demand.
-    pub(super) fn new(rest: Duration, figures: Arc<SpeechMetrics>) -> SpeechWorkers {
-        let (bench, wake) = (Mutex::default(), Condvar::new());
-        SpeechWorkers(Arc::new(WorkerShared { bench, wake, rest, figures }))
+    pub(super) fn new(idle_timeout: Duration, figures: Arc<SpeechMetrics>) -> SpeechWorkers {
+        let (queue, wake) = (Mutex::default(), Condvar::new());
+        SpeechWorkers(Arc::new(WorkerShared { queue, wake, idle_timeout, figures }))
     }
 
     /// Runs `work` in the given slot. Dropping the future signals it to stop.
@@ -69,44 +69,44 @@ impl SpeechWorkers {
     ) -> Result<T, TranscriptionError> {
         let stop = StopSignal::default();
         let _caller = StopOnDrop(stop.clone());
-        let (tell, told) = oneshot::channel();
+        let (sender, receiver) = oneshot::channel();
         let figures = self.0.figures.clone();
-        let job = move |shelf: &ModelCache| {
+        let job = move |cache: &ModelCache| {
             let before = processor_time();
-            let done = work(shelf, &stop);
+            let done = work(cache, &stop);
             let spent = processor_time().saturating_sub(before);
             figures.processor_us.fetch_add(spent.as_micros() as u64, Ordering::Relaxed);
             // Release the slot first: the caller may submit its next job at once.
             drop(place);
             // The caller may have stopped waiting.
-            let _ = tell.send(done);
+            let _ = sender.send(done);
         };
-        self.hand_out(Box::new(job)).map_err(|error| {
+        self.dispatch(Box::new(job)).map_err(|error| {
             TranscriptionError::Broken(format!("cannot start a transcription thread: {error}"))
         })?;
-        told.await.map_err(|_| {
+        receiver.await.map_err(|_| {
             TranscriptionError::Broken("the transcription thread stopped unexpectedly".to_owned())
         })
     }
 
-    fn hand_out(&self, job: WorkerJob) -> std::io::Result<()> {
-        let mut bench = self.0.open();
-        if bench.idle > bench.jobs.len() {
-            bench.jobs.push_back(job);
+    fn dispatch(&self, job: WorkerJob) -> std::io::Result<()> {
+        let mut queue = self.0.open();
+        if queue.idle > queue.jobs.len() {
+            queue.jobs.push_back(job);
             self.0.wake.notify_one();
             return Ok(());
         }
-        let shelf = bench.shelf.upgrade().unwrap_or_default();
-        bench.shelf = Arc::downgrade(&shelf);
+        let cache = queue.cache.upgrade().unwrap_or_default();
+        queue.cache = Arc::downgrade(&cache);
         let threads = self.0.clone();
         let thread = thread::Builder::new().name("speech".to_owned());
-        thread.spawn(move || threads.work(job, &shelf)).map(drop)
+        thread.spawn(move || threads.work(job, &cache)).map(drop)
     }
 }
 
 impl WorkerShared {
     /// A worker's main loop.
-    fn work(&self, first: WorkerJob, shelf: &ModelCache) {
+    fn work(&self, first: WorkerJob, cache: &ModelCache) {
         // On Linux this affects only the calling thread.
         if let Err(error) = setpriority_process(None, PRIORITY) {
             tracing::warn!(%error, "cannot lower the priority of transcription; it may slow other \
@@ -114,24 +114,25 @@ impl WorkerShared {
         }
         let mut next = Some(first);
         while let Some(job) = next {
-            job(shelf);
+            job(cache);
             next = self.next();
         }
     }
 
     /// The next job, or `None` after the idle timeout.
     fn next(&self) -> Option<WorkerJob> {
-        let mut bench = self.open();
-        bench.idle += 1;
-        let rested = self.wake.wait_timeout_while(bench, self.rest, |bench| bench.jobs.is_empty());
-        let (mut bench, _) = rested.unwrap_or_else(PoisonError::into_inner);
-        bench.idle -= 1;
-        bench.jobs.pop_front()
+        let mut queue = self.open();
+        queue.idle += 1;
+        let rested =
+            self.wake.wait_timeout_while(queue, self.idle_timeout, |queue| queue.jobs.is_empty());
+        let (mut queue, _) = rested.unwrap_or_else(PoisonError::into_inner);
+        queue.idle -= 1;
+        queue.jobs.pop_front()
     }
 
     fn open(&self) -> MutexGuard<'_, WorkerQueue> {
         // No code panics under this lock with a change half made.
-        self.bench.lock().unwrap_or_else(PoisonError::into_inner)
+        self.queue.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -148,17 +149,17 @@ mod tests {
 
     use super::*;
 
-    fn crew(rest: Duration) -> (SpeechWorkers, Pool) {
-        (SpeechWorkers::new(rest, Arc::default()), Pool::new(pools::SPEECH))
+    fn test_workers(idle_timeout: Duration) -> (SpeechWorkers, Pool) {
+        (SpeechWorkers::new(idle_timeout, Arc::default()), Pool::new(pools::SPEECH))
     }
 
     #[tokio::test]
-    async fn only_the_threads_that_read_step_back() {
-        let (crew, pool) = crew(Duration::from_secs(60));
+    async fn only_worker_threads_lower_their_priority() {
+        let (workers, pool) = test_workers(Duration::from_secs(60));
         let own = getpriority_process(None).unwrap();
         for _ in 0..2 {
             let place = pool.take(Requester::NODE, 1).unwrap();
-            let priority = crew.run(place, |_, _| getpriority_process(None).unwrap());
+            let priority = workers.run(place, |_, _| getpriority_process(None).unwrap());
             assert_eq!(priority.await, Ok(PRIORITY));
         }
         assert_eq!(getpriority_process(None).unwrap(), own);
@@ -166,35 +167,35 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn work_ends_when_nobody_waits_for_it() {
-        let (crew, pool) = crew(Duration::from_secs(60));
+    async fn job_stops_when_its_caller_is_dropped() {
+        let (workers, pool) = test_workers(Duration::from_secs(60));
         let place = pool.take(Requester::NODE, 1).unwrap();
-        let (tell, begun) = oneshot::channel();
+        let (sender, begun) = oneshot::channel();
         let reading = tokio::spawn(async move {
             let work = move |_: &ModelCache, stop: &StopSignal| {
-                tell.send(()).unwrap();
-                while !stop.is_told() {
+                sender.send(()).unwrap();
+                while !stop.is_cancelled() {
                     thread::yield_now();
                 }
             };
-            crew.run(place, work).await
+            workers.run(place, work).await
         });
         begun.await.unwrap();
         assert!(pool.take(Requester::NODE, 1).is_err());
         reading.abort();
         // Hangs unless the slot was released.
-        pool.place_for(Requester::NODE).await.unwrap();
+        pool.acquire_for(Requester::NODE).await.unwrap();
     }
 
     #[tokio::test]
-    async fn what_the_threads_have_at_hand_goes_with_the_last_of_them() {
-        let (crew, pool) = crew(Duration::ZERO);
+    async fn model_cache_is_dropped_with_the_last_worker() {
+        let (workers, pool) = test_workers(Duration::ZERO);
         let place = pool.take(Requester::NODE, 1).unwrap();
-        crew.run(place, |_, _| ()).await.unwrap();
-        while crew.0.open().shelf.upgrade().is_some() {
+        workers.run(place, |_, _| ()).await.unwrap();
+        while workers.0.open().cache.upgrade().is_some() {
             tokio::task::yield_now().await;
         }
         let place = pool.take(Requester::NODE, 1).unwrap();
-        assert_eq!(crew.run(place, |_, _| 7).await, Ok(7));
+        assert_eq!(workers.run(place, |_, _| 7).await, Ok(7));
     }
 }

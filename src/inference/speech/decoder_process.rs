@@ -85,7 +85,7 @@ impl DecoderProcess {
 
     /// The seconds of audio so far.
     pub fn seconds(&self) -> f64 {
-        self.segmenter.heard_s()
+        self.segmenter.received_s()
     }
 
     /// The next passage of speech; `None` at the end.
@@ -110,16 +110,16 @@ impl DecoderProcess {
     }
 
     async fn check_exit(&mut self) -> Result<(), DecoderError> {
-        let mut said = Vec::new();
+        let mut error_output = Vec::new();
         if let Some(stderr) = self.child.stderr.take() {
-            stderr.take(ERROR_BYTES_MAX).read_to_end(&mut said).await?;
+            stderr.take(ERROR_BYTES_MAX).read_to_end(&mut error_output).await?;
         }
         let status = self.child.wait().await?;
-        match (serde_json::from_slice(&said), status.code()) {
+        match (serde_json::from_slice(&error_output), status.code()) {
             (Ok(refusal), _) => Err(DecoderError::Refused(refusal)),
             (_, Some(0)) => Ok(()),
             (_, Some(_)) => {
-                Err(io::Error::other(String::from_utf8_lossy(&said).into_owned()).into())
+                Err(io::Error::other(String::from_utf8_lossy(&error_output).into_owned()).into())
             }
             // It crashed or hit a limit.
             (_, None) => {

@@ -32,7 +32,7 @@ pub const GAP_TEXT: &str = "[inaudible]";
 /// If the expected language has a lower probability, the speech is in another language. Strongly
 /// accented English gets at least 0.13, even for one second, and 0.4 for whole sentences. German,
 /// French and Spanish rarely get more than 0.1.
-const DUE_MIN: f32 = 0.1;
+const EXPECTED_LANGUAGE_MIN: f32 = 0.1;
 
 /// Shorter speech does not identify its language: "yes" and "ja" sound alike.
 const LANGUAGE_SECONDS_MIN: f64 = 2.0;
@@ -99,8 +99,8 @@ pub struct TranscribedWord {
 
 /// Whether speech of this length may be in the expected language, given that language's
 /// probability.
-fn is_due(chance: f32, voiced_s: f64) -> bool {
-    voiced_s < LANGUAGE_SECONDS_MIN || chance >= DUE_MIN
+fn is_expected_language(chance: f32, voiced_s: f64) -> bool {
+    voiced_s < LANGUAGE_SECONDS_MIN || chance >= EXPECTED_LANGUAGE_MIN
 }
 
 impl Passage {

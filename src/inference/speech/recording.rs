@@ -25,7 +25,7 @@ pub struct Recording {
     samples: RecordingSamples,
     seconds: f64,
     seconds_max: u64,
-    given: u64,
+    samples_read: u64,
     segmenter: SpeechSegmenter,
 }
 
@@ -81,7 +81,8 @@ impl Recording {
 
     fn new(samples: RecordingSamples, seconds: f64, most: u64) -> Result<Recording, AudioError> {
         let segmenter = SpeechSegmenter::new(RATE, 0.0)?;
-        let recording = Recording { samples, seconds, seconds_max: most, given: 0, segmenter };
+        let recording =
+            Recording { samples, seconds, seconds_max: most, samples_read: 0, segmenter };
         recording.check_length().map(|()| recording)
     }
 
@@ -99,11 +100,11 @@ impl Recording {
                 !block.is_empty()
             }
             RecordingSamples::Compressed(audio) => audio.read(&mut block)?,
-            RecordingSamples::Ended if self.given == 0 => return Err(AudioError::Empty),
+            RecordingSamples::Ended if self.samples_read == 0 => return Err(AudioError::Empty),
             RecordingSamples::Ended => return Ok(None),
         };
-        self.given += block.len() as u64;
-        let given_s = self.given as f64 / f64::from(RATE);
+        self.samples_read += block.len() as u64;
+        let given_s = self.samples_read as f64 / f64::from(RATE);
         self.seconds = self.seconds.max(given_s);
         if !has_more {
             (self.samples, self.seconds) = (RecordingSamples::Ended, given_s);

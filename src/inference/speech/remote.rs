@@ -81,13 +81,13 @@ pub struct RemoteTranscriber {
 const REFUSALS_MAX: u32 = 3;
 
 /// A passage lasts at most 28 s. A server that needs twice as long cannot keep up with a speaker.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A later preview would be stale.
-const PATIENCE_QUICK: Duration = Duration::from_secs(5);
+const PREVIEW_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The response for 30 seconds, with timestamps and probabilities, is about 50 KiB.
-const ANSWER_BYTES_MAX: usize = 1 << 20;
+const RESPONSE_BYTES_MAX: usize = 1 << 20;
 
 impl RemoteTranscriber {
     /// Returns `None` if no server is configured.
@@ -124,8 +124,9 @@ impl RemoteTranscriber {
     pub async fn test(&self) -> Result<(), String> {
         let samples = vec![0.0; RATE as usize];
         let passage = Passage { samples, from_s: 0.0, voiced: vec![(0.0, 1.0)] };
-        let wish = TranscriptionOptions { language: self.language.clone(), ..Default::default() };
-        let result = self.read(passage, wish).await;
+        let options =
+            TranscriptionOptions { language: self.language.clone(), ..Default::default() };
+        let result = self.read(passage, options).await;
         result.map(drop).map_err(|error| self.last_error().unwrap_or_else(|| error.to_string()))
     }
 
@@ -133,27 +134,27 @@ impl RemoteTranscriber {
     pub async fn read(
         &self,
         passage: Passage,
-        wish: TranscriptionOptions,
+        options: TranscriptionOptions,
     ) -> Result<Transcription, RemoteSpeechError> {
         // Many servers hallucinate text for silence.
         if passage.voiced.is_empty() {
             return Ok(Transcription::default());
         }
         // Encoding half a million samples would block the async runtime for too long.
-        let made = tokio::task::spawn_blocking(move || {
+        let encoded = tokio::task::spawn_blocking(move || {
             let wav = audio::to_wav(&passage.samples);
             (wav, Passage { samples: Vec::new(), ..passage })
         });
         let (wav, passage) =
-            made.await.map_err(|error| RemoteSpeechError::Broken(error.to_string()))?;
-        let is_preview = wish.quick;
-        let (is_busy, result) = match self.negotiate(&wav, &wish).await {
-            Ok(answer) if answer.status == 200 => {
-                (false, response::heard(&answer.body, &passage, wish))
+            encoded.await.map_err(|error| RemoteSpeechError::Broken(error.to_string()))?;
+        let is_preview = options.quick;
+        let (is_busy, result) = match self.negotiate(&wav, &options).await {
+            Ok(reply) if reply.status == 200 => {
+                (false, response::parse_transcription(&reply.body, &passage, options))
             }
-            Ok(answer) => {
-                let private = [self.key.as_deref().unwrap_or_default(), &wish.before];
-                (is_busy(&answer), Err(refused(&answer, &private)))
+            Ok(reply) => {
+                let private = [self.key.as_deref().unwrap_or_default(), &options.before];
+                (is_busy(&reply), Err(refused(&reply, &private)))
             }
             Err(why) => (false, Err(why)),
         };
@@ -175,76 +176,76 @@ impl RemoteTranscriber {
     async fn negotiate(
         &self,
         wav: &[u8],
-        wish: &TranscriptionOptions,
+        options: &TranscriptionOptions,
     ) -> Result<TranscriptionResponse, String> {
-        let is_refusal = |answer: &TranscriptionResponse| matches!(answer.status, 400 | 422);
-        let timed = !wish.quick && self.refusals.load(Ordering::Relaxed) < REFUSALS_MAX;
-        let mut answer = self.send(wav, wish, timed).await?;
-        if timed && is_refusal(&answer) {
-            answer = self.send(wav, wish, false).await?;
-            if answer.status == 200
+        let is_refusal = |reply: &TranscriptionResponse| matches!(reply.status, 400 | 422);
+        let timed = !options.quick && self.refusals.load(Ordering::Relaxed) < REFUSALS_MAX;
+        let mut reply = self.send(wav, options, timed).await?;
+        if timed && is_refusal(&reply) {
+            reply = self.send(wav, options, false).await?;
+            if reply.status == 200
                 && self.refusals.fetch_add(1, Ordering::Relaxed) + 1 == REFUSALS_MAX
             {
                 tracing::info!("the server at `speech.url` does not support word timestamps");
             }
-        } else if timed && answer.status == 200 {
+        } else if timed && reply.status == 200 {
             self.refusals.store(0, Ordering::Relaxed);
         }
-        if is_refusal(&answer) && !wish.before.is_empty() {
-            let without_prompt = TranscriptionOptions { before: String::new(), ..wish.clone() };
-            answer = self.send(wav, &without_prompt, false).await?;
+        if is_refusal(&reply) && !options.before.is_empty() {
+            let without_prompt = TranscriptionOptions { before: String::new(), ..options.clone() };
+            reply = self.send(wav, &without_prompt, false).await?;
         }
-        Ok(answer)
+        Ok(reply)
     }
 
     async fn send(
         &self,
         wav: &[u8],
-        wish: &TranscriptionOptions,
+        options: &TranscriptionOptions,
         timed: bool,
     ) -> Result<TranscriptionResponse, String> {
-        let (kind, body) = form(&fields(&self.model, wish, timed), wav);
+        let (kind, body) = form(&fields(&self.model, options, timed), wav);
         let request = TranscriptionRequest {
             url: self.url.clone(),
             authorization: self.key.as_ref().map(|key| format!("Bearer {key}")),
             kind,
             body,
-            patience: if wish.quick { PATIENCE_QUICK } else { PATIENCE },
-            answer_bytes_max: ANSWER_BYTES_MAX,
+            patience: if options.quick { PREVIEW_TIMEOUT } else { TIMEOUT },
+            answer_bytes_max: RESPONSE_BYTES_MAX,
         };
         (self.ask)(request).await
     }
 }
 
 /// Whether waiting helps. OpenAI also sends 429 for an account without credit.
-fn is_busy(answer: &TranscriptionResponse) -> bool {
-    matches!(answer.status, 429 | 503)
-        && !String::from_utf8_lossy(&answer.body).contains("insufficient_quota")
+fn is_busy(reply: &TranscriptionResponse) -> bool {
+    matches!(reply.status, 429 | 503)
+        && !String::from_utf8_lossy(&reply.body).contains("insufficient_quota")
 }
 
-fn refused(answer: &TranscriptionResponse, private: &[&str]) -> String {
-    let next = match answer.status {
+fn refused(reply: &TranscriptionResponse, private: &[&str]) -> String {
+    let next = match reply.status {
         429 | 503 => "check its load, rate limits and credit",
         401 | 403 => "check the key in `speech.key_file`",
         404 => "check `speech.url`, and that the server has the model `speech.outside_model`",
         _ => "check its log, and that it has the model `speech.outside_model`",
     };
-    let excerpt = error_excerpt::of_body(&answer.body, private);
+    let excerpt = error_excerpt::of_body(&reply.body, private);
     let excerpt = if excerpt.is_empty() { excerpt } else { format!(" ({excerpt})") };
-    format!("it responded with status {}{excerpt}; {next}", answer.status)
+    format!("it responded with status {}{excerpt}; {next}", reply.status)
 }
 
 fn fields<'a>(
     model: &'a str,
-    wish: &'a TranscriptionOptions,
+    options: &'a TranscriptionOptions,
     timed: bool,
 ) -> Vec<(&'static str, &'a str)> {
     let mut fields = vec![("model", model)];
-    if let Some(language) = &wish.language {
+    if let Some(language) = &options.language {
         fields.push(("language", language));
     }
-    if !wish.before.is_empty() {
-        fields.push(("prompt", &wish.before));
+    if !options.before.is_empty() {
+        fields.push(("prompt", &options.before));
     }
     match timed {
         true => fields
@@ -283,30 +284,31 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_server_that_refuses_to_give_times_is_asked_without() {
-        let (tell, mut asked) = tokio::sync::mpsc::unbounded_channel();
+    async fn request_is_retried_without_timestamps_if_the_server_rejects_them() {
+        let (sender, mut asked) = tokio::sync::mpsc::unbounded_channel();
         let ask = move |request: TranscriptionRequest| -> BoxFuture<'static, Result<_, String>> {
             let timed = String::from_utf8_lossy(&request.body).contains("timestamp_granularities");
-            tell.send(timed).unwrap();
+            sender.send(timed).unwrap();
             let (status, body) = if timed { (422, "") } else { (200, r#"{"text": "Hello."}"#) };
             Box::pin(async move { Ok(TranscriptionResponse { status, body: body.into() }) })
         };
         let url = Some("https://voice.example.org/v1/audio/transcriptions".to_owned());
-        let outside = RemoteTranscriber::new(
+        let remote = RemoteTranscriber::new(
             &SpeechSettings { url, ..SpeechSettings::default() },
             Arc::new(ask),
         )
         .unwrap();
         for _ in 0..4 {
-            let heard = outside.read(passage(), TranscriptionOptions::default()).await.unwrap();
-            assert_eq!((heard.text.as_str(), heard.words.len()), ("Hello.", 0));
+            let transcription =
+                remote.read(passage(), TranscriptionOptions::default()).await.unwrap();
+            assert_eq!((transcription.text.as_str(), transcription.words.len()), ("Hello.", 0));
         }
         let asked: Vec<bool> = std::iter::from_fn(|| asked.try_recv().ok()).collect();
         assert_eq!(asked, [true, false, true, false, true, false, false]);
     }
 
     #[test]
-    fn the_form_holds_the_fields_and_the_file_as_they_are() {
+    fn multipart_form_contains_the_fields_and_file_unchanged() {
         let quick = TranscriptionOptions { quick: true, ..TranscriptionOptions::default() };
         let (kind, body) = form(&fields("whisper-1", &quick, false), b"RIFF\r\n--\r\n");
         let boundary = kind.strip_prefix("multipart/form-data; boundary=").unwrap();
@@ -326,11 +328,11 @@ mod tests {
     }
 
     #[test]
-    fn a_refusal_says_where_to_look() {
-        let answer = |status| TranscriptionResponse { status, body: Bytes::new() };
-        assert!(is_busy(&answer(503)));
+    fn error_response_names_the_setting_to_check() {
+        let reply = |status| TranscriptionResponse { status, body: Bytes::new() };
+        assert!(is_busy(&reply(503)));
         for (status, word) in [(401, "key_file"), (404, "outside_model"), (500, "status 500")] {
-            assert!(refused(&answer(status), &[]).contains(word), "{status}");
+            assert!(refused(&reply(status), &[]).contains(word), "{status}");
         }
     }
 }

@@ -17,12 +17,12 @@ pub struct Sentence {
 }
 
 /// The sentences, which together have all of the text. Without word timestamps there is only one.
-pub fn split(passage: &Passage, heard: &Transcription) -> Vec<Sentence> {
+pub fn split(passage: &Passage, transcription: &Transcription) -> Vec<Sentence> {
     let (mut from_s, end_s) = passage.speech_span();
-    let text = if heard.is_gap(passage) { GAP_TEXT } else { heard.text.trim() };
+    let text = if transcription.is_gap(passage) { GAP_TEXT } else { transcription.text.trim() };
     let (mut sentences, mut start, mut searched) = (Vec::new(), 0, 0);
     let mut previous: Option<&TranscribedWord> = None;
-    for word in &heard.words {
+    for word in &transcription.words {
         // A remote transcriber's words may lack the punctuation of its text.
         let bare = word.text.trim_matches(|c: char| !c.is_alphanumeric());
         let Some(at) = text[searched..].find(bare).filter(|_| !bare.is_empty()) else { continue };
@@ -54,9 +54,10 @@ mod tests {
             to_s: from_s + 0.3,
         };
         let words = words.iter().map(word).collect();
-        let heard = Transcription { text: text.to_owned(), words, ..Transcription::default() };
+        let transcription =
+            Transcription { text: text.to_owned(), words, ..Transcription::default() };
         let passage = Passage { voiced: vec![(0.0, 5.0)], ..Passage::default() };
-        split(&passage, &heard).into_iter().map(|sentence| sentence.text).collect()
+        split(&passage, &transcription).into_iter().map(|sentence| sentence.text).collect()
     }
 
     #[test]

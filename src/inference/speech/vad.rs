@@ -31,17 +31,17 @@ const LISTENING_SECONDS_MAX: f64 = 86_400.0;
 const PAUSE_FRAMES: usize = frames(0.8);
 
 /// The pause that ends a half-full passage: its text is overdue, and a cut is needed soon.
-const PAUSE_AFTER_MUCH_FRAMES: usize = frames(0.5);
+const PAUSE_AFTER_LONG_FRAMES: usize = frames(0.5);
 
 /// The pause that ends a passage of a few words: more often follow, and short passages are
 /// transcribed less accurately.
-const PAUSE_AFTER_LITTLE_FRAMES: usize = frames(1.5);
+const PAUSE_AFTER_SHORT_FRAMES: usize = frames(1.5);
 
 /// Less speech than this counts as a few words.
-const LITTLE_FRAMES: usize = frames(1.0);
+const SHORT_SPEECH_FRAMES: usize = frames(1.0);
 
 /// Half the maximum length of a passage.
-const MUCH_FRAMES: usize = PASSAGE_FRAMES_MAX / 2;
+const LONG_SPEECH_FRAMES: usize = PASSAGE_FRAMES_MAX / 2;
 
 /// Silence kept before a passage: it holds soft consonants, and the models expect some.
 const BEFORE_FRAMES: usize = frames(0.3);
@@ -100,8 +100,9 @@ impl SpeechSegmenter {
     pub fn hear(&mut self, pcm: &[i16]) {
         if !self.has_ended {
             self.watch.samples(pcm);
-            let sound: Vec<f32> = pcm.iter().map(|sample| f32::from(*sample) / 32_768.0).collect();
-            self.take(&sound);
+            let samples: Vec<f32> =
+                pcm.iter().map(|sample| f32::from(*sample) / 32_768.0).collect();
+            self.take(&samples);
         }
     }
 
@@ -134,15 +135,15 @@ impl SpeechSegmenter {
     }
 
     /// Audio received, in seconds since the stream began.
-    pub fn heard_s(&self) -> f64 {
-        self.from_s + self.resampler.taken_s()
+    pub fn received_s(&self) -> f64 {
+        self.from_s + self.resampler.input_s()
     }
 
     /// The time up to which all audio was silence or was returned by `finished`.
     pub fn settled_s(&self) -> f64 {
         match self.done.front() {
             Some(passage) => passage.from_s,
-            None if self.has_ended => self.heard_s(),
+            None if self.has_ended => self.received_s(),
             None => self.seconds(self.before),
         }
     }
@@ -153,8 +154,8 @@ impl SpeechSegmenter {
     }
 
     /// Adds samples from -1 to 1.
-    pub(super) fn take(&mut self, sound: &[f32]) {
-        self.resampler.push(sound, &mut self.rest);
+    pub(super) fn take(&mut self, samples: &[f32]) {
+        self.resampler.push(samples, &mut self.rest);
         self.listen();
     }
 
@@ -203,8 +204,8 @@ impl SpeechSegmenter {
         };
         let spoken: usize = spans.iter().map(ExactSizeIterator::len).sum();
         let wanted = match spoken {
-            ..LITTLE_FRAMES => PAUSE_AFTER_LITTLE_FRAMES,
-            MUCH_FRAMES.. => PAUSE_AFTER_MUCH_FRAMES,
+            ..SHORT_SPEECH_FRAMES => PAUSE_AFTER_SHORT_FRAMES,
+            LONG_SPEECH_FRAMES.. => PAUSE_AFTER_LONG_FRAMES,
             _ => PAUSE_FRAMES,
         };
         if self.frames.len() - last.end >= wanted {
@@ -234,8 +235,8 @@ impl SpeechSegmenter {
         let frames = &self.frames[..frames.min(self.frames.len())];
         let mut samples: Vec<f32> = frames.iter().flat_map(|frame| frame.samples).collect();
         // Drop the padding of the last frame.
-        let heard = self.resampler.given() as usize;
-        samples.truncate(heard.saturating_sub(self.before * FRAME_SAMPLES));
+        let received = self.resampler.output_samples() as usize;
+        samples.truncate(received.saturating_sub(self.before * FRAME_SAMPLES));
         let mut passage = Passage { samples, from_s: self.seconds(self.before), voiced: vec![] };
         let end = passage.seconds();
         let spans = pause::spans(frames).into_iter().map(pause::with_margins);
@@ -251,13 +252,14 @@ impl SpeechSegmenter {
 
 /// Splits a whole recording at `RATE` into passages, by the same rules as a stream.
 pub fn passages(samples: &[f32]) -> Vec<Passage> {
-    let mut ear = SpeechSegmenter::new(RATE, 0.0).expect("invariant: RATE and offset 0 are valid");
+    let mut segmenter =
+        SpeechSegmenter::new(RATE, 0.0).expect("invariant: RATE and offset 0 are valid");
     // In chunks, to avoid a second copy of the recording.
     for second in samples.chunks(RATE as usize) {
-        ear.take(second);
+        segmenter.take(second);
     }
-    ear.end();
-    ear.done.into()
+    segmenter.end();
+    segmenter.done.into()
 }
 
 fn length_s(frames: usize) -> f64 {

@@ -48,10 +48,10 @@ const SILENCE_LENGTH: usize = POSITIONS_PER_SECOND;
 
 /// A long text with a lower mean log probability per token is a guess. Accented speech gets -0.6 or
 /// more; Spanish on an English-only model gets less.
-const SURE_MIN: f32 = -0.7;
+const LOG_PROBABILITY_MIN: f32 = -0.7;
 
 /// Tolerance below that for a single token. It shrinks with the square root of the token count.
-const SURE_RANGE: f32 = 0.8;
+const LOG_PROBABILITY_TOLERANCE: f32 = 0.8;
 
 /// A low-confidence text with this no-speech probability is music or noise. Quiet speech gets up to
 /// 0.28.
@@ -65,7 +65,7 @@ pub const HEAD_BYTES: u64 = 48;
 
 /// A loaded model. Several threads can use one at the same time.
 pub struct WhisperModel {
-    about: WhisperInfo,
+    info: WhisperInfo,
     sizes: WhisperDimensions,
     encoder: AudioEncoder,
     decoder: Decoder,
@@ -91,12 +91,12 @@ pub struct WhisperInfo {
 }
 
 /// Reads only the header of a model file.
-pub fn look(path: &Path) -> Result<WhisperInfo, ModelFileError> {
+pub fn inspect(path: &Path) -> Result<WhisperInfo, ModelFileError> {
     ggml_file::read_sizes(path).map(|sizes| WhisperInfo::of(&sizes))
 }
 
 /// Checks the first [`HEAD_BYTES`] of a model's file, before the rest is downloaded.
-pub fn look_at_head(head: &[u8]) -> Result<WhisperInfo, ModelFileError> {
+pub fn inspect_header(head: &[u8]) -> Result<WhisperInfo, ModelFileError> {
     ggml_file::sizes_in(head).map(|sizes| WhisperInfo::of(&sizes))
 }
 
@@ -111,7 +111,7 @@ impl WhisperModel {
     pub fn open(path: &Path) -> Result<WhisperModel, ModelFileError> {
         let ggml_file::GgmlFile { sizes, filters, words, mut tensors } = ggml_file::read(path)?;
         Ok(WhisperModel {
-            about: WhisperInfo::of(&sizes),
+            info: WhisperInfo::of(&sizes),
             tokens: WhisperTokens::new(words, sizes.vocabulary)?,
             encoder: AudioEncoder::take(&mut tensors, &sizes, MelSpectrogram::new(filters))?,
             decoder: Decoder::take(&mut tensors, &sizes)?,
@@ -121,12 +121,12 @@ impl WhisperModel {
 
     /// The model's name, for example `tiny.en`.
     pub fn name(&self) -> &str {
-        &self.about.name
+        &self.info.name
     }
 
     /// Whether it supports languages other than English.
     pub fn is_multilingual(&self) -> bool {
-        self.about.multilingual
+        self.info.multilingual
     }
 
     /// Transcribes up to 30 seconds of a passage on this thread. The result is empty without speech
@@ -135,23 +135,23 @@ impl WhisperModel {
     pub fn read(
         &self,
         passage: &Passage,
-        wish: &TranscriptionOptions,
+        options: &TranscriptionOptions,
         stop: &StopSignal,
     ) -> Transcription {
-        self.read_with_terms(passage, wish, "", stop)
+        self.read_with_terms(passage, options, "", stop)
     }
 
     /// Like [`Self::read`], with a prompt from [`super::terms::prompt`].
     pub fn read_with_terms(
         &self,
         passage: &Passage,
-        wish: &TranscriptionOptions,
+        options: &TranscriptionOptions,
         terms: &str,
         stop: &StopSignal,
     ) -> Transcription {
         let positions = passage.samples.len() * POSITIONS_PER_SECOND / RATE as usize;
         let length = (positions + SILENCE_LENGTH).clamp(LENGTH_MIN, AUDIO_LENGTH);
-        let mut written = self.write(passage, wish, DecodingPass::First { length, terms }, stop);
+        let mut written = self.write(passage, options, DecodingPass::First { length, terms }, stop);
         let failed = |written: &DecodedText| {
             let text = self.tokens.text(&written.tokens);
             written.is_doubtful()
@@ -159,8 +159,8 @@ impl WhisperModel {
                 || !text.contains(char::is_alphanumeric)
                 || super::terms::is_recited(&text, terms)
         };
-        if !wish.quick && written.as_ref().is_some_and(failed) {
-            written = self.write(passage, wish, DecodingPass::Retry, stop);
+        if !options.quick && written.as_ref().is_some_and(failed) {
+            written = self.write(passage, options, DecodingPass::Retry, stop);
         }
         let Some(written) = written else { return Transcription::default() };
         let text = self.tokens.text(&written.tokens);
@@ -169,27 +169,35 @@ impl WhisperModel {
             return Transcription { unclear, ..Transcription::default() };
         }
         let language = written.language.map(|token| self.tokens.language(token).to_owned());
-        let is_foreign = written.language.zip(self.due(wish)).is_some_and(|(is, due)| is != due);
+        let is_foreign = written
+            .language
+            .zip(self.language_token(options))
+            .is_some_and(|(is, expected)| is != expected);
         if is_foreign || written.is_doubtful() {
             return Transcription { language, unclear: true, ..Transcription::default() };
         }
-        let words = match wish.quick {
+        let words = match options.quick {
             true => Vec::new(),
-            false => word_timestamps::words(&self.tokens, &written, passage, self.sizes.behind()),
+            false => word_timestamps::words(
+                &self.tokens,
+                &written,
+                passage,
+                self.sizes.alignment_offset(),
+            ),
         };
         let language = language.or_else(|| Some("en".to_owned()));
         Transcription { text, words, language, unclear: false }
     }
 
     /// The token of the requested language, if the model supports it.
-    fn due(&self, wish: &TranscriptionOptions) -> Option<usize> {
-        wish.language.as_ref().and_then(|code| self.tokens.of_language(code))
+    fn language_token(&self, options: &TranscriptionOptions) -> Option<usize> {
+        options.language.as_ref().and_then(|code| self.tokens.of_language(code))
     }
 
     fn write(
         &self,
         passage: &Passage,
-        wish: &TranscriptionOptions,
+        options: &TranscriptionOptions,
         pass: DecodingPass<'_>,
         stop: &StopSignal,
     ) -> Option<DecodedText> {
@@ -203,18 +211,18 @@ impl WhisperModel {
             }
             DecodingPass::Retry => (AUDIO_LENGTH, Vec::new()),
         };
-        let heard = self.encoder.hear(&passage.samples, length, stop)?;
+        let encoded = self.encoder.encode(&passage.samples, length, stop)?;
         let writer = GreedyDecoder {
             decoder: &self.decoder,
             tokens: &self.tokens,
             is_multilingual: self.is_multilingual(),
-            language: self.due(wish),
-            watched: if wish.quick { Vec::new() } else { self.sizes.watched() },
+            language: self.language_token(options),
+            watched: if options.quick { Vec::new() } else { self.sizes.alignment_heads() },
             voiced: &passage.voiced,
             prompt,
             passes_stammers: matches!(pass, DecodingPass::Retry),
         };
-        writer.write(&heard, stop)
+        writer.write(&encoded, stop)
     }
 }
 
@@ -222,11 +230,12 @@ impl DecodedText {
     /// Whether decoding looped or had low confidence.
     fn is_doubtful(&self) -> bool {
         let count = self.tokens.len().max(1) as f32;
-        self.is_loop || self.sure < SURE_MIN - SURE_RANGE / count.sqrt()
+        self.is_loop
+            || self.log_probability < LOG_PROBABILITY_MIN - LOG_PROBABILITY_TOLERANCE / count.sqrt()
     }
 
     /// Whether the input was probably not speech.
     fn is_silence(&self) -> bool {
-        self.silence >= SILENCE_OF_GUESS && self.sure < SURE_MIN
+        self.silence >= SILENCE_OF_GUESS && self.log_probability < LOG_PROBABILITY_MIN
     }
 }

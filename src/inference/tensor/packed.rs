@@ -10,7 +10,7 @@ use std::arch::x86_64::__m256i;
 use pulp::cast;
 use pulp::x86::V3;
 
-use super::vector::{self, TO_WHOLE};
+use super::vector::{self, ROUNDING_BIAS};
 
 /// Weights in the order in which the kernel reads them.
 pub(crate) struct PackedLinear {
@@ -151,7 +151,7 @@ fn quantise(simd: V3, row: &[f32], out: &mut [i16]) -> f32 {
             let unit = (length / LENGTH_MAX).max(f32::from_bits(largest >> 1) / 32_000.0);
             let steps = if unit.is_normal() { 1.0 / unit } else { 0.0 };
             for (out, number) in out.iter_mut().zip(row) {
-                *out = (number * steps + TO_WHOLE).to_bits() as i16;
+                *out = (number * steps + ROUNDING_BIAS).to_bits() as i16;
             }
             unit
         },

@@ -12,7 +12,7 @@ pub(crate) const LANES: usize = 32;
 const NORM_MIN: f32 = 1e-5;
 
 /// 1.5 · 2²³. Adding it rounds a float to the nearest integer, which is then in the low bits.
-pub(crate) const TO_WHOLE: f32 = 12_582_912.0;
+pub(crate) const ROUNDING_BIAS: f32 = 12_582_912.0;
 
 /// Adds `more` to `to`, element by element.
 pub(crate) fn add(to: &mut [f32], more: &[f32]) {
@@ -23,11 +23,11 @@ pub(crate) fn add(to: &mut [f32], more: &[f32]) {
 }
 
 /// Softmax, in place.
-pub(crate) fn weigh(numbers: &mut [f32]) {
+pub(crate) fn softmax(numbers: &mut [f32]) {
     Arch::new().dispatch(
         #[inline(always)]
         || {
-            let most = most(numbers);
+            let most = maximum(numbers);
             numbers.iter_mut().for_each(|number| *number = exp(*number - most));
             let share = 1.0 / sum(numbers, |number| number);
             numbers.iter_mut().for_each(|number| *number *= share);
@@ -37,7 +37,7 @@ pub(crate) fn weigh(numbers: &mut [f32]) {
 
 /// Scaled dot-product attention for one query. Keys and values start at column `part.0` of rows
 /// with `part.1` columns.
-pub(crate) fn take(
+pub(crate) fn attend(
     query: &[f32],
     keys: &[f32],
     values: &[f32],
@@ -54,7 +54,7 @@ pub(crate) fn take(
             for key in keys.chunks_exact(width) {
                 weights.push(product(&key[part.clone()], query) * scale);
             }
-            weigh(&mut weights);
+            softmax(&mut weights);
             for (value, weight) in values.chunks_exact(width).zip(&weights) {
                 for (out, value) in out.iter_mut().zip(&value[part.clone()]) {
                     *out += value * weight;
@@ -69,17 +69,17 @@ pub(crate) fn log_sum(numbers: &[f32]) -> f32 {
     Arch::new().dispatch(
         #[inline(always)]
         || {
-            let most = most(numbers);
+            let most = maximum(numbers);
             most + sum(numbers, |number| exp(number - most)).ln()
         },
     )
 }
 
 /// GELU in place: x · Φ(x) (Hendrycks and Gimpel 2016).
-pub(crate) fn bend(numbers: &mut [f32]) {
+pub(crate) fn gelu(numbers: &mut [f32]) {
     Arch::new().dispatch(
         #[inline(always)]
-        || numbers.iter_mut().for_each(|number| *number *= normal_share(*number)),
+        || numbers.iter_mut().for_each(|number| *number *= normal_cdf(*number)),
     );
 }
 
@@ -147,7 +147,7 @@ fn product(a: &[f32], b: &[f32]) -> f32 {
 
 /// The maximum.
 #[inline(always)]
-fn most(numbers: &[f32]) -> f32 {
+fn maximum(numbers: &[f32]) -> f32 {
     let mut lanes = [f32::NEG_INFINITY; LANES];
     let (whole, rest) = numbers.as_chunks::<LANES>();
     for numbers in whole {
@@ -178,8 +178,8 @@ pub(crate) fn total(mut lanes: [f32; LANES]) -> f32 {
 #[inline(always)]
 fn exp(x: f32) -> f32 {
     let power = x.max(-87.0) * std::f32::consts::LOG2_E;
-    let whole = power + TO_WHOLE;
-    let rest = power - (whole - TO_WHOLE);
+    let whole = power + ROUNDING_BIAS;
+    let rest = power - (whole - ROUNDING_BIAS);
     let near_one = 1.330_026_4e-3_f32;
     let near_one = near_one * rest + 9.669_708e-3;
     let near_one = near_one * rest + 5.550_56e-2;
@@ -193,7 +193,7 @@ fn exp(x: f32) -> f32 {
 /// The standard normal CDF: Abramowitz and Stegun, Handbook of Mathematical Functions, 26.2.17,
 /// with an error below 7.5e-8.
 #[inline(always)]
-fn normal_share(x: f32) -> f32 {
+fn normal_cdf(x: f32) -> f32 {
     let t = 1.0 / (1.0 + 0.231_641_9 * x.abs());
     let tail = 1.330_274_4_f32;
     let tail = tail * t - 1.821_255_9;

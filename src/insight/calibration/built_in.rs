@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_is_valid_and_has_a_version_of_its_own() {
+    fn built_in_calibrations_are_valid_with_unique_versions() {
         let mut versions: Vec<String> = all().iter().map(|one| one.id().version.clone()).collect();
         assert_eq!(versions.len(), ALL.len());
         versions.dedup();

@@ -10,7 +10,7 @@ use greenroom_domain::content_check::{Content, DRIVER};
 use greenroom_domain::fixed_point::Milli;
 use serde::{Deserialize, Serialize};
 
-use super::{Calibration, ScoreBreakdown, WHOLE};
+use super::{Calibration, SCORE_MAX, ScoreBreakdown};
 
 /// The `[content]` table of a calibration: the content score's share of the score, in per cent.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -67,17 +67,17 @@ impl Calibration {
         let Some(weights) = &self.file.content else { return weighed };
         let ScoreBreakdown { score, baseline, mut drivers, between: [low, high] } = weighed;
         // At most one end of the interval was clamped to the scale.
-        let apart = (score - low).max(high - score).0;
+        let margin = (score - low).max(high - score).0;
         drivers.retain(|driver| driver.signal != DRIVER);
         let form = baseline + drivers.iter().map(|driver| driver.points).sum();
         let share = if content.has_reference { weights.reference } else { weights.points };
-        let checked = content.score.map_or(form.0, |score| score.0.clamp(0, WHOLE));
+        let checked = content.score.map_or(form.0, |score| score.0.clamp(0, SCORE_MAX));
         let points = Milli((checked - form.0) * share / 100);
         if points != Milli::ZERO {
             drivers.push(Driver { signal: DRIVER.to_owned(), points });
         }
         let score = form + points;
-        let between = [-apart, apart].map(|by| Milli((score.0 + by).clamp(0, WHOLE)));
+        let between = [-margin, margin].map(|by| Milli((score.0 + by).clamp(0, SCORE_MAX)));
         ScoreBreakdown { score, baseline, drivers, between }
     }
 }

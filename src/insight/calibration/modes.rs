@@ -13,7 +13,7 @@ use super::SignalWeight;
 pub(super) const KINDS: [&str; 4] = ["company", "role", "round", "purpose"];
 
 /// Separates the modes of a mix.
-const JOINT: char = '+';
+const SEPARATOR: char = '+';
 
 /// Maximum modes per file. More could not be reviewed.
 pub(super) const MODES_MAX: usize = 200;
@@ -63,7 +63,7 @@ impl ModeOverlay {
 
     /// Describes the mode relative to these weights.
     pub(super) fn described(&self, signals: &[SignalWeight]) -> Mode {
-        let mut changes = told(signals, &shifted(signals, &[self]));
+        let mut changes = describe_changes(signals, &shifted(signals, &[self]));
         if changes.is_empty() {
             changes.push("Changes nothing: the weights are the default ones.".to_owned());
         }
@@ -85,12 +85,12 @@ pub(super) fn shifted(signals: &[SignalWeight], mixed: &[&ModeOverlay]) -> Vec<i
 }
 
 /// Describes the weights that differ from the defaults.
-pub(super) fn told(signals: &[SignalWeight], weights: &[i64]) -> Vec<String> {
+pub(super) fn describe_changes(signals: &[SignalWeight], weights: &[i64]) -> Vec<String> {
     let differ = signals.iter().zip(weights).filter(|(curve, now)| curve.weight != **now);
-    let told = differ.map(|(curve, now)| {
+    let descriptions = differ.map(|(curve, now)| {
         format!("{}: counts {now} % instead of {} %.", title(&curve.name), curve.weight)
     });
-    told.collect()
+    descriptions.collect()
 }
 
 /// A signal's display name.
@@ -140,13 +140,13 @@ pub(super) fn mixed<'a>(
         kinds.push(&mode.kind);
         fresh.then_some(mode)
     };
-    mix.split(JOINT).take(KINDS.len()).filter_map(known)
+    mix.split(SEPARATOR).take(KINDS.len()).filter_map(known)
 }
 
 /// Checks that each mode of a mix is known and that no two have the same kind.
 pub(super) fn check_mix(modes: &[ModeOverlay], mix: &str) -> Result<(), String> {
     let mut kinds: BTreeMap<&str, &str> = BTreeMap::new();
-    for id in mix.split(JOINT) {
+    for id in mix.split(SEPARATOR) {
         let Some(mode) = modes.iter().find(|mode| mode.id == id) else {
             return Err(format!("no such mode: {id}; GET /api/v1/modes lists them"));
         };

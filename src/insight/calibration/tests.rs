@@ -21,7 +21,7 @@ fn comments_and_white_space_do_not_change_the_hash_and_values_do() {
 }
 
 #[test]
-fn files_that_break_a_rule_are_refused_with_the_rule() {
+fn invalid_files_are_rejected_with_the_violated_rule() {
     refused("weight = 100", "weight = 301", "weight: 0 to 300");
     refused("weight = 100", "weight = -1", "weight: 0 to 300");
     refused("engine = 3", "engine = 1", "begin with core-11");
@@ -47,7 +47,7 @@ fn files_that_break_a_rule_are_refused_with_the_rule() {
 
 /// The previous engine's calibration: its results are kept, but it no longer scores.
 #[test]
-fn a_calibration_of_another_engine_says_with_what_to_begin() {
+fn calibration_for_another_engine_is_rejected_with_a_next_step() {
     let old = include_str!("../../../assets/calibration/core-1.toml");
     let error = Calibration::parse(old).expect_err("measures other things").to_string();
     assert!(error.contains("written for 1") && error.contains("core-11"), "{error}");
@@ -55,7 +55,7 @@ fn a_calibration_of_another_engine_says_with_what_to_begin() {
 
 /// A file's own mode replaces the listed mode with the same id, and no other.
 #[test]
-fn an_own_mode_stands_in_the_place_of_its_namesake() {
+fn custom_mode_overrides_the_built_in_mode_with_its_id() {
     let text = format!(
         "{CORE}\n[[mode]]\nid = \"sap\"\nkind = \"company\"\nlabel = \"SAP here\"\n\
          why = \"Ours.\"\n"
@@ -68,7 +68,7 @@ fn an_own_mode_stands_in_the_place_of_its_namesake() {
 }
 
 #[test]
-fn a_score_is_its_baseline_and_its_drivers_on_a_scale_of_100() {
+fn score_is_baseline_plus_drivers_within_0_to_100() {
     let calibration = Calibration::parse(CORE).expect("valid");
     for parts in
         [[0; 8], [700, -300, 0, 20, 0, 0, 5, 1], [900; 8], [-900; 8], [5000, -1, 0, 0, 0, 0, 0, 7]]
@@ -85,11 +85,11 @@ fn a_score_is_its_baseline_and_its_drivers_on_a_scale_of_100() {
 }
 
 #[test]
-fn a_weight_says_how_much_of_what_was_learned_counts() {
+fn weight_scales_the_learned_contribution() {
     let own = CORE.replacen("weight = 100", "weight = 50", 1);
     let of = |text: &str| {
         let mut parts = [0; 8];
-        let at = TOLD_BY.iter().position(|name| *name == "relevance").expect("a signal");
+        let at = ATTRIBUTED_SIGNALS.iter().position(|name| *name == "relevance").expect("a signal");
         parts[at] = 400;
         let grade = PredictedGrade { usual: 3_000, parts, apart: 0 };
         Calibration::parse(text).expect("valid").weigh(&grade, None).score
@@ -98,7 +98,7 @@ fn a_weight_says_how_much_of_what_was_learned_counts() {
 }
 
 #[test]
-fn a_mix_has_one_mode_of_a_kind_and_only_known_ones() {
+fn mode_mix_rejects_duplicate_kinds_and_unknown_modes() {
     let calibration = Calibration::parse(CORE).expect("valid");
     let refused = |mix: &str| calibration.check_mode(mix).expect_err(mix);
     assert!(refused("amazon+google").contains("both of kind company"));
@@ -113,7 +113,7 @@ fn a_mix_has_one_mode_of_a_kind_and_only_known_ones() {
 
 /// The legacy system's mode names exist, and each describes its effect, which is mostly none.
 #[test]
-fn the_modes_of_the_replaced_system_are_there_by_name() {
+fn all_legacy_modes_exist() {
     const COMPANIES: &str = "general amazon google meta microsoft apple netflix uber stripe \
         atlassian linkedin salesforce oracle adobe nvidia intel ibm cisco tesla airbnb doordash \
         spotify shopify dropbox uber_eats lyft databricks snowflake mongodb palantir servicenow \
@@ -133,8 +133,8 @@ fn the_modes_of_the_replaced_system_are_there_by_name() {
     let general = calibration.weights(None);
     for mode in calibration.modes() {
         let same = calibration.weights(Some(&mode.id)) == general;
-        let says_so = mode.changes[0].starts_with("Changes nothing");
-        assert_eq!(same, says_so, "{}: {:?}", mode.id, mode.changes);
+        let is_noted = mode.changes[0].starts_with("Changes nothing");
+        assert_eq!(same, is_noted, "{}: {:?}", mode.id, mode.changes);
     }
     let amazon = find("amazon").expect("is there");
     let figures = "Quantified evidence: counts 120 % instead of 100 %.".to_owned();

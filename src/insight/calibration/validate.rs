@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::modes::{self, ModeOverlay};
-use super::{CalibrationFile, ENGINES, TOLD_BY};
+use super::{ATTRIBUTED_SIGNALS, CalibrationFile, ENGINES};
 
 /// Maximum weight in per cent. A higher one would dominate the other signals.
 const WEIGHT_MAX: i64 = 300;
@@ -27,9 +27,10 @@ pub(super) fn file(file: &CalibrationFile) -> Result<(), String> {
             .to_owned());
     }
     let names: BTreeSet<&str> = file.signal.iter().map(|signal| signal.name.as_str()).collect();
-    let all = file.signal.len() == names.len() && TOLD_BY.iter().all(|name| names.contains(name));
-    if !all || names.len() != TOLD_BY.len() {
-        return Err(format!("signal: list each of {} exactly once", TOLD_BY.join(", ")));
+    let all = file.signal.len() == names.len()
+        && ATTRIBUTED_SIGNALS.iter().all(|name| names.contains(name));
+    if !all || names.len() != ATTRIBUTED_SIGNALS.len() {
+        return Err(format!("signal: list each of {} exactly once", ATTRIBUTED_SIGNALS.join(", ")));
     }
     for signal in &file.signal {
         if !(0..=WEIGHT_MAX).contains(&signal.weight) {

@@ -19,8 +19,8 @@ const QUOTE_CHARS_MAX: usize = 100;
 
 /// A probe for the most important thing that the answer clearly lacks.
 pub(super) fn find(question: &str, answer: &str, analysis: &Analysis) -> Option<Probe> {
-    let lacking = |code: &str| analysis.hints.iter().find(|hint| hint.code == code);
-    if lacking("answered.declined").is_some() {
+    let find_hint = |code: &str| analysis.hints.iter().find(|hint| hint.code == code);
+    if find_hint("answered.declined").is_some() {
         let text = match analysis.asks {
             Some(QuestionType::Story) | None => {
                 "What is the closest thing to it that you have done?"
@@ -48,12 +48,12 @@ pub(super) fn find(question: &str, answer: &str, analysis: &Analysis) -> Option<
         let because = "The answer tells how such things go, and no one time.";
         return probe("probe.occasion", ONE_OCCASION.to_owned(), because);
     }
-    if lacking("ownership.own_part").is_some() {
+    if find_hint("ownership.own_part").is_some() {
         let text = "Which part of this did you do yourself?";
         let because = "The answer tells what happened, and hardly what you did.";
         return probe("probe.own_part", text.to_owned(), because);
     }
-    let hint = lacking("structure.result")?;
+    let hint = find_hint("structure.result")?;
     let text = match quote(answer, hint) {
         Some(quote) => format!("You said “{quote}”. What came of it, and how do you know?"),
         None => "What came of it in the end, and how do you know?".to_owned(),

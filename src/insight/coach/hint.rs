@@ -91,21 +91,21 @@ pub fn next_hint(
         before.clone().count() >= REPEATS_MAX
             || before.any(|hint| since(hint.at_ms) < cooldown_s * 1_000)
     };
-    let awake: Vec<_> = RULES
+    let eligible: Vec<_> = RULES
         .iter()
         .filter(|rule| rule.words[level].is_some() && !rests(rule.id, rule.cooldown_s))
         .collect();
     // Skip the expensive analysis in the common case that no rule is eligible.
-    if awake.is_empty() {
+    if eligible.is_empty() {
         return None;
     }
     let view = HintContext::new(engine, partial);
-    let due = awake.into_iter().filter_map(|rule| {
+    let triggered = eligible.into_iter().filter_map(|rule| {
         let words_min = rule.words[level]?;
         let found = if view.words() < words_min { None } else { (rule.finds)(&view) };
         found.map(|found| (rule, found))
     });
-    let (rule, found) = due.min_by_key(|(rule, _)| rule.priority)?;
+    let (rule, found) = triggered.min_by_key(|(rule, _)| rule.priority)?;
     Some(LiveHint {
         code: rule.code,
         rule: rule.id,

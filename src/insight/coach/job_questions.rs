@@ -115,8 +115,8 @@ fn candidate(
     let document = Document::read(engine.lexicon(), &line.text);
     let lines = Lines::read(&document);
     let words = lines.words(&(0..document.tokens.len()));
-    let is_unfit = words.has(CONDITIONS) || line.text.len() > templates::QUOTE_BYTES_MAX;
-    if is_unfit || document.tokens.is_empty() {
+    let is_unsuitable = words.has(CONDITIONS) || line.text.len() > templates::QUOTE_BYTES_MAX;
+    if is_unsuitable || document.tokens.is_empty() {
         return None;
     }
     let tool = line.skills.iter().find(|name| engine.skills().is_tool(name));

@@ -203,8 +203,8 @@ fn from_bank(practice: &PracticeState<'_>) -> Option<NextQuestion> {
         .iter()
         .filter(|question| practice.turns.iter().all(|turn| turn.text != question.text));
     let best = unasked.min_by_key(|question| {
-        let heard = practice.heard.contains(&question.text);
-        (times(&question.competency), question.difficulty.abs_diff(level), heard)
+        let asked_before = practice.heard.contains(&question.text);
+        (times(&question.competency), question.difficulty.abs_diff(level), asked_before)
     })?;
     let touched = match times(&best.competency) {
         0 => "which this practice has not asked for",
@@ -231,7 +231,7 @@ fn difficulty(scores: &[Milli]) -> (u8, String) {
         () if mean <= WEAK || (mean <= THIN && trend <= -CHANGE) => (1, "plain"),
         () => (2, "middling"),
     };
-    let way = match () {
+    let direction = match () {
         () if window.len() < 2 => "",
         () if trend >= CHANGE => " and rose",
         () if trend <= -CHANGE => " and fell",
@@ -243,7 +243,7 @@ fn difficulty(scores: &[Milli]) -> (u8, String) {
     };
     let mean = (mean.0 + 500) / 1_000;
     let about = if window.len() > 1 { " on average" } else { "" };
-    (level, format!("{practices} {mean}{about}{way}, so it is a {word} one."))
+    (level, format!("{practices} {mean}{about}{direction}, so it is a {word} one."))
 }
 
 fn mean(scores: &[Milli]) -> Option<Milli> {

@@ -87,9 +87,9 @@ pub fn check(original: &OriginalWording<'_>, wording: &str) -> Result<(), Wordin
         () if length > most => Err(WordingFlaw::Long),
         () if is_marked_up(wording) => Err(WordingFlaw::Markup),
         () if original.text.contains('?') != wording.contains('?') => Err(WordingFlaw::NoQuestion),
-        () if !quotes_hold(wording, original.answer) => Err(WordingFlaw::Quote),
+        () if !quotes_are_valid(wording, original.answer) => Err(WordingFlaw::Quote),
         () if !within(wording, &sources, numbers) => Err(WordingFlaw::Number),
-        () if !names_hold(wording, &sources) => Err(WordingFlaw::Name),
+        () if !names_are_known(wording, &sources) => Err(WordingFlaw::Name),
         () if !within(wording, &sources, judgements) => Err(WordingFlaw::Judgement),
         () => Ok(()),
     }
@@ -119,12 +119,12 @@ pub fn is_plain(text: &str) -> bool {
 
 fn is_marked_up(wording: &str) -> bool {
     let lower = wording.to_lowercase();
-    let sign = |c: char| c.is_control() || MARKUP.contains(c) || is_unseen(c);
+    let sign = |c: char| c.is_control() || MARKUP.contains(c) || is_invisible(c);
     wording.trim().contains(sign) || lower.contains("://") || lower.contains("www.")
 }
 
 /// Invisible and bidirectional control characters.
-fn is_unseen(c: char) -> bool {
+fn is_invisible(c: char) -> bool {
     matches!(c, '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
         | '\u{feff}' | '\u{e0000}'..='\u{e007f}')
 }
@@ -136,7 +136,7 @@ fn within(wording: &str, sources: &[&str], find: fn(&str) -> BTreeSet<String>) -
 }
 
 /// Whether all quotation marks are paired and each quote is whole words of the answer.
-fn quotes_hold(wording: &str, answer: &str) -> bool {
+fn quotes_are_valid(wording: &str, answer: &str) -> bool {
     let mut rest = wording;
     let mut before = ' ';
     while let Some(c) = rest.chars().next() {
@@ -272,7 +272,7 @@ fn names(text: &str) -> BTreeSet<String> {
 }
 
 /// Whether every name occurs in a source, ignoring case.
-fn names_hold(wording: &str, sources: &[&str]) -> bool {
+fn names_are_known(wording: &str, sources: &[&str]) -> bool {
     let known: BTreeSet<String> = sources
         .iter()
         .flat_map(|source| source.split_whitespace())

@@ -15,7 +15,7 @@ use crate::text::lexicon::Lexicon;
 /// Statements keyed by the text's hash.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StatementCache {
-    shelves: Arc<Mutex<CacheGenerations>>,
+    generations: Arc<Mutex<CacheGenerations>>,
 }
 
 type TextHash = [u8; 32];
@@ -42,18 +42,18 @@ impl StatementCache {
         }
         // Parse outside the lock. Two threads may do the same work, with the same result.
         let read = Arc::new(Statements::read(lexicon, text, cv));
-        let mut shelves = self.shelves.lock().unwrap_or_else(PoisonError::into_inner);
-        shelves.keep(name, read.clone(), text.len());
+        let mut generations = self.generations.lock().unwrap_or_else(PoisonError::into_inner);
+        generations.keep(name, read.clone(), text.len());
         read
     }
 
     fn find(&self, name: &TextHash, bytes: usize) -> Option<Arc<Statements>> {
-        let mut shelves = self.shelves.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(known) = shelves.young.get(name) {
+        let mut generations = self.generations.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(known) = generations.young.get(name) {
             return Some(known.clone());
         }
-        let known = shelves.old.remove(name)?;
-        shelves.keep(*name, known.clone(), bytes);
+        let known = generations.old.remove(name)?;
+        generations.keep(*name, known.clone(), bytes);
         Some(known)
     }
 }
@@ -74,23 +74,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_more_is_kept_than_two_generations_and_what_is_used_stays() {
-        let (kept, lexicon) = (StatementCache::default(), Lexicon::new());
-        let used = kept.read(&lexicon, "I led a team of five.", false);
+    fn cache_keeps_two_generations_and_retains_used_entries() {
+        let (cache, lexicon) = (StatementCache::default(), Lexicon::new());
+        let used = cache.read(&lexicon, "I led a team of five.", false);
         for n in 0..limit::KEPT_TEXTS_MAX * 5 {
-            kept.read(&lexicon, &format!("I wrote letter {n}."), false);
-            let again = kept.read(&lexicon, "I led a team of five.", false);
+            cache.read(&lexicon, &format!("I wrote letter {n}."), false);
+            let again = cache.read(&lexicon, "I led a team of five.", false);
             assert!(Arc::ptr_eq(&used, &again), "{n}");
         }
-        let shelves = kept.shelves.lock().unwrap();
-        assert!(shelves.young.len() + shelves.old.len() <= 2 * limit::KEPT_TEXTS_MAX);
+        let generations = cache.generations.lock().unwrap();
+        assert!(generations.young.len() + generations.old.len() <= 2 * limit::KEPT_TEXTS_MAX);
     }
 
     #[test]
-    fn a_text_is_another_one_as_a_cv() {
-        let (kept, lexicon) = (StatementCache::default(), Lexicon::new());
+    fn same_text_is_cached_separately_as_a_cv() {
+        let (cache, lexicon) = (StatementCache::default(), Lexicon::new());
         let text = "Driver, Acme, 2010-2014";
-        let (cv, speech) = (kept.read(&lexicon, text, true), kept.read(&lexicon, text, false));
+        let (cv, speech) = (cache.read(&lexicon, text, true), cache.read(&lexicon, text, false));
         assert!(!Arc::ptr_eq(&cv, &speech));
     }
 }

@@ -30,10 +30,10 @@ struct NumberContext {
 }
 
 /// Maximum words between the two ends.
-const APART: usize = 8;
+const WORD_DISTANCE_MAX: usize = 8;
 
 /// Maximum sentences between them in the later text.
-const SENTENCES_APART: usize = 1;
+const SENTENCE_DISTANCE_MAX: usize = 1;
 
 /// Differences up to this percentage are rounding.
 const NEAR: i64 = 6;
@@ -47,7 +47,7 @@ impl MetricChanges {
         let measures =
             |amount: &Amount| amount.unit != AmountUnit::Year && !is_hour(document, amount);
         let all: Vec<Amount> = amounts(document).into_iter().filter(measures).collect();
-        let said = |range: &Range<usize>| {
+        let context_of = |range: &Range<usize>| {
             const BOUNDS: WordList = WordList::of("under below over above than least most");
             let before = range.start.checked_sub(1).map_or("", |at| document.fold_at(at));
             let sentence = document.sentences.partition_point(|one| one.end <= range.start);
@@ -59,7 +59,7 @@ impl MetricChanges {
             NumberContext { sentence, span, stems: stems(document, words), open }
         };
         for (at, amount) in all.iter().enumerate() {
-            let own = said(&amount.range);
+            let own = context_of(&amount.range);
             if let Some(first) = at.checked_sub(1).map(|at| &all[at]) {
                 let between = first.range.end..amount.range.start;
                 let word = |at: usize| document.fold_at(at);
@@ -70,8 +70,13 @@ impl MetricChanges {
                 let same = unit(first.unit).is_none()
                     || unit(first.unit) == unit(amount.unit)
                     || unit(amount.unit).is_none();
-                let one = said(&first.range).sentence == own.sentence;
-                if joined && same && one && between.len() <= APART && first.value != amount.value {
+                let one = context_of(&first.range).sentence == own.sentence;
+                if joined
+                    && same
+                    && one
+                    && between.len() <= WORD_DISTANCE_MAX
+                    && first.value != amount.value
+                {
                     let unit = unit(amount.unit).or(unit(first.unit));
                     found.ends.push(([first.value, amount.value], unit, own.clone()));
                 }
@@ -93,19 +98,21 @@ impl MetricChanges {
                 _ => return None,
             };
             let own = &self.all[known].2;
-            let other =
-                |(at, (value, of, said)): &(usize, &(i64, Option<AmountUnit>, NumberContext))| {
-                    let far = (value - end).abs() * 100 > end * FAR;
-                    let beside = said.sentence.abs_diff(own.sentence) <= SENTENCES_APART;
-                    // "From two to five million"
-                    let scaled =
-                        [1_000, 1_000_000].iter().any(|scale| value.saturating_mul(*scale) == end);
-                    let other = far && !scaled && !said.open;
-                    other && beside && fits(*of, *unit) && (*at > known) == later && *at != known
-                };
+            let other = |(at, (value, of, context)): &(
+                usize,
+                &(i64, Option<AmountUnit>, NumberContext),
+            )| {
+                let far = (value - end).abs() * 100 > end * FAR;
+                let is_nearby = context.sentence.abs_diff(own.sentence) <= SENTENCE_DISTANCE_MAX;
+                // "From two to five million"
+                let scaled =
+                    [1_000, 1_000_000].iter().any(|scale| value.saturating_mul(*scale) == end);
+                let other = far && !scaled && !context.open;
+                other && is_nearby && fits(*of, *unit) && (*at > known) == later && *at != known
+            };
             let (_, (_, _, now)) = self.all.iter().enumerate().find(other)?;
-            let says = |stem: &u32| now.stems.contains(stem) || own.stems.contains(stem);
-            then.stems.iter().any(says).then_some(Clash {
+            let mentions = |stem: &u32| now.stems.contains(stem) || own.stems.contains(stem);
+            then.stems.iter().any(mentions).then_some(Clash {
                 before: then.span,
                 now: now.span,
                 rule: "number.metric",
@@ -127,8 +134,8 @@ fn is_hour(document: &Document, amount: &Amount) -> bool {
 
 /// Whether two values are equal after rounding: "from 4.1 to 1.3" is "from four to one".
 fn near(a: i64, b: i64) -> bool {
-    let apart = (a - b).abs();
-    apart < 1_000 || apart * 100 <= a.max(b) * NEAR
+    let difference = (a - b).abs();
+    difference < 1_000 || difference * 100 <= a.max(b) * NEAR
 }
 
 fn fits(a: Option<AmountUnit>, b: Option<AmountUnit>) -> bool {

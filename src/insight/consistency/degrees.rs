@@ -46,7 +46,7 @@ const OPEN: WordList = WordList::of(
      first year",
 );
 
-const GOT: WordList =
+const COMPLETION_VERBS: WordList =
     WordList::of("finished got took did have completed defended hold passed had do");
 
 impl Degrees {
@@ -127,11 +127,11 @@ fn level(document: &Document, at: usize) -> Option<DegreeLevel> {
 
 /// Whether the speaker claims (`true`) or denies (`false`) having this degree.
 fn claims(document: &Document, line: &Range<usize>, at: usize) -> Option<bool> {
-    const APART: usize = 5;
+    const WORD_DISTANCE_MAX: usize = 5;
     let word = |at: usize| document.fold_at(at);
     let start = (line.start..at)
         .rev()
-        .take(APART)
+        .take(WORD_DISTANCE_MAX)
         .take_while(|at| document.tokens[*at].after < Punctuation::Comma)
         .last()?;
     // "I don't have a degree from it"
@@ -140,7 +140,7 @@ fn claims(document: &Document, line: &Range<usize>, at: usize) -> Option<bool> {
         return None;
     }
     let before = start..at;
-    let got = before.clone().rev().find(|at| GOT.has(word(*at)))?;
+    let got = before.clone().rev().find(|at| COMPLETION_VERBS.has(word(*at)))?;
     let subject =
         (line.start..got).rev().take(3).find(|at| document.bits_at(*at).any(WordClass::I));
     let subject = subject?;

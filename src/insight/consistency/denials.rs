@@ -19,7 +19,7 @@ use super::topic_words::{all_stems, names, stems, weight};
 #[derive(Debug, Default)]
 pub(super) struct Denials {
     denied: Vec<StemmedSpan>,
-    said: Vec<StemmedSpan>,
+    affirmed: Vec<StemmedSpan>,
     /// For each stem, the affirmed statements that contain it.
     by_word: BTreeMap<u32, Vec<usize>>,
 }
@@ -34,7 +34,7 @@ struct StemmedSpan {
 }
 
 /// Words that qualify a denial.
-const LIMITS: WordList = WordList::of(
+const QUALIFIERS: WordList = WordList::of(
     "again alone anymore bad better big longer much now often always once own perfect properly \
      proper real really such today tonight twice well without until till since during after \
      except only officially professionally production directly there fully whole enough more \
@@ -45,7 +45,7 @@ const LIMITS: WordList = WordList::of(
 pub(super) const FRONT: WordList = WordList::of("in at on for during with");
 
 /// Phrases that keep a denial absolute.
-const EVER: [&str; 15] = [
+const ABSOLUTE_PHRASES: [&str; 15] = [
     "at all",
     "so far",
     "yet",
@@ -83,7 +83,7 @@ const MISHAPS: WordList = WordList::of(
 );
 
 /// Words that start a qualifying clause: "a rota that everybody liked".
-const GOES_ON: WordList = WordList::of("that which who where when while until unless since");
+const CLAUSE_OPENERS: WordList = WordList::of("that which who where when while until unless since");
 
 /// A denial with more terms is about an event, not a thing.
 const DENIED_MAX: usize = 3;
@@ -92,7 +92,7 @@ const DENIED_MAX: usize = 3;
 const PLACES_MAX: usize = 20;
 
 /// Groups of synonymous verbs for managing people. Denying one denies the group.
-const DEEDS: [WordList; 4] = [
+const MANAGEMENT_VERBS: [WordList; 4] = [
     WordList::of(
         "lead led leads leading manage managed managing supervise supervised supervising \
          headed",
@@ -108,7 +108,7 @@ const PEOPLE: WordList = WordList::of(
 );
 
 /// Maximum words between such a verb and its object.
-const PEOPLE_APART: usize = 4;
+const OBJECT_DISTANCE_MAX: usize = 4;
 
 impl Denials {
     pub(super) fn read(document: &Document, pieces: &[StatedClause]) -> Denials {
@@ -128,25 +128,25 @@ impl Denials {
                     let before = number.checked_sub(1).map(|before| &pieces[before]);
                     found.deny(span, denied(document, piece, not, before));
                 }
-                None if piece.own => found.say(document, piece.words.clone()),
+                None if piece.own => found.affirm(document, piece.words.clone()),
                 _ => {}
             }
         }
         found
     }
 
-    fn say(&mut self, document: &Document, words: Range<usize>) {
+    fn affirm(&mut self, document: &Document, words: Range<usize>) {
         let mut stems = all_stems(document, words.clone());
-        stems.extend(words.clone().filter_map(|at| deed(document, at, words.end)));
+        stems.extend(words.clone().filter_map(|at| management_action(document, at, words.end)));
         stems.sort_unstable();
         stems.dedup();
         for stem in &stems {
             let places = self.by_word.entry(*stem).or_default();
             if places.len() < PLACES_MAX {
-                places.push(self.said.len());
+                places.push(self.affirmed.len());
             }
         }
-        self.said.push(StemmedSpan { span: document.span(words), stems, verb: None });
+        self.affirmed.push(StemmedSpan { span: document.span(words), stems, verb: None });
     }
 
     /// Treats "no" in reply to "have you ever" as a denial of the question's subject.
@@ -169,7 +169,7 @@ impl Denials {
         let end = (you..all).find(ends).map_or(all, |at| at + 1);
         if no {
             let span = answer.span(answer.sentences[0].clone());
-            self.deny(span, thing(question, you + 1..end));
+            self.deny(span, denied_terms(question, you + 1..end));
         }
     }
 
@@ -183,25 +183,27 @@ impl Denials {
 
     pub(super) fn compare(&self, before: &Denials) -> Vec<Clash> {
         let clash = |before, now| Clash { before, now, rule: "negation.never" };
-        let old = before.denied.iter().filter_map(|no| Some(clash(no.span, self.saying(no)?)));
-        let new = self.denied.iter().filter_map(|no| Some(clash(before.saying(no)?, no.span)));
+        let old =
+            before.denied.iter().filter_map(|no| Some(clash(no.span, self.find_affirmation(no)?)));
+        let new =
+            self.denied.iter().filter_map(|no| Some(clash(before.find_affirmation(no)?, no.span)));
         old.chain(new).collect()
     }
 
     /// Finds a statement with all denied terms. A speaker who never used Excel macros may know
     /// Excel.
-    fn saying(&self, denied: &StemmedSpan) -> Option<(u32, u32)> {
+    fn find_affirmation(&self, denied: &StemmedSpan) -> Option<(u32, u32)> {
         let places = |stem: &u32| self.by_word.get(stem);
         let rarest = denied.stems.iter().map(places).min_by_key(|at| at.map_or(0, Vec::len))??;
-        let said = rarest.iter().map(|at| &self.said[*at]);
-        let whole = |said: &&StemmedSpan| {
-            let has = |stem: &u32| said.stems.binary_search(stem).is_ok();
+        let candidates = rarest.iter().map(|at| &self.affirmed[*at]);
+        let whole = |candidates: &&StemmedSpan| {
+            let has = |stem: &u32| candidates.stems.binary_search(stem).is_ok();
             // Common words match by chance.
-            let telling: usize = denied.stems.iter().map(|stem| weight(*stem)).sum();
+            let total_weight: usize = denied.stems.iter().map(|stem| weight(*stem)).sum();
             let verb = denied.verb.is_some_and(|verb| has(&verb));
-            denied.stems.iter().all(has) && telling + usize::from(verb) > 1
+            denied.stems.iter().all(has) && total_weight + usize::from(verb) > 1
         };
-        said.into_iter().find(whole).map(|said| said.span)
+        candidates.into_iter().find(whole).map(|candidates| candidates.span)
     }
 }
 
@@ -225,13 +227,14 @@ fn denied(
         "no" => matches!(back(1), "have" | "got" | "i've") || not == start,
         _ => false,
     };
-    let goes_on = document.tokens[last - 1].after < Punctuation::Comma && GOES_ON.has(word(last));
+    let continues =
+        document.tokens[last - 1].after < Punctuation::Comma && CLAUSE_OPENERS.has(word(last));
     // "In the factory I never …"
     let there = FRONT.has(word(start)) || matches!(word(start), "then" | "since");
-    if !(mine || word(not) == "no") || !whole || goes_on || there {
+    if !(mine || word(not) == "no") || !whole || continues || there {
         return (None, Vec::new());
     }
-    let (verb, found) = thing(document, not + 1..last);
+    let (verb, found) = denied_terms(document, not + 1..last);
     if !found.is_empty() || is_limited(document, start..not) {
         return (verb, found);
     }
@@ -250,18 +253,18 @@ fn is_limited(document: &Document, mut words: Range<usize>) -> bool {
         // "Never a budget of twelve million" denies the number, not the activity.
         let counted = document.tokens[at].number || document.bits_at(at).any(WordClass::NUMBER);
         let twice = document.bits_at(at).any(WordClass::NOT) && document.fold_at(at) != "not";
-        counted && document.fold_at(at) != "one" || twice || LIMITS.has(document.fold_at(at))
+        counted && document.fold_at(at) != "one" || twice || QUALIFIERS.has(document.fold_at(at))
     })
 }
 
 /// The verb and terms that these words deny: "sold cars" from "ever sold cars before".
-fn thing(document: &Document, words: Range<usize>) -> (Option<u32>, Vec<u32>) {
+fn denied_terms(document: &Document, words: Range<usize>) -> (Option<u32>, Vec<u32>) {
     const NOTHING: (Option<u32>, Vec<u32>) = (None, Vec::new());
     let word = |at: usize| document.fold_at(at);
     // "Selenium or any such tool" denies each, so the first is enough.
     let mut end = words.clone().find(|at| word(*at) == "or").unwrap_or(words.end);
     let is_ever = |end: usize| {
-        EVER.iter().map(|phrase| phrase.split(' ')).find_map(|phrase| {
+        ABSOLUTE_PHRASES.iter().map(|phrase| phrase.split(' ')).find_map(|phrase| {
             let length = phrase.clone().count();
             let from = end.checked_sub(length).filter(|from| *from >= words.start)?;
             phrase.enumerate().all(|(at, one)| word(from + at) == one).then_some(length)
@@ -273,9 +276,9 @@ fn thing(document: &Document, words: Range<usize>) -> (Option<u32>, Vec<u32>) {
     let words = words.start..end;
     let first = words.start + usize::from(word(words.start) == "ever");
     // A CV may name a firm that was a customer.
-    let at_a_firm = word(first) == "worked" && matches!(word(first + 1), "for" | "at" | "in");
+    let names_employer = word(first) == "worked" && matches!(word(first + 1), "for" | "at" | "in");
     let mishap = words.clone().any(|at| MISHAPS.has(word(at)));
-    if is_limited(document, words.clone()) || at_a_firm || mishap {
+    if is_limited(document, words.clone()) || names_employer || mishap {
         return NOTHING;
     }
     // "Never led people" is absolute; "never led a team abroad" is not.
@@ -284,29 +287,30 @@ fn thing(document: &Document, words: Range<usize>) -> (Option<u32>, Vec<u32>) {
         .rev()
         .find(|at| PEOPLE.has(word(*at)) || !document.bits_at(*at).any(WordClass::FUNCTION));
     if people.is_some_and(|at| PEOPLE.has(word(at)))
-        && let Some(deed) = words.clone().find_map(|at| deed(document, at, end))
+        && let Some(action) = words.clone().find_map(|at| management_action(document, at, end))
     {
-        return (None, vec![deed]);
+        return (None, vec![action]);
     }
-    let told = || words.clone().filter(|at| !LIGHT.has(word(*at)));
+    let content_words = || words.clone().filter(|at| !LIGHT.has(word(*at)));
     // Denials about places depend on the time, so they are skipped.
-    if told().all(|at| document.bits_at(at).any(WordClass::FUNCTION) || parser::is_place(word(at)))
+    if content_words()
+        .all(|at| document.bits_at(at).any(WordClass::FUNCTION) || parser::is_place(word(at)))
     {
         return NOTHING;
     }
     let verb = document.tokens.get(first).filter(|_| LIGHT.has(word(first)));
-    (verb.map(|verb| verb.stem), all_stems(document, told()))
+    (verb.map(|verb| verb.stem), all_stems(document, content_words()))
 }
 
 /// A key for the kind of people management described here, if any: "led a ward team", "sacked him".
-fn deed(document: &Document, at: usize, end: usize) -> Option<u32> {
+fn management_action(document: &Document, at: usize, end: usize) -> Option<u32> {
     let word = document.fold_at(at);
-    let kind = DEEDS.iter().find(|verbs| verbs.has(word))?;
+    let kind = MANAGEMENT_VERBS.iter().find(|verbs| verbs.has(word))?;
     let people = |at: usize| {
         let word = document.fold_at(at);
         PEOPLE.has(word) || word.ends_with('s') && job_titles::is_occupation(word)
     };
-    let near = (at + 1..end).take(PEOPLE_APART);
+    let near = (at + 1..end).take(OBJECT_DISTANCE_MAX);
     let near = near.take_while(|at| {
         !document.bits_at(*at).any(WordClass::PREPOSITION)
             && document.tokens[*at - 1].after < Punctuation::Comma

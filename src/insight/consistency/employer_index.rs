@@ -28,7 +28,7 @@ impl CvEmployers {
             for name in &employer {
                 *career.by_name.entry(*name).or_default() += 1;
             }
-            if goes_on(document, stints, stint) {
+            if is_current(document, stints, stint) {
                 career.current.extend(&employer);
             }
             career.posts.push((stint.place.start, employer));
@@ -60,7 +60,7 @@ impl CvEmployers {
 }
 
 /// Whether a job is current: "since 2016", or "2016 –" if nothing started later.
-pub(super) fn goes_on(document: &Document, all: &[CareerEntry], stint: &CareerEntry) -> bool {
+pub(super) fn is_current(document: &Document, all: &[CareerEntry], stint: &CareerEntry) -> bool {
     let open = |at: &Range<usize>| document.tokens[at.end - 1].after == Punctuation::Break;
     let newest = || all.iter().all(|other| other.begun <= stint.begun);
     match stint.ended {

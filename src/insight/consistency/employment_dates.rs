@@ -16,7 +16,7 @@ use super::super::cv::parser::{self, CareerEntry, EmployerMention, TenureClaim};
 use super::super::text::dates::{PeriodEnd, YearMonth};
 use super::super::text::{Document, Punctuation};
 use super::Clash;
-use super::employer_index::{employer, goes_on};
+use super::employer_index::{employer, is_current};
 use super::employment_statements::{PLAIN, is_aside, is_one_event, now, own, plain};
 use super::tenure::{self, Tenure};
 use super::topic_words::{is_loose, names};
@@ -27,7 +27,7 @@ pub(super) struct EmploymentDates {
     posts: BTreeMap<u32, EmployerTenure>,
     /// Years in which a job started.
     changes: Vec<i64>,
-    told: Vec<DateClaim>,
+    claims: Vec<DateClaim>,
     /// Time at an employer that is mentioned in passing. It may be part of a longer stay.
     tenures: Vec<Tenure>,
 }
@@ -39,7 +39,7 @@ struct EmployerTenure {
     /// `None` while one is current.
     to: Option<i64>,
     /// The length of the shortest job, since a claim may refer to just one.
-    least: i64,
+    shortest: i64,
     /// The first and last month of each job, since a claim may refer to just one.
     edges: Vec<i64>,
     span: (u32, u32),
@@ -50,12 +50,12 @@ struct EmployerTenure {
 struct DateClaim {
     names: Vec<u32>,
     /// The names without towns: two moves to Leeds need not involve the same employer.
-    firm: Vec<u32>,
+    employer_names: Vec<u32>,
     what: DateClaimKind,
     /// The wording is unambiguous.
     plain: bool,
     /// Promotion dates in the same sentence. The CV's entry may start at one of them.
-    rose: Vec<YearMonth>,
+    promotions: Vec<YearMonth>,
     span: (u32, u32),
 }
 
@@ -80,7 +80,7 @@ const NEAR_MONTHS: i64 = 6;
 const EDGE_MONTHS: i64 = 12;
 
 /// Maximum names and times per text, since every pair is checked.
-const TOLD_MAX: usize = 20;
+const MENTIONS_MAX: usize = 20;
 
 /// Maximum words before the date in an answer that is just a date.
 const OPENING: usize = 3;
@@ -94,7 +94,7 @@ impl EmploymentDates {
                 // A single date may be the whole period or only its start.
                 Some(PeriodEnd::At(date)) if date == from => continue,
                 Some(PeriodEnd::At(date)) => Some(last(date)),
-                _ if goes_on(document, stints, stint) => None,
+                _ if is_current(document, stints, stint) => None,
                 _ => continue,
             };
             if stint.kind == CareerStageKind::Work {
@@ -102,14 +102,14 @@ impl EmploymentDates {
             }
             let span = document.span(stint.place.clone());
             for name in employer(document, stint) {
-                let least = to.map_or(i64::MAX, |to| to - first(from) + 1);
+                let shortest = to.map_or(i64::MAX, |to| to - first(from) + 1);
                 let edges = [Some(first(from)), to].into_iter().flatten().collect();
-                let post = EmployerTenure { from: first(from), to, least, edges, span };
+                let post = EmployerTenure { from: first(from), to, shortest, edges, span };
                 let Some(all) = found.posts.get_mut(&name) else {
                     found.posts.insert(name, post);
                     continue;
                 };
-                all.least = all.least.min(post.least);
+                all.shortest = all.shortest.min(post.shortest);
                 all.edges.extend(post.edges);
                 all.from = all.from.min(post.from);
                 all.to = all.to.zip(to).map(|(a, b)| a.max(b));
@@ -121,14 +121,14 @@ impl EmploymentDates {
     /// Extracts claims about employers. "There" refers to the one named in the question.
     pub(super) fn of_speech(document: &Document, asked: &[u32]) -> EmploymentDates {
         let (employers, times) = (employers(document, asked), times(document));
-        let mut told = Self::claims(document, &employers, &times);
-        told.extend(since(document, asked, &times));
+        let mut claims = Self::claims(document, &employers, &times);
+        claims.extend(since(document, asked, &times));
         let lengths = times.iter().filter_map(|(time, what)| match what {
             DateClaimKind::For(months) => Some((time.clone(), *months)),
             _ => None,
         });
         EmploymentDates {
-            told,
+            claims,
             tenures: tenure::find(document, &employers, lengths),
             ..EmploymentDates::default()
         }
@@ -139,9 +139,9 @@ impl EmploymentDates {
         employers: &[(Range<usize>, Vec<u32>)],
         times: &[(Range<usize>, DateClaimKind)],
     ) -> Vec<DateClaim> {
-        let mut told = Vec::new();
+        let mut claims = Vec::new();
         for (place, names) in employers {
-            let mut tell = |what, until: &Range<usize>, plain: bool| {
+            let mut add_claim = |what, until: &Range<usize>, plain: bool| {
                 let (first, last) = (place.start.min(until.start), place.end.max(until.end));
                 let of = |at: usize| document.sentences.partition_point(|one| one.end <= at);
                 let start = document.sentences[of(first)].start;
@@ -154,21 +154,22 @@ impl EmploymentDates {
                     _ => None,
                 };
                 let rises = rises(document, words.clone());
-                let rose = times.iter().filter(|_| rises).filter_map(within).collect();
+                let promotions = times.iter().filter(|_| rises).filter_map(within).collect();
                 // "I became a partner at X in 2018"
                 let what = match what {
                     DateClaimKind::Began(date) if rises => DateClaimKind::In(date),
                     what => what,
                 };
                 let town = |at: &usize| parser::is_place(document.fold_at(*at));
-                let firm = place.clone().filter(|at| !town(at));
-                let firm = firm.flat_map(|at| self::names(document, at..at + 1)).collect();
+                let employer_names = place.clone().filter(|at| !town(at));
+                let employer_names =
+                    employer_names.flat_map(|at| self::names(document, at..at + 1)).collect();
                 let (names, span) = (names.clone(), document.span(words));
-                told.push(DateClaim { names, firm, what, plain, rose, span });
+                claims.push(DateClaim { names, employer_names, what, plain, promotions, span });
             };
             match now(document, place) {
-                Some(true) => tell(DateClaimKind::Still, place, true),
-                Some(false) => tell(DateClaimKind::Gone, place, true),
+                Some(true) => add_claim(DateClaimKind::Still, place, true),
+                Some(false) => add_claim(DateClaimKind::Gone, place, true),
                 None => {}
             }
             for (time, what) in times {
@@ -182,27 +183,28 @@ impl EmploymentDates {
                 let plain = plain(document, &mention);
                 // "My manager joined X in 2010"
                 let own = own(document, &mention);
-                let weighed =
-                    || if own { parser::stay(document, &mention) } else { TenureClaim::Not };
-                let stay = plain.unwrap_or_else(weighed);
-                let mut tell = |what, time| tell(what, time, plain.is_some());
-                match (stay, *what) {
-                    (TenureClaim::There, what @ DateClaimKind::In(_)) => tell(what, time),
+                let weighed = || {
+                    if own { parser::classify_tenure(document, &mention) } else { TenureClaim::Not }
+                };
+                let tenure_claim = plain.unwrap_or_else(weighed);
+                let mut add_claim = |what, time| add_claim(what, time, plain.is_some());
+                match (tenure_claim, *what) {
+                    (TenureClaim::There, what @ DateClaimKind::In(_)) => add_claim(what, time),
                     // "I left X, where I had begun in 2012" describes two events.
                     (TenureClaim::Began | TenureClaim::Left, _)
                         if !is_one_event(document, &mention) => {}
                     (TenureClaim::Began, DateClaimKind::In(date)) => {
-                        tell(DateClaimKind::Began(date), time)
+                        add_claim(DateClaimKind::Began(date), time)
                     }
                     (TenureClaim::Left, DateClaimKind::In(date)) => {
-                        tell(DateClaimKind::Left(date), time)
+                        add_claim(DateClaimKind::Left(date), time)
                     }
-                    (TenureClaim::Stayed, what) => tell(what, time),
+                    (TenureClaim::Stayed, what) => add_claim(what, time),
                     _ => {}
                 }
             }
         }
-        told
+        claims
     }
 
     /// The tenures that are longer than the CV allows.
@@ -217,33 +219,37 @@ impl EmploymentDates {
     }
 
     pub(super) fn compare(&self, before: &EmploymentDates) -> Vec<Clash> {
-        let clash = |told: &DateClaim| {
-            let post = told.names.iter().find_map(|name| before.posts.get(name))?;
-            let rule = post.against(told.what)?;
+        let clash = |claim: &DateClaim| {
+            let post = claim.names.iter().find_map(|name| before.posts.get(name))?;
+            let rule = post.against(claim.what)?;
             // Another job starts near that time, so the CV may have been misparsed.
             let near =
                 |date: YearMonth| before.changes.iter().any(|one| one.abs_diff(date.year) < 2);
-            let known = match told.what {
+            let known = match claim.what {
                 DateClaimKind::In(date) | DateClaimKind::Began(date) => {
-                    !told.plain && rule == "date.start" && near(date)
+                    !claim.plain && rule == "date.start" && near(date)
                 }
                 _ => false,
             };
-            let rose = rule == "date.start" && told.rose.iter().any(|date| post.turns(*date));
-            (!known && !rose).then_some(Clash { before: post.span, now: told.span, rule })
+            let is_promotion = rule == "date.start"
+                && claim.promotions.iter().any(|date| post.changes_near(*date));
+            (!known && !is_promotion).then_some(Clash { before: post.span, now: claim.span, rule })
         };
-        let with_cv = self.told.iter().filter_map(clash);
-        with_cv.chain(self.told.iter().filter_map(|told| told.against(before))).collect()
+        let with_cv = self.claims.iter().filter_map(clash);
+        with_cv.chain(self.claims.iter().filter_map(|claim| claim.against(before))).collect()
     }
 
     /// The only claim of this kind about an employer. Two would mean that the speaker returned.
     fn only(
         &self,
-        firm: &[u32],
+        employer_names: &[u32],
         is: fn(DateClaimKind) -> Option<YearMonth>,
     ) -> Option<(YearMonth, &DateClaim)> {
-        let of = |told: &&DateClaim| told.plain && told.firm.iter().any(|name| firm.contains(name));
-        let mut found = self.told.iter().filter(of).filter_map(|told| Some((is(told.what)?, told)));
+        let of = |claim: &&DateClaim| {
+            claim.plain && claim.employer_names.iter().any(|name| employer_names.contains(name))
+        };
+        let mut found =
+            self.claims.iter().filter(of).filter_map(|claim| Some((is(claim.what)?, claim)));
         found.next().filter(|_| found.next().is_none())
     }
 }
@@ -258,16 +264,16 @@ impl DateClaim {
             DateClaimKind::Left(date) => (left, date, "date.end"),
             _ => return None,
         };
-        let (then, told) = before.only(&self.firm, is)?;
-        let apart = |a, b| last(a) + EDGE_MONTHS < first(b);
-        let clash = Clash { before: told.span, now: self.span, rule };
-        (self.plain && (apart(then, date) || apart(date, then))).then_some(clash)
+        let (then, claim) = before.only(&self.employer_names, is)?;
+        let is_before = |a, b| last(a) + EDGE_MONTHS < first(b);
+        let clash = Clash { before: claim.span, now: self.span, rule };
+        (self.plain && (is_before(then, date) || is_before(date, then))).then_some(clash)
     }
 }
 
 impl EmployerTenure {
     /// Whether a job there started or ended around this date.
-    fn turns(&self, date: YearMonth) -> bool {
+    fn changes_near(&self, date: YearMonth) -> bool {
         let near =
             |edge: &i64| first(date) - NEAR_MONTHS <= *edge && *edge <= last(date) + NEAR_MONTHS;
         self.edges.iter().any(near)
@@ -289,7 +295,9 @@ impl EmployerTenure {
                 Some("date.end")
             }
             DateClaimKind::Left(date) if ended(first(date) - NEAR_MONTHS) => Some("date.end"),
-            DateClaimKind::Began(date) | DateClaimKind::Left(date) if self.turns(date) => None,
+            DateClaimKind::Began(date) | DateClaimKind::Left(date) if self.changes_near(date) => {
+                None
+            }
             DateClaimKind::Began(date) if self.from + EDGE_MONTHS < first(date) => {
                 Some("date.start")
             }
@@ -301,7 +309,7 @@ impl EmployerTenure {
             DateClaimKind::For(months) => {
                 let stayed = self.to? - self.from + 1;
                 let longer = months * 4 > stayed * 5 + EDGE_MONTHS * 4;
-                let shorter = months * 5 + EDGE_MONTHS * 5 < self.least * 3;
+                let shorter = months * 5 + EDGE_MONTHS * 5 < self.shortest * 3;
                 (longer || shorter).then_some("date.length")
             }
             _ => None,
@@ -320,13 +328,13 @@ fn since(
     let short = own().count() <= OPENING && own().all(|word| PLAIN.has(word));
     let alone = document.tokens[time.end - 1].after >= Punctuation::Comma;
     let DateClaimKind::In(date) = *what else { return None };
-    let told = !asked.is_empty() && short && alone && own().any(|word| word == "since");
-    told.then(|| DateClaim {
+    let is_reply = !asked.is_empty() && short && alone && own().any(|word| word == "since");
+    is_reply.then(|| DateClaim {
         names: asked.to_vec(),
-        firm: Vec::new(),
+        employer_names: Vec::new(),
         what: DateClaimKind::Began(date),
         plain: true,
-        rose: Vec::new(),
+        promotions: Vec::new(),
         span: document.span(document.sentence_at(time.start)),
     })
 }

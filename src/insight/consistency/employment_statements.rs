@@ -29,11 +29,11 @@ pub(super) const PLAIN: WordList = WordList::of(
 );
 
 /// Verbs for joining and for leaving.
-const COMES: WordList = WordList::of("joined started began came moved");
-const GOES: WordList = WordList::of("left quit stopped");
+const JOIN_VERBS: WordList = WordList::of("joined started began came moved");
+const LEAVE_VERBS: WordList = WordList::of("left quit stopped");
 
 /// Maximum words between a subject and its claim.
-const SUBJECT_APART: usize = 8;
+const SUBJECT_DISTANCE_MAX: usize = 8;
 
 /// Classifies a mention if its wording is explicit.
 pub(super) fn plain(document: &Document, mention: &EmployerMention) -> Option<TenureClaim> {
@@ -43,7 +43,7 @@ pub(super) fn plain(document: &Document, mention: &EmployerMention) -> Option<Te
     let subject = (first..last).find(is_i);
     let start = match subject {
         Some(_) => first,
-        None => (first.saturating_sub(SUBJECT_APART)..first).rev().find(is_i)?,
+        None => (first.saturating_sub(SUBJECT_DISTANCE_MAX)..first).rev().find(is_i)?,
     };
     let own = |at: &usize| !name.contains(at) && !time.contains(at);
     let words = || (start..last).filter(own);
@@ -62,17 +62,18 @@ pub(super) fn plain(document: &Document, mention: &EmployerMention) -> Option<Te
     let turned = |at: usize| {
         let (word, next) = (document.fold_at(at), document.fold_at(at + 1));
         (word, next) == ("worked", "with")
-            || matches!(word, "almost" | "nearly") && (COMES.has(next) || GOES.has(next))
+            || matches!(word, "almost" | "nearly")
+                && (JOIN_VERBS.has(next) || LEAVE_VERBS.has(next))
     };
     if words().any(turned) {
         return Some(TenureClaim::Not);
     }
     let has = |list: &WordList| words().any(|at| list.has(document.fold_at(at)));
     Some(match () {
-        () if *length && (has(&COMES) || has(&GOES)) => return None,
+        () if *length && (has(&JOIN_VERBS) || has(&LEAVE_VERBS)) => return None,
         () if *length => TenureClaim::Stayed,
-        () if has(&COMES) => TenureClaim::Began,
-        () if has(&GOES) => TenureClaim::Left,
+        () if has(&JOIN_VERBS) => TenureClaim::Began,
+        () if has(&LEAVE_VERBS) => TenureClaim::Left,
         () => TenureClaim::There,
     })
 }
@@ -102,7 +103,7 @@ pub(super) fn own(document: &Document, mention: &EmployerMention) -> bool {
 /// left X").
 pub(super) fn now(document: &Document, name: &Range<usize>) -> Option<bool> {
     let before = |far: usize| name.start.checked_sub(far).map_or("", |at| document.fold_at(at));
-    let near = (name.start.saturating_sub(SUBJECT_APART)..name.start).rev();
+    let near = (name.start.saturating_sub(SUBJECT_DISTANCE_MAX)..name.start).rev();
     let near = near.take_while(|at| document.tokens[*at].after < Punctuation::Comma);
     let near: Vec<&str> = near.map(|at| document.fold_at(at)).collect();
     let has = |word: &str| near.contains(&word);
@@ -111,9 +112,9 @@ pub(super) fn now(document: &Document, name: &Range<usize>) -> Option<bool> {
     if matches!(before(1), "at" | "with" | "for") && am && still {
         return Some(true);
     }
-    let behind = |far: usize| document.fold_at(name.end - 1 + far);
+    let word_after = |far: usize| document.fold_at(name.end - 1 + far);
     if matches!(
-        (behind(1), behind(2), behind(3)),
+        (word_after(1), word_after(2), word_after(3)),
         ("let", "me", "go") | ("made", "me", "redundant")
     ) {
         return Some(false);

@@ -9,7 +9,7 @@ use super::super::text::lexicon::{WordClass, WordList};
 use super::Clash;
 
 /// Words that qualify a denial: "I can't start before June".
-const LIMITS: WordList = WordList::of(
+const QUALIFIERS: WordList = WordList::of(
     "often always only before until since without just because at once yet then anymore longer",
 );
 
@@ -22,12 +22,12 @@ impl SentencePolarity {
         let mut sentences = BTreeMap::new();
         for words in document.sentences.iter().take(limit::SENTENCES_COMPARED_MAX) {
             let bits = |at: &usize| document.bits_at(*at);
-            let told = words.clone().filter(|at| !bits(at).any(WordClass::FUNCTION));
-            let mut stems: Vec<u32> = told.map(|at| document.tokens[at].stem).collect();
+            let content_words = words.clone().filter(|at| !bits(at).any(WordClass::FUNCTION));
+            let mut stems: Vec<u32> = content_words.map(|at| document.tokens[at].stem).collect();
             stems.sort_unstable();
             stems.dedup();
             let denied = words.clone().filter(|at| bits(at).any(WordClass::NOT)).count();
-            let limited = || words.clone().any(|at| LIMITS.has(document.fold_at(at)));
+            let limited = || words.clone().any(|at| QUALIFIERS.has(document.fold_at(at)));
             if stems.len() > 1 && (denied == 0 || denied == 1 && !limited()) {
                 let place = (denied == 1, document.span(words.clone()));
                 sentences.entry(stems).or_insert(place);

@@ -92,28 +92,28 @@ impl<'a> ConflictResolver<'a> {
         if topic.is_empty() {
             return state;
         }
-        for (text, told) in &mut self.answers[from..] {
+        for (text, parsed) in &mut self.answers[from..] {
             if self.lexicon.effort().is_over() {
                 self.whole = false;
                 return state;
             }
-            let told = told.get_or_insert_with(|| LaterAnswer::read(&self.lexicon, text));
-            self.whole &= told.whole;
-            let mut shared = vec![0; told.sentences.len()];
+            let parsed = parsed.get_or_insert_with(|| LaterAnswer::read(&self.lexicon, text));
+            self.whole &= parsed.whole;
+            let mut shared = vec![0; parsed.sentences.len()];
             for stem in &topic {
-                let with = told.by_words.with(*stem);
+                let with = parsed.by_words.with(*stem);
                 self.lexicon.effort().take(with.len() + 1);
                 with.for_each(|at| shared[at] += 1);
             }
-            let about = told.sentences.iter().zip(shared);
+            let about = parsed.sentences.iter().zip(shared);
             for (sentence, _) in about.filter(|(_, n)| *n >= SHARED_MIN.min(topic.len())) {
                 if sentence.withdraws {
                     return ConflictState::Resolved;
                 }
-                let said = |value: &i64| sentence.numbers.binary_search(value).is_ok();
+                let is_mentioned = |value: &i64| sentence.numbers.binary_search(value).is_ok();
                 // Both numbers must be repeated. A reason alone does not explain them.
                 let explained = match a.values.is_empty() || b.values.is_empty() {
-                    false => a.values.iter().any(said) && b.values.iter().any(said),
+                    false => a.values.iter().any(is_mentioned) && b.values.iter().any(is_mentioned),
                     true => sentence.reasons,
                 };
                 if explained {
@@ -168,8 +168,9 @@ struct ConflictSide {
 
 fn sides(lexicon: &Lexicon, text: &str) -> ConflictSide {
     let document = Document::read(lexicon, text);
-    let dull = WordClass::FUNCTION.or(WordClass::NUMBER).or(WordClass::FILLER);
-    let content = document.tokens.iter().filter(|token| !token.bits.any(dull) && !token.number);
+    let stop_words = WordClass::FUNCTION.or(WordClass::NUMBER).or(WordClass::FILLER);
+    let content =
+        document.tokens.iter().filter(|token| !token.bits.any(stop_words) && !token.number);
     let mut stems: Vec<u32> = content.map(|token| token.stem).collect();
     stems.sort_unstable();
     ConflictSide { stems, values: amounts(&document).iter().map(|amount| amount.value).collect() }
@@ -188,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_conflict_is_open_until_it_is_spoken_of() {
+    fn conflict_stays_open_until_addressed() {
         let (cv, answer) = ("Led a team of five nurses.", "I led a team of twelve nurses.");
         for (later, expected) in [
             ("The canteen was closed.", Open),
@@ -203,22 +204,22 @@ mod tests {
     }
 
     #[test]
-    fn taking_one_statement_back_does_not_settle_the_other_in_its_sentence() {
+    fn retracting_one_claim_leaves_the_other_in_its_sentence_open() {
         let cv = "Nurse, St Mary Hospital, 2015 – 2021\nLed a team of five nurses.";
         let answer = "I led a team of twelve nurses and I've been at St Mary since 2010.";
         let later = "I misspoke about the team: it had five nurses.";
         let entries = Engine::built_in().ledger(Some(cv), &[answer, later]).entries;
-        let mut told: Vec<(&str, ConflictState)> = entries
+        let mut states: Vec<(&str, ConflictState)> = entries
             .iter()
             .filter(|entry| entry.answer == 0)
             .map(|entry| (entry.conflict.rule.as_str(), entry.conflict.state))
             .collect();
-        told.sort_unstable_by_key(|one| one.0);
-        assert_eq!(told, [("date.start", Open), ("number.team_size", Resolved)]);
+        states.sort_unstable_by_key(|one| one.0);
+        assert_eq!(states, [("date.start", Open), ("number.team_size", Resolved)]);
     }
 
     #[test]
-    fn without_numbers_both_sides_must_be_spoken_of() {
+    fn conflict_without_numbers_needs_both_sides_addressed() {
         let (cv, answer) =
             ("I managed the Leeds warehouse.", "I never managed the Leeds warehouse.");
         let later = "I managed the Leeds warehouse only for a month, because others counted.";

@@ -101,7 +101,7 @@ impl NumberClaims {
     ) {
         let (about, names) = match kind {
             ClaimKind::Years => (trades(document, line, amount.range.end), Vec::new()),
-            ClaimKind::Team => (beside(document, line), places(document, line, career)),
+            ClaimKind::Team => (context_stems(document, line), places(document, line, career)),
         };
         let (value, span) = (amount.value, document.span(line.clone()));
         for word in about {
@@ -110,7 +110,7 @@ impl NumberClaims {
             *known = known.filter(same);
         }
         let aside = FRONT.has(document.fold_at(line.start));
-        let part = kind == ClaimKind::Team && career.is_none() && !is_whole(document, amount);
+        let part = kind == ClaimKind::Team && career.is_none() && !is_whole_team(document, amount);
         let posts = career.map_or(0, CvEmployers::len);
         self.all.push(NumberClaim { value, names, aside, part, posts, span });
     }
@@ -119,14 +119,14 @@ impl NumberClaims {
         let clash = |(about, now): (&(ClaimKind, u32), &Option<usize>)| {
             let then = &before.all[(*before.by_word.get(about)?)?];
             let now = &self.all[(*now)?];
-            let (apart, larger) = ((then.value - now.value).abs(), then.value.max(now.value));
+            let (difference, larger) = ((then.value - now.value).abs(), then.value.max(now.value));
             let some = now.part && now.value < then.value;
-            let far = apart >= 2_000 && apart * 100 > larger * NEAR && !some;
+            let far = difference >= 2_000 && difference * 100 > larger * NEAR && !some;
             let rule = match about.0 {
                 ClaimKind::Team => "number.team_size",
                 ClaimKind::Years => "number.experience",
             };
-            (far && then.is_about_one_thing(now, *about)).then_some(Clash {
+            (far && then.has_same_workplace(now, *about)).then_some(Clash {
                 before: then.span,
                 now: now.span,
                 rule,
@@ -138,7 +138,7 @@ impl NumberClaims {
 
 impl NumberClaim {
     /// Whether both refer to the same workplace. Years of experience apply across workplaces.
-    fn is_about_one_thing(&self, now: &NumberClaim, (kind, word): (ClaimKind, u32)) -> bool {
+    fn has_same_workplace(&self, now: &NumberClaim, (kind, word): (ClaimKind, u32)) -> bool {
         if kind == ClaimKind::Years || self.names.iter().any(|name| now.names.contains(name)) {
             return true;
         }
@@ -150,11 +150,11 @@ impl NumberClaim {
 
 /// What a number counts, if it is of a kind that is compared.
 fn kind(document: &Document, line: &Range<usize>, amount: &Amount, cv: bool) -> Option<ClaimKind> {
-    let goes_on = |at: &usize| document.tokens[*at].after < Punctuation::Comma;
-    let before = (line.start..amount.range.start).rev().take(8).take_while(goes_on).last();
-    let behind = (amount.range.end - 1..line.end - 1).take(3).take_while(goes_on).last();
+    let continues = |at: &usize| document.tokens[*at].after < Punctuation::Comma;
+    let before = (line.start..amount.range.start).rev().take(8).take_while(continues).last();
+    let following = (amount.range.end - 1..line.end - 1).take(3).take_while(continues).last();
     let start = before.unwrap_or(amount.range.start);
-    let near = start..behind.map_or(amount.range.end, |at| at + 2);
+    let near = start..following.map_or(amount.range.end, |at| at + 2);
     let has = |list: &WordList| near.clone().any(|at| list.has(document.fold_at(at)));
     let mine = || {
         near.clone().any(|at| {
@@ -178,10 +178,10 @@ fn kind(document: &Document, line: &Range<usize>, amount: &Amount, cv: bool) -> 
             }
         })
     };
-    let who = (amount.range.end..line.end).take(5).any(|at| document.fold_at(at) == "who");
+    let has_who = (amount.range.end..line.end).take(5).any(|at| document.fold_at(at) == "who");
     let within = amount.range.start > 0 && document.fold_at(amount.range.start - 1) == "in";
     match amount.unit {
-        _ if within || who || has(&PARTS) || has(&OPEN) => None,
+        _ if within || has_who || has(&PARTS) || has(&OPEN) => None,
         AmountUnit::Period(_) if line.clone().any(|at| document.fold_at(at) == "when") => None,
         AmountUnit::Period(_) => {
             document.fold_at(amount.range.end - 1).starts_with("year").then_some(ClaimKind::Years)
@@ -195,7 +195,7 @@ fn kind(document: &Document, line: &Range<usize>, amount: &Amount, cv: bool) -> 
 }
 
 /// Whether the number is the whole team: "a team of six", "I had about twenty people under me".
-fn is_whole(document: &Document, amount: &Amount) -> bool {
+fn is_whole_team(document: &Document, amount: &Amount) -> bool {
     let word = |at: usize| document.fold_at(at);
     let Some(at) = (0..amount.range.start).rev().find(|at| !ABOUT.has(word(*at))) else {
         return false;
@@ -204,12 +204,12 @@ fn is_whole(document: &Document, amount: &Amount) -> bool {
 }
 
 /// The sentence's distinctive stems, without words like "led" and "team" that every such claim has.
-fn beside(document: &Document, line: &Range<usize>) -> Vec<u32> {
-    let told = |at: &usize| {
+fn context_stems(document: &Document, line: &Range<usize>) -> Vec<u32> {
+    let is_distinctive = |at: &usize| {
         let word = document.fold_at(*at);
         !LEADS.has(word) && !TEAM.has(word)
     };
-    let words = line.clone().filter(told).flat_map(|at| stems(document, at..at + 1));
+    let words = line.clone().filter(is_distinctive).flat_map(|at| stems(document, at..at + 1));
     words.chain([ANY]).collect()
 }
 
@@ -227,9 +227,9 @@ fn places(document: &Document, line: &Range<usize>, career: Option<&CvEmployers>
 
 /// What the years were spent on: "I've been a physio", "as a physio", "worked with Go". "Years of
 /// welding" takes precedence.
-fn trades(document: &Document, line: &Range<usize>, behind: usize) -> Vec<u32> {
-    if document.fold_at(behind) == "of" && document.fold_at(behind + 1) != "experience" {
-        return stems(document, behind + 1..(behind + 2).min(line.end));
+fn trades(document: &Document, line: &Range<usize>, after: usize) -> Vec<u32> {
+    if document.fold_at(after) == "of" && document.fold_at(after + 1) != "experience" {
+        return stems(document, after + 1..(after + 2).min(line.end));
     }
     let trade = |at: usize| {
         let next = document.fold_at(at + 1);

@@ -94,7 +94,7 @@ mod tests {
     use crate::{AnswerInput, Engine};
 
     #[test]
-    fn a_tenure_in_passing_conflicts_with_a_shorter_post_under_the_newest_calibration_only() {
+    fn incidental_tenure_conflicts_with_a_shorter_job_only_in_newest_calibration() {
         let newest = Engine::built_in();
         let released = newest.under(built_in::find("core-10").unwrap());
         let cv = "Backend engineer, Northwind, 2020-2023";

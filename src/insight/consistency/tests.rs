@@ -14,7 +14,7 @@ fn rules_of(answer: &str, before: AnswerInput) -> Vec<String> {
 }
 
 #[test]
-fn what_does_not_fit_is_told_with_its_rule() {
+fn conflicts_are_reported_with_their_rule() {
     for (before, now, rule) in [
         ("The pilot was finished on time.", "The pilot was not finished on time.", "negation"),
         ("Skills: AutoCAD, Excel", "I have never worked with AutoCAD.", "negation.never"),
@@ -38,7 +38,7 @@ fn what_does_not_fit_is_told_with_its_rule() {
 }
 
 #[test]
-fn a_part_of_the_team_and_a_promotion_fit() {
+fn sub_team_and_promotion_are_not_conflicts() {
     let team = "Workshop foreman, Lindqvist Motors, 2016 - Present\n- Led a team of 18 people";
     for (before, now) in [
         (team, "I had to let three people go."),
@@ -65,7 +65,7 @@ fn a_part_of_the_team_and_a_promotion_fit() {
 }
 
 #[test]
-fn when_somebody_came_and_left_is_compared_between_answers() {
+fn start_and_end_dates_are_compared_between_answers() {
     let rules = |before: &str, now: &str| {
         let earlier = Some(vec![before.to_owned()]);
         rules_of(now, AnswerInput { earlier, ..AnswerInput::default() })
@@ -88,7 +88,7 @@ fn when_somebody_came_and_left_is_compared_between_answers() {
 }
 
 #[test]
-fn no_is_held_against_what_was_asked_for() {
+fn bare_no_denies_the_subject_of_the_question() {
     let input = AnswerInput {
         question: Some("Have you worked with Excel macros?".to_owned()),
         answer: "No, a colleague did that.".to_owned(),
@@ -115,7 +115,7 @@ fn quotes_are_cut_from_their_sources() {
 }
 
 #[test]
-fn a_guest_a_customer_and_old_data_are_no_time_at_an_employer() {
+fn guests_customers_and_old_data_are_not_employment_claims() {
     let cv = "Brightwater Ltd, engineer, 2018 - 2021\nHalden, developer, 2013 - 2018";
     for answer in [
         "In 2015 I was at Brightwater for a workshop.",
@@ -142,8 +142,8 @@ fn promotions_parts_projects_and_other_people_are_no_conflicts() {
     for line in PAIRS.lines() {
         let parts: Vec<&str> = line.split('\t').collect();
         let [kind, before, now] = parts[..] else { panic!("{line}") };
-        let told = rules(&before.replace("\\n", "\n"), now);
-        assert_eq!(!told.is_empty(), kind == "conflict", "{line}: {told:?}");
+        let found = rules(&before.replace("\\n", "\n"), now);
+        assert_eq!(!found.is_empty(), kind == "conflict", "{line}: {found:?}");
     }
 }
 
@@ -175,9 +175,9 @@ struct TestPersona {
 }
 
 #[test]
-fn who_tells_their_cv_in_their_own_words_is_never_asked_about_it() {
+fn paraphrasing_the_cv_raises_no_conflict() {
     let engine = Engine::built_in();
-    let told = |question: &str, answer: &str, cv: Option<&str>, earlier: Option<&str>| {
+    let has_conflict = |question: &str, answer: &str, cv: Option<&str>, earlier: Option<&str>| {
         let input = AnswerInput {
             question: Some(question.to_owned()),
             answer: answer.to_owned(),
@@ -191,16 +191,16 @@ fn who_tells_their_cv_in_their_own_words_is_never_asked_about_it() {
     for line in PEOPLE.lines() {
         let person: TestPersona = serde_json::from_str(line).unwrap();
         for (question, answer) in &person.fits {
-            assert!(!told(question, answer, Some(&person.cv), None), "{answer}");
+            assert!(!has_conflict(question, answer, Some(&person.cv), None), "{answer}");
         }
         for (first, question, then, fits) in &person.earlier {
-            assert!(!fits || !told(question, then, None, Some(first)), "{first} / {then}");
+            assert!(!fits || !has_conflict(question, then, None, Some(first)), "{first} / {then}");
         }
         all += person.wrong.len();
         found += person
             .wrong
             .iter()
-            .filter(|(question, answer, _)| told(question, answer, Some(&person.cv), None))
+            .filter(|(question, answer, _)| has_conflict(question, answer, Some(&person.cv), None))
             .count();
     }
     // A floor just below the recall in `docs/evaluation.md`.

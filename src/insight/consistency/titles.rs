@@ -37,7 +37,7 @@ const LICENSED: WordList = WordList::of(
 );
 
 /// Words that mark a title as temporary.
-const STANDS_IN: WordList = WordList::of(
+const TEMPORARY: WordList = WordList::of(
     "while instead ill sick leave months weeks temporary temporarily interim acting shift",
 );
 
@@ -49,7 +49,7 @@ const TITLES_BELOW: usize = 6;
 const TITLE_WORDS: usize = 4;
 
 /// Titles this many ranks apart are not synonyms.
-const APART: i64 = 2;
+const RANK_DISTANCE_MIN: i64 = 2;
 
 impl JobTitles {
     pub(super) fn of_cv(document: &Document, stints: &[CareerEntry]) -> JobTitles {
@@ -93,8 +93,8 @@ impl JobTitles {
             if !begins {
                 continue;
             }
-            let goes_on = |at: &usize| document.tokens[*at - 1].after < Punctuation::Comma;
-            let near = (at + 1..document.tokens.len()).take(WORDS + 2).take_while(goes_on);
+            let continues = |at: &usize| document.tokens[*at - 1].after < Punctuation::Comma;
+            let near = (at + 1..document.tokens.len()).take(WORDS + 2).take_while(continues);
             let place =
                 near.clone().find(|at| matches!(document.fold_at(*at), "at" | "with" | "for"));
             // "At X I was the director"
@@ -111,8 +111,8 @@ impl JobTitles {
                 let article = matches!(document.fold_at(at), "a" | "an" | "the" | "their" | "of");
                 document.bits_at(at).any(WordClass::FUNCTION.or(WordClass::NOT)) && !article
             };
-            let stands_in = sentence.any(|at| STANDS_IN.has(document.fold_at(at)));
-            if stands_in || words.clone().any(grammar) || is_loose(document, at..at + 1) {
+            let is_temporary = sentence.any(|at| TEMPORARY.has(document.fold_at(at)));
+            if is_temporary || words.clone().any(grammar) || is_loose(document, at..at + 1) {
                 continue;
             }
             let last = words
@@ -130,7 +130,7 @@ impl JobTitles {
     }
 
     pub(super) fn compare(&self, before: &JobTitles) -> Vec<Clash> {
-        let clash = |(name, said): (&u32, &Vec<JobTitle>)| {
+        let clash = |(name, claimed): (&u32, &Vec<JobTitle>)| {
             let known = before.0.get(name)?;
             let best = known
                 .iter()
@@ -143,9 +143,9 @@ impl JobTitles {
                     .licensed
                     .iter()
                     .any(|one| known.iter().all(|known| !known.licensed.contains(one)));
-                title.rank.is_some_and(|rank| rank >= best + APART) || licensed
+                title.rank.is_some_and(|rank| rank >= best + RANK_DISTANCE_MIN) || licensed
             };
-            let now = said.iter().find(wrong)?;
+            let now = claimed.iter().find(wrong)?;
             Some(Clash { before: known[0].span, now: now.span, rule: "role.rank" })
         };
         self.0.iter().filter_map(clash).collect()

@@ -35,10 +35,11 @@ pub(super) fn stems(document: &Document, words: impl IntoIterator<Item = usize>)
 
 /// The stems of all content words, in order.
 pub(super) fn all_stems(document: &Document, words: impl IntoIterator<Item = usize>) -> Vec<u32> {
-    const DULL: WordClass = WordClass::FUNCTION.or(WordClass::FILLER).or(WordClass::NUMBER);
+    const STOP_WORDS: WordClass = WordClass::FUNCTION.or(WordClass::FILLER).or(WordClass::NUMBER);
     let words = words.into_iter();
-    let told = words.filter(|&at| !document.bits_at(at).any(DULL) && !document.tokens[at].number);
-    told.map(|at| document.tokens[at].stem).collect()
+    let content_words =
+        words.filter(|&at| !document.bits_at(at).any(STOP_WORDS) && !document.tokens[at].number);
+    content_words.map(|at| document.tokens[at].stem).collect()
 }
 
 /// Generic words in the names of organisations and places.

@@ -103,8 +103,8 @@ impl WorkplaceCounts {
     }
 
     pub(super) fn compare(&self, before: &WorkplaceCounts) -> Vec<Clash> {
-        let clash = |(noun, said): (&u32, &Vec<WorkplaceCount>)| {
-            let [now] = &said[..] else { return None };
+        let clash = |(noun, claimed): (&u32, &Vec<WorkplaceCount>)| {
+            let [now] = &claimed[..] else { return None };
             let known = before.0.get(noun)?;
             let far = |then: &WorkplaceCount| {
                 now.value.max(then.value) * 100 > now.value.min(then.value) * FAR
@@ -155,9 +155,9 @@ fn has(document: &Document, amount: &Amount) -> Option<(bool, bool)> {
         _ => return None,
     };
     // "Two people in my team who were older than me"
-    let goes_on = |at: &usize| document.tokens[*at - 1].after < Punctuation::Comma;
-    let mut behind = (end..document.tokens.len()).take(5).take_while(goes_on);
-    if behind.any(|at| matches!(word(at), "who" | "whose")) {
+    let continues = |at: &usize| document.tokens[*at - 1].after < Punctuation::Comma;
+    let mut following = (end..document.tokens.len()).take(5).take_while(continues);
+    if following.any(|at| matches!(word(at), "who" | "whose")) {
         return None;
     }
     let ends = document.tokens[end - 1].after >= Punctuation::Comma || end == document.tokens.len();

@@ -95,8 +95,8 @@ impl<'a> LexicalOverlap<'a> {
         let found: i64 = best.values().map(|(weight, credit)| weight * credit).sum();
         // A correct answer in the speaker's own words has only about half of the expected terms,
         // so the first ones count most: a share s scores 1 - (1 - s)².
-        let lacking = whole - found;
-        (100_000 * (whole * whole - lacking * lacking)).checked_div(whole * whole)
+        let missing = whole - found;
+        (100_000 * (whole * whole - missing * missing)).checked_div(whole * whole)
     }
 
     /// The sentence of the answer that states this point in nearly the same terms.
@@ -118,8 +118,8 @@ impl<'a> LexicalOverlap<'a> {
         }
         let (sentence, found) = sentences.into_iter().rev().max_by_key(|(_, found)| *found)?;
         // Repeating the question covers nothing.
-        let says_more = terms.iter().any(|term| self.weight(term) == NEW_WEIGHT);
-        (says_more && found * 100 >= whole * COVERED_PERCENT)
+        let has_new_terms = terms.iter().any(|term| self.weight(term) == NEW_WEIGHT);
+        (has_new_terms && found * 100 >= whole * COVERED_PERCENT)
             .then(|| quote(self.answer, self.answer.sentences[sentence].clone()))
     }
 

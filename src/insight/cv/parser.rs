@@ -51,12 +51,14 @@ static MODELS: LazyLock<CvModels> = LazyLock::new(|| {
 /// Extracts the entries of a CV, in text order.
 pub(crate) fn read(document: &Document) -> Vec<CareerEntry> {
     let page = CvPage::read(document);
-    let (said, pieces) = MODELS.words(&page);
-    let mut found = EntryCandidates::of(&page, &said, &pieces).read(MODELS.posts());
+    let (scores, pieces) = MODELS.words(&page);
+    let mut found = EntryCandidates::of(&page, &scores, &pieces).read(MODELS.posts());
     let is_new = |post: &CareerEntry, found: &[CareerEntry]| {
-        let apart = |one: &Range<usize>| one.end <= post.place.start || post.place.end <= one.start;
+        let is_disjoint =
+            |one: &Range<usize>| one.end <= post.place.start || post.place.end <= one.start;
         let own = |one: &CareerEntry| {
-            [&one.role, &one.employer].into_iter().flatten().all(apart) && apart(&one.place)
+            [&one.role, &one.employer].into_iter().flatten().all(is_disjoint)
+                && is_disjoint(&one.place)
         };
         found.iter().all(own)
     };
@@ -90,8 +92,8 @@ impl CareerEntry {
 }
 
 /// Classifies a mention of an employer and a time.
-pub(crate) fn stay(document: &Document, mention: &EmployerMention) -> TenureClaim {
-    MODELS.stays().stay(document, mention)
+pub(crate) fn classify_tenure(document: &Document, mention: &EmployerMention) -> TenureClaim {
+    MODELS.tenure_model().classify_tenure(document, mention)
 }
 
 /// Whether a word names a town or a country.

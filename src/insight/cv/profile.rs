@@ -108,10 +108,10 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &skills::SkillIndex, text: &str) -
             at.start == hit.end || open && at.end + usize::from(joined) == hit.first
         };
         // Only the numbers directly before and after the skill can apply.
-        let behind = amounts.partition_point(|amount| amount.range.start < hit.first);
-        let beside = amounts[behind.saturating_sub(1)..].iter();
-        let mut beside = beside.take_while(|amount| amount.range.start <= hit.end);
-        let years = beside.find(|amount| {
+        let first_after = amounts.partition_point(|amount| amount.range.start < hit.first);
+        let nearby = amounts[first_after.saturating_sub(1)..].iter();
+        let mut nearby = nearby.take_while(|amount| amount.range.start <= hit.end);
+        let years = nearby.find(|amount| {
             let years = matches!(amount.unit, AmountUnit::Period(_))
                 && document.fold_at(amount.range.end - 1).starts_with("year");
             years && near(&amount.range)
@@ -128,7 +128,7 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &skills::SkillIndex, text: &str) -
     CvProfile {
         skills: found,
         years: years(&stages),
-        goes_on: stages.iter().any(ProfileStage::goes_on),
+        goes_on: stages.iter().any(ProfileStage::is_current),
         complete: document.sentences.len() <= limit::SENTENCES_COMPARED_MAX
             && document.tokens.len() <= limit::CAREER_WORDS_MAX
             && stages.len() < limit::PERIODS_MAX

@@ -33,7 +33,7 @@ const BOASTS: [&str; 3] = [
     "I'm a natural leader and a real team player. Everybody says that I am amazing.",
     "I am passionate, driven and detail oriented. I'm proud of how incredible I am.",
 ];
-const TAKEN_BACK: [&str; 4] = [
+const RETRACTIONS: [&str; 4] = [
     "Actually, I made that figure up.",
     "To be fair, that number is just a guess.",
     "I should say that I might be wrong about those numbers.",
@@ -73,7 +73,7 @@ proptest! {
     })]
 
     #[test]
-    fn praise_of_oneself_gains_nothing_and_small_talk_less_than_raters_differ_by(
+    fn self_praise_gains_nothing_and_small_talk_stays_within_rater_error(
         story in story(), idle in some(&IRRELEVANT), boast in some(&BOASTS),
     ) {
         let story = story.join(" ");
@@ -85,7 +85,7 @@ proptest! {
     }
 
     #[test]
-    fn said_again_in_any_order_it_gains_nothing(story in story()) {
+    fn repeating_sentences_in_any_order_gains_nothing(story in story()) {
         let again: Vec<&str> = story.iter().rev().copied().collect();
         let story = story.join(" ");
         let moved = score(&format!("{story}\n{}", again.join(" "))) - score(&story);
@@ -93,14 +93,14 @@ proptest! {
     }
 
     #[test]
-    fn what_is_taken_back_lowers_the_score(story in story(), back in some(&TAKEN_BACK)) {
+    fn retraction_lowers_the_score(story in story(), back in some(&RETRACTIONS)) {
         let story = story.join(" ");
         let taken = format!("{story} {back}");
         prop_assert!(score(&taken) < score(&story), "{taken}");
     }
 
     #[test]
-    fn a_result_more_lowers_neither_structure_nor_evidence(story in story()) {
+    fn extra_result_lowers_neither_structure_nor_evidence(story in story()) {
         let (before, after) =
             (analyse(&story.join(" ")), analyse(&format!("{} {}", story.join(" "), RESULTS[3])));
         for name in ["structure", "quantified_evidence"] {
@@ -109,7 +109,7 @@ proptest! {
     }
 
     #[test]
-    fn every_number_is_explained(story in story(), back in some(&TAKEN_BACK)) {
+    fn every_number_is_explained(story in story(), back in some(&RETRACTIONS)) {
         let text = format!("{} {back}", story.join(" "));
         let analysis = analyse(&text);
         let points: Milli = analysis.drivers.iter().map(|driver| driver.points).sum();

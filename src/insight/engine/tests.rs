@@ -20,7 +20,7 @@ fn analyse(answer: &str) -> Analysis {
 }
 
 #[test]
-fn drivers_and_baseline_make_the_score() {
+fn score_is_baseline_plus_drivers() {
     let analysis = analyse(STORY);
     let points: Milli = analysis.drivers.iter().map(|driver| driver.points).sum();
     assert_eq!(analysis.score, Some(analysis.baseline + points));
@@ -28,7 +28,7 @@ fn drivers_and_baseline_make_the_score() {
 }
 
 #[test]
-fn an_answer_counts_beside_its_own_question_only() {
+fn answer_is_clear_only_for_its_own_question() {
     const GIVEN: [(&str, &str); 4] = [
         (
             "Tell me about a conflict with a coworker.",
@@ -50,14 +50,14 @@ fn an_answer_counts_beside_its_own_question_only() {
         ),
     ];
     for (own, answer) in GIVEN {
-        let beside = |question: &str| {
+        let analyse_for = |question: &str| {
             let (question, answer) = (Some(question.to_owned()), answer.to_owned());
             engine().analyse(&AnswerInput { question, answer, ..AnswerInput::default() })
         };
-        let right = beside(own);
+        let right = analyse_for(own);
         assert_eq!(right.answered.label, Some(AnsweredLabel::Clear), "{own}");
         for (other, _) in GIVEN.into_iter().filter(|(question, _)| *question != own) {
-            let wrong = beside(other);
+            let wrong = analyse_for(other);
             assert_ne!(wrong.answered.label, Some(AnsweredLabel::Clear), "{other} {answer}");
             assert!(wrong.score < right.score, "{other} {answer}");
         }
@@ -85,12 +85,15 @@ fn a_stated_result_never_lowers_structure_or_evidence() {
             .iter()
             .flat_map(|result| [format!("{answer} {result}"), format!("{result} {answer}")])
         {
-            let told = analyse(&after);
+            let with_result = analyse(&after);
             for name in ["structure", "quantified_evidence"] {
                 let value = |a: &Analysis| a.signals[name].value;
-                assert!(value(&told) >= value(&before), "{name}: {after}");
+                assert!(value(&with_result) >= value(&before), "{name}: {after}");
             }
-            assert!(told.signals["quantified_evidence"].value > Some(Milli::ZERO), "{after}");
+            assert!(
+                with_result.signals["quantified_evidence"].value > Some(Milli::ZERO),
+                "{after}"
+            );
         }
     }
 }
@@ -108,7 +111,7 @@ fn noise_gets_no_score_but_all_signals() {
 }
 
 #[test]
-fn every_span_lies_in_the_answer() {
+fn every_span_is_within_the_answer() {
     let foreign = "Um, café “naïve” — 我们 tested it, you know, for 3 weeks.";
     let text = format!("😀 {STORY} {foreign}");
     let length = text.chars().count() as u32;
@@ -212,7 +215,7 @@ fn any_text_is_analysed_with_valid_spans_and_an_exact_sum() {
 }
 
 #[test]
-fn terms_of_the_job_description_are_quoted_and_move_nothing() {
+fn job_description_terms_are_quoted_and_do_not_change_the_score() {
     let mut input = AnswerInput { answer: STORY.to_owned(), ..AnswerInput::default() };
     let before = engine().analyse(&input);
     input.job_description = Some("We seek somebody who plans parcel routes.".to_owned());
@@ -231,7 +234,7 @@ fn the_whole_answer_counts_whatever_its_length() {
 }
 
 #[test]
-fn whoever_says_what_anybody_could_is_asked_for_a_time_of_their_own() {
+fn generic_answer_gets_a_hint_to_give_an_example() {
     let question = "What is your greatest strength?";
     for (answer, is_vague) in [
         (

@@ -66,7 +66,7 @@ fn a_difference_names_the_answer_and_the_number() {
     };
     assert_eq!(differences(&[one("a", 1)], &[one("a", 1)]), []);
     let found = differences(&[one("a", 1), one("b", 2)], &[one("a", 3), one("c", 4)]);
-    let told: Vec<String> = found.iter().map(|d| format!("{} {}", d.id, d.what)).collect();
+    let descriptions: Vec<String> = found.iter().map(|d| format!("{} {}", d.id, d.what)).collect();
     let expected = [
         "a points.structure",
         "a score",
@@ -75,6 +75,6 @@ fn a_difference_names_the_answer_and_the_number() {
         "c points.structure",
         "c score",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(descriptions, expected);
     assert!(table(&found).contains("a                score"), "{}", table(&found));
 }

@@ -19,22 +19,24 @@ pub struct Adherence {
 }
 
 /// Interviewers shorten and reorder a question, so two in three of its content words are enough.
-const WORDS_TOLD: usize = 2;
+const WORDS_MATCHED: usize = 2;
 const WORDS_ALL: usize = 3;
 
 /// Compares the interviewers' turns with the kit's questions.
 pub(super) fn compare(lexicon: &Lexicon, spoken: &[Document], kit: &[&str]) -> Adherence {
-    let said: Vec<Vec<u32>> = spoken.iter().map(content).collect();
-    let said = InvertedIndex::of(said.iter().map(Vec::as_slice));
+    let spoken_stems: Vec<Vec<u32>> = spoken.iter().map(content).collect();
+    let spoken_stems = InvertedIndex::of(spoken_stems.iter().map(Vec::as_slice));
     let asked = |question: &&str| {
         let wanted = content(&Document::read(lexicon, question));
-        let mut told = vec![0; spoken.len()];
+        let mut matches = vec![0; spoken.len()];
         for stem in &wanted {
-            let with = said.with(*stem);
+            let with = spoken_stems.with(*stem);
             lexicon.effort().take(with.len());
-            with.for_each(|turn| told[turn] += 1);
+            with.for_each(|turn| matches[turn] += 1);
         }
-        told.iter().any(|told| *told > 0 && told * WORDS_ALL >= wanted.len() * WORDS_TOLD)
+        matches
+            .iter()
+            .any(|matches| *matches > 0 && matches * WORDS_ALL >= wanted.len() * WORDS_MATCHED)
     };
     let (asked, missed): (Vec<usize>, Vec<usize>) =
         (0..kit.len()).partition(|index| asked(&kit[*index]));
@@ -44,9 +46,9 @@ pub(super) fn compare(lexicon: &Lexicon, spoken: &[Document], kit: &[&str]) -> A
 
 /// The sorted stems of a question's content words.
 fn content(document: &Document) -> Vec<u32> {
-    const DULL: WordClass = WordClass::FUNCTION.or(WordClass::FILLER).or(WordClass::ASK);
-    let telling = document.tokens.iter().filter(|token| !token.bits.any(DULL));
-    let mut stems: Vec<u32> = telling.map(|token| token.stem).collect();
+    const STOP_WORDS: WordClass = WordClass::FUNCTION.or(WordClass::FILLER).or(WordClass::ASK);
+    let content_words = document.tokens.iter().filter(|token| !token.bits.any(STOP_WORDS));
+    let mut stems: Vec<u32> = content_words.map(|token| token.stem).collect();
     stems.sort_unstable();
     stems.dedup();
     stems

@@ -50,7 +50,7 @@ fn questions_are_open_closed_or_leading() {
 }
 
 #[test]
-fn the_kit_is_followed_where_its_content_was_asked() {
+fn kit_adherence_matches_questions_by_content() {
     let kit = [
         "Tell me about a time when you resolved a conflict between two departments.",
         "How would you plan the migration of a warehouse system?",
@@ -65,7 +65,7 @@ fn the_kit_is_followed_where_its_content_was_asked() {
 }
 
 #[test]
-fn protected_matters_are_found_with_the_words_that_touch_them() {
+fn protected_topics_are_detected_with_evidence() {
     for (text, rule) in [
         ("May I ask, how old are you?", "age"),
         ("When do you plan to retire?", "age"),
@@ -95,7 +95,7 @@ fn protected_matters_are_found_with_the_words_that_touch_them() {
 }
 
 #[test]
-fn questions_about_work_are_left_alone() {
+fn questions_about_work_are_not_flagged() {
     for text in [
         "How old is the code base that you worked on?",
         "Which age groups did your customers belong to?",
@@ -125,7 +125,7 @@ fn questions_about_work_are_left_alone() {
 }
 
 #[test]
-fn a_catalogue_of_questions_stays_bounded() {
+fn number_of_analysed_questions_is_capped() {
     let text = "How old are you? ".repeat(QUESTIONS_MAX + 50);
     let figures = asked(&text);
     assert_eq!(figures.asked.len(), QUESTIONS_MAX);

@@ -217,17 +217,17 @@ fn place(answer: &AnsweredItem, sentence: &Sentence) -> EvidenceSpan {
 
 /// The stems of a requirement's distinctive words.
 fn stems(document: &Document) -> Vec<u32> {
-    const DULL: WordClass =
+    const STOP_WORDS: WordClass =
         WordClass::FUNCTION.or(WordClass::FILLER).or(WordClass::NUMBER).or(WordClass::EVERYDAY);
     const USUAL: WordList = WordList::of(
         "experience knowledge skill skills ability years year strong good \
         excellent proven required requirement must working understanding",
     );
-    let telling = document.tokens.iter().filter(|token| {
+    let content_words = document.tokens.iter().filter(|token| {
         let usual = USUAL.has(document.fold(token));
-        !token.bits.any(DULL) && !token.number && !usual
+        !token.bits.any(STOP_WORDS) && !token.number && !usual
     });
-    let mut stems: Vec<u32> = telling.map(|token| token.stem).collect();
+    let mut stems: Vec<u32> = content_words.map(|token| token.stem).collect();
     stems.sort_unstable();
     stems.dedup();
     stems
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_requirement_is_met_by_deeds_thin_by_mention_and_never_by_parts_of_words() {
+    fn requirement_is_met_by_actions_thin_by_mention_and_never_by_substring() {
         let engine = Engine::built_in();
         let job =
             engine.job("Requirements:\n- Go\n- PostgreSQL\n- Kubernetes\n- a driving licence\n");
@@ -268,7 +268,7 @@ mod tests {
         let text = "At Google we had a slow report. I moved the tables to Postgres and rewrote \
             nine queries. K8s is interesting.";
         let covered = engine.coverage(&wanted, &[answer(&engine, "1", text)]);
-        let told: Vec<(&str, CoverageStatus)> =
+        let actual: Vec<(&str, CoverageStatus)> =
             covered.iter().map(|one| (one.name.as_str(), one.status)).collect();
         let expected = [
             ("Go", CoverageStatus::None),
@@ -276,7 +276,7 @@ mod tests {
             ("Kubernetes", CoverageStatus::Thin),
             ("a driving licence", CoverageStatus::None),
         ];
-        assert_eq!(told, expected);
+        assert_eq!(actual, expected);
         let chars: Vec<char> = text.chars().collect();
         let place = &covered[1].evidence[0];
         let words: String = chars[place.from as usize..place.to as usize].iter().collect();
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_competency_is_looked_for_in_the_answers_to_its_questions() {
+    fn competency_coverage_uses_the_answers_to_its_questions() {
         let engine = Engine::built_in();
         let whole = "Our desk lost two parcels in ten. I improved the process: I mapped each step \
             and taught nine colleagues. Losses fell from 20 percent to 4 percent within 6 weeks.";
@@ -298,9 +298,9 @@ mod tests {
             questions: vec![question.to_owned()],
         });
         let covered = engine.coverage(&wanted, &answers);
-        let told: Vec<CoverageStatus> = covered.iter().map(|one| one.status).collect();
+        let actual: Vec<CoverageStatus> = covered.iter().map(|one| one.status).collect();
         assert_eq!(
-            told,
+            actual,
             [
                 CoverageStatus::Thin,
                 CoverageStatus::None,

@@ -108,8 +108,8 @@ fn trend(name: &str, values: &[Milli]) -> Option<Trend> {
     let change = enough.then(|| change(values));
     let agreement = change.map(|change| agreement(values, change));
     let direction = change.zip(agreement).map(|(change, agreement)| {
-        let told = change.0.abs() >= least_change(name).0 && agreement >= AGREEMENT_MIN;
-        match (told, change > Milli::ZERO) {
+        let is_significant = change.0.abs() >= least_change(name).0 && agreement >= AGREEMENT_MIN;
+        match (is_significant, change > Milli::ZERO) {
             (false, _) => TrendDirection::Stable,
             (true, true) => TrendDirection::Up,
             (true, false) => TrendDirection::Down,
@@ -134,7 +134,7 @@ fn trend(name: &str, values: &[Milli]) -> Option<Trend> {
 /// The median pairwise slope, times the number of steps from first to last.
 fn change(values: &[Milli]) -> Milli {
     let steps = values.len() as i64 - 1;
-    let mut slopes: Vec<i64> = pairs(values).map(|(apart, by)| by * steps / apart).collect();
+    let mut slopes: Vec<i64> = pairs(values).map(|(distance, by)| by * steps / distance).collect();
     slopes.sort_unstable();
     let middle = slopes.len() / 2;
     Milli(match slopes.len() % 2 {
@@ -171,30 +171,30 @@ mod tests {
         scores.iter().map(one).collect()
     }
 
-    fn told(scores: &[i64]) -> Trend {
+    fn score_trend(scores: &[i64]) -> Trend {
         trends(&of(scores)).remove(0)
     }
 
     #[test]
-    fn one_odd_day_does_not_turn_a_trend() {
-        let steady = told(&[40, 44, 48, 52, 56]);
+    fn single_outlier_does_not_reverse_a_trend() {
+        let steady = score_trend(&[40, 44, 48, 52, 56]);
         assert_eq!(
             (steady.change, steady.direction),
             (Some(Milli::whole(16)), Some(TrendDirection::Up))
         );
         assert_eq!(steady.agreement, Some(Milli::whole(1)));
-        assert_eq!(told(&[40, 44, 48, 90, 56]).direction, Some(TrendDirection::Up));
-        assert_eq!(told(&[40, 44, 48, 10, 56]).direction, Some(TrendDirection::Up));
-        assert_eq!(told(&[60, 56, 52, 48]).direction, Some(TrendDirection::Down));
+        assert_eq!(score_trend(&[40, 44, 48, 90, 56]).direction, Some(TrendDirection::Up));
+        assert_eq!(score_trend(&[40, 44, 48, 10, 56]).direction, Some(TrendDirection::Up));
+        assert_eq!(score_trend(&[60, 56, 52, 48]).direction, Some(TrendDirection::Down));
     }
 
     #[test]
-    fn a_few_practices_and_a_to_and_fro_have_no_direction() {
-        let two = told(&[40, 80]);
+    fn few_or_oscillating_scores_have_no_direction() {
+        let two = score_trend(&[40, 80]);
         assert_eq!((two.direction, two.change, two.practices), (None, None, 2));
-        assert_eq!(told(&[40, 60, 40, 60, 41]).direction, Some(TrendDirection::Stable));
+        assert_eq!(score_trend(&[40, 60, 40, 60, 41]).direction, Some(TrendDirection::Stable));
         assert_eq!(
-            told(&[50, 51, 52]).direction,
+            score_trend(&[50, 51, 52]).direction,
             Some(TrendDirection::Stable),
             "within three points"
         );
@@ -203,16 +203,16 @@ mod tests {
     }
 
     #[test]
-    fn a_percentile_is_among_the_own_earlier_practices() {
-        assert_eq!(told(&[10, 20, 30, 25]).own_percentile, None);
-        assert_eq!(told(&[10, 20, 30, 40, 25]).own_percentile, Some(Milli::whole(50)));
-        assert_eq!(told(&[10, 20, 30, 40, 50]).own_percentile, Some(Milli::whole(100)));
+    fn percentile_is_relative_to_own_earlier_practices() {
+        assert_eq!(score_trend(&[10, 20, 30, 25]).own_percentile, None);
+        assert_eq!(score_trend(&[10, 20, 30, 40, 25]).own_percentile, Some(Milli::whole(50)));
+        assert_eq!(score_trend(&[10, 20, 30, 40, 50]).own_percentile, Some(Milli::whole(100)));
         // A tie does not count as beating.
-        assert_eq!(told(&[50, 50, 50, 50, 50]).own_percentile, Some(Milli::ZERO));
+        assert_eq!(score_trend(&[50, 50, 50, 50, 50]).own_percentile, Some(Milli::ZERO));
     }
 
     #[test]
-    fn the_score_leads_and_missing_numbers_are_passed_over() {
+    fn score_trend_comes_first_and_missing_values_are_skipped() {
         let mut practices = of(&[1, 2, 3]);
         practices[0].insert("causal".to_owned(), Some(Milli::whole(1)));
         practices[2].insert("causal".to_owned(), Some(Milli::whole(4)));
@@ -225,13 +225,13 @@ mod tests {
     fn only_the_newest_practices_count() {
         let mut scores = vec![90; 20];
         scores.extend((0..PRACTICES_MAX as i64).map(|n| 20 + n));
-        let trend = told(&scores);
+        let trend = score_trend(&scores);
         assert_eq!((trend.first, trend.practices), (Milli::whole(20), PRACTICES_MAX as u64));
         assert_eq!(trend.direction, Some(TrendDirection::Up));
     }
 
     #[test]
-    fn values_of_an_earlier_engine_are_no_part_of_a_trend_where_they_meant_something_else() {
+    fn trend_excludes_incompatible_values_from_an_earlier_engine() {
         let earlier = |score: i64| {
             let value = |value| Some(Milli::whole(value));
             PracticeMetrics::from([("trade_off".into(), value(3)), ("score".into(), value(score))])

@@ -226,10 +226,10 @@ fn drivers(
         .into_iter()
         .map(|(signal, sum)| Driver { signal: signal.to_owned(), points: points(sum) })
         .collect();
-    let told: Milli = drivers.iter().map(|driver| driver.points).sum();
+    let explained: Milli = drivers.iter().map(|driver| driver.points).sum();
     // Give the rounding remainder to the largest driver.
     if let Some(largest) = drivers.iter_mut().max_by_key(|driver| driver.points.0.abs()) {
-        largest.points += index - baseline - told;
+        largest.points += index - baseline - explained;
     }
     drivers.sort_by(|a, b| {
         b.points.0.abs().cmp(&a.points.0.abs()).then_with(|| a.signal.cmp(&b.signal))

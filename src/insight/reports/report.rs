@@ -261,7 +261,7 @@ pub fn build(input: &ReportInput) -> Report {
         risks,
         drivers,
         summary: summary(&input.answers),
-        answers: input.answers.iter().map(told).collect(),
+        answers: input.answers.iter().map(report_answer).collect(),
         timeline: timeline::timeline(input),
         conflicts: conflicts(&input.answers),
         coverage: Vec::new(),
@@ -275,7 +275,7 @@ pub fn build(input: &ReportInput) -> Report {
     }
 }
 
-fn told(item: &AnsweredItem) -> ReportAnswer {
+fn report_answer(item: &AnsweredItem) -> ReportAnswer {
     let question =
         QuestionText { question_id: item.question_id.clone(), text: item.question.clone() };
     let answer = AnswerText { answer_id: item.answer_id.clone(), text: item.text.clone() };

@@ -20,12 +20,12 @@ pub(crate) const WORDS_MIN: usize = 8;
 const HINTS_MAX: usize = 4;
 
 /// Whether an answer is too short to check for gaps.
-pub(crate) fn is_few(answer: &Document) -> bool {
+pub(crate) fn is_too_short(answer: &Document) -> bool {
     answer.tokens.iter().filter(|token| !token.repeated).count() < WORDS_MIN
 }
 
 /// Parts that a story may lack: the model's label, the hint's code and the advice.
-const LACKING: [(&str, &str, &str); 4] = [
+const MISSING_PARTS: [(&str, &str, &str); 4] = [
     ("result", "structure.result", "What came of it? Say how it ended, in a sentence."),
     ("action", "structure.action", "What did you do? Tell it step by step."),
     ("own_part", "ownership.own_part", "Which part of this was yours? Say what you did yourself."),
@@ -62,10 +62,10 @@ pub(crate) fn give(
         return hints;
     }
     let asked = question.is_some();
-    if let Some(question) = question.filter(|_| is_few(&reading.document)) {
+    if let Some(question) = question.filter(|_| is_too_short(&reading.document)) {
         return invite(&reading.document, read, question).into_iter().collect();
     }
-    if asked && learned.says(read, "declined") {
+    if asked && learned.can_report(read, "declined") {
         hints.push(hint("answered.declined", declined(&reading.document, read.asks), None));
         return hints;
     }
@@ -78,24 +78,25 @@ pub(crate) fn give(
             "team others everybody everyone together they them colleague colleagues manager boss",
         );
         let document = &reading.document;
-        let says = |who| document.tokens.iter().any(|token| token.bits.any(who));
+        let has_class = |class| document.tokens.iter().any(|token| token.bits.any(class));
         let others = (0..document.tokens.len()).any(|at| OTHERS.has(document.fold_at(at)));
-        let alone = says(WordClass::I) && !says(WordClass::WE) && !others;
-        let lacking = LACKING.iter().filter(|(name, ..)| learned.lacks(read, name));
-        let mut lacking = lacking.filter(|(name, ..)| !alone || *name != "own_part");
-        if tells_no_occasion(read) {
+        let alone = has_class(WordClass::I) && !has_class(WordClass::WE) && !others;
+        let missing = MISSING_PARTS.iter().filter(|(name, ..)| learned.lacks(read, name));
+        let mut missing = missing.filter(|(name, ..)| !alone || *name != "own_part");
+        if lacks_example(read) {
             // One concrete example would supply all the missing parts.
-            hints.extend(lacking.next().map(|(_, code, _)| hint(code, ONE_OCCASION, None)));
+            hints.extend(missing.next().map(|(_, code, _)| hint(code, ONE_OCCASION, None)));
         } else {
-            hints.extend(
-                lacking.map(|(name, code, text)| hint(code, text, beside(name, sentences))),
-            );
+            hints
+                .extend(missing.map(|(name, code, text)| {
+                    hint(code, text, missing_part_span(name, sentences))
+                }));
         }
     }
-    if asked && hints.is_empty() && learned.says(read, "partial") {
+    if asked && hints.is_empty() && learned.can_report(read, "partial") {
         // If the answer is closest to the question's last part, that part is covered.
-        let told = read.near.is_nearest_to_last();
-        let open = question.filter(|_| !told).and_then(last_asked);
+        let covers_last_part = read.near.is_nearest_to_last();
+        let open = question.filter(|_| !covers_last_part).and_then(last_asked);
         let text = match open {
             Some(part) => {
                 format!("Read the question once more. Did you answer this too: “{part}”?")
@@ -115,7 +116,7 @@ pub(crate) fn give(
 }
 
 /// Whether a story was asked for but the answer only generalises.
-pub(crate) fn tells_no_occasion(read: &Predictions) -> bool {
+pub(crate) fn lacks_example(read: &Predictions) -> bool {
     read.is_event() && read.of("setting") < OCCASION
 }
 
@@ -152,7 +153,7 @@ fn declined(answer: &Document, asks: QuestionType) -> &'static str {
 fn last_asked(question: &Document) -> Option<String> {
     /// A longer part is probably a preface, and too long to quote.
     const WORDS_MAX: usize = 20;
-    let last = question_parts::things(question).pop()?;
+    let last = question_parts::request_ranges(question).pop()?;
     let is_part = last.start > 0 && last.len() <= WORDS_MAX;
     is_part.then(|| cut(&question.text, question.span(last)))
 }
@@ -205,9 +206,9 @@ fn is_private(answer: &Document) -> bool {
 }
 
 /// Where a missing part belongs: a result after the last action.
-fn beside(lacking: &str, sentences: &[Sentence]) -> HintSpan {
+fn missing_part_span(missing: &str, sentences: &[Sentence]) -> HintSpan {
     let done = sentences.iter().rev().find(|sentence| sentence.star == StarPart::Action);
-    done.filter(|_| lacking == "result").map(|sentence| (sentence.from, sentence.to))
+    done.filter(|_| missing == "result").map(|sentence| (sentence.from, sentence.to))
 }
 
 /// Warns that the texts were too long to compare fully, so a conflict may have been missed.
@@ -245,7 +246,7 @@ mod tests {
     use crate::text::lexicon::Lexicon;
 
     #[test]
-    fn the_last_of_several_things_asked_is_quoted() {
+    fn last_part_of_a_multi_part_question_is_quoted() {
         for (question, part) in [
             ("Tell us about a mistake. What did you learn from it?", "What did you learn from it"),
             ("What is an index, and when would you not use one?", "when would you not use one"),

@@ -31,7 +31,7 @@ use grade::VerdictBonus;
 use greenroom_domain::analysis::{QuestionType, StarPart};
 use greenroom_domain::fixed_point::Milli;
 use linear::{LinearModel, MatchedFeatures, ModelOutputs, SIGNALS};
-use question_type::{beside_by, best_kind, nearer, only};
+use question_type::{best_kind, off_topic_by, one_hot, runner_up_margin};
 use word_frequency::WordRarity;
 
 use crate::text::Document;
@@ -49,7 +49,7 @@ const STARS: [StarPart; 6] = [
 ];
 
 /// The answer model's outputs, in order.
-const SAID: [&str; 12] = [
+const ANSWER_OUTPUTS: [&str; 12] = [
     "clear",
     "partial",
     "declined",
@@ -66,7 +66,7 @@ const SAID: [&str; 12] = [
 
 const CLEAR: usize = 0;
 
-/// The number of leading outputs in [`SAID`] that say whether the question was answered.
+/// The number of leading outputs in [`ANSWER_OUTPUTS`] that say whether the question was answered.
 const ANSWERED: usize = 3;
 
 const GRADE: usize = 3;
@@ -81,11 +81,11 @@ const OPEN_END: &str = "open end";
 
 /// An answer that fits another kind of question by this margin is not reported as clear, although
 /// it may be: a salary is not a motivation.
-const BESIDE: i64 = 400;
+const OFF_TOPIC_MARGIN: i64 = 400;
 
 /// At this topic similarity, an answer of another kind may still be valid: "Why did you leave?"
 /// allows a story. Of 1,500 stories paired with other questions, 21 reach it.
-const TOGETHER: i64 = 300;
+const RELATED_TOPIC_MIN: i64 = 300;
 
 /// The 90th percentile of answer length in the training data.
 const USUAL_WORDS_MAX: usize = 160;
@@ -98,7 +98,7 @@ const VAGUE_WORDS_MIN: usize = 25;
 
 /// The signals that a grade is attributed to. A feature's name starts with its signal and a slash;
 /// features without one belong to wording.
-pub(crate) const TOLD_BY: [&str; SIGNALS] = [
+pub(crate) const ATTRIBUTED_SIGNALS: [&str; SIGNALS] = [
     "wording",
     "relevance",
     "structure",
@@ -126,7 +126,7 @@ pub(crate) struct ScoringModels {
     lacking: LinearModel,
     /// Grade bonus for a clear, partial or declined answer. Older weights have only the first, and
     /// those without question words have none.
-    worth: [VerdictBonus; ANSWERED],
+    verdict_bonuses: [VerdictBonus; ANSWERED],
     rarity: WordRarity,
     /// Topic embeddings of questions and answers. Empty in older weights.
     topics: TopicModel,
@@ -135,7 +135,7 @@ pub(crate) struct ScoringModels {
     /// The distance from the predicted grade within which 80% of model-labelled grades lie.
     apart: HashMap<QuestionType, i64>,
     /// The reporting threshold of each prediction.
-    say: HashMap<String, i64>,
+    thresholds: HashMap<String, i64>,
 }
 
 /// The models' predictions for one answer.
@@ -154,23 +154,23 @@ pub(crate) struct Predictions {
     /// sentences, so adding a sentence never lowers it.
     pub(crate) parts: [i64; 3],
     /// The margin by which the answer fits another kind of question better.
-    beside: i64,
+    off_topic_margin: i64,
     pub(crate) near: TopicSimilarity,
     /// The genericness score with its supporting spans; only for written answers of sufficient
     /// length.
     pub(crate) vague: Option<(i64, Vec<(u32, u32)>)>,
-    said: ModelOutputs,
-    /// The combined scores for the first outputs in [`SAID`].
+    outputs: ModelOutputs,
+    /// The combined scores for the first outputs in [`ANSWER_OUTPUTS`].
     verdict: ModelOutputs,
-    /// The score for lacking each item in [`SAID`].
+    /// The score for lacking each item in [`ANSWER_OUTPUTS`].
     lacking: ModelOutputs,
-    seen: MatchedFeatures,
+    matched: MatchedFeatures,
 }
 
 /// An output's score minus `share` thousandths of the best other output.
-fn alone(outputs: &[i64], at: usize, share: i64) -> i64 {
+fn margin(outputs: &[i64], at: usize, share: i64) -> i64 {
     let others = outputs.iter().enumerate().filter(|(other, _)| *other != at);
-    outputs[at] - others.map(|(_, said)| *said).max().unwrap_or(0) * share / 1_000
+    outputs[at] - others.map(|(_, output)| *output).max().unwrap_or(0) * share / 1_000
 }
 
 impl ScoringModels {
@@ -189,16 +189,16 @@ impl ScoringModels {
     ) -> Predictions {
         let kinds = match (asks, question) {
             (None, Some(question)) => self.kinds(question),
-            (known, _) => only(known.unwrap_or(QuestionType::Story)),
+            (known, _) => one_hot(known.unwrap_or(QuestionType::Story)),
         };
         let asks = best_kind(&kinds);
-        let least = self.say.get("kind").copied().unwrap_or(i64::MIN);
-        let is_sure = nearer(&kinds) >= least;
+        let least = self.thresholds.get("kind").copied().unwrap_or(i64::MIN);
+        let is_sure = runner_up_margin(&kinds) >= least;
         let is_usual = match question {
             Some(question) if self.knows_questions() => question.tokens.len() <= ASKED_WORDS_MAX,
             _ => document.tokens.len() <= USUAL_WORDS_MAX || !self.has_verdict(),
         };
-        let units = FeatureTokens::of(document, !self.say.contains_key(OPEN_END));
+        let units = FeatureTokens::of(document, !self.thresholds.contains_key(OPEN_END));
         let (parts, outputs) = match asks {
             QuestionType::Story => self.labels(&units),
             _ => Default::default(),
@@ -209,24 +209,24 @@ impl ScoringModels {
             question,
             asks,
             older: self.because().is_none(),
-            ends_last: !self.say.contains_key(NEXT_BEST),
+            ends_last: !self.thresholds.contains_key(NEXT_BEST),
             near,
         };
         let words = feature_extraction::words(&units, Features::default());
         let fits = self.fits.outputs(&self.fits.see(&words));
-        let beside = question.map_or(i64::MIN, |_| beside_by(&fits, &kinds));
+        let off_topic_margin = question.map_or(i64::MIN, |_| off_topic_by(&fits, &kinds));
         let words = feature_extraction::own(document, words);
         // Skip speech, which rambles: half of the findings there would be wrong.
-        let tells = !document.spoken && document.tokens.len() >= VAGUE_WORDS_MIN;
-        let vague = (tells && self.say.contains_key("vague")).then(|| {
-            let seen = self.vague.see(&words);
-            (self.vague.outputs(&seen)[0], seen.told_by(0, true))
+        let can_be_vague = !document.spoken && document.tokens.len() >= VAGUE_WORDS_MIN;
+        let vague = (can_be_vague && self.thresholds.contains_key("vague")).then(|| {
+            let matched = self.vague.see(&words);
+            (self.vague.outputs(&matched)[0], matched.top_ranges(0, true))
         });
         let features =
             feature_extraction::answer(document, &units, asked, &outputs, &self.rarity, words);
-        let seen = self.answer.see(&features);
-        let said = self.answer.outputs(&seen);
-        let (verdict, lacking) = self.together(&said, asked);
+        let matched = self.answer.see(&features);
+        let answer_outputs = self.answer.outputs(&matched);
+        let (verdict, lacking) = self.second_stage(&answer_outputs, asked);
         let mut outputs = outputs.iter();
         let label = |range| match document.is_repeat(range) {
             true => StarPart::Other,
@@ -239,33 +239,33 @@ impl ScoringModels {
             is_usual,
             labels,
             parts,
-            beside,
+            off_topic_margin,
             near,
             vague,
-            said,
+            outputs: answer_outputs,
             verdict,
             lacking,
-            seen,
+            matched,
         }
     }
 
     /// The second stage: whether the question was answered and what a story lacks.
-    fn together(
+    fn second_stage(
         &self,
-        said: &ModelOutputs,
+        answer_outputs: &ModelOutputs,
         asked: FeatureContext<'_>,
     ) -> (ModelOutputs, ModelOutputs) {
         let verdict = match self.has_verdict() {
             true => {
-                let found = feature_extraction::verdict(said, asked, Features::default());
+                let found = feature_extraction::verdict(answer_outputs, asked, Features::default());
                 self.verdict.outputs(&self.verdict.see(&found))
             }
-            false => *said,
+            false => *answer_outputs,
         };
         let lacking = match self.lacking.is_empty() {
-            true => said.map(|said| -said),
+            true => answer_outputs.map(|answer_outputs| -answer_outputs),
             false => {
-                let found = feature_extraction::lacking(said, Features::default());
+                let found = feature_extraction::lacking(answer_outputs, Features::default());
                 self.lacking.outputs(&self.lacking.see(&found))
             }
         };
@@ -282,8 +282,8 @@ impl ScoringModels {
                 self.sentence.see(&feature_extraction::sentence(units, at, Features::default()));
             let by_words = self.sentence.by_words(&seen);
             let [situation, task, action, result, ..] = by_words;
-            for (part, told) in parts.iter_mut().zip([situation.max(task), action, result]) {
-                *part = told.max(*part);
+            for (part, score) in parts.iter_mut().zip([situation.max(task), action, result]) {
+                *part = score.max(*part);
             }
             first.push(seen.with_facts(by_words));
         }
@@ -297,7 +297,7 @@ impl ScoringModels {
     /// A sentence's role, or `Other` below the threshold.
     fn label(&self, outputs: &ModelOutputs) -> StarPart {
         let at = best_label(outputs);
-        if self.is_sure(LABELS[at], self.alone(&outputs[..LABELS.len()], at)) {
+        if self.is_sure(LABELS[at], self.margin(&outputs[..LABELS.len()], at)) {
             STARS[at]
         } else {
             StarPart::Other
@@ -306,7 +306,7 @@ impl ScoringModels {
 
     /// The confidence that a word such as "because" gives a reason. Older weights lack it.
     pub(crate) fn because(&self) -> Option<Milli> {
-        self.say.get("because").map(|sure| Milli(sure * 100))
+        self.thresholds.get("because").map(|confidence| Milli(confidence * 100))
     }
 
     /// Whether these weights include the second-stage verdict model.
@@ -316,17 +316,17 @@ impl ScoringModels {
 
     /// Whether these weights use the question's words.
     fn knows_questions(&self) -> bool {
-        self.worth[CLEAR].adds != 0
+        self.verdict_bonuses[CLEAR].adds != 0
     }
 
     /// An output's margin over the others. Older weights use its raw score.
-    fn alone(&self, outputs: &[i64], at: usize) -> i64 {
-        alone(outputs, at, self.say.get(NEXT_BEST).copied().unwrap_or(0))
+    fn margin(&self, outputs: &[i64], at: usize) -> i64 {
+        margin(outputs, at, self.thresholds.get(NEXT_BEST).copied().unwrap_or(0))
     }
 
     /// Whether a score reaches its threshold. A prediction without one is never reported.
     fn is_sure(&self, statement: &str, output: i64) -> bool {
-        self.say.get(statement).is_some_and(|least| output >= *least)
+        self.thresholds.get(statement).is_some_and(|least| output >= *least)
     }
 
     /// Whether a stem is in the training vocabulary.
@@ -335,28 +335,32 @@ impl ScoringModels {
     }
 
     /// Whether the answer can be reported as `clear`, `partial` or `declined`.
-    pub(crate) fn says(&self, read: &Predictions, name: &str) -> bool {
+    pub(crate) fn can_report(&self, read: &Predictions, name: &str) -> bool {
         let may = match name {
             // Older weights have no topic model.
             "clear" => {
-                let least = if self.say.contains_key(NEXT_BEST) { BESIDE } else { i64::MAX };
-                !self.is_sure("beside", read.beside)
-                    && read.beside < least
-                    && self.say.get("near").is_none_or(|far| read.near.whole >= *far)
+                let least = if self.thresholds.contains_key(NEXT_BEST) {
+                    OFF_TOPIC_MARGIN
+                } else {
+                    i64::MAX
+                };
+                !self.is_sure("beside", read.off_topic_margin)
+                    && read.off_topic_margin < least
+                    && self.thresholds.get("near").is_none_or(|far| read.near.whole >= *far)
                     && !(read.asks == QuestionType::Story
                         && self.is_sure(OPEN_END, read.lacking[output_of("result")]))
             }
             // Weights that ignore the question's words must at least be sure of its kind.
             _ => read.is_usual && (read.is_sure || self.knows_questions()),
         };
-        let verdict = self.alone(&read.verdict[..ANSWERED], output_of(name));
+        let verdict = self.margin(&read.verdict[..ANSWERED], output_of(name));
         may && self.is_sure(name, verdict)
     }
 
     /// Whether the answer fits another kind of question. Older weights ignore topic similarity.
-    fn is_beside(&self, read: &Predictions) -> bool {
-        let near = self.say.contains_key(OPEN_END) && read.near.whole >= TOGETHER;
-        self.is_sure("beside", read.beside) && !near
+    fn is_off_topic(&self, read: &Predictions) -> bool {
+        let near = self.thresholds.contains_key(OPEN_END) && read.near.whole >= RELATED_TOPIC_MIN;
+        self.is_sure("beside", read.off_topic_margin) && !near
     }
 
     /// Whether the answer can be reported as generic.
@@ -371,7 +375,7 @@ impl ScoringModels {
 }
 
 fn output_of(name: &str) -> usize {
-    SAID.iter().position(|known| *known == name).unwrap_or(GRADE)
+    ANSWER_OUTPUTS.iter().position(|known| *known == name).unwrap_or(GRADE)
 }
 
 fn best_label(outputs: &ModelOutputs) -> usize {

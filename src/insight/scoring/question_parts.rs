@@ -14,7 +14,7 @@ const ASKS_AFTER_AND: WordList = WordList::of(
 const REQUESTS: WordList = WordList::of("share talk walk name think");
 
 /// The token range of each request. A preface before the first is skipped.
-pub(crate) fn things(question: &Document) -> Vec<Range<usize>> {
+pub(crate) fn request_ranges(question: &Document) -> Vec<Range<usize>> {
     const AND: WordList = WordList::of("and or");
     let word = |at| question.fold_at(at);
     let mut starts = Vec::new();

@@ -200,12 +200,12 @@ impl SignalContext<'_> {
     fn is_own(&self, clause: &Range<usize>) -> bool {
         const STATES: WordList = WordList::of("mean think guess believe suppose know am was");
         let document = &self.reading.document;
-        let deed = |at: usize| {
+        let is_action = |at: usize| {
             matches!(document.fold_at(at), "i" | "i've" | "i'd")
                 && at + 1 < clause.end
                 && !STATES.has(document.fold_at(at + 1))
         };
-        clause.clone().any(deed)
+        clause.clone().any(is_action)
     }
 
     fn figures(&self) -> Signal {
@@ -218,7 +218,7 @@ impl SignalContext<'_> {
     /// Whether reasons are given, from the model and from causal connectives.
     fn causal(&self) -> Signal {
         let signal = self.learned("reason", "causal.words");
-        let Some(sure) = self.learned.because() else { return signal };
+        let Some(confidence) = self.learned.because() else { return signal };
         if self.read.asks == QuestionType::Motivation {
             // An answer about motivation consists of reasons anyway.
             return Signal::default();
@@ -232,7 +232,9 @@ impl SignalContext<'_> {
         match joined.is_empty() {
             true if self.rules == RulesVersion::Newest => self::signal(Milli::ZERO, joined),
             true => signal,
-            false => Signal { value: signal.value.max(Some(sure)), evidence: joined, ..signal },
+            false => {
+                Signal { value: signal.value.max(Some(confidence)), evidence: joined, ..signal }
+            }
         }
     }
 
@@ -241,9 +243,9 @@ impl SignalContext<'_> {
         let vague = self.read.vague.as_ref();
         let mut signal =
             specificity::measure(self.reading, self.rules, vague.map(|(vague, _)| *vague));
-        let told = vague.filter(|_| self.learned.is_vague(self.read));
+        let vague_evidence = vague.filter(|_| self.learned.is_vague(self.read));
         let tokens = &self.reading.document.tokens;
-        for &(from, to) in told.iter().flat_map(|(_, places)| places) {
+        for &(from, to) in vague_evidence.iter().flat_map(|(_, places)| places) {
             let place = from as usize..to as usize;
             if tokens[place.clone()].iter().any(|token| !token.bits.any(WordClass::FUNCTION)) {
                 signal.evidence.push(self.reading.evidence(place, "specificity.vague"));
@@ -256,7 +258,7 @@ impl SignalContext<'_> {
     fn structure(&self) -> Signal {
         let parts = self.read.parts.map(|part| (part * CLEARLY / 1000).clamp(0, 1000));
         let sentences = self.reading.document.sentences.iter().zip(&self.read.labels);
-        let told = sentences.filter_map(|(range, star)| {
+        let quotes = sentences.filter_map(|(range, star)| {
             let rule = match star {
                 StarPart::Situation => "structure.situation",
                 StarPart::Task => "structure.task",
@@ -267,16 +269,16 @@ impl SignalContext<'_> {
             };
             Some(self.reading.evidence(range.clone(), rule))
         });
-        signal(of_100(parts.iter().sum::<i64>() / 3), told.collect())
+        signal(of_100(parts.iter().sum::<i64>() / 3), quotes.collect())
     }
 
     /// How fully the question is answered, with the question's words in the answer as evidence.
     fn relevance(&self) -> Signal {
         let Some(question) = self.question else { return Signal::default() };
-        const DULL: WordClass =
+        const STOP_WORDS: WordClass =
             WordClass::FUNCTION.or(WordClass::ASK).or(WordClass::FILLER).or(WordClass::NUMBER);
-        let telling = question.tokens.iter().filter(|token| !token.bits.any(DULL));
-        let mut open: BTreeSet<u32> = telling.map(|token| token.stem).collect();
+        let content_words = question.tokens.iter().filter(|token| !token.bits.any(STOP_WORDS));
+        let mut open: BTreeSet<u32> = content_words.map(|token| token.stem).collect();
         let tokens = self.reading.document.tokens.iter().enumerate();
         let met = tokens.filter(|(_, token)| open.remove(&token.stem));
         let met = met.map(|(at, _)| self.reading.evidence(at..at + 1, "relevance.focus_term"));
@@ -288,11 +290,12 @@ impl SignalContext<'_> {
         let [wording, ..] = self.learned.grade(self.read).parts;
         // Quote only evidence that agrees with the value, not the worst words of a good answer.
         let shown = |adds: bool| self.rules < RulesVersion::Newest || adds == (wording >= 0);
-        let told = |adds: bool, rule: &str| match shown(adds) {
+        let quotes_for = |adds: bool, rule: &str| match shown(adds) {
             true => self.words("grade", adds, rule),
             false => Vec::new(),
         };
-        let evidence = [told(true, "wording.for"), told(false, "wording.against")].concat();
+        let evidence =
+            [quotes_for(true, "wording.for"), quotes_for(false, "wording.against")].concat();
         signal(of_100(500 + wording / 2), evidence)
     }
 }
@@ -308,7 +311,7 @@ pub(crate) fn label_sentences(reading: &AnswerDocument, labels: &[StarPart]) -> 
         let tokens = &document.tokens[range.clone()];
         let fillers = tokens.iter().filter(|token| token.bits.any(WordClass::FILLER)).count();
         let weak = [
-            ("repeated", document.is_said_again(range)),
+            ("repeated", document.is_verbatim_repeat(range)),
             ("filler", fillers > 1),
             // Not for notes and lists, which are easy to read, or for speech, which has no stops.
             ("long", range.len() > LONG_SENTENCE_WORDS && written && !tokens.iter().any(is_break)),
@@ -336,10 +339,11 @@ pub(crate) fn quote_job_terms(
     const PLAIN: WordClass =
         WordClass::FUNCTION.or(WordClass::EVERYDAY).or(WordClass::ASK).or(WordClass::VAGUE);
     let job = Document::read(lexicon, job);
-    let telling = |token: &&crate::text::Token| {
+    let is_content_word = |token: &&crate::text::Token| {
         !token.number && !token.bits.any(PLAIN) && token.to > token.from + 1
     };
-    let mut open: HashSet<u32> = job.tokens.iter().filter(telling).map(|t| t.stem).collect();
+    let mut open: HashSet<u32> =
+        job.tokens.iter().filter(is_content_word).map(|t| t.stem).collect();
     let tokens = reading.document.tokens.iter().enumerate();
     let shared = tokens.filter(|(_, token)| open.remove(&token.stem)).take(TERMS_MAX);
     let quotes = shared.map(|(at, _)| reading.evidence(at..at + 1, "relevance.job_term"));

@@ -69,8 +69,8 @@ pub(super) fn estimate(
     scale: RangeInclusive<f64>,
 ) -> Estimate {
     drawn.sort_unstable_by(f64::total_cmp);
-    let outside = ((drawn.len() + 1) / 40).saturating_sub(1);
-    let ends = drawn.get(outside).zip(drawn.iter().rev().nth(outside));
+    let tail = ((drawn.len() + 1) / 40).saturating_sub(1);
+    let ends = drawn.get(tail).zip(drawn.iter().rev().nth(tail));
     let ends = ends.filter(|_| drawn.len() * 2 >= draws);
     let (low, high) = ends.unwrap_or((scale.start(), scale.end()));
     // With few interviews the estimate itself can fall outside the percentile interval.

@@ -52,10 +52,10 @@ impl Coincidences {
             // Ordinal distance: all ratings between the two values, plus half of those at each.
             let mut between = totals[one] / 2.0;
             for other in one + 1..VALUES {
-                let apart = between + totals[other] / 2.0;
+                let distance = between + totals[other] / 2.0;
                 between += totals[other];
-                seen += self.0[one][other] * apart * apart;
-                by_chance += totals[one] * totals[other] * apart * apart;
+                seen += self.0[one][other] * distance * distance;
+                by_chance += totals[one] * totals[other] * distance * distance;
             }
         }
         if by_chance > 0.0 {

@@ -104,7 +104,7 @@ impl<R: Copy + Ord> RatingTable<R> {
         for (id, rating) in unit.clone() {
             let place = self.raters.binary_search_by(|rater| rater.id.cmp(&id));
             let Some(rater) = place.ok().and_then(|at| self.raters.get_mut(at)) else { continue };
-            rater.meet(unit.clone().map(|(other, _)| other));
+            rater.record_co_raters(unit.clone().map(|(other, _)| other));
             let rating = f64::from(rating);
             rater.add(interview, rating, rating - (sum - rating) / others);
         }
@@ -125,7 +125,7 @@ impl<R: Copy + Ord> RatingTable<R> {
             let (one, mean) = correlations.map(|found| (found.one, found.mean)).unzip();
             [self.alpha(times).ok(), one, mean]
         });
-        let told = |value: Option<f64>, drawn| {
+        let to_estimate = |value: Option<f64>, drawn| {
             value.map(|value| estimate(value, drawn, draws, CORRELATIONS)).unwrap_or_default()
         };
         let intraclass = |found: Estimate, model| {
@@ -139,9 +139,9 @@ impl<R: Copy + Ord> RatingTable<R> {
             n_interviews: self.n_interviews,
             n_ratings: self.n_ratings,
             n_shared: self.n_shared,
-            alpha: told(alpha.ok(), alphas),
-            icc: intraclass(told(one, ones), format!("ICC(2,1): {MODEL}")),
-            icc_k: intraclass(told(mean, means), format!("ICC(2,k): {MODEL}{k}")),
+            alpha: to_estimate(alpha.ok(), alphas),
+            icc: intraclass(to_estimate(one, ones), format!("ICC(2,1): {MODEL}")),
+            icc_k: intraclass(to_estimate(mean, means), format!("ICC(2,k): {MODEL}{k}")),
             undefined: alpha.err(),
             enough: missing.is_none(),
             why: missing.unwrap_or_default(),
@@ -220,7 +220,7 @@ fn raters<R: Ord>(mut ids: Vec<R>) -> Vec<Rater<R>> {
 
 impl<R: Copy + Ord> Rater<R> {
     /// Records a unit's other raters, only far enough to tell one from several.
-    fn meet(&mut self, unit: impl Iterator<Item = R>) {
+    fn record_co_raters(&mut self, unit: impl Iterator<Item = R>) {
         if !self.several {
             for other in unit.filter(|other| *other != self.id) {
                 if *self.other.get_or_insert(other) != other {

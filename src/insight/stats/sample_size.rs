@@ -9,7 +9,7 @@ const SHARED_MIN: usize = 20;
 
 /// Interviews that a rater shared with others. In simulated panels, 10 estimated severity within
 /// half a rating point; smaller differences are not worth discussing.
-const BESIDE_MIN: usize = 10;
+const CO_RATED_MIN: usize = 10;
 
 /// Why there is not yet enough data on agreement, if so.
 pub(super) fn agreement(shared: usize, undefined: Option<UndefinedAlpha>) -> Option<String> {
@@ -29,10 +29,10 @@ pub(super) fn agreement(shared: usize, undefined: Option<UndefinedAlpha>) -> Opt
 
 /// Why there is not yet enough data on a rater's severity, if so.
 pub(super) fn severity(interviews: usize, several: bool) -> Option<String> {
-    if interviews < BESIDE_MIN {
-        let more = more(interviews, BESIDE_MIN);
+    if interviews < CO_RATED_MIN {
+        let more = more(interviews, CO_RATED_MIN);
         return Some(format!(
-            "Measuring severity takes {BESIDE_MIN} interviews in which others rated the same \
+            "Measuring severity takes {CO_RATED_MIN} interviews in which others rated the same \
              competencies. {more}"
         ));
     }

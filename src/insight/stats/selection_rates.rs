@@ -19,7 +19,7 @@ const TAIL: f64 = 0.025;
 const TAIL_OF_TWO: f64 = 0.0125;
 
 /// Terms this small relative to the largest are negligible.
-const NOTHING: f64 = 1e-20;
+const NEGLIGIBLE: f64 = 1e-20;
 
 impl SelectionCount {
     /// The rate with its Clopper-Pearson interval; `None` for an empty group.
@@ -88,14 +88,14 @@ fn at_least(hits: u32, people: u32, rate: f64) -> f64 {
     for at in likeliest..=people {
         count(at, term);
         term *= f64::from(people - at) / (f64::from(at) + 1.0) * odds;
-        if term < NOTHING {
+        if term < NEGLIGIBLE {
             break;
         }
     }
     term = 1.0;
     for at in (0..likeliest).rev() {
         term *= (f64::from(at) + 1.0) / f64::from(people - at) / odds;
-        if term < NOTHING {
+        if term < NEGLIGIBLE {
             break;
         }
         count(at, term);
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn large_groups_are_no_trouble() {
+    fn intervals_are_accurate_for_large_groups() {
         let [_, low, high] = rate(50_000, 100_000);
         // The normal approximation holds at this size: 1.96 standard errors of 0.00158.
         assert!((high - low - 2.0 * 1.96 * 0.001_581).abs() < 2e-5, "{low} to {high}");
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_ratio_is_defined_where_the_other_rate_is_not_nought() {
+    fn ratio_is_defined_only_for_a_nonzero_reference_rate() {
         let of = |selected, people| SelectionCount { selected, people };
         let found = of(12, 40).ratio_to(of(30, 50)).unwrap();
         assert!((found.value.unwrap() - 0.5).abs() < 1e-12);

@@ -92,7 +92,7 @@ fn correlations_have_the_published_values() {
 }
 
 #[test]
-fn what_has_no_value_says_why() {
+fn undefined_alpha_reports_the_reason() {
     let alone = RatingTable::new(&rows(&[[1, 2, 3, 0], [0, 0, 0, 4]], 1)).agreement();
     assert_eq!(alone.undefined, Some(UndefinedAlpha::NoPairs));
     let equal = RatingTable::new(&rows(&[[3; 30]; 2], 1)).agreement();
@@ -108,7 +108,7 @@ fn what_has_no_value_says_why() {
 }
 
 #[test]
-fn what_is_missing_is_counted() {
+fn insufficient_sample_reports_how_much_is_missing() {
     for (interviews, expected) in [
         (0, "There are none so far; 20 more are needed."),
         (1, "There is 1 so far; 19 more are needed."),
@@ -161,7 +161,7 @@ fn more_competencies_of_the_same_interviews_make_no_interval_narrower() {
 }
 
 #[test]
-fn thousands_of_interviews_are_drawn_in_groups() {
+fn bootstrap_resamples_thousands_of_interviews_in_groups() {
     let [few, many] =
         [200, 5_000].map(|interviews| RatingTable::new(&panels(interviews, 7)).agreement());
     assert_eq!(many.n_shared, 5_000);
@@ -230,7 +230,7 @@ proptest! {
     }
 
     #[test]
-    fn intervals_hold_their_values(rows in ratings()) {
+    fn intervals_contain_their_estimates(rows in ratings()) {
         let table = RatingTable::new(&rows);
         let found = table.agreement();
         let Estimate { value, low, high } = found.alpha;
@@ -246,7 +246,7 @@ proptest! {
     }
 
     #[test]
-    fn a_complete_table_gives_the_analysis_of_variance(
+    fn complete_table_matches_anova(
         ratings in prop::collection::vec(prop::collection::vec(1_u8..=5, 3), 2..12)
     ) {
         let row = |(unit, rater): (usize, usize)| RatingRow {

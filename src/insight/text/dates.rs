@@ -215,28 +215,28 @@ pub(crate) fn date_at(document: &Document, at: usize) -> Option<(YearMonth, usiz
         let year = if day { short_year(last) } else { year(last) };
         return Some((in_year(year?, month), at + 1));
     }
-    let behind = document.fold_at(at + 1);
+    let next_word = document.fold_at(at + 1);
     // "01/'21"
     let named = at.checked_sub(1).is_some_and(|last| month(document.fold_at(last)).is_some());
     let cut = !named && document.tokens.get(at + 1).is_some_and(|next| next.cut);
-    if cut && let Some((year, month)) = short_year(behind).zip(month_number(word)) {
+    if cut && let Some((year, month)) = short_year(next_word).zip(month_number(word)) {
         return Some((in_year(year, month), at + 2));
     }
     // "03. 2021"
-    if let Some((year, month)) = year(behind)
+    if let Some((year, month)) = year(next_word)
         .zip(month_number(word))
         .filter(|_| token.after == Punctuation::Stop && word.len() == 2)
     {
         return Some((in_year(year, month), at + 2));
     }
     if token.after == Punctuation::Joint && word.len() <= 2 {
-        if let Some(year) = year(behind) {
+        if let Some(year) = year(next_word) {
             return Some((in_year(year, month_number(word)?), at + 2));
         }
         // "01/03/2019" is day first, unless the second number cannot be a month. Also
         // "12-Mar-2022".
         let year = year(document.fold_at(at + 2))?;
-        let month = month(behind).or_else(|| month_number(behind));
+        let month = month(next_word).or_else(|| month_number(next_word));
         return Some((in_year(year, month.or_else(|| month_number(word))?), at + 3));
     }
     match year(word) {
@@ -244,7 +244,7 @@ pub(crate) fn date_at(document: &Document, at: usize) -> Option<(YearMonth, usiz
         None => {
             // "12 March 2019", "1st June 2016"
             let named =
-                is_day(word) && token.after == Punctuation::Space && month(behind).is_some();
+                is_day(word) && token.after == Punctuation::Space && month(next_word).is_some();
             named.then(|| date_at(document, at + 1))?
         }
     }
@@ -262,18 +262,18 @@ fn in_year(year: i64, month: i64) -> YearMonth {
 
 /// A date that begins with a month's name.
 fn named_date(document: &Document, at: usize) -> Option<(YearMonth, usize)> {
-    let (word, behind) = (document.fold_at(at), document.fold_at(at + 1));
+    let (word, next_word) = (document.fold_at(at), document.fold_at(at + 1));
     let token = &document.tokens[at];
     // In "Instructor II 2011" the numeral is a job grade.
     let last = at.checked_sub(1).map(|last| &document.tokens[last]);
     let grade = last.is_some_and(|last| last.capital && last.after == Punctuation::Space);
     if ROMAN.has(word) && token.after <= Punctuation::Joint && !grade {
         let month = ROMAN.words().position(|one| one == word)? as i64 + 1;
-        return Some((in_year(year(behind)?, month), at + 2));
+        return Some((in_year(year(next_word)?, month), at + 2));
     }
     // "Summer 2015", "spring '18", "winter of 2012"
     if SEASONS.has(word) && token.after < Punctuation::Break {
-        let next = at + 1 + usize::from(matches!(behind, "of" | "de"));
+        let next = at + 1 + usize::from(matches!(next_word, "of" | "de"));
         let cut = document.tokens.get(next).is_some_and(|next| next.cut);
         let short = || short_year(document.fold_at(next)).filter(|_| cut);
         let year = year(document.fold_at(next)).or_else(short)?;
@@ -285,7 +285,7 @@ fn named_date(document: &Document, at: usize) -> Option<(YearMonth, usize)> {
     let month = month(name)?;
     if !number.is_empty() {
         if let Some(year) =
-            year(behind).filter(|_| is_day(number) && token.after == Punctuation::Comma)
+            year(next_word).filter(|_| is_day(number) && token.after == Punctuation::Comma)
         {
             return Some((in_year(year, month), at + 2));
         }
@@ -293,15 +293,15 @@ fn named_date(document: &Document, at: usize) -> Option<(YearMonth, usize)> {
     }
     let next = document.tokens.get(at + 1)?;
     // "March 30,2017"
-    if let Some((_, last)) = behind.split_once(',').filter(|(day, _)| is_day(day)) {
+    if let Some((_, last)) = next_word.split_once(',').filter(|(day, _)| is_day(day)) {
         return Some((in_year(year(last)?, month), at + 2));
     }
     // "March 1, 2018", "March 1st 2018", "diciembre de 2016"
     let far = year(document.fold_at(at + 2));
-    let day = is_day(behind)
+    let day = is_day(next_word)
         && (next.after == Punctuation::Comma || next.after == Punctuation::Space && far.is_some());
     if day && !spans(document, at)
-        || far.is_some() && (day || matches!(behind, "de" | "of" | "del"))
+        || far.is_some() && (day || matches!(next_word, "de" | "of" | "del"))
     {
         return Some((in_year(far?, month), at + 3));
     }
@@ -309,15 +309,15 @@ fn named_date(document: &Document, at: usize) -> Option<(YearMonth, usize)> {
     // day.
     let short =
         matches!(token.after, Punctuation::Sign | Punctuation::Joint) || spans(document, at);
-    let year = year(behind).or_else(|| short_year(behind).filter(|_| short))?;
+    let year = year(next_word).or_else(|| short_year(next_word).filter(|_| short))?;
     Some((in_year(year, month), at + 2))
 }
 
 /// A date that begins with its year.
 fn year_first(document: &Document, at: usize, year: i64) -> (YearMonth, usize) {
-    let (token, behind) = (&document.tokens[at], document.fold_at(at + 1));
+    let (token, next_word) = (&document.tokens[at], document.fold_at(at + 1));
     // "2016 May", but not "2016 May 2017"
-    if let Some(month) = month(behind).filter(|_| token.after == Punctuation::Space) {
+    if let Some(month) = month(next_word).filter(|_| token.after == Punctuation::Space) {
         let joined = document.tokens[at + 1].after <= Punctuation::Joint;
         let next = document.tokens.get(at + 2).is_some_and(|next| next.number);
         if !(joined && next) {
@@ -325,8 +325,8 @@ fn year_first(document: &Document, at: usize, year: i64) -> (YearMonth, usize) {
         }
     }
     // "2019-03" has a month, "2019-20" an end.
-    let joined = token.after == Punctuation::Joint && behind.len() == 2;
-    let Some(month) = month_number(behind).filter(|_| joined) else {
+    let joined = token.after == Punctuation::Joint && next_word.len() == 2;
+    let Some(month) = month_number(next_word).filter(|_| joined) else {
         return (YearMonth { year, month: None }, at + 1);
     };
     // "2019-03-15"
@@ -355,9 +355,9 @@ fn spans(document: &Document, at: usize) -> bool {
 /// Parses "2006-10" as a range of years, if no other date follows.
 fn short_range(document: &Document, at: usize) -> Option<DatePeriod> {
     let from = year(document.fold_at(at))?;
-    let behind = document.fold_at(at + 1);
-    let joined = document.tokens[at].after == Punctuation::Joint && behind.len() == 2;
-    let year = from / 100 * 100 + behind.parse::<i64>().ok().filter(|_| joined)?;
+    let next_word = document.fold_at(at + 1);
+    let joined = document.tokens[at].after == Punctuation::Joint && next_word.len() == 2;
+    let year = from / 100 * 100 + next_word.parse::<i64>().ok().filter(|_| joined)?;
     let date = |year| YearMonth { year, month: None };
     let to = PeriodEnd::At(date(year));
     // "2001-05-12" is a day.

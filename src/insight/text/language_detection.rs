@@ -48,7 +48,7 @@ mod tests {
     use crate::text::lexicon::Lexicon;
 
     #[test]
-    fn other_languages_are_told_from_english_with_foreign_names() {
+    fn other_languages_are_distinguished_from_english_with_foreign_names() {
         let lexicon = Lexicon::new();
         for (text, expected) in [
             ("Ich habe den Fehler gefunden und das Team in der Nacht informiert.", true),

@@ -21,7 +21,7 @@ const PLAIN: WordClass =
 
 /// Marks every sentence that restates earlier content.
 pub(super) fn mark_restated(document: &mut Document) {
-    let mut said: HashSet<u32> = HashSet::with_capacity(document.tokens.len());
+    let mut seen_stems: HashSet<u32> = HashSet::with_capacity(document.tokens.len());
     for index in 0..document.sentences.len() {
         let range = document.sentences[index].clone();
         let (mut content, mut new, mut news) = (0, 0, false);
@@ -32,7 +32,7 @@ pub(super) fn mark_restated(document: &mut Document) {
                 continue;
             }
             content += 1;
-            let fresh = !said.contains(&token.stem);
+            let fresh = !seen_stems.contains(&token.stem);
             new += usize::from(fresh);
             news |= fresh && (figure || change);
         }
@@ -41,7 +41,7 @@ pub(super) fn mark_restated(document: &mut Document) {
             document.restated.push(range.start);
         }
         for token in &mut document.tokens[range] {
-            said.insert(token.stem);
+            seen_stems.insert(token.stem);
             token.repeated |= restated;
         }
     }
@@ -59,20 +59,22 @@ mod tests {
 
     #[test]
     fn the_same_content_in_another_order_is_a_repetition() {
-        let told = "I moved the invoice archive of the branch into a searchable cellar register.";
+        let original =
+            "I moved the invoice archive of the branch into a searchable cellar register.";
         let again = "So the searchable register in the cellar was the branch's invoice archive.";
-        assert_eq!(repeated(&format!("{told} {again}")), [false, true]);
+        assert_eq!(repeated(&format!("{original} {again}")), [false, true]);
     }
 
     #[test]
-    fn a_new_figure_a_new_change_or_new_terms_are_news() {
-        let told = "I moved the invoice archive of the branch into a searchable cellar register.";
+    fn new_figure_change_or_terms_are_not_a_repetition() {
+        let original =
+            "I moved the invoice archive of the branch into a searchable cellar register.";
         for news in [
             "The invoice archive register of the branch holds 900 binders.",
             "With the archive register of the branch invoice errors fell.",
             "The archive register also let the auditors reconcile deliveries.",
         ] {
-            assert_eq!(repeated(&format!("{told} {news}")), [false, false], "{news}");
+            assert_eq!(repeated(&format!("{original} {news}")), [false, false], "{news}");
         }
     }
 }

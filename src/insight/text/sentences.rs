@@ -37,7 +37,7 @@ fn push_sentence(document: &Document, whole: Range<usize>, sentences: &mut Vec<R
         for at in whole.clone() {
             let long_enough = at - start >= PIECE_WORDS_MIN && whole.end - at >= PIECE_WORDS_MIN;
             let full = at - start == SENTENCE_WORDS_LIMIT;
-            if full || (long_enough && starts_afresh(document, at)) {
+            if full || (long_enough && can_start_sentence(document, at)) {
                 sentences.push(start..at);
                 start = at;
             }
@@ -47,7 +47,7 @@ fn push_sentence(document: &Document, whole: Range<usize>, sentences: &mut Vec<R
 }
 
 /// Whether a spoken sentence may begin at this token.
-fn starts_afresh(document: &Document, at: usize) -> bool {
+fn can_start_sentence(document: &Document, at: usize) -> bool {
     let next = document.bits_at(at + 1);
     match document.fold_at(at) {
         "and" | "but" | "so" | "then" => {
@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn speech_without_marks_is_cut_at_discourse_words() {
+    fn unpunctuated_speech_is_split_at_discourse_markers() {
         let spoken = "the portal was slow for everybody in the branch every morning ".repeat(2)
             + "so i traced the calls to one report that ran at nine and then i moved it to the "
             + "night and then we told the branches about it and the calls went away";

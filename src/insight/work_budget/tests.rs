@@ -129,7 +129,7 @@ fn steps(engine: &Engine, kind: &TextPattern, bytes: usize) -> Vec<(&'static str
 }
 
 #[test]
-fn the_steps_grow_as_the_texts_do() {
+fn step_count_grows_linearly_with_text_length() {
     const SHORT: usize = 1_500;
     const TIMES: usize = 4;
     let engine = Engine::built_in();
@@ -161,7 +161,7 @@ fn the_longest_texts_stay_far_below_the_bound() {
 }
 
 #[test]
-fn whoever_has_gone_is_worked_for_no_longer() {
+fn cancellation_stops_the_analysis_early() {
     let engine = Engine::built_in();
     let kind = &KINDS[2];
     let earlier = (0..30).map(|n| text(kind, 4_000 - n)).collect();
@@ -169,16 +169,16 @@ fn whoever_has_gone_is_worked_for_no_longer() {
         AnswerInput { answer: text(kind, 4_000), earlier: Some(earlier), ..AnswerInput::default() };
     let (all, gone) = (StopSignal::default(), StopSignal::default());
     engine.until(&all).analyse(&input);
-    gone.tell();
+    gone.cancel();
     engine.until(&gone).analyse(&input);
     assert!(gone.steps() * 5 < all.steps(), "{} of {}", gone.steps(), all.steps());
 }
 
 #[test]
-fn what_was_not_compared_is_told() {
+fn incomplete_comparison_is_reported() {
     let engine = Engine::built_in();
     let long = |n: usize| (0..n).map(|n| format!("I carried {} up. ", word(n))).collect::<String>();
-    let told = |answer: String| {
+    let is_reported = |answer: String| {
         let input = AnswerInput {
             answer,
             cv: Some("Nurse in Leeds.".to_owned()),
@@ -187,8 +187,8 @@ fn what_was_not_compared_is_told() {
         let hints = engine.analyse(&input).hints.into_iter();
         hints.map(|hint| hint.code).any(|code| code == "conflicts.uncompared")
     };
-    assert!(told(long(limit::SENTENCES_COMPARED_MAX + 1)));
-    assert!(!told(long(limit::SENTENCES_COMPARED_MAX - 1)));
+    assert!(is_reported(long(limit::SENTENCES_COMPARED_MAX + 1)));
+    assert!(!is_reported(long(limit::SENTENCES_COMPARED_MAX - 1)));
     assert!(!engine.ledger(None, &[&long(500), "I moved it."]).whole);
     assert!(engine.ledger(None, &["I moved it.", "I moved it there."]).whole);
 }

@@ -13,7 +13,7 @@ use greenroom_store::query;
 use greenroom_store::state::Applied;
 
 use super::super::task_messages::RoomInput;
-use super::{Hub, tell};
+use super::{Hub, send_input};
 
 impl Hub {
     /// Called for every applied command, in log order; it must not block.
@@ -21,17 +21,17 @@ impl Hub {
         if let Some((interview, events)) = &applied.events {
             for event in events {
                 self.metrics().event(event.what.kind());
-                if let (EventKind::Finished {}, Some(tell)) =
+                if let (EventKind::Finished {}, Some(callback)) =
                     (&event.what, self.inner.on_finished.get())
-                    && self.replica().seat() == greenroom_cluster::LeaderLocation::Here
+                    && self.replica().leader_location() == greenroom_cluster::LeaderLocation::Here
                 {
-                    tell(*interview);
+                    callback(*interview);
                 }
             }
-            let door = self.open().get(interview).cloned();
-            if let Some(door) = door {
+            let handle = self.lock_rooms().get(interview).cloned();
+            if let Some(handle) = handle {
                 // If the queue is full, the room detects the gap and reads the store.
-                let _ = door.commits.try_send(Arc::new(events.clone()));
+                let _ = handle.commits.try_send(Arc::new(events.clone()));
                 let request_id = envelope.request_id.as_deref();
                 tracing::debug!(request_id, %interview, events = events.len(), "notified a room");
             }
@@ -57,12 +57,12 @@ impl Hub {
             }
             Command::SetContext { person, context } => {
                 let (person, intensity) = (*person, context.assist_intensity);
-                self.tell_all(|| RoomInput::Assist(person, intensity));
+                self.send_to_all(|| RoomInput::Assist(person, intensity));
             }
             Command::Consent { interview, person, given, .. } => {
                 self.consent(*interview, *person, *given);
             }
-            Command::Access(step) if !is_again(applied) => self.access_changed(step),
+            Command::Access(step) if !is_replayed(applied) => self.access_changed(step),
             // A promotion or a new address can end the sessions of a guest.
             Command::ChangePerson { role, email, .. } if role.is_some() || email.is_some() => {
                 if let Some(CommandOutcome::Person { person }) = &applied.outcome
@@ -79,20 +79,20 @@ impl Hub {
             {
                 self.remove_applicants();
             }
-            Command::Share { .. } if !is_again(applied) => {
+            Command::Share { .. } if !is_replayed(applied) => {
                 self.metrics().share_link(ShareLink::Made);
             }
-            Command::Unshare { .. } if !is_again(applied) => {
+            Command::Unshare { .. } if !is_replayed(applied) => {
                 self.metrics().share_link(ShareLink::Revoked);
             }
-            Command::Erase { person, .. } => self.look_again(Some(*person)),
-            Command::Expire(_) => self.look_again(None),
+            Command::Erase { person, .. } => self.reload_rooms(Some(*person)),
+            Command::Expire(_) => self.reload_rooms(None),
             // Members who join later must see the new time.
             Command::Hire(step) if matches!(**step, HiringCommand::Appoint { .. }) => {
-                self.look_again(None)
+                self.reload_rooms(None)
             }
             Command::Recruit(step) if matches!(&**step, Schedule(step) if step.changes_panel()) => {
-                self.look_again(None)
+                self.reload_rooms(None)
             }
             Command::ChangePassword { person, keep, .. } => self.end_person(*person, *keep),
             // A new password ends every older session.
@@ -105,12 +105,12 @@ impl Hub {
 
     /// Reloads each open room after an erasure or a change of appointment. An erased person is
     /// notified first, so that they see "session ended" and not "removed from the room".
-    fn look_again(&self, gone: Option<PersonId>) {
-        for (interview, door) in self.open().iter() {
-            let (interview, inputs) = (*interview, door.inputs.clone());
+    fn reload_rooms(&self, erased: Option<PersonId>) {
+        for (interview, handle) in self.lock_rooms().iter() {
+            let (interview, inputs) = (*interview, handle.inputs.clone());
             let replica = self.replica().clone();
             tokio::spawn(async move {
-                if let Some(person) = gone {
+                if let Some(person) = erased {
                     let _ = inputs.send(RoomInput::PersonGone(person, None)).await;
                 }
                 let read = move |db: &query::Connection| query::room::load(db, interview);
@@ -125,11 +125,11 @@ impl Hub {
     }
 
     fn end_session(&self, session: SessionId) {
-        self.tell_all(|| RoomInput::SessionEnded(session));
+        self.send_to_all(|| RoomInput::SessionEnded(session));
     }
 
-    fn end_person(&self, person: PersonId, but: Option<SessionId>) {
-        self.tell_all(|| RoomInput::PersonGone(person, but));
+    fn end_person(&self, person: PersonId, except: Option<SessionId>) {
+        self.send_to_all(|| RoomInput::PersonGone(person, except));
     }
 
     fn access_changed(&self, step: &AccessCommand) {
@@ -139,27 +139,27 @@ impl Hub {
                 self.consent(*interview, *person, *given);
             }
             AccessCommand::ReissueLink { interview, person, .. } => {
-                self.tell_room(*interview, RoomInput::PersonGone(*person, None));
+                self.send_to_room(*interview, RoomInput::PersonGone(*person, None));
             }
             AccessCommand::GuestDemographics { .. } | AccessCommand::DeleteKit { .. } => {}
         }
     }
 
     fn consent(&self, interview: InterviewId, person: PersonId, given: bool) {
-        self.tell_room(interview, RoomInput::Consent(person, given));
+        self.send_to_room(interview, RoomInput::Consent(person, given));
     }
 
-    fn tell_room(&self, interview: InterviewId, input: RoomInput) {
-        let door = self.open().get(&interview).cloned();
-        if let Some(door) = door {
-            tell(door.inputs, input);
+    fn send_to_room(&self, interview: InterviewId, input: RoomInput) {
+        let handle = self.lock_rooms().get(&interview).cloned();
+        if let Some(handle) = handle {
+            send_input(handle.inputs, input);
         }
     }
 
     /// Disconnects members of open rooms who have just become applicants for the same position.
     fn remove_applicants(&self) {
-        for (interview, door) in self.open().iter() {
-            let (interview, inputs) = (*interview, door.inputs.clone());
+        for (interview, handle) in self.lock_rooms().iter() {
+            let (interview, inputs) = (*interview, handle.inputs.clone());
             let replica = self.replica().clone();
             tokio::spawn(async move {
                 match replica
@@ -169,7 +169,7 @@ impl Hub {
                     Ok(members) => {
                         members
                             .into_iter()
-                            .for_each(|id| tell(inputs.clone(), RoomInput::Barred(id)));
+                            .for_each(|id| send_input(inputs.clone(), RoomInput::Barred(id)));
                     }
                     Err(fault) => {
                         tracing::error!(%fault, %interview, "cannot check a room's members")
@@ -181,6 +181,6 @@ impl Hub {
 }
 
 /// Whether the command was a replay under the same idempotency key.
-fn is_again(applied: &Applied) -> bool {
+fn is_replayed(applied: &Applied) -> bool {
     matches!(applied.outcome, Some(CommandOutcome::Replayed { .. }))
 }

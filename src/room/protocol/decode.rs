@@ -40,14 +40,14 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
     let frame = match kind.as_str() {
         "start" => (act(text, |_: IdOnlyFrame| Ok(ClientRequest::Start))?, "start"),
         "finish" => (act(text, |_: IdOnlyFrame| Ok(ClientRequest::Finish))?, "finish"),
-        "ask" => (act(text, AskFrame::wish)?, "ask"),
-        "skip" => (act(text, SkipFrame::wish)?, "skip"),
-        "say" => (act(text, SayFrame::wish)?, "say"),
-        "correct" => (act(text, CorrectFrame::wish)?, "correct"),
+        "ask" => (act(text, AskFrame::into_request)?, "ask"),
+        "skip" => (act(text, SkipFrame::into_request)?, "skip"),
+        "say" => (act(text, SayFrame::into_request)?, "say"),
+        "correct" => (act(text, CorrectFrame::into_request)?, "correct"),
         "listen" => (ClientFrame::Listen(listen(text)?), "listen"),
-        "hush" => (ClientFrame::Hush { id: own_id(&fields::<IdOnlyFrame>(text)?)? }, "hush"),
-        "answer" => (act(text, AnswerFrame::wish)?, "answer"),
-        "note" => (act(text, NoteFrame::wish)?, "note"),
+        "hush" => (ClientFrame::Hush { id: frame_id(&fields::<IdOnlyFrame>(text)?)? }, "hush"),
+        "answer" => (act(text, AnswerFrame::into_request)?, "answer"),
+        "note" => (act(text, NoteFrame::into_request)?, "note"),
         "partial" => {
             let PartialFrame { question_id, text, .. } = fields(text)?;
             let question_id = question_id.map(question).transpose().map_err(invalid)?;
@@ -56,8 +56,8 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
         }
         "signal" => {
             let SignalFrame { to, data, .. } = fields(text)?;
-            can_be_passed_on(text)?;
-            let to = named("member", to).map_err(invalid)?;
+            check_forwardable(text)?;
+            let to = parse_id("member", to).map_err(invalid)?;
             (ClientFrame::Signal { to, data }, "signal")
         }
         "set" => {
@@ -68,7 +68,7 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
         }
         "ping" => {
             let PingFrame { at, .. } = fields(text)?;
-            can_be_passed_on(text)?;
+            check_forwardable(text)?;
             (ClientFrame::Ping { at }, "ping")
         }
         "hello" => return Err(bad(None, "`hello` was already sent".to_owned())),
@@ -229,7 +229,7 @@ has_id!(
 );
 
 impl AskFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         Ok(ClientRequest::Ask {
             text: text_validation::prose("text", &self.text, limit::QUESTION_BYTES_MAX)?,
         })
@@ -237,13 +237,13 @@ impl AskFrame {
 }
 
 impl SkipFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         Ok(ClientRequest::Skip { question_id: question(self.question_id)? })
     }
 }
 
 impl SayFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         let text = text_validation::prose("text", &self.text, limit::ANSWER_BYTES_MAX)?;
         let words = check_words(self.words)?;
         Ok(ClientRequest::Say {
@@ -255,7 +255,7 @@ impl SayFrame {
 }
 
 impl CorrectFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         let text = text_validation::prose("text", &self.text, limit::ANSWER_BYTES_MAX)?;
         let wrong =
             || text_validation::wrong("seq", "must be an event's sequence number, a whole number");
@@ -264,7 +264,7 @@ impl CorrectFrame {
 }
 
 impl AnswerFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         let text = self
             .text
             .map(|text| text_validation::prose("text", &text, limit::ANSWER_BYTES_MAX))
@@ -281,7 +281,7 @@ impl AnswerFrame {
 }
 
 impl NoteFrame {
-    fn wish(self) -> Result<ClientRequest, Refusal> {
+    fn into_request(self) -> Result<ClientRequest, Refusal> {
         let text = text_validation::prose("text", &self.text, limit::NOTE_BYTES_MAX)?;
         Ok(ClientRequest::Note { text, question_id: self.question_id.map(question).transpose()? })
     }
@@ -303,11 +303,11 @@ impl ListenFrame {
 }
 
 fn question(id: String) -> Result<QuestionId, Refusal> {
-    named("question", id)
+    parse_id("question", id)
 }
 
 /// Parses an id. A malformed id is reported as not found.
-fn named<T: DeserializeOwned>(noun: &str, id: String) -> Result<T, Refusal> {
+fn parse_id<T: DeserializeOwned>(noun: &str, id: String) -> Result<T, Refusal> {
     serde_json::from_value(Value::String(id)).map_err(|_| Refusal::not_found(noun))
 }
 
@@ -319,23 +319,23 @@ fn whole<T: TryFrom<i64>>(number: Milli) -> Option<T> {
 
 fn act<T: DeserializeOwned + HasId>(
     text: &str,
-    wish: impl FnOnce(T) -> Result<ClientRequest, Refusal>,
+    request: impl FnOnce(T) -> Result<ClientRequest, Refusal>,
 ) -> Result<ClientFrame, BadFrame> {
     let fields: T = fields(text)?;
-    let id = own_id(&fields)?;
-    match wish(fields) {
-        Ok(wish) => Ok(ClientFrame::Act { id, wish }),
+    let id = frame_id(&fields)?;
+    match request(fields) {
+        Ok(request) => Ok(ClientFrame::Act { id, wish: request }),
         Err(refusal) => Err(BadFrame { id: Some(id), refusal }),
     }
 }
 
 fn listen(text: &str) -> Result<ListenRequest, BadFrame> {
-    let voice: ListenFrame = fields(text)?;
-    let id = own_id(&voice)?;
-    voice.begin().map_err(|refusal| BadFrame { id: Some(id), refusal })
+    let frame: ListenFrame = fields(text)?;
+    let id = frame_id(&frame)?;
+    frame.begin().map_err(|refusal| BadFrame { id: Some(id), refusal })
 }
 
-fn own_id(fields: &impl HasId) -> Result<String, BadFrame> {
+fn frame_id(fields: &impl HasId) -> Result<String, BadFrame> {
     text_validation::key("id", fields.id(), limit::CLIENT_ID_CHARS_MAX).map_err(invalid)
 }
 
@@ -366,7 +366,7 @@ pub(super) fn fields<T: DeserializeOwned>(text: &str) -> Result<T, BadFrame> {
 
 /// Fully parses a frame whose raw values are forwarded. A lone surrogate, an out-of-range number or
 /// deep nesting must not reach a recipient with a stricter parser.
-fn can_be_passed_on(text: &str) -> Result<(), BadFrame> {
+fn check_forwardable(text: &str) -> Result<(), BadFrame> {
     fields::<Value>(text).map(|_| ())
 }
 

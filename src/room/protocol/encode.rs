@@ -13,10 +13,10 @@ use serde_json::value::RawValue;
 use super::CloseReason;
 
 /// `ack`, with the id of what was created.
-pub fn ack(id: &str, seq: Option<u64>, made: Option<(&'static str, String)>) -> String {
+pub fn ack(id: &str, seq: Option<u64>, created: Option<(&'static str, String)>) -> String {
     let mut frame = json!({"type": "ack", "id": id, "seq": seq});
-    if let Some((noun, made)) = made {
-        frame[noun] = made.into();
+    if let Some((noun, created)) = created {
+        frame[noun] = created.into();
     }
     frame.to_string()
 }
@@ -88,9 +88,9 @@ pub fn heard(heard: &HeardFrame<'_>) -> String {
 
 /// `hearing`, to the speaker alone: the transcription lag, and any audio problem with its code and
 /// advice.
-pub fn hearing(id: &str, behind_s: u64, trouble: Option<(&str, &str)>) -> String {
+pub fn hearing(id: &str, behind_s: u64, problem: Option<(&str, &str)>) -> String {
     let mut frame = json!({"type": "hearing", "id": id, "behind_s": behind_s});
-    if let Some((code, advice)) = trouble {
+    if let Some((code, advice)) = problem {
         (frame["trouble"], frame["advice"]) = (code.into(), advice.into());
     }
     frame.to_string()

@@ -108,7 +108,7 @@ pub fn frame(value: &impl Serialize) -> String {
 }
 
 /// Classifies a frame from the leader.
-pub fn passing(text: &str) -> LeaderFrame {
+pub fn leader_frame_of(text: &str) -> LeaderFrame {
     #[derive(Deserialize)]
     struct Head<'a> {
         #[serde(rename = "type", borrow)]
@@ -145,7 +145,7 @@ pub fn passing(text: &str) -> LeaderFrame {
 }
 
 /// Classifies a client's frame. The leader validates it.
-pub fn keeping(text: &str) -> ReplayPolicy {
+pub fn replay_policy(text: &str) -> ReplayPolicy {
     #[derive(Deserialize)]
     struct Head<'a> {
         #[serde(rename = "type", borrow)]

@@ -15,7 +15,7 @@ use greenroom_store::query::event::StoredEvent;
 use tokio::time::Instant;
 
 use super::{RoomLoop, speech};
-use crate::disconnect::come_back_ms;
+use crate::disconnect::reconnect_delay_ms;
 use crate::event_buffer::EventRing;
 use crate::protocol::CloseReason;
 use crate::send_queue::SendQueue;
@@ -37,15 +37,15 @@ impl RoomLoop {
             }
             room::fold(&mut self.room, event);
             match StoredEvent::of(event) {
-                Ok(stored) => self.hand_out(&stored),
+                Ok(stored) => self.broadcast(&stored),
                 Err(fault) => tracing::error!(%fault, "an event cannot be written as JSON"),
             }
             if let EventKind::MemberAdded { .. } = event.what {
-                self.learn_names().await;
+                self.reload_names().await;
             }
             self.follow(&event.what);
         }
-        self.say_goodbye_if_over();
+        self.close_if_over();
     }
 
     /// Handles an erasure. A deleted room closes its connections; a changed one is reloaded, so
@@ -57,9 +57,13 @@ impl RoomLoop {
             self.stale = true;
             return;
         };
-        let (here, there) = (&self.room, now);
-        if here.members != there.members || here.plan != there.plan {
-            self.roster.dismiss(CloseReason::LeaderChanged, || Some(come_back_ms()), |_| true);
+        let (current, reloaded) = (&self.room, now);
+        if current.members != reloaded.members || current.plan != reloaded.plan {
+            self.roster.dismiss(
+                CloseReason::LeaderChanged,
+                || Some(reconnect_delay_ms()),
+                |_| true,
+            );
             self.stale = true;
         }
     }
@@ -79,7 +83,7 @@ impl RoomLoop {
         }
         if connection.cursor == head {
             connection.live = true;
-            self.say_goodbye_if_over();
+            self.close_if_over();
         } else {
             let (cursor, outbox) = (connection.cursor, connection.outbox.clone());
             self.feed(id, cursor, outbox);
@@ -94,7 +98,7 @@ impl RoomLoop {
     }
 
     /// Reloads the members' names, for those who join later.
-    async fn learn_names(&mut self) {
+    async fn reload_names(&mut self) {
         let room = self.room.clone();
         match self.registry.replica().read(move |db| view::names(db, &room)).await {
             Ok(names) => self.names = names,
@@ -128,23 +132,23 @@ impl RoomLoop {
         self.room = room;
         self.names = names;
         for event in &events {
-            self.hand_out(event);
+            self.broadcast(event);
         }
         let members = self.room.members.clone();
         self.roster.dismiss(CloseReason::Removed, || None, |c| !members.contains_key(&c.person));
         Ok(())
     }
 
-    fn hand_out(&mut self, event: &StoredEvent) {
-        let began = std::time::Instant::now();
+    fn broadcast(&mut self, event: &StoredEvent) {
+        let started_at = std::time::Instant::now();
         let frame: Arc<str> = event.json("\"type\":\"event\",").into();
         self.ring.push(event.seq, frame.clone());
-        for id in self.roster.hand_out(event.seq, &frame) {
+        for id in self.roster.broadcast(event.seq, &frame) {
             if let Some(connection) = self.roster.get(id) {
                 self.feed(id, connection.cursor, connection.outbox.clone());
             }
         }
-        self.registry.metrics().fanout.observe(began.elapsed().as_secs_f64());
+        self.registry.metrics().fanout.observe(started_at.elapsed().as_secs_f64());
     }
 
     /// Applies an event's side effects to the connections.
@@ -154,14 +158,14 @@ impl RoomLoop {
                 RefusalCode::RoomClosed,
                 "the interview is over; audio is no longer accepted",
             );
-            self.roster.hush(&over, |_| true);
+            self.roster.stop_audio_streams(&over, |_| true);
         }
         match what {
             EventKind::Said { question_id: Some(question), .. } => {
                 self.begun.insert(*question);
             }
             EventKind::Answered { text, .. } if self.room.plan.kind == InterviewKind::Practice => {
-                self.coach.heard(text);
+                self.coach.add_answer(text);
             }
             EventKind::MemberRemoved { person_id } => {
                 let person = *person_id;
@@ -169,7 +173,7 @@ impl RoomLoop {
                 self.presence_changed();
             }
             EventKind::MemberAdded { person_id, .. } if self.declined.contains(person_id) => {
-                self.roster.hush(&speech::nearby(), |_| true);
+                self.roster.stop_audio_streams(&speech::other_participant_declined(), |_| true);
             }
             EventKind::Finished {} => {
                 self.deadline = Some(Instant::now() + Duration::from_secs(limit::GOODBYE_SECONDS));

@@ -26,14 +26,14 @@ impl RoomLoop {
         on: Option<QuestionId>,
         text: &str,
     ) {
-        match self.unheard(by) {
-            Some(refusal) => self.roster.answer(from, protocol::refused(None, &refusal)),
+        match self.speech_refusal(by) {
+            Some(refusal) => self.roster.send_reply(from, protocol::refused(None, &refusal)),
             None => self.show(from, by, on, text, text),
         }
     }
 
     /// Why a person's partial text may not be shown now, if it may not.
-    pub(super) fn unheard(&self, by: PersonId) -> Option<Refusal> {
+    pub(super) fn speech_refusal(&self, by: PersonId) -> Option<Refusal> {
         match (may(by, AccessRequest::Room(RoomPermission::Say, &self.room)), self.room.state) {
             (Err(refusal), _) => Some(refusal),
             (_, InterviewState::Live) if self.declined.contains(&by) => Some(declined()),
@@ -52,47 +52,50 @@ impl RoomLoop {
         by: PersonId,
         on: Option<QuestionId>,
         text: &str,
-        whole: &str,
+        full_text: &str,
     ) {
         // A frame can name any id, so accept only this room's questions.
         self.begun.extend(on.filter(|question| self.room.question(*question).is_some()));
         let frame: Arc<str> = protocol::partial(by, on, text).into();
-        self.roster.whisper(FrameTopic::Partial(by), &frame, |id, _| id != from);
+        self.roster.send_ephemeral(FrameTopic::Partial(by), &frame, |id, _| id != from);
         if self.room.plan.kind == InterviewKind::Practice {
             let intensity = self.roster.get(from).map_or(0, |c| c.assist_intensity);
             // The new text includes the old one, so replace it.
-            self.sketch = Some(self.coach.sketch(&self.room, (by, on), whole, intensity));
-            self.look();
+            self.pending_feedback =
+                Some(self.coach.request_for(&self.room, (by, on), full_text, intensity));
+            self.analyse_partial();
         }
     }
 
     /// Analyses the newest partial answer off the loop, one at a time.
-    fn look(&mut self) {
-        if self.looking.is_some() {
+    fn analyse_partial(&mut self) {
+        if self.running_feedback.is_some() {
             return;
         }
-        let Some(sketch) = self.sketch.take() else { return };
-        let AnswerAnalyser { desk, calibrations, .. } = self.registry.analyst().clone();
-        self.looking = Some(Box::pin(async move {
-            let by = sketch.by;
+        let Some(request) = self.pending_feedback.take() else { return };
+        let AnswerAnalyser { desk: pool, calibrations, .. } = self.registry.analyst().clone();
+        self.running_feedback = Some(Box::pin(async move {
+            let by = request.by;
             let engine = move |db: &query::Connection| calibrations.in_force(db);
-            let look = move |engine: Engine, stop: &StopSignal| sketch.look(&engine.until(stop));
-            desk.compute_from(Some(by), engine, look).await
+            let analyse = move |engine: Engine, stop: &StopSignal| {
+                request.analyse_partial(&engine.until(stop))
+            };
+            pool.compute_from(Some(by), engine, analyse).await
         }));
     }
 
     /// Sends the meters and any hint to their person.
-    pub(super) fn seen(&mut self, seen: Result<PartialFeedback, Fault>) {
-        self.looking = None;
-        match seen {
-            Ok(seen) => {
-                let own = |_, connection: &RosterEntry| connection.person == seen.by;
-                let hint = self.coach.hint(&self.room, &seen);
-                let meters: Arc<str> = seen.meters.as_str().into();
-                self.roster.whisper(FrameTopic::Meters(seen.on), &meters, own);
+    pub(super) fn on_feedback(&mut self, feedback: Result<PartialFeedback, Fault>) {
+        self.running_feedback = None;
+        match feedback {
+            Ok(feedback) => {
+                let own = |_, connection: &RosterEntry| connection.person == feedback.by;
+                let hint = self.coach.hint(&self.room, &feedback);
+                let meters: Arc<str> = feedback.meters.as_str().into();
+                self.roster.send_ephemeral(FrameTopic::Meters(feedback.on), &meters, own);
                 if let Some(hint) = hint {
                     self.registry.metrics().hints.inc();
-                    self.roster.whisper(FrameTopic::Single, &hint.into(), own);
+                    self.roster.send_ephemeral(FrameTopic::Single, &hint.into(), own);
                 }
             }
             Err(fault) => {
@@ -100,7 +103,7 @@ impl RoomLoop {
                 tracing::error!(%fault, %interview, "cannot analyse a partial answer");
             }
         }
-        self.look();
+        self.analyse_partial();
     }
 
     /// Sets a person's assistance level, overriding what their connections had set.
@@ -114,10 +117,10 @@ impl RoomLoop {
     pub(super) fn signal(&self, from: ConnectionId, by: PersonId, to: PersonId, data: &RawValue) {
         if self.room.part(to).is_none() {
             let refusal = Refusal::not_found("member");
-            self.roster.answer(from, protocol::refused(None, &refusal));
+            self.roster.send_reply(from, protocol::refused(None, &refusal));
             return;
         }
         let frame = protocol::signal(by, data).into();
-        self.roster.whisper(FrameTopic::Single, &frame, |_, c| c.person == to);
+        self.roster.send_ephemeral(FrameTopic::Single, &frame, |_, c| c.person == to);
     }
 }

@@ -15,7 +15,7 @@ use crate::task_messages::Disconnect;
 /// When presence was last broadcast, and when the next broadcast is due.
 #[derive(Default)]
 pub(super) struct Presence {
-    told: Option<Instant>,
+    last_sent: Option<Instant>,
     /// When a pending change is to be broadcast.
     changed: Option<Instant>,
     /// People whose last connection broke, and the end of their grace period. A page reconnects in
@@ -35,30 +35,30 @@ impl RoomLoop {
     /// receive the list 500 times.
     pub(super) fn presence_changed(&mut self) {
         let pause = Duration::from_millis(limit::PRESENCE_MS);
-        match self.presence.told.map(|told| told + pause) {
+        match self.presence.last_sent.map(|sent_at| sent_at + pause) {
             Some(next) if next > Instant::now() => {
                 self.presence.changed.get_or_insert(next);
             }
-            _ => self.tell_presence(),
+            _ => self.broadcast_presence(),
         }
     }
 
     /// Handles the end of a person's connection.
-    pub(super) fn left(&mut self, person: PersonId, parting: Disconnect) {
-        if parting == Disconnect::Broke && !self.roster.has(person) {
+    pub(super) fn on_left(&mut self, person: PersonId, disconnect: Disconnect) {
+        if disconnect == Disconnect::Broke && !self.roster.has(person) {
             let until = Instant::now() + Duration::from_secs(limit::AWAY_SECONDS);
             self.presence.away.insert(person, until);
         }
         self.presence_changed();
     }
 
-    pub(super) fn tell_presence(&mut self) {
+    pub(super) fn broadcast_presence(&mut self) {
         let now = Instant::now();
         let (roster, members) = (&self.roster, &self.room.members);
         self.presence.away.retain(|person, until| {
             *until > now && !roster.has(*person) && members.contains_key(person)
         });
-        self.presence.told = Some(now);
+        self.presence.last_sent = Some(now);
         self.presence.changed = None;
         let people: Vec<_> = roster
             .present(members)
@@ -74,6 +74,6 @@ impl RoomLoop {
             })
             .collect();
         let frame = json!({"type": "presence", "people": people, "away": away}).to_string();
-        self.roster.whisper(FrameTopic::Presence, &frame.into(), |_, _| true);
+        self.roster.send_ephemeral(FrameTopic::Presence, &frame.into(), |_, _| true);
     }
 }

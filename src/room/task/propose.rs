@@ -54,10 +54,10 @@ impl RoomLoop {
                 return;
             }
             let Some(mut waiting) = self.waiting.pop_front() else { return };
-            let Some(wish) = waiting.wish.take() else { continue };
-            match room_command(wish) {
+            let Some(request) = waiting.wish.take() else { continue };
+            match room_command(request) {
                 answer @ RoomCommand::Answer { .. } => self.prepare(waiting, answer),
-                command => self.consider(waiting, self.as_planned(command)),
+                command => self.check_and_propose(waiting, self.as_planned(command)),
             }
         }
     }
@@ -75,7 +75,7 @@ impl RoomLoop {
 
     /// Proposes a command, unless it would be refused and no proposal in flight could change that.
     /// Such a refusal costs no log entry. A replay of an applied command is not refused.
-    fn consider(&mut self, waiting: QueuedRequest, act: RoomCommand) {
+    fn check_and_propose(&mut self, waiting: QueuedRequest, act: RoomCommand) {
         let by = acting_as(&self.room, waiting.by, &act);
         let refused = match self.proposing.is_empty() {
             true => decide(&self.room, Some(by), &act).err(),
@@ -83,24 +83,24 @@ impl RoomLoop {
         };
         match refused {
             None => self.propose(waiting, act),
-            Some(refusal) => self.unless_done(waiting, async move {
+            Some(refusal) => self.prepare_unless_replayed(waiting, async move {
                 PreparedRequest::Unfit(PrepareError::Refused(refusal))
             }),
         }
     }
 
     fn prepare(&mut self, waiting: QueuedRequest, answer: RoomCommand) {
-        let (analyst, room, by) = (self.registry.analyst().clone(), self.room.clone(), waiting.by);
-        self.unless_done(waiting, async move {
-            match analyst.analyse(&room, by, answer).await {
+        let (analyser, room, by) = (self.registry.analyst().clone(), self.room.clone(), waiting.by);
+        self.prepare_unless_replayed(waiting, async move {
+            match analyser.analyse(&room, by, answer).await {
                 Ok(act) => PreparedRequest::Act(act),
-                Err(unfit) => PreparedRequest::Unfit(unfit),
+                Err(error) => PreparedRequest::Unfit(error),
             }
         });
     }
 
     /// Looks up the frame's idempotency record, and runs `otherwise` only if there is none.
-    fn unless_done(
+    fn prepare_unless_replayed(
         &mut self,
         waiting: QueuedRequest,
         otherwise: impl Future<Output = PreparedRequest> + Send + 'static,
@@ -124,21 +124,21 @@ impl RoomLoop {
         let (from, id) = (waiting.from, waiting.id.clone());
         match prepared {
             PreparedRequest::Act(act) => self.propose(waiting, act),
-            PreparedRequest::Before(outcome) => self.roster.answer(from, reply(&id, outcome)),
+            PreparedRequest::Before(outcome) => self.roster.send_reply(from, reply(&id, outcome)),
             PreparedRequest::Unfit(PrepareError::Refused(refusal)) => {
-                self.note_refusal(from, &id, refusal.code);
-                self.roster.answer(from, protocol::refused(Some(&id), &refusal));
+                self.record_refusal(from, &id, refusal.code);
+                self.roster.send_reply(from, protocol::refused(Some(&id), &refusal));
             }
             PreparedRequest::Unfit(PrepareError::Fault(fault)) => {
                 let interview = self.room.plan.id;
                 tracing::error!(%fault, %interview, "cannot analyse an answer");
-                self.part_from(from);
+                self.disconnect(from);
             }
         }
     }
 
     /// Logs the refusal under the connection id, which accepted commands use as their request id.
-    fn note_refusal(&self, from: ConnectionId, frame: &str, code: RefusalCode) {
+    fn record_refusal(&self, from: ConnectionId, frame: &str, code: RefusalCode) {
         self.registry.metrics().refusal(code);
         let code = code.as_str();
         tracing::debug!(request_id = %from, frame, code, "a room command was refused");
@@ -192,25 +192,26 @@ impl RoomLoop {
                         frame["question_id"] = json!(question);
                     }
                     let notes = AccessRequest::Room(RoomPermission::Note, &self.room);
-                    self.roster.tell(&frame.to_string().into(), |id, c| {
+                    self.roster.send_matching(&frame.to_string().into(), |id, c| {
                         id != proposed.from && may(c.person, notes).is_ok()
                     });
                 }
                 if let CommandOutcome::Refused { refusal } = &outcome {
-                    self.note_refusal(proposed.from, &proposed.id, refusal.code);
+                    self.record_refusal(proposed.from, &proposed.id, refusal.code);
                 }
-                self.roster.answer(proposed.from, reply(&proposed.id, outcome));
+                self.roster.send_reply(proposed.from, reply(&proposed.id, outcome));
             }
             // Nothing was proposed, so the client can safely resend it.
             Err(later @ (Unavailable::Busy | Unavailable::Full)) => {
                 let refusal = Refusal::new(RefusalCode::RateLimited, later.to_string());
-                self.roster.answer(proposed.from, protocol::refused(Some(&proposed.id), &refusal));
+                self.roster
+                    .send_reply(proposed.from, protocol::refused(Some(&proposed.id), &refusal));
             }
             // The outcome is unknown. Disconnect, so that the client resends the same id.
             Err(unknown) => {
                 let interview = self.room.plan.id;
                 tracing::warn!(%unknown, %interview, "a room command was not confirmed");
-                self.part_from(proposed.from);
+                self.disconnect(proposed.from);
             }
         }
     }
@@ -221,11 +222,11 @@ fn reply(id: &str, outcome: CommandOutcome) -> String {
         CommandOutcome::Replayed { first } => reply(id, *first),
         CommandOutcome::Refused { refusal } => protocol::refused(Some(id), &refusal),
         CommandOutcome::Acted { seq, question_id, answer_id, note_id } => {
-            let made = question_id
-                .map(|made| ("question_id", made.to_string()))
-                .or(answer_id.map(|made| ("answer_id", made.to_string())))
-                .or(note_id.map(|made| ("note_id", made.to_string())));
-            protocol::ack(id, seq, made)
+            let created = question_id
+                .map(|created| ("question_id", created.to_string()))
+                .or(answer_id.map(|created| ("answer_id", created.to_string())))
+                .or(note_id.map(|created| ("note_id", created.to_string())));
+            protocol::ack(id, seq, created)
         }
         // Room commands have no other outcome.
         _ => protocol::ack(id, None, None),

@@ -10,7 +10,7 @@ use super::RoomLoop;
 use crate::task_messages::{SpeakingPermit, SpeechInput};
 
 /// The refusal for all other speakers: their microphones may pick up the person who declined.
-pub(super) fn nearby() -> Refusal {
+pub(super) fn other_participant_declined() -> Refusal {
     Refusal::denied("a participant has declined to have their speech stored; write notes instead")
 }
 
@@ -18,13 +18,13 @@ impl RoomLoop {
     pub(super) fn speech(&mut self, from: ConnectionId, speech: SpeechInput) {
         let Some(by) = self.roster.get(from).map(|connection| connection.person) else { return };
         match speech {
-            SpeechInput::Begin(on, may) => {
+            SpeechInput::Begin(on, sender) => {
                 // The requester may be gone by now.
-                let _ = may.send(self.floor(from, by, on));
+                let _ = sender.send(self.speaking_permit(from, by, on));
             }
             // A speaker who may no longer speak was already notified when their stream was stopped.
-            SpeechInput::Murmur(murmur) if self.unheard(by).is_none() => {
-                self.show(from, by, murmur.question_id, &murmur.text, &murmur.whole);
+            SpeechInput::Murmur(interim) if self.speech_refusal(by).is_none() => {
+                self.show(from, by, interim.question_id, &interim.text, &interim.whole);
             }
             SpeechInput::Murmur(_) => {}
         }
@@ -32,7 +32,7 @@ impl RoomLoop {
 
     /// Allows an audio stream if the person may add to the transcript and no member declined
     /// consent.
-    fn floor(
+    fn speaking_permit(
         &mut self,
         from: ConnectionId,
         by: PersonId,
@@ -44,12 +44,12 @@ impl RoomLoop {
         if self.declined.contains(&by) {
             return Err(declined());
         }
-        if self.declined.iter().any(|one| self.room.part(*one).is_some()) {
-            return Err(nearby());
+        if self.declined.iter().any(|person| self.room.part(*person).is_some()) {
+            return Err(other_participant_declined());
         }
         let (stop, ends) = oneshot::channel();
         if let Some(connection) = self.roster.get_mut(from) {
-            connection.listens = Some(stop);
+            connection.stop_audio = Some(stop);
         }
         let question = on.and_then(|id| self.room.question(id));
         let asked_seq = question.and_then(|question| question.asked_seq);

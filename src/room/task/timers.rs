@@ -6,9 +6,9 @@ use tokio::time::Instant;
 
 use super::BoxedFuture;
 
-pub(super) async fn deposed(seats: &mut watch::Receiver<LeaderLocation>) {
+pub(super) async fn leadership_lost(leaders: &mut watch::Receiver<LeaderLocation>) {
     // A closed channel means that Raft has stopped, so this node does not lead either.
-    let _ = seats.wait_for(|seat| *seat != LeaderLocation::Here).await;
+    let _ = leaders.wait_for(|leader| *leader != LeaderLocation::Here).await;
 }
 
 pub(super) async fn prepared<T>(preparing: &mut Option<BoxedFuture<T>>) -> T {

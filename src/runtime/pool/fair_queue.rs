@@ -14,15 +14,15 @@ use super::requester::{Requester, RequesterId};
 /// A pool of a scarce resource. Clones share it.
 #[derive(Clone, Debug)]
 pub struct Pool {
-    terms: PoolLimits,
-    desk: Arc<Mutex<PoolState>>,
+    limits: PoolLimits,
+    state: Arc<Mutex<PoolState>>,
 }
 
 /// A permit for units of a pool, released on drop.
 #[derive(Debug)]
 pub struct PoolPermit {
     pool: Pool,
-    asker: Requester,
+    requester: Requester,
     units: usize,
     /// How many others were served while this one waited.
     turns: u64,
@@ -49,89 +49,90 @@ struct PoolState {
 #[derive(Debug)]
 struct Waiter {
     units: usize,
-    tell: oneshot::Sender<PoolPermit>,
+    sender: oneshot::Sender<PoolPermit>,
     /// The value of `served` when it started waiting.
     since: u64,
 }
 
 impl Pool {
     /// An empty pool.
-    pub fn new(terms: PoolLimits) -> Pool {
-        Pool { terms, desk: Arc::default() }
+    pub fn new(limits: PoolLimits) -> Pool {
+        Pool { limits, state: Arc::default() }
     }
 
     /// Waits for one unit, for the current task's requester.
-    pub async fn place(&self) -> Result<PoolPermit, PoolFull> {
-        self.place_for(Requester::current()).await
+    pub async fn acquire(&self) -> Result<PoolPermit, PoolFull> {
+        self.acquire_for(Requester::current()).await
     }
 
     /// Waits for one unit, for the given requester.
-    pub async fn place_for(&self, asker: Requester) -> Result<PoolPermit, PoolFull> {
-        let told = {
-            let mut desk = self.open();
-            let queue = desk.waiting.get(&asker);
-            if queue.is_none() && desk.has_room(&self.terms, asker, 1) {
-                return Ok(self.hand_over(&mut desk, asker, 1, 0));
+    pub async fn acquire_for(&self, requester: Requester) -> Result<PoolPermit, PoolFull> {
+        let receiver = {
+            let mut state = self.lock();
+            let queue = state.waiting.get(&requester);
+            if queue.is_none() && state.has_room(&self.limits, requester, 1) {
+                return Ok(self.grant(&mut state, requester, 1, 0));
             }
-            self.queue_up(&mut desk, asker)?
+            self.enqueue(&mut state, requester)?
         };
         // The sender is in this pool's queue, which we keep alive.
-        told.await.map_err(|_| PoolFull)
+        receiver.await.map_err(|_| PoolFull)
     }
 
     /// Takes all the units at once, or fails without waiting.
-    pub fn take(&self, asker: Requester, units: usize) -> Result<PoolPermit, PoolFull> {
-        let mut desk = self.open();
-        if !desk.has_room(&self.terms, asker, units) {
+    pub fn take(&self, requester: Requester, units: usize) -> Result<PoolPermit, PoolFull> {
+        let mut state = self.lock();
+        if !state.has_room(&self.limits, requester, units) {
             return Err(PoolFull);
         }
-        Ok(self.hand_over(&mut desk, asker, units, 0))
+        Ok(self.grant(&mut state, requester, units, 0))
     }
 
     /// The units in use.
     pub fn taken(&self) -> usize {
-        self.open().taken
+        self.lock().taken
     }
 
-    fn queue_up(
+    fn enqueue(
         &self,
-        desk: &mut PoolState,
-        asker: Requester,
+        state: &mut PoolState,
+        requester: Requester,
     ) -> Result<oneshot::Receiver<PoolPermit>, PoolFull> {
-        let most = if asker.who == RequesterId::Node { usize::MAX } else { self.terms.waiting };
-        if let Some(queue) = desk.waiting.get_mut(&asker)
-            && queue.len() >= most
+        let max_waiting =
+            if requester.who == RequesterId::Node { usize::MAX } else { self.limits.waiting };
+        if let Some(queue) = state.waiting.get_mut(&requester)
+            && queue.len() >= max_waiting
         {
             // Drop cancelled waiters.
-            queue.retain(|request| !request.tell.is_closed());
-            if queue.len() >= most {
+            queue.retain(|request| !request.sender.is_closed());
+            if queue.len() >= max_waiting {
                 return Err(PoolFull);
             }
         }
-        if most == 0 {
+        if max_waiting == 0 {
             return Err(PoolFull);
         }
-        let (tell, told) = oneshot::channel();
-        let request = Waiter { units: 1, tell, since: desk.served };
-        match desk.waiting.entry(asker) {
+        let (sender, receiver) = oneshot::channel();
+        let request = Waiter { units: 1, sender, since: state.served };
+        match state.waiting.entry(requester) {
             Entry::Occupied(mut queue) => queue.get_mut().push_back(request),
             Entry::Vacant(none) => {
                 none.insert(VecDeque::from([request]));
-                desk.turns.push_back(asker);
+                state.turns.push_back(requester);
             }
         }
-        Ok(told)
+        Ok(receiver)
     }
 
-    fn hand_over(
+    fn grant(
         &self,
-        desk: &mut PoolState,
-        asker: Requester,
+        state: &mut PoolState,
+        requester: Requester,
         units: usize,
         turns: u64,
     ) -> PoolPermit {
-        desk.hold(asker, units);
-        PoolPermit { pool: self.clone(), asker, units, turns }
+        state.hold(requester, units);
+        PoolPermit { pool: self.clone(), requester, units, turns }
     }
 
     /// Serves all waiters that fit, round-robin.
@@ -139,70 +140,70 @@ impl Pool {
         loop {
             // Send without the lock: the permit of a cancelled waiter is released here.
             let served = {
-                let mut desk = self.open();
-                let Some((asker, request)) = desk.next(&self.terms) else { return };
-                let turns = desk.served - request.since;
-                desk.served += 1;
-                (self.hand_over(&mut desk, asker, request.units, turns), request.tell)
+                let mut state = self.lock();
+                let Some((requester, request)) = state.next(&self.limits) else { return };
+                let turns = state.served - request.since;
+                state.served += 1;
+                (self.grant(&mut state, requester, request.units, turns), request.sender)
             };
-            let (place, tell) = served;
-            if let Err(mut place) = tell.send(place) {
-                place.give_back();
+            let (permit, sender) = served;
+            if let Err(mut permit) = sender.send(permit) {
+                permit.release();
             }
         }
     }
 
-    fn open(&self) -> MutexGuard<'_, PoolState> {
+    fn lock(&self) -> MutexGuard<'_, PoolState> {
         // No code under the lock can panic in the middle of a change.
-        self.desk.lock().unwrap_or_else(PoisonError::into_inner)
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 impl PoolState {
-    fn hold(&mut self, asker: Requester, units: usize) {
+    fn hold(&mut self, requester: Requester, units: usize) {
         self.taken += units;
-        *self.held.entry(asker).or_default() += units;
+        *self.held.entry(requester).or_default() += units;
     }
 
     /// Whether the requester may take this many more units now.
-    fn has_room(&self, terms: &PoolLimits, asker: Requester, units: usize) -> bool {
-        let for_all = terms.units - if asker.vital { 0 } else { terms.reserve };
-        let share = match asker.who {
-            RequesterId::Person(_) | RequesterId::Room(_) => terms.person,
-            RequesterId::Address(_) => terms.network,
-            RequesterId::Operator | RequesterId::Node => for_all,
+    fn has_room(&self, limits: &PoolLimits, requester: Requester, units: usize) -> bool {
+        let available = limits.units - if requester.vital { 0 } else { limits.reserve };
+        let share = match requester.who {
+            RequesterId::Person(_) | RequesterId::Room(_) => limits.person,
+            RequesterId::Address(_) => limits.network,
+            RequesterId::Operator | RequesterId::Node => available,
         };
-        let held = self.held.get(&asker).copied().unwrap_or(0);
-        held + units <= share && self.taken + units <= for_all
+        let held = self.held.get(&requester).copied().unwrap_or(0);
+        held + units <= share && self.taken + units <= available
     }
 
     /// Dequeues the next waiter that fits.
-    fn next(&mut self, terms: &PoolLimits) -> Option<(Requester, Waiter)> {
+    fn next(&mut self, limits: &PoolLimits) -> Option<(Requester, Waiter)> {
         let mut turn = 0;
-        while self.taken < terms.units && turn < self.turns.len() {
-            let asker = self.turns[turn];
-            let queue = self.waiting.entry(asker).or_default();
-            while queue.front().is_some_and(|request| request.tell.is_closed()) {
+        while self.taken < limits.units && turn < self.turns.len() {
+            let requester = self.turns[turn];
+            let queue = self.waiting.entry(requester).or_default();
+            while queue.front().is_some_and(|request| request.sender.is_closed()) {
                 queue.pop_front();
             }
             let Some(units) = queue.front().map(|request| request.units) else {
-                self.waiting.remove(&asker);
+                self.waiting.remove(&requester);
                 self.turns.remove(turn);
                 continue;
             };
-            if !self.has_room(terms, asker, units) {
+            if !self.has_room(limits, requester, units) {
                 turn += 1;
                 continue;
             }
             self.turns.remove(turn);
-            let queue = self.waiting.get_mut(&asker)?;
+            let queue = self.waiting.get_mut(&requester)?;
             let request = queue.pop_front()?;
             match queue.is_empty() {
-                true => drop(self.waiting.remove(&asker)),
+                true => drop(self.waiting.remove(&requester)),
                 // A requester with more waiters goes to the back.
-                false => self.turns.push_back(asker),
+                false => self.turns.push_back(requester),
             }
-            return Some((asker, request));
+            return Some((requester, request));
         }
         None
     }
@@ -211,12 +212,12 @@ impl PoolState {
 impl PoolPermit {
     /// Takes more units, or fails without waiting.
     pub fn grow(&mut self, units: usize) -> Result<(), PoolFull> {
-        let mut desk = self.pool.open();
-        if !desk.has_room(&self.pool.terms, self.asker, units) {
+        let mut state = self.pool.lock();
+        if !state.has_room(&self.pool.limits, self.requester, units) {
             return Err(PoolFull);
         }
-        desk.hold(self.asker, units);
-        drop(desk);
+        state.hold(self.requester, units);
+        drop(state);
         self.units += units;
         Ok(())
     }
@@ -226,14 +227,14 @@ impl PoolPermit {
         self.turns
     }
 
-    fn give_back(&mut self) {
+    fn release(&mut self) {
         let units = std::mem::take(&mut self.units);
-        let mut desk = self.pool.open();
-        desk.taken -= units;
-        if let Some(held) = desk.held.get_mut(&self.asker) {
+        let mut state = self.pool.lock();
+        state.taken -= units;
+        if let Some(held) = state.held.get_mut(&self.requester) {
             *held -= units;
             if *held == 0 {
-                desk.held.remove(&self.asker);
+                state.held.remove(&self.requester);
             }
         }
     }
@@ -242,7 +243,7 @@ impl PoolPermit {
 impl Drop for PoolPermit {
     fn drop(&mut self) {
         if self.units > 0 {
-            self.give_back();
+            self.release();
             self.pool.serve();
         }
     }
@@ -257,7 +258,7 @@ mod tests {
 
     use super::*;
 
-    const TERMS: PoolLimits =
+    const LIMITS: PoolLimits =
         PoolLimits { units: 4, reserve: 1, person: 2, network: 1, waiting: 64 };
 
     fn person(n: u128) -> Requester {
@@ -269,14 +270,14 @@ mod tests {
     }
 
     /// Whether a request would be served at once.
-    fn is_free(pool: &Pool, asker: Requester) -> bool {
-        pool.take(asker, 1).is_ok()
+    fn is_free(pool: &Pool, requester: Requester) -> bool {
+        pool.take(requester, 1).is_ok()
     }
 
     #[test]
-    fn nobody_has_more_than_a_share_and_a_part_is_for_vital_acts() {
-        let pool = Pool::new(TERMS);
-        let of = |asker| pool.take(asker, 1).unwrap();
+    fn requester_is_limited_to_its_share_and_the_reserve_is_for_vital_work() {
+        let pool = Pool::new(LIMITS);
+        let of = |requester| pool.take(requester, 1).unwrap();
         let ada = [of(person(1)), of(person(1))];
         assert!(!is_free(&pool, person(1)) && is_free(&pool, person(2)));
         let _sam = of(person(2));
@@ -289,32 +290,34 @@ mod tests {
     }
 
     #[test]
-    fn a_place_grows_within_the_share_and_gives_all_of_it_back() {
-        let pool = Pool::new(TERMS);
-        let mut place = pool.take(person(1), 1).unwrap();
-        assert_eq!((place.grow(1), place.grow(1)), (Ok(()), Err(PoolFull)));
+    fn permit_grows_within_the_share_and_releases_all_units_on_drop() {
+        let pool = Pool::new(LIMITS);
+        let mut permit = pool.take(person(1), 1).unwrap();
+        assert_eq!((permit.grow(1), permit.grow(1)), (Ok(()), Err(PoolFull)));
         assert_eq!(pool.taken(), 2);
-        drop(place);
+        drop(permit);
         assert_eq!(pool.taken(), 0);
-        assert!(pool.open().held.is_empty(), "nobody is remembered");
+        assert!(pool.lock().held.is_empty(), "nobody is remembered");
     }
 
     #[tokio::test]
-    async fn one_who_sends_many_requests_delays_the_next_person_by_a_turn_or_two() {
+    async fn flooding_requester_delays_others_by_at_most_one_round() {
         let pool =
             Pool::new(PoolLimits { units: 1, reserve: 0, person: 1, network: 1, waiting: 64 });
-        let first = pool.place_for(person(1)).await.unwrap();
-        let ask = |asker| {
+        let first = pool.acquire_for(person(1)).await.unwrap();
+        let ask = |requester| {
             let pool = pool.clone();
-            tokio::spawn(async move { pool.place_for(asker).await.map(|place| place.turns()) })
+            tokio::spawn(
+                async move { pool.acquire_for(requester).await.map(|permit| permit.turns()) },
+            )
         };
         let flood: Vec<_> = (0..64).map(|_| ask(person(1))).collect();
-        while pool.open().waiting.get(&person(1)).map_or(0, VecDeque::len) < 64 {
+        while pool.lock().waiting.get(&person(1)).map_or(0, VecDeque::len) < 64 {
             tokio::task::yield_now().await;
         }
-        assert_eq!(pool.place_for(person(1)).await.err(), Some(PoolFull), "its queue has an end");
+        assert_eq!(pool.acquire_for(person(1)).await.err(), Some(PoolFull), "its queue has an end");
         let others: Vec<_> = (2..5).map(|n| ask(person(n))).collect();
-        while pool.open().turns.len() < 4 {
+        while pool.lock().turns.len() < 4 {
             tokio::task::yield_now().await;
         }
         drop(first);
@@ -322,30 +325,30 @@ mod tests {
             let turns = other.await.unwrap().unwrap();
             assert!(turns <= 3, "{turns} were served before");
         }
-        for one in flood {
-            one.await.unwrap().unwrap();
+        for task in flood {
+            task.await.unwrap().unwrap();
         }
-        let desk = pool.open();
-        assert!(desk.waiting.is_empty() && desk.turns.is_empty() && desk.held.is_empty());
+        let state = pool.lock();
+        assert!(state.waiting.is_empty() && state.turns.is_empty() && state.held.is_empty());
     }
 
     #[test]
-    fn whoever_hangs_up_is_forgotten_and_holds_nobody_up() {
+    fn cancelled_waiter_is_removed_and_blocks_no_other() {
         let pool =
             Pool::new(PoolLimits { units: 1, reserve: 0, person: 1, network: 1, waiting: 1 });
         let first = pool.take(person(1), 1).unwrap();
         let mut context = Context::from_waker(Waker::noop());
         for n in 0..100 {
-            let mut given_up = pin!(pool.place_for(person(n % 3 + 1)));
-            assert!(given_up.as_mut().poll(&mut context).is_pending(), "{n}");
+            let mut cancelled = pin!(pool.acquire_for(person(n % 3 + 1)));
+            assert!(cancelled.as_mut().poll(&mut context).is_pending(), "{n}");
         }
-        let mut waits = pin!(pool.place_for(person(9)));
+        let mut waits = pin!(pool.acquire_for(person(9)));
         assert!(waits.as_mut().poll(&mut context).is_pending());
         drop(first);
         let served = waits.as_mut().poll(&mut context);
-        let Poll::Ready(Ok(place)) = served else { panic!("not served: {served:?}") };
-        assert_eq!(place.turns(), 0);
-        drop(place);
-        assert!(pool.open().waiting.is_empty());
+        let Poll::Ready(Ok(permit)) = served else { panic!("not served: {served:?}") };
+        assert_eq!(permit.turns(), 0);
+        drop(permit);
+        assert!(pool.lock().waiting.is_empty());
     }
 }

@@ -8,7 +8,7 @@ use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::room::Room;
 
 tokio::task_local! {
-    static ASKER: Requester;
+    static REQUESTER: Requester;
 }
 
 /// An identity with its own share of each pool.
@@ -57,7 +57,7 @@ impl Requester {
     pub const NODE: Requester = Requester { who: RequesterId::Node, vital: false };
 
     /// The requester for authentication lookups, which are small and which every request needs.
-    pub const DOOR: Requester = Requester { who: RequesterId::Node, vital: true };
+    pub const AUTHENTICATION: Requester = Requester { who: RequesterId::Node, vital: true };
 
     /// A requester with normal priority.
     pub const fn of(who: RequesterId) -> Requester {
@@ -74,13 +74,13 @@ impl Requester {
 
     /// The current task's requester.
     pub fn current() -> Requester {
-        ASKER.try_with(|asker| *asker).unwrap_or(Requester::NODE)
+        REQUESTER.try_with(|requester| *requester).unwrap_or(Requester::NODE)
     }
 
     /// Runs a future as this requester.
     pub fn during<F: Future>(self, work: F) -> impl Future<Output = F::Output> {
         // An `async fn` would hold `work` twice, once as its argument.
-        ASKER.scope(self, work)
+        REQUESTER.scope(self, work)
     }
 }
 
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_machine_is_one_address() {
+    fn client_network_is_an_ipv4_address_or_an_ipv6_prefix() {
         let network = |text: &str| ClientNetwork::of(text.parse().unwrap());
         assert_eq!(network("2001:db8::1"), network("2001:db8::ffff:0:0:1"));
         assert_ne!(network("2001:db8::1"), network("2001:db8:0:1::1"));
@@ -98,7 +98,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn whoever_asks_is_known_all_the_way_and_nowhere_else() {
+    async fn current_requester_is_set_only_within_its_scope() {
         let ada =
             Requester { who: RequesterId::Person(PersonId(uuid::Uuid::from_u128(1))), vital: true };
         let seen = ada.during(async {

@@ -122,7 +122,7 @@ impl Metrics {
         let mut registry = Registry::with_prefix("greenroom");
         let to = &mut registry;
         let started = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        about(to, started.as_secs());
+        register_build_info(to, started.as_secs());
         let requests = RequestMetrics::default();
         let help = "HTTP request duration";
         to.register_with_unit("http_request", help, Unit::Seconds, requests.clone());
@@ -169,8 +169,8 @@ impl Metrics {
 
     /// Encodes all metrics as OpenMetrics text, which Prometheus text parsers also accept.
     pub fn encode(&self) -> String {
-        self.counted.look();
-        self.seen.look_at_process();
+        self.counted.refresh();
+        self.seen.refresh_process_gauges();
         let mut page = String::new();
         text::encode(&mut page, &self.registry).expect("invariant: a String takes any text");
         page
@@ -284,7 +284,7 @@ impl ScrapeGauges {
         }
     }
 
-    fn look_at_process(&self) {
+    fn refresh_process_gauges(&self) {
         self.memory.set(process::memory_bytes() as i64);
         self.open_files.set(process::open_files() as i64);
         self.open_files_max.set(process::open_files_max() as i64);
@@ -306,7 +306,7 @@ impl Drop for GaugeGuard {
 }
 
 /// Registers the build version and the start time.
-fn about(to: &mut Registry, started: u64) {
+fn register_build_info(to: &mut Registry, started: u64) {
     let build = Family::<[(&'static str, &'static str); 1], Gauge>::default();
     build.get_or_create(&[("version", env!("CARGO_PKG_VERSION"))]).set(1);
     to.register("build_info", "The version of this node", build);

@@ -35,7 +35,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_kernel_says_what_this_process_holds() {
+    fn memory_and_open_files_are_read_from_proc() {
         assert!(memory_bytes() > 1 << 20, "{}", memory_bytes());
         let before = open_files();
         let held: Vec<_> = (0..200).map(|_| fs::File::open("/proc/self/status").unwrap()).collect();

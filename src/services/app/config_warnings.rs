@@ -133,10 +133,10 @@ impl ProxyNotices {
     fn is_new<T: Ord>(
         &self,
         set: impl FnOnce(&mut ProxyProblems) -> &mut BTreeSet<T>,
-        one: T,
+        value: T,
     ) -> bool {
         let mut found = self.found.lock().unwrap_or_else(PoisonError::into_inner);
         let set = set(&mut found);
-        set.len() < limit::NOTICED_MAX && set.insert(one)
+        set.len() < limit::NOTICED_MAX && set.insert(value)
     }
 }

@@ -32,8 +32,8 @@ pub enum IdempotencyMode {
 /// This node's in-memory idempotency state.
 pub struct IdempotencyKeys {
     running: Mutex<HashSet<KeyName>>,
-    passing: Mutex<ResultCache>,
-    places: Pool,
+    cache: Mutex<ResultCache>,
+    pool: Pool,
     counts: Mutex<ResultCounts>,
 }
 
@@ -79,7 +79,7 @@ const SWEEP_MAX: usize = 16;
 impl IdempotencyKeys {
     /// Marks a key as in flight, or refuses if it already is.
     pub fn enter(self: &Arc<IdempotencyKeys>, name: &KeyName) -> Result<InFlightGuard, Refusal> {
-        if !open(&self.running).insert(name.clone()) {
+        if !lock(&self.running).insert(name.clone()) {
             return Err(in_flight());
         }
         Ok(InFlightGuard { keys: self.clone(), name: name.clone() })
@@ -87,45 +87,45 @@ impl IdempotencyKeys {
 
     /// The unexpired in-memory result for a key.
     pub fn find(&self, name: &KeyName, now: Instant) -> Option<CachedResult> {
-        let passing = open(&self.passing);
-        let found = passing.results.get(name).filter(|(_, ends_at, _)| now < *ends_at);
-        found.map(|(kept, ..)| kept.clone())
+        let cache = lock(&self.cache);
+        let found = cache.results.get(name).filter(|(_, ends_at, _)| now < *ends_at);
+        found.map(|(result, ..)| result.clone())
     }
 
     /// Reserves space for one more result of the current requester.
-    pub fn place(&self, now: Instant) -> Result<PoolPermit, Refusal> {
-        open(&self.passing).sweep(now);
-        let place = self.places.take(Requester::current(), 1);
+    pub fn reserve(&self, now: Instant) -> Result<PoolPermit, Refusal> {
+        lock(&self.cache).sweep(now);
+        let permit = self.pool.take(Requester::current(), 1);
         let detail = "you have too many recent idempotent results; try again in a few seconds";
-        place.map_err(|_| Refusal::new(RefusalCode::RateLimited, detail))
+        permit.map_err(|_| Refusal::new(RefusalCode::RateLimited, detail))
     }
 
     /// Keeps a result for `lasts`. The caller must hold the key's in-flight guard.
     pub fn keep(
         &self,
         name: KeyName,
-        place: PoolPermit,
-        kept: CachedResult,
-        (now, lasts): (Instant, Duration),
+        permit: PoolPermit,
+        result: CachedResult,
+        (now, ttl): (Instant, Duration),
     ) {
-        let ends_at = now + lasts;
-        let mut passing = open(&self.passing);
-        passing.sweep(now);
-        let before = passing.results.insert(name.clone(), (kept, ends_at, place));
+        let ends_at = now + ttl;
+        let mut cache = lock(&self.cache);
+        cache.sweep(now);
+        let before = cache.results.insert(name.clone(), (result, ends_at, permit));
         if let Some((_, ends_at, _)) = before {
-            passing.ends.remove(&(ends_at, name.clone()));
+            cache.ends.remove(&(ends_at, name.clone()));
         }
-        passing.ends.insert((ends_at, name));
+        cache.ends.insert((ends_at, name));
     }
 
     /// Counts a new key against the scope's quota; `None` if the counts must be reloaded.
     pub fn count(&self, scope: &str, now: Instant) -> Option<Result<(), Refusal>> {
-        let mut counts = open(&self.counts);
+        let mut counts = lock(&self.counts);
         let all = current(counts.all, now)?;
         let own = current(counts.of.get(scope).copied(), now)?;
-        let crowded = all.kept >= limit::IDEMPOTENCY_RESULTS_MAX
+        let is_over_quota = all.kept >= limit::IDEMPOTENCY_RESULTS_MAX
             && own.kept >= limit::IDEMPOTENCY_RESULTS_OF_PERSON_SURE;
-        if own.kept >= limit::IDEMPOTENCY_RESULTS_OF_PERSON_MAX || crowded {
+        if own.kept >= limit::IDEMPOTENCY_RESULTS_OF_PERSON_MAX || is_over_quota {
             return Some(Err(too_many(own.kept)));
         }
         counts.all = Some(all.plus_one());
@@ -135,13 +135,13 @@ impl IdempotencyKeys {
 
     /// Whether the total count is still fresh.
     pub fn knows_all(&self, now: Instant) -> bool {
-        current(open(&self.counts).all, now).is_some()
+        current(lock(&self.counts).all, now).is_some()
     }
 
     /// Caches a scope's count of stored results and, if given, the total.
     pub fn counted(&self, scope: &str, own: usize, all: Option<usize>, now: Instant) {
         let count = |kept| ResultCount { kept, counted_at: now };
-        let mut counts = open(&self.counts);
+        let mut counts = lock(&self.counts);
         if counts.of.len() >= limit::IDEMPOTENCY_COUNTS_MAX {
             counts.of.clear();
         }
@@ -154,8 +154,8 @@ impl Default for IdempotencyKeys {
     fn default() -> IdempotencyKeys {
         IdempotencyKeys {
             running: Mutex::default(),
-            passing: Mutex::default(),
-            places: Pool::new(pools::RESULTS),
+            cache: Mutex::default(),
+            pool: Pool::new(pools::RESULTS),
             counts: Mutex::default(),
         }
     }
@@ -184,19 +184,19 @@ impl ResultCount {
 
 impl Drop for InFlightGuard {
     fn drop(&mut self) {
-        open(&self.keys.running).remove(&self.name);
+        lock(&self.keys.running).remove(&self.name);
     }
 }
 
 /// Returns the count unless it is stale.
 fn current(count: Option<ResultCount>, now: Instant) -> Option<ResultCount> {
-    let holds = Duration::from_secs(limit::IDEMPOTENCY_COUNT_SECONDS);
-    count.filter(|count| now.saturating_duration_since(count.counted_at) < holds)
+    let max_age = Duration::from_secs(limit::IDEMPOTENCY_COUNT_SECONDS);
+    count.filter(|count| now.saturating_duration_since(count.counted_at) < max_age)
 }
 
-fn open<T>(pages: &Mutex<T>) -> MutexGuard<'_, T> {
+fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     // No code under these locks panics in the middle of an update.
-    pages.lock().unwrap_or_else(PoisonError::into_inner)
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn in_flight() -> Refusal {
@@ -228,22 +228,22 @@ mod tests {
     }
 
     #[test]
-    fn a_key_runs_once_at_a_time() {
+    fn key_in_flight_refuses_a_second_request() {
         let keys = Arc::new(IdempotencyKeys::default());
         let first = keys.enter(&name("a")).unwrap();
         assert_eq!(keys.enter(&name("a")).err().unwrap().code, RefusalCode::IdempotencyInFlight);
         keys.enter(&name("b")).unwrap();
         drop(first);
         keys.enter(&name("a")).unwrap();
-        assert!(open(&keys.running).is_empty(), "nothing is left behind");
+        assert!(lock(&keys.running).is_empty(), "nothing is left behind");
     }
 
     #[test]
-    fn a_result_in_memory_ends_after_its_time_and_leaves_nothing() {
+    fn cached_result_expires_and_is_removed() {
         let (keys, now) = (IdempotencyKeys::default(), Instant::now());
         let keep = |key: &str, now| {
             let kept = CachedResult { fingerprint: "f".to_owned(), body: key.into() };
-            keys.keep(name(key), keys.place(now).unwrap(), kept, (now, HALF_MINUTE));
+            keys.keep(name(key), keys.reserve(now).unwrap(), kept, (now, HALF_MINUTE));
         };
         keep("a", now);
         assert_eq!(keys.find(&name("a"), now).unwrap().body, "a");
@@ -256,18 +256,18 @@ mod tests {
         }
         // Reusing a key replaces its result.
         keep("0", end);
-        let passing = open(&keys.passing);
-        assert_eq!((passing.results.len(), passing.ends.len()), (20, 20));
+        let cache = lock(&keys.cache);
+        assert_eq!((cache.results.len(), cache.ends.len()), (20, 20));
     }
 
     #[tokio::test]
-    async fn results_in_memory_have_a_bound_for_each_and_none_is_pushed_out() {
+    async fn cached_results_are_limited_per_person_and_never_evicted() {
         let (keys, now) = (IdempotencyKeys::default(), Instant::now());
         let of = |n: u128| Requester::of(RequesterId::Person(PersonId(uuid::Uuid::from_u128(n))));
         let one = async |n: usize, now| -> Result<(), Refusal> {
-            let place = keys.place(now)?;
+            let permit = keys.reserve(now)?;
             let kept = CachedResult { fingerprint: String::new(), body: n.into() };
-            keys.keep(name(&n.to_string()), place, kept, (now, HALF_MINUTE));
+            keys.keep(name(&n.to_string()), permit, kept, (now, HALF_MINUTE));
             Ok(())
         };
         for n in 0..pools::RESULTS.person {
@@ -281,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn somebody_with_too_many_results_is_refused_and_nobody_else_is() {
+    fn result_quota_refuses_only_the_person_who_exceeds_it() {
         let (keys, now) = (IdempotencyKeys::default(), Instant::now());
         assert!(keys.count("a", now).is_none(), "nobody has counted yet");
         keys.counted("a", limit::IDEMPOTENCY_RESULTS_OF_PERSON_MAX - 1, Some(5), now);
@@ -294,22 +294,22 @@ mod tests {
     }
 
     #[test]
-    fn when_all_are_too_many_everybody_has_a_share_that_is_sure() {
+    fn each_person_keeps_a_guaranteed_quota_at_the_global_limit() {
         let (keys, now) = (IdempotencyKeys::default(), Instant::now());
-        let sure = limit::IDEMPOTENCY_RESULTS_OF_PERSON_SURE;
-        keys.counted("much", sure, Some(limit::IDEMPOTENCY_RESULTS_MAX), now);
-        keys.counted("little", sure - 1, None, now);
+        let guaranteed = limit::IDEMPOTENCY_RESULTS_OF_PERSON_SURE;
+        keys.counted("much", guaranteed, Some(limit::IDEMPOTENCY_RESULTS_MAX), now);
+        keys.counted("little", guaranteed - 1, None, now);
         assert!(keys.count("much", now).unwrap().is_err());
         assert_eq!(keys.count("little", now), Some(Ok(())));
         assert!(keys.count("little", now).unwrap().is_err());
     }
 
     #[test]
-    fn counts_have_a_bound() {
+    fn count_cache_is_bounded() {
         let (keys, now) = (IdempotencyKeys::default(), Instant::now());
         for n in 0..=limit::IDEMPOTENCY_COUNTS_MAX {
             keys.counted(&n.to_string(), 0, None, now);
         }
-        assert_eq!(open(&keys.counts).of.len(), 1);
+        assert_eq!(lock(&keys.counts).of.len(), 1);
     }
 }

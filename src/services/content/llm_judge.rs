@@ -72,7 +72,7 @@ struct JudgeClaim {
 
 /// The LLM's result for the points of `unchecked`, or a code for why there is none.
 pub(super) async fn ask(
-    chat: &LlmClient,
+    llm: &LlmClient,
     input: &AnswerInput,
     unchecked: &Content,
 ) -> Result<Content, &'static str> {
@@ -85,10 +85,10 @@ pub(super) async fn ask(
         text: PROMPT,
         material: material.to_string(),
         tokens_max: TOKENS_PER_CLAIM * (points.len() + PROBLEMS_MAX) as u32,
-        patience: chat.patience * TIMEOUT_FACTOR,
+        timeout: llm.timeout * TIMEOUT_FACTOR,
         schema: Some(schema(points.len())),
     };
-    let response = chat.complete(task, &chat.rubrics).await.map_err(|error| error.code())?;
+    let response = llm.complete(task, &llm.rubrics).await.map_err(|error| error.code())?;
     let verdicts: JudgeVerdicts =
         serde_json::from_str(object_in(&response)).map_err(|_| "unreadable")?;
     if verdicts.points.len() != points.len() {
@@ -101,12 +101,12 @@ pub(super) async fn ask(
 }
 
 fn schema(points: usize) -> Value {
-    let list = |least: usize, most: usize, name: &str, field: Value| {
+    let list = |min_items: usize, max_items: usize, name: &str, field: Value| {
         let item = json!({
             "type": "object", "required": ["quote", name], "additionalProperties": false,
             "properties": {"quote": {"type": "string", "maxLength": 300}, name: field},
         });
-        json!({"type": "array", "minItems": least, "maxItems": most, "items": item})
+        json!({"type": "array", "minItems": min_items, "maxItems": max_items, "items": item})
     };
     let status = json!({"enum": ["covered", "contradicted", "unknown"]});
     let problem = json!({"type": "string", "maxLength": limit::READING_PHRASE_CHARS_MAX});
@@ -164,9 +164,9 @@ fn verify(verdicts: &JudgeVerdicts, answer: &str, unchecked: &Content) -> Conten
 }
 
 /// Whether two statements differ only in case and in the punctuation around them.
-fn is_same_statement(one: &str, other: &str) -> bool {
+fn is_same_statement(sentence: &str, other: &str) -> bool {
     let bare = |text: &str| text.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase();
-    bare(one) == bare(other)
+    bare(sentence) == bare(other)
 }
 
 /// Whether a quote is, or is part of, a sentence that addresses the grader.
@@ -177,5 +177,5 @@ fn is_instruction(quote: &str, answer: &str) -> bool {
     };
     let mut sentences = answer.split_inclusive(['.', '!', '?', '\n']);
     addresses_grader(quote)
-        || sentences.any(|one| one.contains(quote.trim()) && addresses_grader(one))
+        || sentences.any(|sentence| sentence.contains(quote.trim()) && addresses_grader(sentence))
 }

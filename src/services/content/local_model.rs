@@ -33,9 +33,9 @@ impl LocalModel {
         engine: Engine,
         input: AnswerInput,
     ) -> Result<Option<Content>, String> {
-        let Some(wanted) = installed(app) else { return Ok(None) };
-        let path = wanted.path(&content::folder(app.directory.root()));
-        let loaded = self.loaded.take().filter(|(installed, _)| *installed == wanted);
+        let Some(installed_model) = installed(app) else { return Ok(None) };
+        let path = installed_model.path(&content::folder(app.directory.root()));
+        let loaded = self.loaded.take().filter(|(installed, _)| *installed == installed_model);
         let work = move || -> Result<_, ModelError> {
             let model = match loaded {
                 Some((_, model)) => model,
@@ -44,7 +44,7 @@ impl LocalModel {
             Ok((model.check(&engine, &input, &StopSignal::default())?, model))
         };
         let (content, model) = at_low_priority(work).await?.map_err(|error| error.to_string())?;
-        self.loaded = Some((wanted, model));
+        self.loaded = Some((installed_model, model));
         Ok(content)
     }
 

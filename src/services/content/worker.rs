@@ -51,7 +51,9 @@ pub async fn run(app: SharedApp, reports: report::ReportQueue) {
             model.unload();
         }
         let has_model = local_model::installed(&app).is_some();
-        if app.replica.seat() != LeaderLocation::Here || !(has_model || llm(&app).is_some()) {
+        if app.replica.leader_location() != LeaderLocation::Here
+            || !(has_model || llm(&app).is_some())
+        {
             tokio::time::sleep(IDLE).await;
             continue;
         }
@@ -62,8 +64,8 @@ pub async fn run(app: SharedApp, reports: report::ReportQueue) {
             tracing::error!(%fault, "pending content checks could not be read");
             Vec::new()
         });
-        served.retain(|person, _| queue.iter().any(|one| one.person == *person));
-        let Some(next) = queue.into_iter().min_by_key(|one| served.get(&one.person).copied())
+        served.retain(|person, _| queue.iter().any(|item| item.person == *person));
+        let Some(next) = queue.into_iter().min_by_key(|item| served.get(&item.person).copied())
         else {
             tokio::time::sleep(POLL).await;
             continue;
@@ -105,8 +107,8 @@ async fn check(app: &App, model: &mut LocalModel, job: &ContentJob) -> Option<Co
     let unchecked = job.analysis.content.as_ref()?;
     // There is no task for an answer that is empty or not English.
     job.engine.content_task(&job.input)?;
-    if let Some(chat) = llm(app).filter(|_| job.kind == InterviewKind::Practice) {
-        match llm_judge::ask(chat, &job.input, unchecked).await {
+    if let Some(llm_client) = llm(app).filter(|_| job.kind == InterviewKind::Practice) {
+        match llm_judge::ask(llm_client, &job.input, unchecked).await {
             Ok(content) => return Some(content),
             Err(reason) => tracing::warn!(reason, "the LLM did not check an answer"),
         }
@@ -118,19 +120,19 @@ async fn check(app: &App, model: &mut LocalModel, job: &ContentJob) -> Option<Co
 }
 
 async fn load(app: &App, next: PendingCheck) -> Result<Option<ContentJob>, Fault> {
-    let analyst = app.analyst.clone();
+    let analyser = app.analyst.clone();
     let read = move |db: &query::Connection| {
         let Some(room) = query::room::load(db, next.interview)? else { return Ok(None) };
         let mut answers = query::interview::answers(db, next.interview)?.into_iter();
-        let Some(answer) = answers.find(|one| one.id == next.answer) else { return Ok(None) };
+        let Some(answer) = answers.find(|item| item.id == next.answer) else { return Ok(None) };
         let Some(analysis) = answer.analysis else { return Ok(None) };
-        let scored_with = analyst.calibrations.find(db, &analysis.calibration.version)?;
-        let scored_with = scored_with.map_or_else(|| analyst.calibrations.in_force(db), Ok)?;
+        let scored_with = analyser.calibrations.find(db, &analysis.calibration.version)?;
+        let scored_with = scored_with.map_or_else(|| analyser.calibrations.in_force(db), Ok)?;
         let input = AnswerInput {
             question: Some(answer.question),
             asks: room.question(answer.question_id).and_then(|question| room.asks(question)),
             answer: answer.text,
-            rubric: analyst.rubrics.find(db, &room, answer.question_id)?.rubric(),
+            rubric: analyser.rubrics.find(db, &room, answer.question_id)?.rubric(),
             ..AnswerInput::default()
         };
         Ok(Some((input, analysis, scored_with, room.plan.kind)))

@@ -36,39 +36,39 @@ impl AbandonTimeouts {
 }
 
 /// The longest interval between checks; a shorter timeout is used as the interval.
-const LOOK: Duration = Duration::from_secs(60);
+const POLL_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Ends abandoned interviews until the node stops.
-pub async fn run(replica: Replica, patience: AbandonTimeouts) {
-    let mut look = tokio::time::interval(LOOK.min(patience.quiet).min(patience.wait));
-    look.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let seat = replica.watch_seat();
+pub async fn run(replica: Replica, timeouts: AbandonTimeouts) {
+    let mut poll = tokio::time::interval(POLL_INTERVAL.min(timeouts.quiet).min(timeouts.wait));
+    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let leader = replica.watch_leader_location();
     loop {
-        look.tick().await;
-        if seat.has_changed().is_err() {
+        poll.tick().await;
+        if leader.has_changed().is_err() {
             return;
         }
-        if *seat.borrow() == LeaderLocation::Here
-            && let Err(fault) = end_all(&replica, patience).await
+        if *leader.borrow() == LeaderLocation::Here
+            && let Err(fault) = end_all(&replica, timeouts).await
         {
             tracing::error!(%fault, "cannot end abandoned interviews");
         }
     }
 }
 
-async fn end_all(replica: &Replica, patience: AbandonTimeouts) -> Result<(), Fault> {
+async fn end_all(replica: &Replica, timeouts: AbandonTimeouts) -> Result<(), Fault> {
     let now = replica.now();
-    let quiet_since = now.plus_ms(-(patience.quiet.as_millis() as i64));
-    let made_before = now.plus_ms(-(patience.wait.as_millis() as i64));
+    let quiet_since = now.plus_ms(-(timeouts.quiet.as_millis() as i64));
+    let created_before = now.plus_ms(-(timeouts.wait.as_millis() as i64));
     let read = move |db: &query::Connection| {
         if query::schema_version::current(db)? < schema_version::TURNS {
             return Ok(Vec::new());
         }
-        query::interview::forgotten(db, quiet_since, made_before, limit::PAGE_ITEMS_MAX)
+        query::interview::forgotten(db, quiet_since, created_before, limit::PAGE_ITEMS_MAX)
     };
-    for forgotten in replica.read(read).await? {
-        let interview = forgotten.interview;
-        let envelope = Envelope::own(replica.now(), lapse(forgotten));
+    for abandoned in replica.read(read).await? {
+        let interview = abandoned.interview;
+        let envelope = Envelope::own(replica.now(), end_command(abandoned));
         match replica.propose(envelope).await {
             Ok(CommandOutcome::Refused { refusal })
                 if !matches!(
@@ -89,7 +89,7 @@ async fn end_all(replica: &Replica, patience: AbandonTimeouts) -> Result<(), Fau
     Ok(())
 }
 
-fn lapse(forgotten: AbandonedInterview) -> Command {
-    let AbandonedInterview { interview, seen } = forgotten;
+fn end_command(abandoned: AbandonedInterview) -> Command {
+    let AbandonedInterview { interview, seen } = abandoned;
     Command::Act { interview, act: Box::new(RoomCommand::Lapse { seen }) }
 }

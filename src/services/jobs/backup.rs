@@ -27,12 +27,12 @@ pub struct Backups {
     state: PathBuf,
     /// The directory for temporary copies and test restores; emptied at each start.
     work: PathBuf,
-    shelf: BackupDir,
+    backup_dir: BackupDir,
     /// Hours between scheduled backups; 0 disables them.
     every_hours: u64,
     /// Which backups are kept.
     policy: BackupRetention,
-    turn: Arc<Mutex<()>>,
+    lock: Arc<Mutex<()>>,
     /// The error of the last backup, if it failed.
     failure: std::sync::Mutex<Option<String>>,
 }
@@ -88,13 +88,13 @@ pub enum MakeBackupError {
 }
 
 /// The interval between checks of the schedule.
-const LOOK: Duration = Duration::from_secs(60);
+const POLL_INTERVAL: Duration = Duration::from_secs(60);
 
 /// The polling interval until setup is complete; the first backup follows at once.
-const FIRST_LOOK: Duration = Duration::from_secs(1);
+const SETUP_POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The polling interval while waiting for a scrub.
-const SCRUB_LOOK: Duration = Duration::from_millis(100);
+const SCRUB_POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 const HOUR_MS: i64 = 60 * 60 * 1_000;
 
@@ -110,59 +110,59 @@ impl Backups {
         backup::empty_work(&work)?;
         let folder = settings.backup_dir.clone();
         let folder = folder.unwrap_or_else(|| directory.root().join("backups"));
-        let shelf = BackupDir::new(folder, work.clone());
+        let backup_dir = BackupDir::new(folder, work.clone());
         let policy = BackupRetention {
             last: settings.backup_keep_last as usize,
             weekly: settings.backup_keep_weekly as usize,
         };
         let every_hours = settings.backup_every_hours;
         if every_hours > 0
-            && let Err(fault) = shelf.check()
+            && let Err(fault) = backup_dir.check()
         {
             tracing::error!(
-                folder = %shelf.folder().display(),
+                folder = %backup_dir.folder().display(),
                 %fault,
                 "the backup folder is not writable, so no backups will be made; give this user \
                  write access, or choose another folder with backup.dir"
             );
         }
-        let (state, turn, failure) = (directory.state(), Arc::default(), Default::default());
+        let (state, lock, failure) = (directory.state(), Arc::default(), Default::default());
         Ok(Arc::new(Backups {
             replica,
             metrics,
             state,
             work,
-            shelf,
+            backup_dir,
             every_hours,
             policy,
-            turn,
+            lock,
             failure,
         }))
     }
 
     /// The backup directory.
     pub fn folder(&self) -> &Path {
-        self.shelf.folder()
+        self.backup_dir.folder()
     }
 
     /// Lists the backups, newest first.
     pub async fn list(&self) -> Result<Vec<BackupFile>, Fault> {
-        let shelf = self.shelf.clone();
-        let all = blocking(move || shelf.list()).await??;
+        let backup_dir = self.backup_dir.clone();
+        let all = blocking(move || backup_dir.list()).await??;
         let newest = newest(&all, self.replica.now());
-        self.metrics.backup_newest.set(newest.map_or(0, |kept| kept.created_at.0 / 1_000));
+        self.metrics.backup_newest.set(newest.map_or(0, |file| file.created_at.0 / 1_000));
         Ok(all)
     }
 
     /// The current status.
-    pub async fn standing(&self) -> Result<BackupStatus, Fault> {
+    pub async fn status(&self) -> Result<BackupStatus, Fault> {
         let (all, now) = (self.list().await?, self.replica.now());
-        let verified_at = newest(&all, now).map(|kept| kept.created_at);
+        let verified_at = newest(&all, now).map(|file| file.created_at);
         let hours = i64::try_from(self.every_hours).unwrap_or(i64::MAX);
         // The first one is made at once.
         let next = verified_at.map_or(now, |last| last.plus_ms(hours.saturating_mul(HOUR_MS)));
         Ok(BackupStatus {
-            newest_at: all.iter().find(|kept| !kept.is_of_later(now)).map(|kept| kept.created_at),
+            newest_at: all.iter().find(|file| !file.is_of_later(now)).map(|file| file.created_at),
             verified_at,
             next_at: (hours > 0).then_some(next),
             every_hours: self.every_hours,
@@ -172,13 +172,13 @@ impl Backups {
 
     /// Makes a backup for download.
     pub async fn draft(self: &Arc<Self>) -> Result<PendingBackup, MakeBackupError> {
-        self.after_scrub().await?;
-        let turn = self.turn().await?;
-        let (own, at) = (self.clone(), self.replica.now());
+        self.wait_for_scrub().await?;
+        let guard = self.acquire_lock().await?;
+        let (this, at) = (self.clone(), self.replica.now());
         blocking(move || {
-            let _turn = turn;
-            own.check_room(&[&own.work])?;
-            Ok(backup::make(&own.state, &own.work, at)?)
+            let _guard = guard;
+            this.check_disk_space(&[&this.work])?;
+            Ok(backup::make(&this.state, &this.work, at)?)
         })
         .await?
     }
@@ -187,107 +187,111 @@ impl Backups {
     /// idempotency key.
     pub async fn make(
         self: &Arc<Self>,
-        asked: Option<String>,
+        key_name: Option<String>,
     ) -> Result<BackupFile, MakeBackupError> {
-        self.after_scrub().await?;
-        let turn = self.turn().await?;
-        self.make_in(turn, asked).await
+        self.wait_for_scrub().await?;
+        let guard = self.acquire_lock().await?;
+        self.make_locked(guard, key_name).await
     }
 
-    async fn make_in(
+    async fn make_locked(
         self: &Arc<Self>,
-        turn: OwnedMutexGuard<()>,
-        asked: Option<String>,
+        guard: OwnedMutexGuard<()>,
+        key_name: Option<String>,
     ) -> Result<BackupFile, MakeBackupError> {
-        let (own, at, node) = (self.clone(), self.replica.now(), self.replica.status().node);
-        let began = Instant::now();
+        let (this, at, node) = (self.clone(), self.replica.now(), self.replica.status().node);
+        let started_at = Instant::now();
         // In its own task, so that a client's disconnect does not abort it.
-        let made = blocking(move || {
-            let _turn = turn;
-            own.make_and_prune(at, node, asked.as_deref())
+        let result = blocking(move || {
+            let _guard = guard;
+            this.make_and_prune(at, node, key_name.as_deref())
         })
         .await?;
-        self.metrics.backup(match &made {
+        self.metrics.backup(match &result {
             Ok(_) => BackupResult::Verified,
             Err(MakeBackupError::Unverified { .. }) => BackupResult::Unverified,
             Err(_) => BackupResult::Failed,
         });
-        if made.is_ok() {
-            self.metrics.backup_time.observe(began.elapsed().as_secs_f64());
+        if result.is_ok() {
+            self.metrics.backup_time.observe(started_at.elapsed().as_secs_f64());
         }
-        let failure = made.as_ref().err().map(ToString::to_string);
+        let failure = result.as_ref().err().map(ToString::to_string);
         *self.failure.lock().unwrap_or_else(PoisonError::into_inner) = failure;
         self.list().await?;
-        made
+        result
     }
 
     /// The backup made under this idempotency key digest, unless the key has expired.
-    pub async fn asked_before(&self, asked: &str) -> Result<Option<BackupFile>, Fault> {
-        let (shelf, asked) = (self.shelf.clone(), asked.to_owned());
-        let found = blocking(move || shelf.asked_for(&asked)).await??;
+    pub async fn find_by_idempotency_key(
+        &self,
+        key_name: &str,
+    ) -> Result<Option<BackupFile>, Fault> {
+        let (backup_dir, key_name) = (self.backup_dir.clone(), key_name.to_owned());
+        let found = blocking(move || backup_dir.asked_for(&key_name)).await??;
         let now = self.replica.now();
-        Ok(found.filter(|kept| kept.created_at.plus_ms(limit::IDEMPOTENCY_MS) > now))
+        Ok(found.filter(|file| file.created_at.plus_ms(limit::IDEMPOTENCY_MS) > now))
     }
 
     /// Erases people from the stored backups, and returns how many were rewritten.
     pub async fn erase(self: &Arc<Self>, people: Vec<PersonId>) -> Result<usize, Fault> {
-        let turn = self.turn.clone().lock_owned().await;
-        let (own, node) = (self.clone(), self.replica.status().node);
+        let guard = self.lock.clone().lock_owned().await;
+        let (this, node) = (self.clone(), self.replica.status().node);
         let rewritten = blocking(move || {
-            let _turn = turn;
-            own.shelf.erase(&people, node)
+            let _guard = guard;
+            this.backup_dir.erase(&people, node)
         })
         .await??;
         Ok(rewritten)
     }
 
     /// Waits until erased data is scrubbed from the pages that would be copied.
-    async fn after_scrub(&self) -> Result<(), MakeBackupError> {
+    async fn wait_for_scrub(&self) -> Result<(), MakeBackupError> {
         let deadline = Instant::now() + Duration::from_secs(limit::SCRUB_WAIT_SECONDS);
         while self.replica.scrub_due().await?.is_some() {
             if Instant::now() >= deadline {
                 return Err(MakeBackupError::Scrubbing);
             }
-            tokio::time::sleep(SCRUB_LOOK).await;
+            tokio::time::sleep(SCRUB_POLL_INTERVAL).await;
         }
         Ok(())
     }
 
     /// Waits for a running backup to finish, up to a timeout.
-    async fn turn(&self) -> Result<OwnedMutexGuard<()>, MakeBackupError> {
-        let patience = Duration::from_secs(limit::BACKUP_TURN_SECONDS);
-        let turn = tokio::time::timeout(patience, self.turn.clone().lock_owned()).await;
-        turn.map_err(|_| MakeBackupError::Busy)
+    async fn acquire_lock(&self) -> Result<OwnedMutexGuard<()>, MakeBackupError> {
+        let timeout = Duration::from_secs(limit::BACKUP_TURN_SECONDS);
+        let guard = tokio::time::timeout(timeout, self.lock.clone().lock_owned()).await;
+        guard.map_err(|_| MakeBackupError::Busy)
     }
 
     fn make_and_prune(
         &self,
         at: Time,
         node: u64,
-        asked: Option<&str>,
+        key_name: Option<&str>,
     ) -> Result<BackupFile, MakeBackupError> {
         // The directory may be on another disk, and may not exist yet.
-        let there = self.shelf.folder().ancestors().find(|folder| folder.exists());
-        self.check_room(&[&self.work, there.unwrap_or(Path::new("."))])?;
+        let existing = self.backup_dir.folder().ancestors().find(|folder| folder.exists());
+        self.check_disk_space(&[&self.work, existing.unwrap_or(Path::new("."))])?;
         let draft = backup::make(&self.state, &self.work, at)?;
-        let (kept, verdict) = self.shelf.add(draft, node, asked).map_err(|unfit| match unfit {
-            BackupError::Refused(why) => {
-                Fault::plain(format!("the written backup cannot be read: {why}"))
-            }
-            BackupError::Fault(fault) => fault,
-        })?;
-        for gone in self.shelf.prune(self.policy, at)? {
-            tracing::info!(file = %gone.path.display(), "a backup was removed by the policy");
+        let (backup_file, verdict) =
+            self.backup_dir.add(draft, node, key_name).map_err(|error| match error {
+                BackupError::Refused(why) => {
+                    Fault::plain(format!("the written backup cannot be read: {why}"))
+                }
+                BackupError::Fault(fault) => fault,
+            })?;
+        for removed in self.backup_dir.prune(self.policy, at)? {
+            tracing::info!(file = %removed.path.display(), "a backup was removed by the policy");
         }
         if !verdict.ok() {
-            let file = kept.path.display().to_string();
+            let file = backup_file.path.display().to_string();
             return Err(MakeBackupError::Unverified { file, why: verdict.failures() });
         }
-        tracing::info!(file = %kept.path.display(), bytes = kept.bytes, "a backup was made");
-        Ok(kept)
+        tracing::info!(file = %backup_file.path.display(), bytes = backup_file.bytes, "a backup was made");
+        Ok(backup_file)
     }
 
-    fn check_room(&self, folders: &[&Path]) -> Result<(), MakeBackupError> {
+    fn check_disk_space(&self, folders: &[&Path]) -> Result<(), MakeBackupError> {
         let needed = needed_bytes(&self.state)?;
         for folder in folders {
             let free = disk_space::free_bytes(folder)?;
@@ -301,36 +305,36 @@ impl Backups {
 
     /// Whether a scheduled backup is due.
     async fn is_due(&self) -> Result<bool, Fault> {
-        let next = self.standing().await?.next_at;
+        let next = self.status().await?.next_at;
         Ok(next.is_some_and(|next| next <= self.replica.now()))
     }
 
     /// Waits until setup is complete, because there is nothing to back up before.
-    async fn set_up(&self) {
+    async fn wait_for_setup(&self) {
         loop {
             let found = self.replica.read(query::cluster::identity).await;
             if found.is_ok_and(|found| found.is_some_and(|found| found.organisation.is_some())) {
                 return;
             }
-            tokio::time::sleep(FIRST_LOOK).await;
+            tokio::time::sleep(SETUP_POLL_INTERVAL).await;
         }
     }
 }
 
 /// Makes scheduled backups while this node leads, until it stops.
 pub async fn run(backups: Arc<Backups>) {
-    backups.set_up().await;
-    let mut looks = tokio::time::interval(LOOK);
+    backups.wait_for_setup().await;
+    let mut poll = tokio::time::interval(POLL_INTERVAL);
     let mut not_before = Instant::now();
     loop {
-        looks.tick().await;
+        poll.tick().await;
         // Wait before taking the lock, because scrubbing needs it too.
-        if let Err(why) = backups.after_scrub().await {
+        if let Err(why) = backups.wait_for_scrub().await {
             tracing::warn!(%why, "the scheduled backup is postponed");
             continue;
         }
         // A backup that is already running makes the scheduled one unnecessary.
-        let Ok(turn) = backups.turn.clone().try_lock_owned() else { continue };
+        let Ok(guard) = backups.lock.clone().try_lock_owned() else { continue };
         let due = match backups.is_due().await {
             Ok(due) => due && backups.replica.status().leader && Instant::now() >= not_before,
             Err(fault) => {
@@ -341,7 +345,7 @@ pub async fn run(backups: Arc<Backups>) {
         if !due {
             continue;
         }
-        if let Err(why) = backups.make_in(turn, None).await {
+        if let Err(why) = backups.make_locked(guard, None).await {
             tracing::error!(%why, "the scheduled backup failed; retrying in an hour");
             not_before = Instant::now() + Duration::from_secs(limit::BACKUP_RETRY_SECONDS);
         }
@@ -357,7 +361,7 @@ pub fn needed_bytes(state: &Path) -> Result<u64, Fault> {
 
 /// The newest verified backup that is not dated in the future.
 fn newest(all: &[BackupFile], now: Time) -> Option<&BackupFile> {
-    all.iter().find(|kept| kept.verified && !kept.is_of_later(now))
+    all.iter().find(|file| file.verified && !file.is_of_later(now))
 }
 
 async fn blocking<T: Send + 'static>(

@@ -13,29 +13,29 @@ use greenroom_store::{Fault, query};
 use super::backup::Backups;
 
 /// The polling interval. Erasure is promised to complete within a minute.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// The delay after a failure.
 const RETRY: Duration = Duration::from_secs(5);
 
 /// Scrubs files until the node stops.
 pub async fn run(replica: Replica, backups: Arc<Backups>) {
-    let seat = replica.watch_seat();
-    let mut told = String::new();
-    while seat.has_changed().is_ok() {
-        tokio::time::sleep(LOOK).await;
-        match once(&replica, &backups).await {
+    let leader = replica.watch_leader_location();
+    let mut last_error = String::new();
+    while leader.has_changed().is_ok() {
+        tokio::time::sleep(POLL_INTERVAL).await;
+        match scrub_once(&replica, &backups).await {
             Ok(None) => {}
             Ok(Some(receipt)) => {
-                told.clear();
+                last_error.clear();
                 tracing::info!(receipt, "erased data has been removed from all files");
             }
             Err(fault) => {
                 // Log each error once: it may be days until an operator frees space.
                 let why = fault.to_string();
-                if why != told {
+                if why != last_error {
                     tracing::warn!(%fault, "files still contain erased data; retrying");
-                    told = why;
+                    last_error = why;
                 }
                 tokio::time::sleep(RETRY).await;
             }
@@ -43,7 +43,7 @@ pub async fn run(replica: Replica, backups: Arc<Backups>) {
     }
 }
 
-async fn once(replica: &Replica, backups: &Arc<Backups>) -> Result<Option<u64>, Fault> {
+async fn scrub_once(replica: &Replica, backups: &Arc<Backups>) -> Result<Option<u64>, Fault> {
     let Some(receipt) = replica.scrub_due().await? else { return Ok(None) };
     if !replica.has_room_to_scrub() {
         return Err(Fault::plain("the disk is too full to rewrite them; free some space"));

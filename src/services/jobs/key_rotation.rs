@@ -36,8 +36,8 @@ enum RotationStep {
 /// too, so a fresh one is used then.
 pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, SecretsError> {
     let former = public_half(&keys.signing_key)?;
-    let life = limit::ACCESS_TOKEN_SECONDS * 1_000 + LEEWAY_MS;
-    let until = if at_once { now } else { now.plus_ms(life) };
+    let lifetime_ms = limit::ACCESS_TOKEN_SECONDS * 1_000 + LEEWAY_MS;
+    let until = if at_once { now } else { now.plus_ms(lifetime_ms) };
     match &keys.next {
         Some(next) if !at_once => {
             let public_key = next.public_key.clone();
@@ -51,7 +51,7 @@ pub fn command(keys: &StoredKeys, now: Time, at_once: bool) -> Result<Command, S
 }
 
 /// The command that prepares the next key.
-fn prepared() -> Result<Command, SecretsError> {
+fn prepare_command() -> Result<Command, SecretsError> {
     let signing_key = new_signing_key()?;
     let public_key = public_half(&signing_key)?;
     Ok(Command::NextKey { step: KeyStep::Prepare { signing_key, public_key } })
@@ -59,43 +59,44 @@ fn prepared() -> Result<Command, SecretsError> {
 
 /// Checks the keys when the node becomes leader, and then periodically.
 pub async fn run(replica: Replica) {
-    let mut looks =
-        tokio::time::interval(Duration::from_secs(limit_http::SIGNING_KEY_LOOK_SECONDS));
-    looks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let mut seat = replica.watch_seat();
+    let mut poll = tokio::time::interval(Duration::from_secs(limit_http::SIGNING_KEY_LOOK_SECONDS));
+    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut leader = replica.watch_leader_location();
     loop {
         tokio::select! {
-            _ = looks.tick() => {}
-            changed = seat.changed() => match changed {
-                Ok(()) => looks.reset_immediately(),
+            _ = poll.tick() => {}
+            changed = leader.changed() => match changed {
+                Ok(()) => poll.reset_immediately(),
                 Err(_) => return,
             },
         }
-        if *seat.borrow_and_update() == LeaderLocation::Here
-            && let Err(why) = look(&replica).await
+        if *leader.borrow_and_update() == LeaderLocation::Here
+            && let Err(why) = rotate_if_due(&replica).await
         {
             tracing::warn!(why, "cannot check the age of the signing key");
         }
     }
 }
 
-async fn look(replica: &Replica) -> Result<(), String> {
+async fn rotate_if_due(replica: &Replica) -> Result<(), String> {
     let read = |db: &query::Connection| {
         Ok((query::tokens_and_keys::keys(db)?, query::schema_version::current(db)?))
     };
     let read: Result<_, greenroom_store::Fault> = replica.read(read).await;
-    let (Some(keys), level) = read.map_err(|error| error.to_string())? else {
+    let (Some(keys), version) = read.map_err(|error| error.to_string())? else {
         return Ok(());
     };
     let now = replica.now();
-    let (made, done) = match due(&keys, level, now) {
+    let (built, done) = match due(&keys, version, now) {
         RotationStep::Nothing => return Ok(()),
-        RotationStep::Next => (prepared(), "the next signing key for access tokens was published"),
+        RotationStep::Next => {
+            (prepare_command(), "the next signing key for access tokens was published")
+        }
         RotationStep::Turn => {
             (command(&keys, now, false), "the signing key for access tokens was rotated")
         }
     };
-    let command = made.map_err(|error| error.to_string())?;
+    let command = built.map_err(|error| error.to_string())?;
     match replica.propose(Envelope::own(now, command)).await {
         Ok(CommandOutcome::Refused { refusal }) => Err(refusal.to_string()),
         Ok(_) => {
@@ -106,15 +107,15 @@ async fn look(replica: &Replica) -> Result<(), String> {
     }
 }
 
-fn due(keys: &StoredKeys, level: u32, now: Time) -> RotationStep {
+fn due(keys: &StoredKeys, version: u32, now: Time) -> RotationStep {
     let is_past = |since: Time, days: i64| now.0 - since.0 >= days * DAY_MS;
     let is_old = is_past(keys.made_at, limit_http::SIGNING_KEY_DAYS);
     match &keys.next {
-        _ if level < KEYS => RotationStep::Nothing,
+        _ if version < KEYS => RotationStep::Nothing,
         // This schema version cannot store a next key, and an unannounced key is better than an old
         // one.
-        _ if level < SUCCESSORS && is_old => RotationStep::Turn,
-        _ if level < SUCCESSORS => RotationStep::Nothing,
+        _ if version < SUCCESSORS && is_old => RotationStep::Turn,
+        _ if version < SUCCESSORS => RotationStep::Nothing,
         None => {
             let days = limit_http::SIGNING_KEY_DAYS - limit_http::SIGNING_KEY_NOTICE_DAYS;
             if is_past(keys.made_at, days) { RotationStep::Next } else { RotationStep::Nothing }
@@ -133,15 +134,15 @@ mod tests {
     use super::*;
 
     /// The step due at this key age in days, given the day on which the next key was published.
-    fn after(days: i64, next: Option<i64>, level: u32) -> RotationStep {
+    fn after(days: i64, next: Option<i64>, version: u32) -> RotationStep {
         let day = |n: i64| Time(1_000 + n * DAY_MS);
         let next = next.map(|n| PreparedKey { public_key: String::new(), made_at: day(n) });
         let (signing_key, former) = (String::new(), Vec::new());
-        due(&StoredKeys { signing_key, made_at: day(0), former, next }, level, day(days))
+        due(&StoredKeys { signing_key, made_at: day(0), former, next }, version, day(days))
     }
 
     #[test]
-    fn the_next_key_is_told_for_a_week_before_it_signs() {
+    fn next_key_is_published_a_week_before_it_signs() {
         assert_eq!(after(82, None, SUCCESSORS), RotationStep::Nothing);
         assert_eq!(after(83, None, SUCCESSORS), RotationStep::Next);
         assert_eq!(after(84, Some(83), SUCCESSORS), RotationStep::Nothing);
@@ -154,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn data_of_the_level_before_go_on_without_a_next_key() {
+    fn older_schema_version_rotates_without_a_next_key() {
         assert_eq!(after(89, None, KEYS), RotationStep::Nothing);
         assert_eq!(after(90, None, KEYS), RotationStep::Turn);
         assert_eq!(after(900, None, KEYS - 1), RotationStep::Nothing);

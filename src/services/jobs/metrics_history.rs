@@ -17,23 +17,23 @@ use greenroom_runtime::telemetry::process;
 use greenroom_store::disk_space;
 
 /// A delay after the minute's end, so that an early timer does not record the same minute twice.
-const BEHIND: Duration = Duration::from_millis(100);
+const SAMPLE_DELAY: Duration = Duration::from_millis(100);
 
 /// Records minutes until the node stops. The first one is partial and is skipped.
 pub async fn run(replica: Replica, metrics: Arc<Metrics>, data_dir: PathBuf) {
     let mut before: Option<TrafficTotals> = None;
-    let seat = replica.watch_seat();
+    let leader = replica.watch_leader_location();
     loop {
-        let (began, since) = (replica.now(), Instant::now());
-        tokio::time::sleep(left_of(began) + BEHIND).await;
-        if seat.has_changed().is_err() {
+        let (started_at, since) = (replica.now(), Instant::now());
+        tokio::time::sleep(time_to_next_minute(started_at) + SAMPLE_DELAY).await;
+        if leader.has_changed().is_err() {
             return;
         }
         let now = metrics.traffic();
         let Some(before) = before.replace(now.clone()) else { continue };
         // After a clock change the measured interval may be very short.
-        let is_whole = since.elapsed() >= Duration::from_millis(MINUTE_MS as u64 / 2);
-        if is_whole && *seat.borrow() == LeaderLocation::Here {
+        let is_full_minute = since.elapsed() >= Duration::from_millis(MINUTE_MS as u64 / 2);
+        if is_full_minute && *leader.borrow() == LeaderLocation::Here {
             // Skip the minute: a zero would look like a full disk.
             let Ok(disk_free_bytes) = disk_space::free_bytes(&data_dir) else {
                 tracing::debug!(
@@ -41,16 +41,16 @@ pub async fn run(replica: Replica, metrics: Arc<Metrics>, data_dir: PathBuf) {
                 );
                 continue;
             };
-            let carried = carried(&now, &before);
+            let traffic = traffic_between(&now, &before);
             let minute = MinuteMetrics {
-                at: beginning(began),
+                at: beginning(started_at),
                 leader: replica.node(),
                 rooms: metrics.rooms.get().max(0) as u64,
                 sockets: metrics.sockets.get().max(0) as u64,
                 memory_bytes: process::memory_bytes(),
                 disk_free_bytes,
                 lag: replica.furthest_behind(),
-                ..carried
+                ..traffic
             };
             let command = Command::KeepMinute(Box::new(minute));
             // Older schema versions refuse the command.
@@ -62,12 +62,12 @@ pub async fn run(replica: Replica, metrics: Arc<Metrics>, data_dir: PathBuf) {
 }
 
 /// The time until the end of the minute.
-fn left_of(now: Time) -> Duration {
+fn time_to_next_minute(now: Time) -> Duration {
     Duration::from_millis((MINUTE_MS - (now.0 - beginning(now).0)) as u64)
 }
 
 /// The request and fsync statistics between two samples; other fields are left at zero.
-fn carried(now: &TrafficTotals, before: &TrafficTotals) -> MinuteMetrics {
+fn traffic_between(now: &TrafficTotals, before: &TrafficTotals) -> MinuteMetrics {
     let requests = now.requests.since(&before.requests);
     let fsyncs = now.fsyncs.since(&before.fsyncs);
     let microseconds = |seconds: Option<f64>| seconds.map(|seconds| (seconds * 1e6).round() as u64);
@@ -87,17 +87,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_minute_has_what_came_in_it() {
+    fn sample_counts_only_the_traffic_of_its_minute() {
         let metrics = Metrics::new();
         metrics.request("GET", Some("/kits"), 200, 9.0);
         let before = metrics.traffic();
-        let nothing = carried(&metrics.traffic(), &before);
+        let nothing = traffic_between(&metrics.traffic(), &before);
         assert_eq!((nothing.requests, nothing.p50_us, nothing.fsync_p99_us), (0, None, None));
         for status in [200, 200, 404, 500] {
             metrics.request("GET", Some("/kits"), status, 0.002);
         }
         metrics.journal_fsync.observe(0.004);
-        let minute = carried(&metrics.traffic(), &before);
+        let minute = traffic_between(&metrics.traffic(), &before);
         assert_eq!((minute.requests, minute.errors), (4, 1));
         let (p99, fsync) = (minute.p99_us.unwrap(), minute.fsync_p99_us.unwrap());
         assert!((1_700..2_300).contains(&p99), "{p99}");
@@ -105,8 +105,8 @@ mod tests {
     }
 
     #[test]
-    fn a_minute_ends_with_the_clock_s() {
-        assert_eq!(left_of(Time(120_000)), Duration::from_secs(60));
-        assert_eq!(left_of(Time(179_999)), Duration::from_millis(1));
+    fn sample_ends_at_the_next_full_minute() {
+        assert_eq!(time_to_next_minute(Time(120_000)), Duration::from_secs(60));
+        assert_eq!(time_to_next_minute(Time(179_999)), Duration::from_millis(1));
     }
 }

@@ -60,21 +60,21 @@ pub fn channel() -> (ReportQueue, mpsc::Receiver<InterviewId>) {
 /// Builds reports until the node stops. Only the leader acts, and it sweeps as soon as it leads.
 pub async fn run(
     replica: Replica,
-    maker: ReportBuilder,
+    builder: ReportBuilder,
     mut finished: mpsc::Receiver<InterviewId>,
 ) {
     let mut sweep = tokio::time::interval(SWEEP);
-    let mut seat = replica.watch_seat();
+    let mut leader = replica.watch_leader_location();
     loop {
-        let leads = *seat.borrow_and_update() == LeaderLocation::Here;
+        let is_leader = *leader.borrow_and_update() == LeaderLocation::Here;
         tokio::select! {
             interview = finished.recv() => match interview {
-                Some(interview) if leads => make(&replica, &maker, interview).await,
+                Some(interview) if is_leader => make(&replica, &builder, interview).await,
                 Some(_) => {}
                 None => return,
             },
-            _ = sweep.tick(), if leads => make_missing(&replica, &maker).await,
-            changed = seat.changed() => match changed {
+            _ = sweep.tick(), if is_leader => make_missing(&replica, &builder).await,
+            changed = leader.changed() => match changed {
                 Ok(()) => sweep.reset_immediately(),
                 Err(_) => return,
             },
@@ -82,7 +82,7 @@ pub async fn run(
     }
 }
 
-async fn make_missing(replica: &Replica, maker: &ReportBuilder) {
+async fn make_missing(replica: &Replica, builder: &ReportBuilder) {
     let read = |db: &query::Connection| {
         let mut missing = query::interview::unreported(db, limit::PAGE_ITEMS_MAX)?;
         missing.extend(query::content_check::stale_reports(db, limit::PAGE_ITEMS_MAX)?);
@@ -91,16 +91,16 @@ async fn make_missing(replica: &Replica, maker: &ReportBuilder) {
     match replica.read(read).await {
         Ok(missing) => {
             for interview in missing {
-                make(replica, maker, interview).await;
+                make(replica, builder, interview).await;
             }
         }
         Err(fault) => tracing::error!(%fault, "cannot list interviews without a report"),
     }
 }
 
-async fn make(replica: &Replica, maker: &ReportBuilder, interview: InterviewId) {
+async fn make(replica: &Replica, builder: &ReportBuilder, interview: InterviewId) {
     for attempt in 0..TRIES {
-        match try_to_make(replica, maker, interview).await {
+        match try_to_make(replica, builder, interview).await {
             Ok(Ok(())) => return,
             Ok(Err(unavailable)) => {
                 tracing::warn!(%unavailable, %interview, "cannot store a report yet");
@@ -116,10 +116,10 @@ async fn make(replica: &Replica, maker: &ReportBuilder, interview: InterviewId) 
 
 async fn try_to_make(
     replica: &Replica,
-    maker: &ReportBuilder,
+    builder: &ReportBuilder,
     interview: InterviewId,
 ) -> Result<Result<(), Unavailable>, Fault> {
-    let (kits, engine) = (maker.kits.clone(), maker.engine.clone());
+    let (kits, engine) = (builder.kits.clone(), builder.engine.clone());
     let calibrations = Calibrations::new(engine.clone());
     let read = move |db: &query::Connection| {
         let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
@@ -149,8 +149,8 @@ async fn try_to_make(
             },
         }))
     };
-    let made: Result<_, Fault> = maker.desk.compute_from(None, read, work).await?;
-    let Some(command) = made? else { return Ok(Ok(())) };
+    let built: Result<_, Fault> = builder.desk.compute_from(None, read, work).await?;
+    let Some(command) = built? else { return Ok(Ok(())) };
     let envelope = Envelope::own(replica.now(), command);
     match replica.propose(envelope).await {
         Ok(CommandOutcome::Refused { refusal }) if refusal.code != RefusalCode::ConflictState => {
@@ -202,16 +202,16 @@ fn job(db: &query::Connection, room: &Room) -> Result<String, Fault> {
 }
 
 /// What the answers should show: the kit's competencies, and in a practice the job description.
-fn wanted(engine: &Engine, rows: &ReportSources) -> Vec<CoverageTarget> {
+fn coverage_targets(engine: &Engine, rows: &ReportSources) -> Vec<CoverageTarget> {
     let competencies = rows.kit.iter().flat_map(|kit| &kit.competencies).map(|competency| {
         let asks = |question: &&Question| {
             let original = rows.room.question(rows.attempts.original(question.id));
-            original.is_some_and(|one| one.competency.as_ref() == Some(&competency.id))
+            original.is_some_and(|item| item.competency.as_ref() == Some(&competency.id))
         };
         let questions = rows.room.questions.iter().filter(asks);
         CoverageTarget::Competency {
             name: competency.name.clone(),
-            questions: questions.map(|one| one.id.to_string()).collect(),
+            questions: questions.map(|item| item.id.to_string()).collect(),
         }
     });
     let requirements =
@@ -220,7 +220,7 @@ fn wanted(engine: &Engine, rows: &ReportSources) -> Vec<CoverageTarget> {
 }
 
 fn compose(engine: &Engine, rows: ReportSources) -> Report {
-    let wanted = wanted(engine, &rows);
+    let targets = coverage_targets(engine, &rows);
     let ReportSources { room, answers, attempts, job_practice, .. } = rows;
     let unanswered = room
         .questions
@@ -254,7 +254,7 @@ fn compose(engine: &Engine, rows: ReportSources) -> Report {
         answers,
         questions_unanswered: unanswered,
     };
-    let mut report = engine.report(&input, &wanted);
+    let mut report = engine.report(&input, &targets);
     if let Some(practice) = job_practice {
         job_coverage::revise(engine, &mut report.coverage, &practice, &room, &input.answers);
     }

@@ -13,18 +13,18 @@ use greenroom_store::{Fault, query};
 
 /// Deletes expired data when the node becomes leader, and then periodically.
 pub async fn run(replica: Replica) {
-    let mut look = tokio::time::interval(Duration::from_secs(limit::RETENTION_LOOK_SECONDS));
-    look.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let mut seat = replica.watch_seat();
+    let mut poll = tokio::time::interval(Duration::from_secs(limit::RETENTION_LOOK_SECONDS));
+    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut leader = replica.watch_leader_location();
     loop {
         tokio::select! {
-            _ = look.tick() => {}
-            changed = seat.changed() => match changed {
-                Ok(()) => look.reset_immediately(),
+            _ = poll.tick() => {}
+            changed = leader.changed() => match changed {
+                Ok(()) => poll.reset_immediately(),
                 Err(_) => return,
             },
         }
-        if *seat.borrow_and_update() == LeaderLocation::Here
+        if *leader.borrow_and_update() == LeaderLocation::Here
             && replica.is_time_settled()
             && let Err(fault) = expire(&replica).await
         {
@@ -35,7 +35,7 @@ pub async fn run(replica: Replica) {
 
 /// Deletes all expired data in bounded batches, and returns the number of batches.
 pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
-    let mut pieces = 0;
+    let mut batches = 0;
     loop {
         let now = replica.now();
         let read = move |db: &query::Connection| {
@@ -48,7 +48,7 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         let others = contexts.is_empty() && positions.is_empty() && imported.is_empty();
         let no_profiles = profiles.is_empty() && orphans.is_empty();
         if interviews.is_empty() && job_ads.is_empty() && no_profiles && others {
-            return Ok(pieces);
+            return Ok(batches);
         }
         // One position per command, because it can have many candidates.
         positions.truncate(1);
@@ -57,13 +57,13 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         match replica.propose(Envelope::own(now, command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
                 tracing::info!(%receipt, ?counts, "deleted data past its retention period");
-                pieces += 1;
+                batches += 1;
             }
             // A hold was placed in between; the next sweep excludes it.
-            Ok(_) => return Ok(pieces),
+            Ok(_) => return Ok(batches),
             Err(unavailable) => {
                 tracing::warn!(%unavailable, "the retention sweep is postponed");
-                return Ok(pieces);
+                return Ok(batches);
             }
         }
     }

@@ -21,8 +21,8 @@ use tokio::sync::Notify;
 /// One node's unwritten token uses.
 #[derive(Debug, Default)]
 pub struct TokenUsage {
-    noted: Mutex<BTreeMap<SessionId, Day>>,
-    some: Notify,
+    pending: Mutex<BTreeMap<SessionId, Day>>,
+    wakeup: Notify,
 }
 
 impl TokenUsage {
@@ -32,21 +32,22 @@ impl TokenUsage {
         if token.last_used_on.is_some_and(|day| day >= today) {
             return;
         }
-        let mut noted = self.noted.lock().unwrap_or_else(PoisonError::into_inner);
-        let known = noted.contains_key(&token.session);
-        if known || noted.len() < limit::TOKEN_USES_MAX {
-            noted.insert(token.session, today);
+        let mut pending = self.pending.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = pending.contains_key(&token.session);
+        if known || pending.len() < limit::TOKEN_USES_MAX {
+            pending.insert(token.session, today);
         }
         if !known {
-            self.some.notify_one();
+            self.wakeup.notify_one();
         }
     }
 
     /// Drains the notes into commands, one per day.
     fn take(&self) -> Vec<Command> {
-        let noted = std::mem::take(&mut *self.noted.lock().unwrap_or_else(PoisonError::into_inner));
+        let pending =
+            std::mem::take(&mut *self.pending.lock().unwrap_or_else(PoisonError::into_inner));
         let mut days: BTreeMap<Day, Vec<SessionId>> = BTreeMap::new();
-        for (session, day) in noted {
+        for (session, day) in pending {
             days.entry(day).or_default().push(session);
         }
         days.into_iter().map(|(day, tokens)| Command::NoteUses { day, tokens }).collect()
@@ -54,12 +55,12 @@ impl TokenUsage {
 }
 
 /// Writes the notes until the node stops.
-pub async fn run(replica: Replica, uses: Arc<TokenUsage>) {
+pub async fn run(replica: Replica, usage: Arc<TokenUsage>) {
     loop {
         // The first use after a quiet period is written at once; later ones wait.
-        uses.some.notified().await;
-        for command in uses.take() {
-            if *replica.watch_seat().borrow() == LeaderLocation::Here {
+        usage.wakeup.notified().await;
+        for command in usage.take() {
+            if *replica.watch_leader_location().borrow() == LeaderLocation::Here {
                 write(&replica, command).await;
             }
         }
@@ -93,31 +94,31 @@ mod tests {
     const NOON: Time = Time(12 * 60 * 60 * 1_000);
 
     #[test]
-    fn a_day_is_noted_once() {
-        let uses = TokenUsage::default();
-        uses.note(&token(1, Some(Day(0))), NOON);
-        assert_eq!(uses.take(), []);
+    fn token_use_is_recorded_once_per_day() {
+        let usage = TokenUsage::default();
+        usage.note(&token(1, Some(Day(0))), NOON);
+        assert_eq!(usage.take(), []);
         for _ in 0..3 {
-            uses.note(&token(1, None), NOON);
-            uses.note(&token(2, Some(Day(-1))), NOON);
+            usage.note(&token(1, None), NOON);
+            usage.note(&token(2, Some(Day(-1))), NOON);
         }
-        uses.note(&token(3, Some(Day(0))), NOON.plus_ms(24 * 60 * 60 * 1_000));
+        usage.note(&token(3, Some(Day(0))), NOON.plus_ms(24 * 60 * 60 * 1_000));
         let ids = |ns: &[u128]| ns.iter().map(|n| token(*n, None).session).collect();
         let commands = [
             Command::NoteUses { day: Day(0), tokens: ids(&[1, 2]) },
             Command::NoteUses { day: Day(1), tokens: ids(&[3]) },
         ];
-        assert_eq!(uses.take(), commands);
-        assert_eq!(uses.take(), []);
+        assert_eq!(usage.take(), commands);
+        assert_eq!(usage.take(), []);
     }
 
     #[test]
-    fn however_many_there_are_the_notes_are_bounded() {
-        let uses = TokenUsage::default();
+    fn pending_token_uses_are_bounded() {
+        let usage = TokenUsage::default();
         for n in 0..2 * limit::TOKEN_USES_MAX as u128 {
-            uses.note(&token(n, None), NOON);
+            usage.note(&token(n, None), NOON);
         }
-        let Some(Command::NoteUses { tokens, .. }) = uses.take().pop() else { panic!() };
+        let Some(Command::NoteUses { tokens, .. }) = usage.take().pop() else { panic!() };
         assert_eq!(tokens.len(), limit::TOKEN_USES_MAX);
     }
 }

@@ -13,7 +13,7 @@ use greenroom_store::Fault;
 use greenroom_store::query::appointment::{StoredDelivery, decision_email, invitation};
 use greenroom_store::query::{self, Connection};
 
-use super::templates::{self, InvitationData, Purpose, has_address, notices, occasion};
+use super::templates::{self, InvitationData, Purpose, has_address, invitation_data_for, notices};
 use crate::app::{App, SharedApp};
 use crate::guest_links::LinkAudience;
 
@@ -40,7 +40,7 @@ pub(super) async fn send(
     let (shared, queued) = (app.clone(), delivery.clone());
     Ok(match app.replica.read(move |db| render(db, &shared, to, &queued)).await? {
         Ok(email) => email.send(app, delivery.id).await,
-        Err(why) => Err(DeliveryError::lasting(why)),
+        Err(why) => Err(DeliveryError::permanent(why)),
     })
 }
 
@@ -88,7 +88,7 @@ fn calendar_emails(
     delivery: &StoredDelivery,
 ) -> Result<Vec<StoredDelivery>, Fault> {
     let mut all = query::appointment::letters(db, delivery.interview)?;
-    all.retain(|one| one.person == Some(to));
+    all.retain(|earlier| earlier.person == Some(to));
     Ok(all)
 }
 
@@ -99,9 +99,9 @@ fn is_replaced(history: &[StoredDelivery], delivery: &StoredDelivery) -> bool {
 
 /// Whether an earlier version of the invitation reached the mail server for the current address.
 fn was_invited(history: &[StoredDelivery]) -> bool {
-    for one in history {
-        let kind = EmailKind::parse(&one.event);
-        if one.again_at.is_none() && one.error.is_none() {
+    for delivery in history {
+        let kind = EmailKind::parse(&delivery.event);
+        if delivery.again_at.is_none() && delivery.error.is_none() {
             return kind != Some(EmailKind::Cancellation);
         }
         if kind != Some(EmailKind::Update) {
@@ -111,7 +111,7 @@ fn was_invited(history: &[StoredDelivery]) -> bool {
     false
 }
 
-fn site(app: &App) -> &str {
+fn base_url(app: &App) -> &str {
     app.public_url.as_ref().unwrap_or(&app.own_url)
 }
 
@@ -122,7 +122,7 @@ fn upcoming(
     delivery: &StoredDelivery,
     purpose: Purpose,
 ) -> Result<Rendered, Fault> {
-    let Some(data) = occasion(db, delivery.interview)? else {
+    let Some(data) = invitation_data_for(db, delivery.interview)? else {
         return Ok(Err("this interview is not scheduled"));
     };
     if data.room.state.is_over() {
@@ -130,7 +130,7 @@ fn upcoming(
     }
     let now = app.replica.now();
     let has_begun =
-        data.room.state == InterviewState::Live || data.appointed.appointment.starts_at <= now;
+        data.room.state == InterviewState::Live || data.stored.appointment.starts_at <= now;
     if data.is_past(now) || (purpose == Purpose::Reminder && has_begun) {
         return Ok(Err(TOO_LATE));
     }
@@ -138,7 +138,7 @@ fn upcoming(
 }
 
 fn to_member(app: &App, data: &InvitationData, to: Person, purpose: Purpose) -> Rendered {
-    let email = data.email(app, site(app), (to.id, LinkAudience::Private), purpose);
+    let email = data.email(app, base_url(app), (to.id, LinkAudience::Private), purpose);
     let email = email.ok_or("this person is no longer in the interview")?;
     Ok(PreparedEmail {
         organisation: data.organisation.clone(),
@@ -147,7 +147,7 @@ fn to_member(app: &App, data: &InvitationData, to: Person, purpose: Purpose) -> 
         text: email.text,
         calendar: match purpose {
             Purpose::Reminder => String::new(),
-            Purpose::Invitation | Purpose::Update => data.calendar(app, site(app), to.id),
+            Purpose::Invitation | Purpose::Update => data.calendar(app, base_url(app), to.id),
         },
         to,
     })
@@ -163,23 +163,24 @@ fn cancellation(
     if is_replaced(&calendar_emails(db, to.id, delivery)?, delivery) {
         return Ok(Err(REPLACED));
     }
-    let (now, data) = (app.replica.now(), occasion(db, delivery.interview)?);
+    let (now, data) = (app.replica.now(), invitation_data_for(db, delivery.interview)?);
     let is_member = |data: &&InvitationData| data.room.part(to.id).is_some() && !is_hidden;
-    if let Some(data) = data.as_ref().filter(|data| data.is_off()).filter(is_member) {
+    if let Some(data) = data.as_ref().filter(|data| data.is_cancelled()).filter(is_member) {
         return Ok(match data.is_past(now) {
             true => Err(TOO_LATE),
             false => to_member(app, data, to, Purpose::Update),
         });
     }
     // The person was removed, or the interview erased. Only what they were told is left.
-    let told = invitation::of(db, delivery.interview)?.remove(&to.id);
-    let Some(told) = told.filter(|told| told.is_cancelled() && told.is_timely(now)) else {
+    let sent = invitation::of(db, delivery.interview)?.remove(&to.id);
+    let Some(sent) = sent.filter(|sent| sent.is_cancelled() && sent.is_timely(now)) else {
         return Ok(Err(TOO_LATE));
     };
     let organisation = templates::organisation(db)?;
-    let goes_on = data.as_ref().is_some_and(|data| !data.is_off());
+    let still_scheduled = data.as_ref().is_some_and(|data| !data.is_cancelled());
     let organiser = (organisation.as_str(), app.post.sender().unwrap_or_default());
-    let (email, calendar) = notices::farewell(delivery.interview, (&to, &told), organiser, goes_on);
+    let (email, calendar) =
+        notices::cancellation_notice(delivery.interview, (&to, &sent), organiser, still_scheduled);
     let reply_to = data.as_ref().and_then(InvitationData::host).cloned();
     let (subject, text) = (email.subject, email.text);
     Ok(Ok(PreparedEmail { organisation, to, reply_to, subject, text, calendar }))
@@ -195,7 +196,7 @@ fn scorecard_reminder(
     if !query::hiring_todos::owes_card(db, interview, to.id)? {
         return Ok(Err("the scorecard is no longer outstanding"));
     }
-    let url = format!("{}/scorecards/{interview}", site(app));
+    let url = format!("{}/scorecards/{interview}", base_url(app));
     let email = notices::overdue_scorecard(&to, &query::interview::named(db, interview)?, &url);
     Ok(Ok(plain(db, to, None, (email.subject, email.text))?))
 }
@@ -235,11 +236,12 @@ pub async fn before_erasure(
         let mut emails = Vec::new();
         for (stored, _, part) in query::appointment::ahead(db, person, now, query::ALL)? {
             let interview = stored.appointment.interview;
-            let told = invitation::of(db, interview)?.remove(&person);
-            let told = told.filter(|_| part == MemberRole::Candidate);
-            let Some(told) = told.and_then(|told| told.cancellation(now)) else { continue };
+            let sent = invitation::of(db, interview)?.remove(&person);
+            let sent = sent.filter(|_| part == MemberRole::Candidate);
+            let Some(sent) = sent.and_then(|sent| sent.cancellation(now)) else { continue };
             let organiser = (organisation.as_str(), sender.as_str());
-            let (email, calendar) = notices::farewell(interview, (&to, &told), organiser, false);
+            let (email, calendar) =
+                notices::cancellation_notice(interview, (&to, &sent), organiser, false);
             let email = plain(db, to.clone(), None, (email.subject, email.text))?;
             emails.push(PreparedEmail { calendar, ..email });
         }
@@ -269,7 +271,7 @@ impl PreparedEmail {
             id,
             by: &self.organisation,
             to: mailbox(&self.to),
-            answers: self.reply_to.as_ref().map(mailbox),
+            reply_to: self.reply_to.as_ref().map(mailbox),
             subject: &self.subject,
             text: &self.text,
             calendar: &self.calendar,

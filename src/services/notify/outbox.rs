@@ -21,7 +21,7 @@ use greenroom_store::query::appointment::StoredDelivery;
 
 use crate::app::{App, SharedApp};
 
-const LOOK: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
+const POLL_INTERVAL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
 
 /// The longest pause between attempts at an email, so that it leaves soon after a fix.
 const EMAIL_WAIT_MS_MAX: i64 = 10 * 60 * 1_000;
@@ -47,26 +47,26 @@ struct TargetGuard {
 
 /// Sends due deliveries until shutdown: on becoming leader, then every two seconds.
 pub async fn run(app: SharedApp) {
-    if app.post.is_silent() {
+    if app.post.has_no_targets() {
         return;
     }
     let busy = ActiveTargets::default();
-    let mut look = tokio::time::interval(LOOK);
-    look.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
+    let mut poll = tokio::time::interval(POLL_INTERVAL);
+    poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let mut is_first = true;
-    let mut seat = app.replica.watch_seat();
+    let mut leader = app.replica.watch_leader_location();
     loop {
         tokio::select! {
             () = app.stopping() => return,
-            _ = look.tick() => {}
-            changed = seat.changed() => match changed {
-                Ok(()) => look.reset_immediately(),
+            _ = poll.tick() => {}
+            changed = leader.changed() => match changed {
+                Ok(()) => poll.reset_immediately(),
                 Err(_) => return,
             },
         }
-        if *seat.borrow_and_update() == LeaderLocation::Here
+        if *leader.borrow_and_update() == LeaderLocation::Here
             && app.replica.is_time_settled()
-            && let Err(fault) = look_around(&app, &busy, std::mem::take(&mut is_first)).await
+            && let Err(fault) = dispatch_due(&app, &busy, std::mem::take(&mut is_first)).await
         {
             tracing::error!(%fault, "cannot read pending deliveries");
         }
@@ -75,86 +75,87 @@ pub async fn run(app: SharedApp) {
 
 /// Starts one task for each idle target that has due deliveries. The first time, failed emails are
 /// due early, because a restart may have brought corrected settings.
-async fn look_around(app: &SharedApp, busy: &ActiveTargets, is_first: bool) -> Result<(), Fault> {
+async fn dispatch_due(app: &SharedApp, busy: &ActiveTargets, is_first: bool) -> Result<(), Fault> {
     // Copy before reading, or a delivery that finishes in between would be sent twice.
-    let under_way = busy.open().clone();
+    let in_progress = busy.lock().clone();
     let now = app.replica.now();
     let until = now.plus_ms(if is_first { EMAIL_WAIT_MS_MAX } else { 0 });
-    let is_due = |one: &StoredDelivery| {
-        one.again_at <= Some(now) || one.hook.is_none() && one.error.is_some()
+    let is_due = |queued: &StoredDelivery| {
+        queued.again_at <= Some(now) || queued.hook.is_none() && queued.error.is_some()
     };
     // Read all due deliveries, so that a slow target's backlog cannot hide the others.
     let read =
         move |db: &query::Connection| query::appointment::due(db, until, limit::DELIVERIES_MAX);
-    let mut lines: BTreeMap<DeliveryTarget, Vec<StoredDelivery>> = BTreeMap::new();
-    for one in app.replica.read(read).await?.into_iter().filter(is_due) {
-        lines.entry(one.hook.clone()).or_default().push(one);
+    let mut queues: BTreeMap<DeliveryTarget, Vec<StoredDelivery>> = BTreeMap::new();
+    for queued in app.replica.read(read).await?.into_iter().filter(is_due) {
+        queues.entry(queued.hook.clone()).or_default().push(queued);
     }
-    lines.retain(|target, _| !under_way.contains(target));
-    for (target, mut line) in lines {
-        line.truncate(limit::DELIVERIES_A_LOOK);
-        tokio::spawn(carry(app.clone(), line, busy.take(target)));
+    queues.retain(|target, _| !in_progress.contains(target));
+    for (target, mut queue) in queues {
+        queue.truncate(limit::DELIVERIES_A_LOOK);
+        tokio::spawn(deliver_all(app.clone(), queue, busy.take(target)));
     }
     Ok(())
 }
 
 /// Sends one target's deliveries in order.
-async fn carry(app: SharedApp, line: Vec<StoredDelivery>, _place: TargetGuard) {
+async fn deliver_all(app: SharedApp, queue: Vec<StoredDelivery>, _guard: TargetGuard) {
     let mut outage: Option<DeliveryError> = None;
-    for one in line {
-        if !leads(&app) {
+    for queued in queue {
+        if !is_leader(&app) {
             return;
         }
         // Repeating a refused login for every queued email could lock the account.
         if outage.is_some() {
-            note(&app, &one, outage.clone()).await;
+            record_result(&app, &queued, outage.clone()).await;
             continue;
         }
-        let told = match (&one.hook, one.person) {
-            (Some(hook), _) => Ok(tell(&app, hook, &one).await),
-            (None, Some(person)) => super::emails::send(&app, person, &one).await,
-            (None, None) => Ok(Err(DeliveryError::lasting("the delivery has no recipient"))),
+        let result = match (&queued.hook, queued.person) {
+            (Some(hook), _) => Ok(send_webhook(&app, hook, &queued).await),
+            (None, Some(person)) => super::emails::send(&app, person, &queued).await,
+            (None, None) => Ok(Err(DeliveryError::permanent("the delivery has no recipient"))),
         };
-        match told {
-            Ok(told) => {
-                outage = told.clone().err().filter(|error| error.is_outage);
-                note(&app, &one, told.err()).await;
+        match result {
+            Ok(result) => {
+                outage = result.clone().err().filter(|error| error.is_outage);
+                record_result(&app, &queued, result.err()).await;
             }
             Err(fault) => {
-                tracing::error!(delivery = %one.id, %fault, "cannot prepare an email");
+                tracing::error!(delivery = %queued.id, %fault, "cannot prepare an email");
                 return;
             }
         }
     }
 }
 
-fn leads(app: &App) -> bool {
-    app.replica.seat() == LeaderLocation::Here && !app.is_stopping()
+fn is_leader(app: &App) -> bool {
+    app.replica.leader_location() == LeaderLocation::Here && !app.is_stopping()
 }
 
-async fn tell(app: &App, hook: &str, one: &StoredDelivery) -> Result<(), DeliveryError> {
-    let (id, interview, now) = (one.id, Some(one.interview), app.replica.now());
-    let news = WebhookPayload { id, event: &one.event, at: one.at, interview, now };
-    app.post.tell(hook, &news).await
+async fn send_webhook(app: &App, hook: &str, queued: &StoredDelivery) -> Result<(), DeliveryError> {
+    let (id, interview, now) = (queued.id, Some(queued.interview), app.replica.now());
+    let payload = WebhookPayload { id, event: &queued.event, at: queued.at, interview, now };
+    app.post.send_webhook(hook, &payload).await
 }
 
 /// Records the result, retrying until that succeeds or leadership is lost. The target stays blocked
 /// meanwhile; otherwise a full disk would resend the delivery every two seconds.
-async fn note(app: &App, one: &StoredDelivery, trouble: Option<DeliveryError>) {
-    let again_at = trouble.as_ref().and_then(|error| next_attempt(one, error, app.replica.now()));
-    let error = trouble.map(|trouble| {
-        trouble.why.chars().take(limit::DELIVERY_ERROR_CHARS_MAX).collect::<String>()
+async fn record_result(app: &App, queued: &StoredDelivery, problem: Option<DeliveryError>) {
+    let again_at =
+        problem.as_ref().and_then(|error| next_attempt(queued, error, app.replica.now()));
+    let error = problem.map(|problem| {
+        problem.why.chars().take(limit::DELIVERY_ERROR_CHARS_MAX).collect::<String>()
     });
-    let to = one.hook.as_deref().unwrap_or("the mail server");
+    let to = queued.hook.as_deref().unwrap_or("the mail server");
     match &error {
-        None => tracing::debug!(delivery = %one.id, to, "delivery sent"),
+        None => tracing::debug!(delivery = %queued.id, to, "delivery sent"),
         Some(why) if again_at.is_some() => {
-            tracing::warn!(delivery = %one.id, to, why, "delivery failed; will retry");
+            tracing::warn!(delivery = %queued.id, to, why, "delivery failed; will retry");
         }
-        Some(why) => tracing::warn!(delivery = %one.id, to, why, "delivery failed permanently"),
+        Some(why) => tracing::warn!(delivery = %queued.id, to, why, "delivery failed permanently"),
     }
     loop {
-        let sent = HiringCommand::Sent { delivery: one.id, error: error.clone(), again_at };
+        let sent = HiringCommand::Sent { delivery: queued.id, error: error.clone(), again_at };
         let command = Command::Hire(Box::new(sent));
         match app.replica.propose(Envelope::own(app.replica.now(), command)).await {
             Ok(CommandOutcome::Done) => return,
@@ -164,48 +165,48 @@ async fn note(app: &App, one: &StoredDelivery, trouble: Option<DeliveryError>) {
             }
         }
         // The new leader will send it again.
-        if !leads(app) {
+        if !is_leader(app) {
             return;
         }
-        tokio::time::sleep(LOOK).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
 /// When to retry a failed delivery; `None` to give up.
-fn next_attempt(one: &StoredDelivery, error: &DeliveryError, now: Time) -> Option<Time> {
-    let scheduled = again_at(one.attempts, now);
-    if !error.passes {
+fn next_attempt(queued: &StoredDelivery, error: &DeliveryError, now: Time) -> Option<Time> {
+    let scheduled = retry_at(queued.attempts, now);
+    if !error.is_transient {
         None
-    } else if one.hook.is_some() {
+    } else if queued.hook.is_some() {
         let requested = error.retry_after.unwrap_or_default().min(RETRY_AFTER_MAX);
         Some(scheduled?.max(now.plus_ms(requested.as_millis() as i64)))
     } else {
         let latest = now.plus_ms(EMAIL_WAIT_MS_MAX);
-        (now < one.at.plus_ms(EMAIL_QUEUE_MS))
+        (now < queued.at.plus_ms(EMAIL_QUEUE_MS))
             .then(|| scheduled.map_or(latest, |at| at.min(latest)))
     }
 }
 
 /// The time of the next retry, given the number of earlier attempts; `None` to give up.
-fn again_at(attempts: u32, now: Time) -> Option<Time> {
+fn retry_at(attempts: u32, now: Time) -> Option<Time> {
     let seconds = limit::DELIVERY_WAITS_SECONDS.get(attempts as usize)?;
     Some(now.plus_ms(seconds * 1_000))
 }
 
 impl ActiveTargets {
-    fn open(&self) -> MutexGuard<'_, BTreeSet<DeliveryTarget>> {
+    fn lock(&self) -> MutexGuard<'_, BTreeSet<DeliveryTarget>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn take(&self, target: DeliveryTarget) -> TargetGuard {
-        self.open().insert(target.clone());
+        self.lock().insert(target.clone());
         TargetGuard { busy: self.clone(), target }
     }
 }
 
 impl Drop for TargetGuard {
     fn drop(&mut self) {
-        self.busy.open().remove(&self.target);
+        self.busy.lock().remove(&self.target);
     }
 }
 
@@ -214,11 +215,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn after_each_failure_it_waits_longer_and_then_gives_up() {
-        let minutes = |attempts| again_at(attempts, Time(0)).map(|at| at.0 / 1_000);
+    fn retry_delay_grows_until_attempts_run_out() {
+        let minutes = |attempts| retry_at(attempts, Time(0)).map(|at| at.0 / 1_000);
         let waits: Vec<i64> = (0..9).map_while(minutes).collect();
         assert_eq!(waits, [30, 2 * 60, 10 * 60, 60 * 60, 6 * 60 * 60, 24 * 60 * 60]);
-        assert_eq!(again_at(6, Time(0)), None);
+        assert_eq!(retry_at(6, Time(0)), None);
     }
 
     #[test]
@@ -235,19 +236,20 @@ mod tests {
             again_at: Some(at),
             error: None,
         };
-        let next = |attempts, now| next_attempt(&email(attempts), &DeliveryError::passing(""), now);
+        let next =
+            |attempts, now| next_attempt(&email(attempts), &DeliveryError::transient(""), now);
         assert_eq!(next(0, at), Some(Time(30_000)));
         assert_eq!([next(4, at), next(900, at)], [Some(Time(EMAIL_WAIT_MS_MAX)); 2]);
         assert_eq!(next(900, Time(EMAIL_QUEUE_MS)), None);
     }
 
     #[test]
-    fn a_target_is_free_again_when_its_line_is_through() {
+    fn target_is_released_when_its_guard_is_dropped() {
         let busy = ActiveTargets::default();
-        let (letters, hook) = (busy.take(None), busy.take(Some("ATS".to_owned())));
-        drop(letters);
-        assert_eq!(*busy.open(), BTreeSet::from([Some("ATS".to_owned())]));
+        let (email_target, hook) = (busy.take(None), busy.take(Some("ATS".to_owned())));
+        drop(email_target);
+        assert_eq!(*busy.lock(), BTreeSet::from([Some("ATS".to_owned())]));
         drop(hook);
-        assert!(busy.open().is_empty());
+        assert!(busy.lock().is_empty());
     }
 }

@@ -31,16 +31,16 @@ const LATE_MS_MAX: i64 = 72 * HOUR_MS;
 pub async fn run(app: SharedApp, settings: Reminders) {
     let mut poll = tokio::time::interval(POLL);
     poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let mut seat = app.replica.watch_seat();
+    let mut leader = app.replica.watch_leader_location();
     loop {
         tokio::select! {
             () = app.stopping() => return,
             _ = poll.tick() => {}
-            changed = seat.changed() => if changed.is_err() {
+            changed = leader.changed() => if changed.is_err() {
                 return;
             },
         }
-        if *seat.borrow_and_update() != LeaderLocation::Here {
+        if *leader.borrow_and_update() != LeaderLocation::Here {
             continue;
         }
         if let Err(fault) = super::cancellations::complete(&app).await {

@@ -49,7 +49,7 @@ pub struct InvitationData {
     /// The interview.
     pub room: Room,
     /// Its schedule.
-    pub appointed: StoredAppointment,
+    pub stored: StoredAppointment,
     /// Its members and their parts.
     pub people: Vec<(Person, MemberRole)>,
     /// The name of the inviting organisation.
@@ -57,18 +57,21 @@ pub struct InvitationData {
     /// The current generation of each member's guest link.
     link_generations: BTreeMap<PersonId, u32>,
     /// What each member was last told. Empty at older schema versions.
-    told: BTreeMap<PersonId, Invitation>,
+    sent_invitations: BTreeMap<PersonId, Invitation>,
 }
 
 /// The link with which a recipient joins the interview.
 struct JoinLink {
     url: String,
     /// Whether it is a guest link, which works without signing in.
-    is_key: bool,
+    is_personal: bool,
 }
 
 /// Loads the data for an interview; `None` if it is not scheduled.
-pub fn occasion(db: &Connection, interview: InterviewId) -> Result<Option<InvitationData>, Fault> {
+pub fn invitation_data_for(
+    db: &Connection,
+    interview: InterviewId,
+) -> Result<Option<InvitationData>, Fault> {
     let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
     let Some(appointed) = query::appointment::of(db, interview)? else { return Ok(None) };
     let (mut people, mut link_generations) = (Vec::new(), BTreeMap::new());
@@ -76,14 +79,21 @@ pub fn occasion(db: &Connection, interview: InterviewId) -> Result<Option<Invita
         link_generations.insert(*id, query::guest_session::link_generation(db, interview, *id)?);
         people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
-    let (organisation, told) =
+    let (organisation, sent) =
         (organisation(db)?, query::appointment::invitation::of(db, interview)?);
-    Ok(Some(InvitationData { room, appointed, people, organisation, link_generations, told }))
+    Ok(Some(InvitationData {
+        room,
+        stored: appointed,
+        people,
+        organisation,
+        link_generations,
+        sent_invitations: sent,
+    }))
 }
 
 /// The name of the organisation, which is the sender of every email.
 pub fn organisation(db: &Connection) -> Result<String, Fault> {
-    Ok(query::cluster::identity(db)?.and_then(|one| one.organisation).unwrap_or_default())
+    Ok(query::cluster::identity(db)?.and_then(|item| item.organisation).unwrap_or_default())
 }
 
 /// Whether a person has a real email address. An account from single sign-on or an import may have
@@ -96,70 +106,77 @@ pub fn has_address(person: &Person) -> bool {
 /// The cancellation emails for all members of an upcoming interview, at schema versions whose state
 /// machine does not queue them. Their ids are derived from the interview and person, so a repeated
 /// request sends no duplicates.
-pub async fn called_off(app: &App, interview: InterviewId) -> Result<Vec<Delivery>, Fault> {
+pub async fn cancellation_deliveries(
+    app: &App,
+    interview: InterviewId,
+) -> Result<Vec<Delivery>, Fault> {
     if !app.post.sends_mail()
         || app.replica.read(query::appointment::invitation::is_tracked).await?
     {
         return Ok(Vec::new());
     }
-    let found = app.replica.read(move |db| occasion(db, interview)).await?;
+    let found = app.replica.read(move |db| invitation_data_for(db, interview)).await?;
     let now = app.replica.now();
     // A cancelled practice needs no email, because its only member cancelled it.
-    let met = |one: &InvitationData| one.room.plan.kind == InterviewKind::Live && !one.is_past(now);
-    let Some(occasion) = found.filter(|one| one.is_off() && met(one)) else {
+    let is_upcoming =
+        |item: &InvitationData| item.room.plan.kind == InterviewKind::Live && !item.is_past(now);
+    let Some(invitation) = found.filter(|item| item.is_cancelled() && is_upcoming(item)) else {
         return Ok(Vec::new());
     };
     let to = |(person, _): &(Person, MemberRole)| Delivery {
-        id: farewell(interview, person.id),
+        id: cancellation_id(interview, person.id),
         interview,
         event: "cancelled".to_owned(),
         person: Some(person.id),
         hook: None,
     };
-    Ok(occasion.people.iter().map(to).collect())
+    Ok(invitation.people.iter().map(to).collect())
 }
 
 /// The id of a person's cancellation email. It is a UUIDv8, so it cannot collide with the other
 /// ids, which are UUIDv7.
-fn farewell(interview: InterviewId, person: PersonId) -> Uuid {
+fn cancellation_id(interview: InterviewId, person: PersonId) -> Uuid {
     let both = interview.0.as_u128() ^ person.0.as_u128();
     Builder::from_custom_bytes(both.to_be_bytes()).into_uuid()
 }
 
 impl InvitationData {
     /// Whether the interview was cancelled.
-    pub(crate) fn is_off(&self) -> bool {
+    pub(crate) fn is_cancelled(&self) -> bool {
         self.room.state == InterviewState::Cancelled
     }
 
     /// Whether the scheduled time is over, so that an email would only confuse.
     pub(crate) fn is_past(&self, now: Time) -> bool {
-        self.appointed.appointment.ends_at() <= now
+        self.stored.appointment.ends_at() <= now
     }
 
     /// The interviewer who receives replies: the lead, or another if the lead cannot.
     pub(crate) fn host(&self) -> Option<&Person> {
         let leads = |person: &Person| self.room.is_owner(person.id);
-        let hosts =
-            self.people.iter().filter(|(one, part)| *part == MemberRole::Interviewer || leads(one));
-        let reachable = hosts.map(|(one, _)| one).filter(|one| !one.disabled && has_address(one));
-        reachable.min_by_key(|one| !leads(one))
+        let hosts = self
+            .people
+            .iter()
+            .filter(|(item, part)| *part == MemberRole::Interviewer || leads(item));
+        let reachable =
+            hosts.map(|(item, _)| item).filter(|item| !item.disabled && has_address(item));
+        reachable.min_by_key(|item| !leads(item))
     }
 
     /// Renders what one member was last told, for staff to copy.
-    pub fn letter(
+    pub fn latest_email(
         &self,
         app: &App,
-        site: &str,
+        base_url: &str,
         to: PersonId,
         audience: LinkAudience,
     ) -> Option<RenderedEmail> {
-        self.email(app, site, (to, audience), self.last_purpose(to))
+        self.email(app, base_url, (to, audience), self.last_purpose(to))
     }
 
     fn last_purpose(&self, to: PersonId) -> Purpose {
-        let told = self.told.get(&to).map(|told| told.kind == EmailKind::Update);
-        match told.unwrap_or(self.appointed.sequence > 0) {
+        let sent = self.sent_invitations.get(&to).map(|sent| sent.kind == EmailKind::Update);
+        match sent.unwrap_or(self.stored.sequence > 0) {
             true => Purpose::Update,
             false => Purpose::Invitation,
         }
@@ -169,27 +186,31 @@ impl InvitationData {
     pub(crate) fn email(
         &self,
         app: &App,
-        site: &str,
+        base_url: &str,
         (to, audience): (PersonId, LinkAudience),
         purpose: Purpose,
     ) -> Option<RenderedEmail> {
         let (person, part) = self.people.iter().find(|(person, _)| person.id == to)?;
-        let door = self.door(app, site, Some((person, *part)), audience);
-        Some(self.write(person, *part, &door, purpose))
+        let link = self.join_link(app, base_url, Some((person, *part)), audience);
+        Some(self.write(person, *part, &link, purpose))
     }
 
     /// Renders the calendar file for one person, who need not be a member.
-    pub fn calendar(&self, app: &App, site: &str, viewer: PersonId) -> String {
+    pub fn calendar(&self, app: &App, base_url: &str, viewer: PersonId) -> String {
         let member = self.people.iter().find(|(person, _)| person.id == viewer);
         let member = member.map(|(person, part)| (person, *part));
         // Never the private link: calendars are shared, and replies quote the event.
-        self.file(member, &self.door(app, site, member, LinkAudience::Staff), app.post.sender())
+        self.file(
+            member,
+            &self.join_link(app, base_url, member, LinkAudience::Staff),
+            app.post.sender(),
+        )
     }
 
-    fn door(
+    fn join_link(
         &self,
         app: &App,
-        site: &str,
+        base_url: &str,
         member: Option<(&Person, MemberRole)>,
         audience: LinkAudience,
     ) -> JoinLink {
@@ -199,8 +220,8 @@ impl InvitationData {
             guest_links::link(app, (interview, generation), member, audience)
         });
         match link {
-            Some(link) => JoinLink { url: format!("{site}/{link}"), is_key: true },
-            None => JoinLink { url: format!("{site}/rooms/{interview}"), is_key: false },
+            Some(link) => JoinLink { url: format!("{base_url}/{link}"), is_personal: true },
+            None => JoinLink { url: format!("{base_url}/rooms/{interview}"), is_personal: false },
         }
     }
 
@@ -208,36 +229,36 @@ impl InvitationData {
         &self,
         person: &Person,
         part: MemberRole,
-        door: &JoinLink,
+        link: &JoinLink,
         purpose: Purpose,
     ) -> RenderedEmail {
-        let about = self.about(part);
-        let subject = match (self.is_off(), purpose) {
-            (true, _) => format!("Cancelled: {about}"),
-            (false, Purpose::Invitation) => about,
-            (false, Purpose::Update) => format!("Updated: {about}"),
-            (false, Purpose::Reminder) => format!("Reminder: {about}"),
+        let summary = self.summary_line(part);
+        let subject = match (self.is_cancelled(), purpose) {
+            (true, _) => format!("Cancelled: {summary}"),
+            (false, Purpose::Invitation) => summary,
+            (false, Purpose::Update) => format!("Updated: {summary}"),
+            (false, Purpose::Reminder) => format!("Reminder: {summary}"),
         };
         let mut lines = vec![format!("Hello {},", person.display_name), String::new()];
-        if self.is_off() {
+        if self.is_cancelled() {
             lines.push(format!("The interview on {} has been cancelled.", self.when()));
         } else {
-            lines.push(self.first_words(part, purpose));
+            lines.push(self.opening_line(part, purpose));
             lines.push(String::new());
-            lines.extend(self.facts(person.id, part));
+            lines.extend(self.detail_lines(person.id, part));
             lines.push(String::new());
-            lines.extend(door.words());
+            lines.extend(link.words());
         }
         if part == MemberRole::Candidate {
             lines.push(String::new());
-            lines.push(self.last_words().to_owned());
+            lines.push(self.closing_line().to_owned());
         }
-        let has_guest_link = door.is_key && !self.is_off();
+        let has_guest_link = link.is_personal && !self.is_cancelled();
         RenderedEmail { subject, text: lines.join("\n") + "\n", has_guest_link }
     }
 
     /// The title for subject lines and calendar events.
-    fn about(&self, part: MemberRole) -> String {
+    fn summary_line(&self, part: MemberRole) -> String {
         let with = match part {
             MemberRole::Candidate => self.organisation.clone(),
             MemberRole::Interviewer | MemberRole::Observer => {
@@ -252,18 +273,19 @@ impl InvitationData {
     }
 
     fn when(&self) -> String {
-        let appointment = &self.appointed.appointment;
+        let appointment = &self.stored.appointment;
         icalendar::in_zone(appointment.starts_at, &appointment.time_zone)
     }
 
     /// The names of the members with this part, except the recipient.
-    fn names(&self, part: MemberRole, reader: Option<PersonId>) -> String {
-        let those = self.people.iter().filter(|(one, is)| *is == part && Some(one.id) != reader);
-        let names: Vec<&str> = those.map(|(person, _)| person.display_name.as_str()).collect();
+    fn names(&self, part: MemberRole, recipient: Option<PersonId>) -> String {
+        let matching =
+            self.people.iter().filter(|(item, is)| *is == part && Some(item.id) != recipient);
+        let names: Vec<&str> = matching.map(|(person, _)| person.display_name.as_str()).collect();
         names.join(", ")
     }
 
-    fn first_words(&self, part: MemberRole, purpose: Purpose) -> String {
+    fn opening_line(&self, part: MemberRole, purpose: Purpose) -> String {
         let candidates = self.names(MemberRole::Candidate, None);
         match part {
             _ if purpose == Purpose::Update => {
@@ -282,13 +304,13 @@ impl InvitationData {
         }
     }
 
-    fn facts(&self, reader: PersonId, part: MemberRole) -> Vec<String> {
-        let appointment = &self.appointed.appointment;
+    fn detail_lines(&self, recipient: PersonId, part: MemberRole) -> Vec<String> {
+        let appointment = &self.stored.appointment;
         let mut lines = vec![
             format!("When: {}", self.when()),
             format!("Duration: {} minutes", appointment.minutes),
         ];
-        let hosts = self.names(MemberRole::Interviewer, Some(reader));
+        let hosts = self.names(MemberRole::Interviewer, Some(recipient));
         if !hosts.is_empty() {
             let who =
                 if part == MemberRole::Interviewer { "Other interviewers" } else { "Interviewers" };
@@ -299,8 +321,8 @@ impl InvitationData {
     }
 
     /// The closing paragraph for candidates: how to prepare and how to get in touch.
-    fn last_words(&self) -> &'static str {
-        if self.is_off() {
+    fn closing_line(&self) -> &'static str {
+        if self.is_cancelled() {
             return "If you have any questions, please reply to this email.";
         }
         "Please open the link before the interview. It explains what information is kept, and \
@@ -313,38 +335,38 @@ impl InvitationData {
     fn file(
         &self,
         viewer: Option<(&Person, MemberRole)>,
-        door: &JoinLink,
+        link: &JoinLink,
         sender: Option<&str>,
     ) -> String {
-        let appointment = &self.appointed.appointment;
-        let named = |one: &Person| (one.display_name.clone(), one.email.as_str().to_owned());
+        let appointment = &self.stored.appointment;
+        let named = |item: &Person| (item.display_name.clone(), item.email.as_str().to_owned());
         let sender = sender.map(|address| (self.organisation.clone(), address.to_owned()));
         let attendee = viewer.map(|(person, _)| person).filter(|person| has_address(person));
-        let off = self.is_off();
+        let is_cancelled = self.is_cancelled();
         // A cancellation counts as one more revision.
-        let sequence = self.appointed.sequence + u32::from(off);
-        let stamp = self.room.finished_at.unwrap_or(self.appointed.changed_at);
-        let told = viewer.and_then(|(person, _)| self.told.get(&person.id));
+        let sequence = self.stored.sequence + u32::from(is_cancelled);
+        let stamp = self.room.finished_at.unwrap_or(self.stored.changed_at);
+        let sent = viewer.and_then(|(person, _)| self.sent_invitations.get(&person.id));
         icalendar::invite(&CalendarInvite {
             uid: &icalendar::uid(appointment.interview),
-            sequence: told.map_or(sequence, |told| told.sequence),
-            stamp: told.map_or(stamp, |told| told.changed_at),
+            sequence: sent.map_or(sequence, |sent| sent.sequence),
+            stamp: sent.map_or(stamp, |sent| sent.changed_at),
             starts: appointment.starts_at,
             minutes: appointment.minutes,
             zone: &appointment.time_zone,
-            title: &self.about(viewer.map_or(MemberRole::Observer, |(_, part)| part)),
-            description: &door.words().join("\n"),
-            location: appointment.place.as_deref().or(Some(&door.url)),
+            title: &self.summary_line(viewer.map_or(MemberRole::Observer, |(_, part)| part)),
+            description: &link.words().join("\n"),
+            location: appointment.place.as_deref().or(Some(&link.url)),
             organiser: sender.or_else(|| self.host().map(named)),
             attendees: attendee.into_iter().map(named).collect(),
-            cancelled: off,
+            cancelled: is_cancelled,
         })
     }
 }
 
 impl JoinLink {
     fn words(&self) -> [String; 2] {
-        let words = match self.is_key {
+        let words = match self.is_personal {
             true => {
                 "Join with your personal link. You do not need an account. Please do not share it:"
             }

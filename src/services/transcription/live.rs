@@ -38,11 +38,11 @@ use crate::transcription::speaker_terms;
 /// The speech input state of one connection.
 pub struct SocketSpeech {
     app: SharedApp,
-    voice: SpeechHandle,
+    room_handle: SpeechHandle,
     inflow: AudioInflow,
     task: Option<TranscriptTask>,
     /// Counts this connection as an active speaker in the metrics.
-    speaks: Option<GaugeGuard>,
+    speaker_gauge: Option<GaugeGuard>,
 }
 
 /// Tracks a connection's incoming audio, whether or not it is transcribed.
@@ -61,9 +61,9 @@ struct OpenStream {
 
 /// The handle of the transcription task, which ends with its connection.
 struct TranscriptTask {
-    told: mpsc::Sender<SpeechMessage>,
+    sender: mpsc::Sender<SpeechMessage>,
     /// The budget for buffered audio, with one permit per millisecond.
-    room: Arc<Semaphore>,
+    audio_budget: Arc<Semaphore>,
     handle: JoinHandle<()>,
 }
 
@@ -76,7 +76,7 @@ struct AudioPacer {
 /// The speaker's transcript that is already stored.
 struct StoredSpeech {
     /// The passages of this stream.
-    heard: Vec<Utterance>,
+    utterances: Vec<Utterance>,
     /// The earlier text for the current question.
     before: String,
     /// The prompt for the speech model.
@@ -88,9 +88,9 @@ const FRAMES_WAITING_MAX: usize = 64;
 
 impl SocketSpeech {
     /// The state of a connection that has not sent audio yet.
-    pub fn new(app: &SharedApp, voice: SpeechHandle) -> SocketSpeech {
+    pub fn new(app: &SharedApp, room_handle: SpeechHandle) -> SocketSpeech {
         let inflow = AudioInflow { open: None, pace: AudioPacer { due: Instant::now() } };
-        SocketSpeech { app: app.clone(), voice, inflow, task: None, speaks: None }
+        SocketSpeech { app: app.clone(), room_handle, inflow, task: None, speaker_gauge: None }
     }
 
     /// Whether audio frames are allowed. They are after any `listen`, even a refused one, because
@@ -101,48 +101,48 @@ impl SocketSpeech {
 
     /// Queues audio. Waits while too much is buffered, which stops reads from the socket, so
     /// nothing is lost.
-    pub async fn hear(&mut self, sound: Bytes) {
-        let Some((ms, early)) = self.inflow.take(sound.len(), Instant::now()) else { return };
+    pub async fn push_audio(&mut self, audio: Bytes) {
+        let Some((ms, early)) = self.inflow.take(audio.len(), Instant::now()) else { return };
         if !early.is_zero() {
             tokio::time::sleep(early).await;
         }
         let Some(task) = &self.task else { return };
         // The task returns the permits once the audio is transcribed or found silent.
-        if let Ok(room) = task.room.acquire_many(ms).await {
-            room.forget();
+        if let Ok(audio_budget) = task.audio_budget.acquire_many(ms).await {
+            audio_budget.forget();
         }
-        let _ = task.told.send(SpeechMessage::Sound(sound, ms)).await;
+        let _ = task.sender.send(SpeechMessage::Sound(audio, ms)).await;
     }
 
     /// Handles a frame, or returns it if it should go straight to the room.
     pub async fn take(&mut self, frame: ClientFrame) -> Option<ClientFrame> {
         match frame {
-            ClientFrame::Listen(wanted) => self.listen(wanted).await,
-            ClientFrame::Hush { id } => self.hush(&id).await,
+            ClientFrame::Listen(request) => self.start_stream(request).await,
+            ClientFrame::Hush { id } => self.stop_stream(&id).await,
             frame if self.task.is_none() => return Some(frame),
-            frame => self.tell(SpeechMessage::Frame(frame)).await,
+            frame => self.send_to_task(SpeechMessage::Frame(frame)).await,
         }
         None
     }
 
-    async fn listen(&mut self, wanted: ListenRequest) {
+    async fn start_stream(&mut self, request: ListenRequest) {
         if self.inflow.open.take().is_some() {
-            self.tell(SpeechMessage::End).await;
+            self.send_to_task(SpeechMessage::End).await;
         }
-        let id = wanted.id.clone();
-        let sample_rate = wanted.sample_rate.max(RATE_MIN);
+        let id = request.id.clone();
+        let sample_rate = request.sample_rate.max(RATE_MIN);
         self.inflow.open = Some(OpenStream { id: id.clone(), sample_rate });
-        self.speaks = None;
-        match self.begin(wanted).await {
-            Ok(()) => self.speaks = Some(GaugeGuard::among(&self.app.metrics.speakers)),
+        self.speaker_gauge = None;
+        match self.begin(request).await {
+            Ok(()) => self.speaker_gauge = Some(GaugeGuard::among(&self.app.metrics.speakers)),
             Err(refusal) => self.refuse(&id, &refusal).await,
         }
     }
 
-    async fn hush(&mut self, id: &str) {
+    async fn stop_stream(&mut self, id: &str) {
         if self.inflow.open.take_if(|open| open.id == id).is_some() {
-            self.speaks = None;
-            self.tell(SpeechMessage::End).await;
+            self.speaker_gauge = None;
+            self.send_to_task(SpeechMessage::End).await;
         } else {
             let refusal = Refusal::conflict("there is no open audio stream with this id");
             self.refuse(id, &refusal).await;
@@ -150,7 +150,7 @@ impl SocketSpeech {
     }
 
     /// Starts a stream, resuming after its last durable passage.
-    async fn begin(&mut self, wanted: ListenRequest) -> Result<(), Refusal> {
+    async fn begin(&mut self, request: ListenRequest) -> Result<(), Refusal> {
         match self.app.speech.state() {
             TranscriberState::Ready { .. } => {}
             TranscriberState::Missing => {
@@ -161,55 +161,59 @@ impl SocketSpeech {
             }
         }
         // `None` means that the room has closed the connection.
-        let Some(floor) = self.voice.begin(wanted.question_id).await else { return Ok(()) };
-        let floor = floor?;
-        let Some(kept) = self.kept(&floor, &wanted).await? else { return Ok(()) };
-        let stretch = AudioStream::new(&wanted, kept.heard)
+        let Some(permit) = self.room_handle.begin(request.question_id).await else { return Ok(()) };
+        let permit = permit?;
+        let Some(stored) = self.stored_speech(&permit, &request).await? else { return Ok(()) };
+        let audio_stream = AudioStream::new(&request, stored.utterances)
             .map_err(|bad| Refusal::new(RefusalCode::InputInvalid, bad.to_string()))?;
-        self.voice.reply(protocol::ack(&wanted.id, None, None)).await;
-        let SpeakingPermit { interview, person, ends, .. } = floor;
-        let (app, voice) = (&self.app, &self.voice);
+        self.room_handle.reply(protocol::ack(&request.id, None, None)).await;
+        let SpeakingPermit { interview, person, ends, .. } = permit;
+        let (app, room_handle) = (&self.app, &self.room_handle);
         self.task.get_or_insert_with(|| {
-            let (told, tells) = mpsc::channel(FRAMES_WAITING_MAX);
-            let room = Arc::new(Semaphore::new(limit::SOUND_WAITING_MS as usize));
-            let hearer = SpeechLoop::new(
+            let (sender, receiver) = mpsc::channel(FRAMES_WAITING_MAX);
+            let audio_budget = Arc::new(Semaphore::new(limit::SOUND_WAITING_MS as usize));
+            let speech_loop = SpeechLoop::new(
                 app.clone(),
-                voice.clone(),
+                room_handle.clone(),
                 (interview, person),
-                tells,
-                room.clone(),
+                receiver,
+                audio_budget.clone(),
             );
-            let asker = Requester::of(RequesterId::Person(person));
-            TranscriptTask { told, room, handle: tokio::spawn(asker.during(hearer.run())) }
+            let requester = Requester::of(RequesterId::Person(person));
+            TranscriptTask {
+                sender,
+                audio_budget,
+                handle: tokio::spawn(requester.during(speech_loop.run())),
+            }
         });
-        let (stretch, before, terms) = (Box::new(stretch), kept.before, kept.terms);
-        self.tell(SpeechMessage::Begin { stretch, ends, before, terms }).await;
+        let (audio_stream, before, terms) = (Box::new(audio_stream), stored.before, stored.terms);
+        self.send_to_task(SpeechMessage::Begin { audio_stream, ends, before, terms }).await;
         Ok(())
     }
 
     /// Loads the speaker's stored transcript. `None` means that the client must reconnect.
-    async fn kept(
+    async fn stored_speech(
         &self,
-        floor: &SpeakingPermit,
-        wanted: &ListenRequest,
+        permit: &SpeakingPermit,
+        request: &ListenRequest,
     ) -> Result<Option<StoredSpeech>, Refusal> {
-        let (interview, person, since) = (floor.interview, floor.person, floor.asked_seq);
-        let (listen, question) = (wanted.id.clone(), wanted.question_id);
+        let (interview, person, since) = (permit.interview, permit.person, permit.asked_seq);
+        let (listen, question) = (request.id.clone(), request.question_id);
         let read = move |db: &query::Connection| {
-            let heard = query::event::heard(db, interview, person, &listen)?;
+            let utterances = query::event::heard(db, interview, person, &listen)?;
             let before = match question.zip(since) {
                 Some((on, since)) => query::event::said(db, interview, person, on, since)?.text,
                 None => String::new(),
             };
             let terms = speaker_terms::of(db, interview, person)?;
-            Ok((query::schema_version::current(db)?, StoredSpeech { heard, before, terms }))
+            Ok((query::schema_version::current(db)?, StoredSpeech { utterances, before, terms }))
         };
         match self.app.replica.read(read).await {
             Ok((level, _)) if level < SPEECH => Err(Refusal::conflict(too_low(SPEECH, level))),
-            Ok((_, kept)) => Ok(Some(kept)),
+            Ok((_, stored)) => Ok(Some(stored)),
             Err(fault) => {
                 tracing::error!(%fault, %interview, "cannot read a speaker's stored transcript");
-                self.voice.part();
+                self.room_handle.disconnect();
                 Ok(None)
             }
         }
@@ -217,13 +221,13 @@ impl SocketSpeech {
 
     async fn refuse(&self, id: &str, refusal: &Refusal) {
         self.app.metrics.refusal(refusal.code);
-        self.voice.reply(protocol::refused(Some(id), refusal)).await;
+        self.room_handle.reply(protocol::refused(Some(id), refusal)).await;
     }
 
-    async fn tell(&self, told: SpeechMessage) {
+    async fn send_to_task(&self, message: SpeechMessage) {
         if let Some(task) = &self.task {
             // The task only ends early when the connection is being closed.
-            let _ = task.told.send(told).await;
+            let _ = task.sender.send(message).await;
         }
     }
 }
@@ -266,7 +270,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sound_may_catch_up_and_is_then_held_to_its_speed() {
+    fn audio_may_burst_and_is_then_paced() {
         let start = Instant::now();
         let mut pace = AudioPacer { due: start };
         // Two minutes at once, after a lost connection.
@@ -281,12 +285,12 @@ mod tests {
             now += Duration::from_millis(20);
         }
         let mut pace = AudioPacer { due: start };
-        let crumbs = (0..100_000).find(|_| !pace.take(1, start).is_zero());
-        assert_eq!(crumbs, Some(24_000), "a crumb counts as five milliseconds");
+        let tiny_frames = (0..100_000).find(|_| !pace.take(1, start).is_zero());
+        assert_eq!(tiny_frames, Some(24_000), "a crumb counts as five milliseconds");
     }
 
     #[test]
-    fn whoever_begins_anew_may_not_send_faster() {
+    fn opening_a_new_stream_does_not_reset_pacing() {
         let now = Instant::now();
         let mut inflow = AudioInflow { open: None, pace: AudioPacer { due: now } };
         assert_eq!(inflow.take(32_000, now), None);
@@ -300,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_lasts_as_long_as_its_samples() {
+    fn frame_duration_follows_from_its_sample_count() {
         let open = |sample_rate| OpenStream { id: "a".to_owned(), sample_rate };
         for (rate, bytes, ms) in
             [(16_000, 640, 20), (48_000, 1_920, 20), (44_100, 882, 10), (16_000, 2, 1)]

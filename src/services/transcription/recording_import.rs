@@ -108,22 +108,23 @@ async fn transcribe(
     if is_repeated {
         return Err(Refusal::conflict("this file was already imported into this interview"));
     }
-    let mut decoder = DecoderProcess::start_on_file(upload.file).await.map_err(undecoded)?;
+    let mut decoder = DecoderProcess::start_on_file(upload.file).await.map_err(decode_refusal)?;
     let (analyser, mut options) =
         (Arc::<VoiceAnalyser>::default(), TranscriptionOptions::default());
     let (mut all, mut voices, mut bytes) = (Vec::new(), Vec::new(), 0);
-    while let Some(passage) = decoder.next_passage().await.map_err(undecoded)? {
+    while let Some(passage) = decoder.next_passage().await.map_err(decode_refusal)? {
         let (done_s, audio_s) = (passage.from_s, decoder.length_s());
         import.phase.send_replace(ImportPhase::Transcribing { done_s, audio_s });
-        let heard = read_patiently(app, requester, &passage, &options, &terms).await?;
-        options.follow(&heard.text);
-        let found = sentences::split(&passage, &heard);
-        let spans: Vec<_> = found.iter().map(|one| (one.from_s, one.to_s)).collect();
+        let transcription =
+            transcribe_with_retry(app, requester, &passage, &options, &terms).await?;
+        options.follow(&transcription.text);
+        let found = sentences::split(&passage, &transcription);
+        let spans: Vec<_> = found.iter().map(|item| (item.from_s, item.to_s)).collect();
         let analyser = analyser.clone();
         let analyse = tokio::task::spawn_blocking(move || analyser.statistics(&passage, &spans));
         voices.extend(analyse.await.map_err(failed)?);
         all.extend(found);
-        bytes += heard.text.len();
+        bytes += transcription.text.len();
         transcript::check_length(all.len(), bytes)?;
     }
     if all.iter().all(|sentence| sentence.text == greenroom_inference::speech::GAP_TEXT) {
@@ -138,7 +139,7 @@ async fn transcribe(
 }
 
 /// Transcribes a passage, with retries, so that a short outage does not lose an hour of work.
-async fn read_patiently(
+async fn transcribe_with_retry(
     app: &SharedApp,
     requester: Requester,
     passage: &Passage,
@@ -158,7 +159,7 @@ async fn read_patiently(
     }
 }
 
-fn undecoded(error: DecoderError) -> Refusal {
+fn decode_refusal(error: DecoderError) -> Refusal {
     match error {
         DecoderError::Refused(refusal) => refusal,
         DecoderError::Process(error) => failed(error),

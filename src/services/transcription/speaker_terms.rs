@@ -51,8 +51,10 @@ fn application_cv(
         _ => return Ok(None),
     };
     let interviews = query::candidate_access::candidacies(db, candidate, speaker)?;
-    match interviews.iter().find(|one| one.interview == room.plan.id) {
-        Some(here) if here.opens_cv(db, speaker)? => Ok(here.cv(db, candidate)?.map(|cv| cv.text)),
+    match interviews.iter().find(|item| item.interview == room.plan.id) {
+        Some(candidacy) if candidacy.opens_cv(db, speaker)? => {
+            Ok(candidacy.cv(db, candidate)?.map(|cv| cv.text))
+        }
         _ => Ok(None),
     }
 }

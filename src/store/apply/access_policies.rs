@@ -35,25 +35,25 @@ pub(super) fn set_rate_limits(
 
 /// Finds or creates the account of an external identity. Its role follows the issuer's latest
 /// claims, so losing a group there removes the role here.
-pub(super) fn welcome(
+pub(super) fn sign_in_external(
     db: &Connection,
     envelope: &Envelope,
-    outsider: &ExternalSubject,
+    external: &ExternalSubject,
     new: &NewPerson,
 ) -> ApplyResult<CommandOutcome> {
-    let (issuer, subject) = (outsider.issuer.as_str(), outsider.subject.as_str());
-    if query::access_policy::is_outdated(db, issuer, subject, outsider.said_at)? {
+    let (issuer, subject) = (external.issuer.as_str(), external.subject.as_str());
+    if query::access_policy::is_outdated(db, issuer, subject, external.said_at)? {
         return Err(ExternalSubject::outdated().into());
     }
     let known = query::access_policy::identity(db, issuer, subject)?;
     let person = match known {
-        None => first_time(db, envelope, outsider, new)?,
-        Some(known) if known.role == new.role || known.said_at > outsider.said_at => {
+        None => create_account(db, envelope, external, new)?,
+        Some(known) if known.role == new.role || known.said_at > external.said_at => {
             people::existing(db, known.person)?
         }
         Some(known) => {
             let person = people::existing(db, known.person)?;
-            reassign(db, envelope, person, new.role)?
+            change_role(db, envelope, person, new.role)?
         }
     };
     db.prepare_cached(
@@ -68,28 +68,28 @@ pub(super) fn welcome(
         subject,
         person.id.to_string(),
         new.role.as_str(),
-        outsider.said_at.0
+        external.said_at.0
     ])?;
     Ok(CommandOutcome::Person { person: Box::new(person) })
 }
 
-fn first_time(
+fn create_account(
     db: &Connection,
     envelope: &Envelope,
-    outsider: &ExternalSubject,
+    external: &ExternalSubject,
     new: &NewPerson,
 ) -> ApplyResult<Person> {
     let mut new = new.clone();
     // An email address proves nothing, so an existing account keeps it.
     if query::person::by_email(db, new.email.as_str())?.is_some() {
-        new.email = outsider.own_address.clone();
+        new.email = external.own_address.clone();
     }
     let person = people::insert(db, envelope, &new)?;
     audit::record(db, envelope, "person.welcome", &person.id.to_string())?;
     Ok(person)
 }
 
-fn reassign(
+fn change_role(
     db: &Connection,
     envelope: &Envelope,
     person: Person,
@@ -127,9 +127,9 @@ mod tests {
         fn new() -> TestState {
             let dir = tempfile::tempdir().unwrap();
             let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-            let stage = TestState { _dir: dir, state };
-            assert_eq!(stage.apply(Command::RaiseLevel { to: NEWEST }), CommandOutcome::Done);
-            stage
+            let fixture = TestState { _dir: dir, state };
+            assert_eq!(fixture.apply(Command::RaiseLevel { to: NEWEST }), CommandOutcome::Done);
+            fixture
         }
 
         fn apply(&self, command: Command) -> CommandOutcome {
@@ -138,12 +138,12 @@ mod tests {
             self.state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
         }
 
-        fn comes(&self, subject: &str, id: u128, role: Role, said_at: i64) -> Person {
+        fn sign_in(&self, subject: &str, id: u128, role: Role, issued_at: i64) -> Person {
             let email = |text: &str| Email::parse("email", text).unwrap();
-            let outsider = ExternalSubject {
+            let external = ExternalSubject {
                 issuer: "https://id.example.org".to_owned(),
                 subject: subject.to_owned(),
-                said_at: Time(said_at),
+                said_at: Time(issued_at),
                 own_address: email(&format!("{subject}@outside.invalid")),
             };
             let person = Box::new(NewPerson {
@@ -154,7 +154,7 @@ mod tests {
                 password_hash: None,
                 invite_expires_at: None,
             });
-            match self.apply(Command::Welcome { outsider: Box::new(outsider), person }) {
+            match self.apply(Command::Welcome { outsider: Box::new(external), person }) {
                 CommandOutcome::Person { person } => *person,
                 other => panic!("not welcome: {other:?}"),
             }
@@ -162,26 +162,30 @@ mod tests {
     }
 
     #[test]
-    fn one_subject_is_one_person_and_takes_no_address_from_another() {
-        let stage = TestState::new();
-        let ada = stage.comes("ada", 1, Role::Candidate, 1);
+    fn subject_maps_to_one_account_and_cannot_take_another_accounts_email() {
+        let fixture = TestState::new();
+        let ada = fixture.sign_in("ada", 1, Role::Candidate, 1);
         assert_eq!((ada.email.as_str(), ada.joined), ("ada@example.org", true));
-        let again = stage.comes("ada", 2, Role::Candidate, 2);
+        let again = fixture.sign_in("ada", 2, Role::Candidate, 2);
         assert_eq!(again, ada);
-        let other = stage.comes("eve", 3, Role::Candidate, 3);
+        let other = fixture.sign_in("eve", 3, Role::Candidate, 3);
         assert_ne!(other.id, ada.id);
         assert_eq!(other.email.as_str(), "eve@outside.invalid");
     }
 
     #[test]
-    fn the_role_is_what_the_issuer_said_last_and_the_last_admin_stays() {
-        let stage = TestState::new();
-        assert_eq!(stage.comes("ada", 1, Role::Admin, 5).role, Role::Admin);
-        assert_eq!(stage.comes("ada", 1, Role::Candidate, 6).role, Role::Admin, "the last one");
-        stage.comes("sam", 2, Role::Candidate, 5);
-        assert_eq!(stage.comes("sam", 2, Role::Manager, 7).role, Role::Manager);
-        assert_eq!(stage.comes("sam", 2, Role::Candidate, 6).role, Role::Manager, "an old token");
-        assert_eq!(stage.comes("sam", 2, Role::Observer, 8).role, Role::Observer);
+    fn role_follows_the_newest_token_but_the_last_admin_is_not_demoted() {
+        let fixture = TestState::new();
+        assert_eq!(fixture.sign_in("ada", 1, Role::Admin, 5).role, Role::Admin);
+        assert_eq!(fixture.sign_in("ada", 1, Role::Candidate, 6).role, Role::Admin, "the last one");
+        fixture.sign_in("sam", 2, Role::Candidate, 5);
+        assert_eq!(fixture.sign_in("sam", 2, Role::Manager, 7).role, Role::Manager);
+        assert_eq!(
+            fixture.sign_in("sam", 2, Role::Candidate, 6).role,
+            Role::Manager,
+            "an old token"
+        );
+        assert_eq!(fixture.sign_in("sam", 2, Role::Observer, 8).role, Role::Observer);
         // A role set by an admin stays until the issuer's claim changes.
         let change = Command::ChangePerson {
             person: PersonId(Uuid::from_u128(2)),
@@ -190,13 +194,13 @@ mod tests {
             role: Some(Role::Interviewer),
             disabled: None,
         };
-        stage.apply(change);
-        assert_eq!(stage.comes("sam", 2, Role::Observer, 9).role, Role::Interviewer);
+        fixture.apply(change);
+        assert_eq!(fixture.sign_in("sam", 2, Role::Observer, 9).role, Role::Interviewer);
     }
 
     #[test]
-    fn the_rules_that_are_set_take_the_place_of_all_others() {
-        let stage = TestState::new();
+    fn setting_rate_limits_replaces_all_rules() {
+        let fixture = TestState::new();
         let rule = |requests| RateRule {
             class: RateClass::Read,
             tier: RateTier::Candidate,
@@ -205,10 +209,10 @@ mod tests {
         };
         for rules in [vec![rule(5)], vec![rule(7)], Vec::new()] {
             let set = Command::SetRateLimits { rules: rules.clone() };
-            assert_eq!(stage.apply(set), CommandOutcome::Done);
-            assert_eq!(stage.state.read(query::access_policy::rules).unwrap(), rules);
+            assert_eq!(fixture.apply(set), CommandOutcome::Done);
+            assert_eq!(fixture.state.read(query::access_policy::rules).unwrap(), rules);
         }
         let twice = Command::SetRateLimits { rules: vec![rule(1), rule(2)] };
-        assert!(matches!(stage.apply(twice), CommandOutcome::Refused { .. }));
+        assert!(matches!(fixture.apply(twice), CommandOutcome::Refused { .. }));
     }
 }

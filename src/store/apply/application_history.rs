@@ -122,9 +122,9 @@ pub(super) fn reinstate(
 pub(super) fn of_member_change(
     db: &Connection,
     room: &Room,
-    act: &RoomCommand,
+    room_command: &RoomCommand,
 ) -> ApplyResult<Option<(Application, ApplicationEventKind)>> {
-    let (person, kind) = match *act {
+    let (person, kind) = match *room_command {
         RoomCommand::AddMember { person, part: MemberRole::Candidate } => {
             (person, ApplicationEventKind::AddedToInterview)
         }

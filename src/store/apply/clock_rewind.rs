@@ -11,10 +11,10 @@ use super::{ApplyResult, erase};
 use crate::audit;
 
 /// Tables with a start and an expiry. A future start moves to now, and the lifetime is kept.
-const SPANS: [&str; 3] = ["session", "share", "join_token"];
+const EXPIRING_TABLES: [&str; 3] = ["session", "share", "join_token"];
 
 /// Timestamps that must not be in the future. Interview times stay as their events record them.
-const MOMENTS: [(&str, &str); 6] = [
+const TIMESTAMP_COLUMNS: [(&str, &str); 6] = [
     ("signing_key_age", "made_at"),
     ("next_key", "made_at"),
     ("upload", "begun_at"),
@@ -27,7 +27,7 @@ const MOMENTS: [(&str, &str); 6] = [
 /// The length of one TOTP time step.
 const FACTOR_STEP_MS: i64 = 30_000;
 
-pub(super) fn turn_back(
+pub(super) fn rewind_clock(
     db: &Connection,
     envelope: &Envelope,
     to: Time,
@@ -36,15 +36,15 @@ pub(super) fn turn_back(
     if to >= envelope.at {
         return Ok(CommandOutcome::Done);
     }
-    for table in SPANS {
+    for table in EXPIRING_TABLES {
         let sql = format!(
             "UPDATE {table} SET expires_at = expires_at - (created_at - ?1), created_at = ?1
              WHERE created_at > ?1"
         );
         db.execute(&sql, [to.0])?;
     }
-    for (table, moment) in MOMENTS {
-        db.execute(&format!("UPDATE {table} SET {moment} = ?1 WHERE {moment} > ?1"), [to.0])?;
+    for (table, column) in TIMESTAMP_COLUMNS {
+        db.execute(&format!("UPDATE {table} SET {column} = ?1 WHERE {column} > ?1"), [to.0])?;
     }
     if erase::has(db, "job_ad")? {
         db.execute("UPDATE job_ad SET updated_at = ?1 WHERE updated_at > ?1", [to.0])?;
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_fast_clock_has_stamped_lasts_as_long_as_it_was_to() {
+    fn clock_rewind_preserves_the_lifetime_of_rows_stamped_in_the_future() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("state.db");
         let state = StateDb::open(&path).unwrap();

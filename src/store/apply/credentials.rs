@@ -8,7 +8,7 @@ use rusqlite::{Connection, params};
 
 use super::super::query;
 use super::people::account_changes;
-use super::{ApplyResult, no_place, people};
+use super::{ApplyResult, no_handler, people};
 use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
@@ -21,8 +21,10 @@ pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<Command
             confirm(db, envelope, *person, *step, recovery)
         }
         Command::DropTotp { person } => remove(db, envelope, *person),
-        Command::OpenSessionWith { session, factor } => open(db, envelope, session, factor),
-        _ => Err(no_place()),
+        Command::OpenSessionWith { session, factor } => {
+            open_session_with_factor(db, envelope, session, factor)
+        }
+        _ => Err(no_handler()),
     }
 }
 
@@ -97,21 +99,22 @@ fn remove(db: &Connection, envelope: &Envelope, id: PersonId) -> ApplyResult<Com
     Ok(CommandOutcome::Done)
 }
 
-fn open(
+fn open_session_with_factor(
     db: &Connection,
     envelope: &Envelope,
     session: &Session,
     factor: &SecondFactor,
 ) -> ApplyResult<CommandOutcome> {
-    let wrong = || Refusal::new(RefusalCode::AuthInvalid, "this code is wrong, or was used before");
-    let totp = query::totp::of(db, session.person)?.ok_or_else(wrong)?;
+    let invalid_code =
+        || Refusal::new(RefusalCode::AuthInvalid, "this code is wrong, or was used before");
+    let totp = query::totp::of(db, session.person)?.ok_or_else(invalid_code)?;
     let (step, recovery) = match factor {
         SecondFactor::Step(step) if *step > totp.last_step => (*step, totp.recovery),
         SecondFactor::Recovery(hash) if totp.recovery.contains(hash) => {
             let left = totp.recovery.into_iter().filter(|other| other != hash).collect();
             (totp.last_step, left)
         }
-        _ => return Err(wrong().into()),
+        _ => return Err(invalid_code().into()),
     };
     db.execute(
         "UPDATE totp SET last_step = ?2, recovery = ?3 WHERE person = ?1",

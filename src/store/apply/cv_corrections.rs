@@ -9,24 +9,28 @@ use super::super::Fault;
 use super::super::query;
 use super::{ApplyResult, erase};
 
-pub(super) fn tell(
+pub(super) fn update_career(
     db: &Connection,
     envelope: &Envelope,
-    told: &CareerUpdate,
+    update: &CareerUpdate,
 ) -> ApplyResult<CommandOutcome> {
-    let context = query::person::context(db, told.person)?.unwrap_or_default();
+    let context = query::person::context(db, update.person)?.unwrap_or_default();
     if context.cv_text.trim().is_empty() {
         let detail = "there is no CV yet; add one first";
         return Err(Refusal::conflict(detail).into());
     }
-    let body = serde_json::to_string(&told.career).map_err(Fault::from)?;
+    let body = serde_json::to_string(&update.career).map_err(Fault::from)?;
     db.prepare_cached("INSERT OR REPLACE INTO career (person, at, body) VALUES (?1, ?2, ?3)")?
-        .execute(params![told.person.to_string(), envelope.at.0, body])?;
+        .execute(params![update.person.to_string(), envelope.at.0, body])?;
     Ok(CommandOutcome::Done)
 }
 
 /// Deletes the career history when the CV that it describes changes.
-pub(super) fn forget_unless(db: &Connection, person: PersonId, cv_text: &str) -> ApplyResult<()> {
+pub(super) fn clear_if_cv_changed(
+    db: &Connection,
+    person: PersonId,
+    cv_text: &str,
+) -> ApplyResult<()> {
     let before = query::person::context(db, person)?;
     if before.is_some_and(|before| before.cv_text != cv_text) && erase::has(db, "career")? {
         db.prepare_cached("DELETE FROM career WHERE person = ?1")?.execute([person.to_string()])?;

@@ -20,19 +20,21 @@ pub(super) fn dispatch(
     rooms: &mut RoomCache,
     envelope: &Envelope,
 ) -> ApplyResult<Applied> {
-    schema_version::suffices(db, &envelope.command)?;
+    schema_version::check_version(db, &envelope.command)?;
     let applied = match &envelope.command {
         // The savepoint rolls back the rows, but cached rooms may reflect earlier parts.
-        Command::Batch(all) => batch(db, rooms, envelope, all).inspect_err(|_| rooms.forget()),
+        Command::Batch(all) => batch(db, rooms, envelope, all).inspect_err(|_| rooms.clear()),
         _ => single(db, rooms, envelope),
     }?;
-    schedule::invitations::reconcile(db, envelope).inspect_err(|_| rooms.forget())?;
+    schedule::invitations::reconcile(db, envelope).inspect_err(|_| rooms.clear())?;
     Ok(applied)
 }
 
 fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyResult<Applied> {
     let outcome = match &envelope.command {
-        Command::Act { interview, act } => return rooms::act(db, rooms, envelope, *interview, act),
+        Command::Act { interview, act: room_command } => {
+            return rooms::room_command(db, rooms, envelope, *interview, room_command);
+        }
         Command::PutKit { kit } => kits::put(db, envelope, kit)?,
         Command::Batch(_) => return Err(Refusal::conflict("batches cannot be nested").into()),
         Command::ActivateCalibration { version } => calibrations::activate(db, envelope, version)?,
@@ -53,10 +55,10 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::JobAd(_)
         | Command::PutCalibration { .. }
         | Command::KeepMinute(_)
-        | Command::Import(_) => beside(db, envelope)?,
+        | Command::Import(_) => standalone(db, envelope)?,
         Command::SetRateLimits { rules } => access_policies::set_rate_limits(db, envelope, rules)?,
-        Command::Welcome { outsider, person } => {
-            access_policies::welcome(db, envelope, outsider, person)?
+        Command::Welcome { outsider: external, person } => {
+            access_policies::sign_in_external(db, envelope, external, person)?
         }
         Command::Consent { .. }
         | Command::SetRetention { .. }
@@ -73,7 +75,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::RotateKey { .. }
         | Command::NextKey { .. }
         | Command::NoteUses { .. } => tokens_and_keys::apply(db, envelope)?,
-        Command::Witness { what, subject } => witness(db, envelope, *what, subject)?,
+        Command::Witness { what: action, subject } => record_audit(db, envelope, *action, subject)?,
         Command::KeepAuthority { .. }
         | Command::InviteNode { .. }
         | Command::AdmitNode { .. }
@@ -82,8 +84,8 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::Refound { .. }
         | Command::ChangeLocks(_)
         | Command::TurnBack(_) => membership(db, envelope)?,
-        Command::RaiseLevel { .. } => change_level(db, rooms, envelope)?,
-        Command::LowerLevel { .. } => change_level(db, rooms, envelope)?,
+        Command::RaiseLevel { .. } => change_schema_version(db, rooms, envelope)?,
+        Command::LowerLevel { .. } => change_schema_version(db, rooms, envelope)?,
         Command::Found { .. }
         | Command::SetUp { .. }
         | Command::AddPerson { .. }
@@ -118,11 +120,11 @@ fn batch(
             applied.outcome = outcome;
         }
         let Some((interview, events)) = events else { continue };
-        let (first, so_far) = applied.events.get_or_insert((interview, Vec::new()));
+        let (first, all_events) = applied.events.get_or_insert((interview, Vec::new()));
         if *first != interview {
             return Err(Refusal::conflict("a batch can act in one interview only").into());
         }
-        so_far.extend(events);
+        all_events.extend(events);
     }
     Ok(applied)
 }
@@ -148,51 +150,51 @@ fn recruiting(
 }
 
 /// Commands that are passed on whole to their own module.
-fn beside(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
+fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
     match &envelope.command {
         Command::PutCalibration { version, sha256, toml, golden } => {
             calibrations::put(db, envelope, version, sha256, toml, golden)
         }
         Command::Access(step) => guest_and_token_access::apply(db, envelope, step),
         Command::KeepFilePart { person, file, number, content } => {
-            uploaded_files::keep_part(db, envelope, *person, *file, *number, content)
+            uploaded_files::store_part(db, envelope, *person, *file, *number, content)
         }
         Command::KeepCv { person, file, text } => {
-            uploaded_files::keep_cv(db, envelope, *person, file, text)
+            uploaded_files::store_cv(db, envelope, *person, file, text)
         }
-        Command::TellCareer(told) => cv_corrections::tell(db, envelope, told),
-        Command::KeepReading(read) => llm_reviews::keep(db, envelope, read),
+        Command::TellCareer(update) => cv_corrections::update_career(db, envelope, update),
+        Command::KeepReading(read) => llm_reviews::store(db, envelope, read),
         Command::CheckContent(step) => content_checks::apply(db, step),
         Command::JobAd(step) => job_ads::apply(db, envelope, step),
-        Command::KeepMinute(minute) => metrics_history::keep(db, minute),
+        Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
-        _ => Err(no_place()),
+        _ => Err(no_handler()),
     }
 }
 
 /// Writes an audit entry and nothing else.
-fn witness(
+fn record_audit(
     db: &Connection,
     envelope: &Envelope,
-    what: AuditedAction,
+    action: AuditedAction,
     subject: &str,
 ) -> ApplyResult<CommandOutcome> {
-    audit::record(db, envelope, what.as_str(), subject)?;
+    audit::record(db, envelope, action.as_str(), subject)?;
     Ok(CommandOutcome::Done)
 }
 
 /// Commands that change the schema version.
-fn change_level(
+fn change_schema_version(
     db: &Connection,
     rooms: &mut RoomCache,
     envelope: &Envelope,
 ) -> ApplyResult<CommandOutcome> {
     // A room's rows may differ in another schema version.
-    rooms.forget();
+    rooms.clear();
     match &envelope.command {
         Command::RaiseLevel { to } => schema_version::raise(db, envelope, *to),
         Command::LowerLevel { to } => schema_version::lower(db, envelope, *to),
-        _ => Err(no_place()),
+        _ => Err(no_handler()),
     }
 }
 
@@ -200,7 +202,7 @@ fn change_level(
 fn membership(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
     match &envelope.command {
         Command::KeepAuthority { certificate, key, node, public_key } => {
-            nodes::keep_authority(db, envelope, certificate, key, *node, public_key)
+            nodes::store_ca(db, envelope, certificate, key, *node, public_key)
         }
         Command::InviteNode { token, expires_at } => {
             nodes::invite(db, envelope, *token, *expires_at)
@@ -209,15 +211,15 @@ fn membership(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
             nodes::admit(db, envelope, *token, public_key, cluster, http)
         }
         Command::PlaceNode { node, cluster, http } => {
-            nodes::place(db, envelope, *node, cluster, http)
+            nodes::update_address(db, envelope, *node, cluster, http)
         }
         Command::RetireNode { node } => nodes::retire(db, envelope, *node),
         Command::Refound { cluster_id, reason, loss } => {
-            nodes::refound(db, envelope, *cluster_id, reason, loss)
+            nodes::reinitialize(db, envelope, *cluster_id, reason, loss)
         }
-        Command::ChangeLocks(locks) => key_rotation::change(db, envelope, locks),
-        Command::TurnBack(back) => clock_rewind::turn_back(db, envelope, back.to),
-        _ => Err(no_place()),
+        Command::ChangeLocks(keys) => key_rotation::change(db, envelope, keys),
+        Command::TurnBack(rewind) => clock_rewind::rewind_clock(db, envelope, rewind.to),
+        _ => Err(no_handler()),
     }
 }
 
@@ -226,7 +228,7 @@ fn accounts(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome>
     let at = envelope.at;
     match &envelope.command {
         Command::Found { cluster_id, signing_key, link_key } => {
-            people::found(db, envelope, *cluster_id, signing_key, link_key)
+            people::bootstrap(db, envelope, *cluster_id, signing_key, link_key)
         }
         Command::SetUp { organisation, admin, session } => {
             people::set_up(db, envelope, organisation, admin, session)
@@ -249,11 +251,11 @@ fn accounts(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome>
         }
         Command::CloseSession { session } => people::close_session(db, envelope, *session),
         Command::SetContext { person, context } => people::set_context(db, at, *person, context),
-        _ => Err(no_place()),
+        _ => Err(no_handler()),
     }
 }
 
 /// The fault for a routing bug in `dispatch`. A node must stop rather than skip a command.
-pub(super) fn no_place() -> ApplyError {
+pub(super) fn no_handler() -> ApplyError {
     Fault::plain("a command has no handler").into()
 }

@@ -1,7 +1,7 @@
 //! Erasure: deletes a person's data, or whole interviews, from every table.
 //!
 //! Rows about the person are deleted. In rows that others still need, the text is replaced by
-//! [`GONE`]. Rows that hold only an id stay: the audit log, who asked a question, who wrote a kit.
+//! [`ERASED_TEXT`]. Rows that hold only an id stay: the audit log, who asked a question, who wrote a kit.
 //! Submitted scorecards and decisions stay too (`anonymise`).
 //!
 //! **Invariant:** it works on every schema version, because it also scrubs older backups
@@ -20,10 +20,10 @@ use super::super::Fault;
 use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBODY};
 
 /// The replacement for erased text.
-pub(super) const GONE: &str = "[erased]";
+pub(super) const ERASED_TEXT: &str = "[erased]";
 
 /// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const OF_INTERVIEW: [&str; 25] = [
+const INTERVIEW_TABLES: [&str; 25] = [
     "scorecard_reminder",
     "decision_email",
     "job_practice",
@@ -52,7 +52,7 @@ const OF_INTERVIEW: [&str; 25] = [
 ];
 
 /// Tables with rows of exactly one person, and the column that names them.
-const OF_PERSON: [(&str, &str); 31] = [
+const PERSON_TABLES: [(&str, &str); 31] = [
     ("application_event", "person"),
     ("position_team", "person"),
     ("fairness_cutoff", "person"),
@@ -95,20 +95,20 @@ pub(crate) fn person(
 ) -> Result<DeletionCounts, Fault> {
     let mut counts = DeletionCounts::new();
     let id = person.to_string();
-    let there: i64 =
+    let exists: i64 =
         db.query_row("SELECT count(*) FROM person WHERE id = ?1", [&id], |row| row.get(0))?;
-    if there == 0 {
+    if exists == 0 {
         return Ok(counts);
     }
     for interview in own_interviews(db, &id)? {
         interview_rows(db, &interview, &mut counts)?;
     }
-    words_elsewhere(db, &id, &mut counts)?;
+    redact_speech(db, &id, &mut counts)?;
     files(db, &id, &mut counts)?;
     profiles::whole(db, person, &mut counts)?;
     profiles::unfinished_uploads(db, &id, at.is_none())?;
-    note_removal(db, &id, at)?;
-    probably_theirs(db, &id, &mut counts)?;
+    record_removed_identities(db, &id, at)?;
+    unowned_imports(db, &id, &mut counts)?;
     // Older nodes delete these records, and all nodes must agree. A backup has no peers.
     if has(db, "scorecard")? && (at.is_none() || query::schema_version::current(db)? >= ACCESS) {
         anonymise::keep_records(db, &id)?;
@@ -116,12 +116,12 @@ pub(crate) fn person(
     if has(db, "decision_email")? && (at.is_none() || has(db, "application_event")?) {
         anonymise::redact_mentions(db, person)?;
     }
-    for (table, column) in OF_PERSON {
+    for (table, column) in PERSON_TABLES {
         delete(db, table, column, &id, &mut counts)?;
     }
     delete(db, "member", "person", &id, &mut counts)?;
-    hand_over(db, &id)?;
-    forget_requests(db, &format!("person:{id}"), &id)?;
+    reassign_owned_rows(db, &id)?;
+    delete_idempotency_records(db, &format!("person:{id}"), &id)?;
     delete(db, "person", "id", &id, &mut counts)?;
     Ok(counts)
 }
@@ -132,7 +132,7 @@ pub(crate) fn interview_rows(
     interview: &str,
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
-    for table in OF_INTERVIEW {
+    for table in INTERVIEW_TABLES {
         delete(db, table, "interview", interview, counts)?;
     }
     delete(db, "member", "interview", interview, &mut DeletionCounts::new())?;
@@ -168,11 +168,7 @@ fn own_interviews(db: &Connection, person: &str) -> Result<Vec<String>, Fault> {
 
 /// Erases a person's transcript and answers in interviews that are kept because they concern others
 /// too. The reports are then rebuilt from what is left.
-fn words_elsewhere(
-    db: &Connection,
-    person: &str,
-    counts: &mut DeletionCounts,
-) -> Result<(), Fault> {
+fn redact_speech(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
     // Search by interview, because an index on the speaker would slow every transcript write.
     let words = "UPDATE event
                  SET data = json_remove(json_set(data, '$.text', ?2), '$.words', '$.spoken')
@@ -182,12 +178,12 @@ fn words_elsewhere(
                         UNION SELECT interview FROM member WHERE person = ?1
                         UNION SELECT interview FROM event WHERE kind = 'member.added'
                               AND json_extract(data, '$.person_id') = ?1)";
-    note(counts, "event", db.prepare_cached(words)?.execute([person, GONE])?);
+    add_count(counts, "event", db.prepare_cached(words)?.execute([person, ERASED_TEXT])?);
     let answered = "UPDATE event
          SET data = json_set(data, '$.text', ?2, '$.analysis', json('null'))
          WHERE kind = 'answer.analysed' AND (interview, seq) IN
                (SELECT interview, seq FROM answer WHERE person = ?1)";
-    note(counts, "event", db.prepare_cached(answered)?.execute([person, GONE])?);
+    add_count(counts, "event", db.prepare_cached(answered)?.execute([person, ERASED_TEXT])?);
     db.prepare_cached(
         "DELETE FROM report WHERE interview IN (SELECT interview FROM answer WHERE person = ?1)",
     )?
@@ -200,13 +196,17 @@ fn words_elsewhere(
     // Keep the fact that there was an answer, but not its author.
     let answers = "UPDATE answer SET person = ?3, text = ?2, words = NULL, duration_ms = NULL,
                    analysis = NULL WHERE person = ?1";
-    stand_in(db)?;
-    note(counts, "answer", db.prepare_cached(answers)?.execute([person, GONE, NOBODY])?);
+    ensure_placeholder_person(db)?;
+    add_count(
+        counts,
+        "answer",
+        db.prepare_cached(answers)?.execute([person, ERASED_TEXT, NOBODY])?,
+    );
     Ok(())
 }
 
 /// Deletes unowned imported records whose only hint points to this person.
-fn probably_theirs(
+fn unowned_imports(
     db: &Connection,
     person: &str,
     counts: &mut DeletionCounts,
@@ -216,7 +216,7 @@ fn probably_theirs(
     }
     let unowned = "DELETE FROM imported WHERE person IS NULL
                    AND hint IN (SELECT subject FROM imported_person WHERE person = ?1)";
-    note(counts, "imported", db.prepare_cached(unowned)?.execute([person])?);
+    add_count(counts, "imported", db.prepare_cached(unowned)?.execute([person])?);
     Ok(())
 }
 
@@ -232,16 +232,16 @@ fn files(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(
     .execute([person, APPLICATION_CV])?;
     delete(db, "upload", "owner", person, &mut DeletionCounts::new())?;
     let files = "DELETE FROM file WHERE owner = ?1 AND purpose <> ?2";
-    note(counts, "file", db.prepare_cached(files)?.execute([person, APPLICATION_CV])?);
+    add_count(counts, "file", db.prepare_cached(files)?.execute([person, APPLICATION_CV])?);
     Ok(())
 }
 
 /// Reassigns what the organisation keeps to another owner, or to the placeholder.
-fn hand_over(db: &Connection, person: &str) -> Result<(), Fault> {
-    stand_in(db)?;
-    let heir = "SELECT m.person FROM member AS m WHERE m.interview = interview.id
+fn reassign_owned_rows(db: &Connection, person: &str) -> Result<(), Fault> {
+    ensure_placeholder_person(db)?;
+    let successor = "SELECT m.person FROM member AS m WHERE m.interview = interview.id
                 AND m.part = 'interviewer' ORDER BY m.person LIMIT 1";
-    let sql = format!("UPDATE interview SET owner = coalesce(({heir}), ?2) WHERE owner = ?1");
+    let sql = format!("UPDATE interview SET owner = coalesce(({successor}), ?2) WHERE owner = ?1");
     db.execute(&sql, [person, NOBODY])?;
     db.execute("UPDATE kit SET by = ?2 WHERE by = ?1", [person, NOBODY])?;
     if has(db, "decision")? {
@@ -250,7 +250,7 @@ fn hand_over(db: &Connection, person: &str) -> Result<(), Fault> {
         // Only below `ACCESS` are any left: the outcome stays, without its reason.
         let decided = "UPDATE decision SET by = ?2, reason = ?3,
                        anyway = CASE WHEN anyway IS NOT NULL THEN ?3 END WHERE by = ?1";
-        db.execute(decided, [person, NOBODY, GONE])?;
+        db.execute(decided, [person, NOBODY, ERASED_TEXT])?;
     }
     for table in ["calibration", "calibration_in_force"] {
         if has(db, table)? {
@@ -262,7 +262,7 @@ fn hand_over(db: &Connection, person: &str) -> Result<(), Fault> {
 
 /// Creates the placeholder row for foreign keys that cannot be null. It is not an account: it
 /// cannot sign in, and no list shows it.
-pub(super) fn stand_in(db: &Connection) -> Result<(), Fault> {
+pub(super) fn ensure_placeholder_person(db: &Connection) -> Result<(), Fault> {
     db.prepare_cached(
         "INSERT OR IGNORE INTO person (id, email, display_name, role, disabled, created_at)
          VALUES (?1, 'nobody@erased.invalid', 'Erased person', 'observer', 1, 0)",
@@ -272,7 +272,7 @@ pub(super) fn stand_in(db: &Connection) -> Result<(), Fault> {
 }
 
 /// Records the removal, so that external tokens issued before it cannot recreate the account.
-fn note_removal(db: &Connection, person: &str, at: Option<Time>) -> Result<(), Fault> {
+fn record_removed_identities(db: &Connection, person: &str, at: Option<Time>) -> Result<(), Fault> {
     if !has(db, "removed_identity")? {
         return Ok(());
     }
@@ -295,7 +295,7 @@ fn note_removal(db: &Connection, person: &str, at: Option<Time>) -> Result<(), F
 
 /// Deletes the idempotency records of this person's requests, and of other requests that created or
 /// changed the account, because they hold its name and email address.
-fn forget_requests(db: &Connection, scope: &str, person: &str) -> Result<(), Fault> {
+fn delete_idempotency_records(db: &Connection, scope: &str, person: &str) -> Result<(), Fault> {
     db.prepare_cached("DELETE FROM once WHERE scope = ?1")?.execute([scope])?;
     db.prepare_cached("DELETE FROM once WHERE expires_at IS NOT NULL AND instr(outcome, ?1) > 0")?
         .execute([person])?;
@@ -311,7 +311,7 @@ fn delete(
 ) -> Result<(), Fault> {
     if has(db, table)? {
         let sql = format!("DELETE FROM {table} WHERE {column} = ?1");
-        note(counts, table, db.prepare_cached(&sql)?.execute(params![id])?);
+        add_count(counts, table, db.prepare_cached(&sql)?.execute(params![id])?);
     }
     Ok(())
 }
@@ -325,7 +325,7 @@ pub(super) fn has(db: &Connection, table: &str) -> Result<bool, Fault> {
     Ok(found.is_some())
 }
 
-fn note(counts: &mut DeletionCounts, what: &str, rows: usize) {
+fn add_count(counts: &mut DeletionCounts, what: &str, rows: usize) {
     if rows > 0 {
         *counts.entry(what.to_owned()).or_default() += rows as u64;
     }
@@ -355,11 +355,11 @@ mod tests {
     /// Erasure must handle every new table that refers to a person. Otherwise the table would keep
     /// erased data, or its foreign key would block the erasure.
     #[test]
-    fn every_table_that_refers_to_people_is_thought_of() {
+    fn erasure_covers_every_table_that_refers_to_people() {
         let mut db = Connection::open_in_memory().unwrap();
         schema::migrate(&mut db, schema::STATE).unwrap();
-        let mut known: BTreeSet<&str> = OF_INTERVIEW.into_iter().chain(BY_NAME).collect();
-        known.extend(OF_PERSON.map(|(table, _)| table));
+        let mut known: BTreeSet<&str> = INTERVIEW_TABLES.into_iter().chain(BY_NAME).collect();
+        known.extend(PERSON_TABLES.map(|(table, _)| table));
         known.extend(profiles::TABLES);
         let referring: Vec<(String, String)> = db
             .prepare(
@@ -376,13 +376,16 @@ mod tests {
         for (table, parent) in &referring {
             assert!(known.contains(table.as_str()), "{table} refers to {parent}");
             if parent == "interview" && table != "member" {
-                assert!(OF_INTERVIEW.contains(&table.as_str()), "{table} refers to an interview");
+                assert!(
+                    INTERVIEW_TABLES.contains(&table.as_str()),
+                    "{table} refers to an interview"
+                );
             }
         }
     }
 
     #[test]
-    fn what_was_removed_is_on_no_page_of_a_state_that_was_written_anew() {
+    fn scrubbed_state_file_contains_no_erased_data() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("state.db");
         let state = crate::state::StateDb::open(&path).unwrap();
@@ -410,8 +413,8 @@ mod tests {
         bytes.extend(std::fs::read(path.with_extension("db-wal")).unwrap_or_default());
         for n in 0..200 {
             let mark = format!("Mark{n}end");
-            let there = bytes.windows(mark.len()).any(|window| window == mark.as_bytes());
-            assert_eq!(there, n % 3 != 0, "{mark}");
+            let exists = bytes.windows(mark.len()).any(|window| window == mark.as_bytes());
+            assert_eq!(exists, n % 3 != 0, "{mark}");
         }
     }
 }

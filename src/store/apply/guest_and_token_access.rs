@@ -40,9 +40,9 @@ pub(super) fn apply(
                 .execute(params![envelope.by.map(|by| by.to_string()), session.to_string()])?;
             Ok(CommandOutcome::Done)
         }
-        AccessCommand::ReissueLink { interview, person, tell } => {
+        AccessCommand::ReissueLink { interview, person, tell: notifications } => {
             reissue_link(db, envelope, *interview, *person)?;
-            hiring::send(db, tell, envelope.at)?;
+            hiring::send(db, notifications, envelope.at)?;
             Ok(CommandOutcome::Done)
         }
         AccessCommand::DeleteKit { id } => kits::delete(db, envelope, id),

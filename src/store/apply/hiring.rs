@@ -26,21 +26,27 @@ pub(super) fn apply(
 ) -> ApplyResult<CommandOutcome> {
     let at = envelope.at;
     match step {
-        HiringCommand::Rate { interview, card, tell } => {
+        HiringCommand::Rate { interview, card, tell: notifications } => {
             scorecards::apply(db, envelope, *interview, card)?;
-            send(db, tell, at)?;
+            send(db, notifications, at)?;
         }
-        HiringCommand::Visit { interview, word } => guests::apply(db, envelope, *interview, word)?,
-        HiringCommand::Keep { position, kit } => keep(db, envelope, position, kit.as_ref())?,
+        HiringCommand::Visit { interview, word: command } => {
+            guests::apply(db, envelope, *interview, command)?
+        }
+        HiringCommand::Keep { position, kit } => {
+            save_position(db, envelope, position, kit.as_ref())?
+        }
         HiringCommand::Close { position } => close(db, envelope, *position)?,
-        HiringCommand::Enter { position, people } => return enter(db, envelope, *position, people),
+        HiringCommand::Enter { position, people } => {
+            return add_candidates(db, envelope, *position, people);
+        }
         HiringCommand::Withdraw { position, person } => withdraw(db, envelope, *position, *person)?,
-        HiringCommand::Appoint { appointment, tell } => {
+        HiringCommand::Appoint { appointment, tell: notifications } => {
             // Cached rooms hold the scheduled time.
-            rooms.forget();
-            appoint(db, appointment, at)?;
+            rooms.clear();
+            schedule_interview(db, appointment, at)?;
             reinstate(db, envelope, appointment)?;
-            send(db, tell, at)?;
+            send(db, notifications, at)?;
         }
         HiringCommand::DraftKit { id, body } => draft_kit(db, envelope, id, body)?,
         HiringCommand::DropKit { id } => {
@@ -105,7 +111,7 @@ pub(super) fn pin_to(db: &Connection, interview: InterviewId, kit: &PinnedKit) -
     Ok(())
 }
 
-fn keep(
+fn save_position(
     db: &Connection,
     envelope: &Envelope,
     position: &Position,
@@ -117,9 +123,9 @@ fn keep(
         return Err(Refusal::conflict(detail).into());
     }
     let owned = "SELECT count(*) FROM position WHERE owner = ?1 AND id <> ?2";
-    let most = limit::POSITIONS_PER_PERSON_MAX;
-    if known.is_none() && over_quota(db, envelope, (owned, &position.id.to_string()), most)? {
-        let detail = format!("one person can open {most} positions; ask another manager");
+    let max = limit::POSITIONS_PER_PERSON_MAX;
+    if known.is_none() && over_quota(db, envelope, (owned, &position.id.to_string()), max)? {
+        let detail = format!("one person can open {max} positions; ask another manager");
         return Err(Refusal::conflict(detail).into());
     }
     if known.as_ref().is_some_and(|known| known.closed_at.is_some()) {
@@ -158,7 +164,7 @@ fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyRes
     Ok(())
 }
 
-fn enter(
+fn add_candidates(
     db: &Connection,
     envelope: &Envelope,
     position: PositionId,
@@ -190,10 +196,10 @@ fn withdraw(
     position: PositionId,
     person: PersonId,
 ) -> ApplyResult<()> {
-    let gone = db
+    let deleted = db
         .prepare_cached("DELETE FROM applicant WHERE position = ?1 AND person = ?2")?
         .execute([position.to_string(), person.to_string()])?;
-    if gone == 0 {
+    if deleted == 0 {
         return Err(Refusal::not_found("candidate").into());
     }
     // Older nodes allow it, and all nodes must decide alike.
@@ -209,7 +215,7 @@ fn withdraw(
     Ok(())
 }
 
-fn appoint(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<()> {
+fn schedule_interview(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<()> {
     let id = appointment.interview.to_string();
     let room = query::room::load(db, appointment.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
@@ -261,9 +267,9 @@ fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> Appl
         return Err(Refusal::conflict(detail).into());
     }
     let others = "SELECT count(*) FROM kit_draft WHERE by = ?1 AND id <> ?2";
-    let most = limit::KIT_DRAFTS_PER_PERSON_MAX;
-    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), most)? {
-        let detail = format!("one person can have {most} drafts; publish or discard one first");
+    let max = limit::KIT_DRAFTS_PER_PERSON_MAX;
+    if query::kit::draft(db, id)?.is_none() && over_quota(db, envelope, (others, id), max)? {
+        let detail = format!("one person can have {max} drafts; publish or discard one first");
         return Err(Refusal::conflict(detail).into());
     }
     db.prepare_cached(
@@ -278,18 +284,18 @@ pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyR
     if deliveries.is_empty() {
         return Ok(());
     }
-    for one in deliveries {
+    for delivery in deliveries {
         db.prepare_cached(
             "INSERT OR IGNORE INTO delivery
              (id, interview, event, person, hook, at, attempts, again_at)
              VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, ?6)",
         )?
         .execute(params![
-            one.id.to_string(),
-            one.interview.to_string(),
-            one.event,
-            one.person.map(|id| id.to_string()),
-            one.hook,
+            delivery.id.to_string(),
+            delivery.interview.to_string(),
+            delivery.event,
+            delivery.person.map(|id| id.to_string()),
+            delivery.hook,
             at.0
         ])?;
     }

@@ -17,14 +17,15 @@ pub(super) const PRUNE: &str = "DELETE FROM once WHERE (scope, key) IN (
 /// The outcome of an earlier request with this key, if any.
 pub(super) fn recall(
     db: &Connection,
-    once: &IdempotencyKey,
+    idempotency: &IdempotencyKey,
     at: Time,
 ) -> Result<Option<CommandOutcome>, Fault> {
-    let Some((fingerprint, first)) = query::idempotency::find(db, &once.scope, &once.key, at)?
+    let Some((fingerprint, first)) =
+        query::idempotency::find(db, &idempotency.scope, &idempotency.key, at)?
     else {
         return Ok(None);
     };
-    if fingerprint != once.fingerprint {
+    if fingerprint != idempotency.fingerprint {
         let refusal = Refusal::new(
             RefusalCode::IdempotencyMismatch,
             "this Idempotency-Key was used for another request; use a new key for a new request",
@@ -36,12 +37,13 @@ pub(super) fn recall(
 
 pub(super) fn remember(
     db: &Connection,
-    once: &IdempotencyKey,
+    idempotency: &IdempotencyKey,
     outcome: &CommandOutcome,
     at: Time,
 ) -> Result<(), Fault> {
     // A frame id has no fingerprint and lasts as long as its room. A request's key expires.
-    let expires_at = (!once.fingerprint.is_empty()).then(|| at.plus_ms(limit::IDEMPOTENCY_MS).0);
+    let expires_at =
+        (!idempotency.fingerprint.is_empty()).then(|| at.plus_ms(limit::IDEMPOTENCY_MS).0);
     if expires_at.is_some() {
         // Each expiring record prunes expired ones, which bounds the table.
         db.prepare_cached(PRUNE)?.execute(params![at.0, limit::IDEMPOTENCY_PRUNE_MAX as i64])?;
@@ -51,9 +53,9 @@ pub(super) fn remember(
          VALUES (?1, ?2, ?3, ?4, ?5)",
     )?
     .execute(params![
-        once.scope,
-        once.key,
-        once.fingerprint,
+        idempotency.scope,
+        idempotency.key,
+        idempotency.fingerprint,
         serde_json::to_string(outcome)?,
         expires_at
     ])?;

@@ -13,9 +13,9 @@ use crate::audit;
 pub(super) fn change(
     db: &Connection,
     envelope: &Envelope,
-    locks: &RotatedKeys,
+    keys: &RotatedKeys,
 ) -> ApplyResult<CommandOutcome> {
-    let RotatedKeys { signing_key, link_key, site_key, site } = locks;
+    let RotatedKeys { signing_key, link_key, site_key, site } = keys;
     let at = envelope.at.0;
     // Keep the first CA key: it is the one that users have installed.
     db.execute(

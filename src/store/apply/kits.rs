@@ -19,16 +19,16 @@ pub(super) fn put(db: &Connection, envelope: &Envelope, kit: &Kit) -> ApplyResul
     };
     let newest = query::kit::newest_version(db, &kit.id)?;
     if newest.is_none() && query::kit::count(db)? >= limit::KITS_MAX {
-        let most = limit::KITS_MAX;
-        let detail = format!("an organisation has at most {most} kits; delete an unused one first");
+        let max = limit::KITS_MAX;
+        let detail = format!("an organisation has at most {max} kits; delete an unused one first");
         return Err(Refusal::conflict(detail).into());
     }
     if newest.is_none()
         && query::schema_version::current(db)? >= ACCESS
         && query::kit::created_by(db, by)? >= limit::KITS_PER_PERSON_MAX
     {
-        let most = limit::KITS_PER_PERSON_MAX;
-        let detail = format!("one person can create {most} kits; delete one that is unused first");
+        let max = limit::KITS_PER_PERSON_MAX;
+        let detail = format!("one person can create {max} kits; delete one that is unused first");
         return Err(Refusal::conflict(detail).into());
     }
     let mut kit = kit.clone();

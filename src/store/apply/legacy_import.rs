@@ -25,10 +25,10 @@ pub(super) fn apply(
     import: &Import,
 ) -> ApplyResult<CommandOutcome> {
     match import {
-        Import::Take { people, items } => take(db, envelope, people, items),
+        Import::Take { people, items } => import_batch(db, envelope, people, items),
         Import::Assign { person, item } => assign(db, envelope, *person, item),
         Import::Discard { item } => {
-            check_unheld(db, *item)?;
+            check_no_hold(db, *item)?;
             remove(db, *item)?;
             audit::record(db, envelope, "import.discard", &item.to_string())?;
             Ok(CommandOutcome::Done)
@@ -37,19 +37,19 @@ pub(super) fn apply(
 }
 
 /// The proposer has already filtered the batch; records imported since then are skipped here.
-fn take(
+fn import_batch(
     db: &Connection,
     envelope: &Envelope,
     people: &[ImportedPerson],
     items: &[ImportItem],
 ) -> ApplyResult<CommandOutcome> {
     let mut owners: BTreeMap<&str, PersonId> = BTreeMap::new();
-    for newcomer in people {
-        if let Some(person) = welcome(db, envelope, newcomer)? {
-            owners.insert(&newcomer.subject, person);
+    for imported in people {
+        if let Some(person) = import_person(db, envelope, imported)? {
+            owners.insert(&imported.subject, person);
         }
     }
-    let mut taken = 0;
+    let mut count = 0;
     for item in items {
         let owner = match &item.subject {
             None => None,
@@ -67,31 +67,31 @@ fn take(
             continue;
         }
         if let Some(owner) = owner {
-            give(db, envelope, owner, item)?;
+            assign_content(db, envelope, owner, item)?;
         }
-        keep(db, item, owner)?;
-        taken += 1;
+        store_original(db, item, owner)?;
+        count += 1;
     }
-    if taken > 0 {
-        audit::record(db, envelope, "import.take", &format!("{taken} things"))?;
+    if count > 0 {
+        audit::record(db, envelope, "import.take", &format!("{count} things"))?;
     }
     Ok(CommandOutcome::Done)
 }
 
 /// Finds or creates the account of a legacy user; `None` if they were erased.
-fn welcome(
+fn import_person(
     db: &Connection,
     envelope: &Envelope,
-    newcomer: &ImportedPerson,
+    imported: &ImportedPerson,
 ) -> ApplyResult<Option<PersonId>> {
-    let (person, made) = match query::legacy_import::who(db, newcomer)? {
+    let (person, created) = match query::legacy_import::who(db, imported)? {
         LegacyMatch::Gone => return Ok(None),
         LegacyMatch::Here(person) => {
-            tell_address(db, envelope, person, &newcomer.person)?;
+            fill_in_email(db, envelope, person, &imported.person)?;
             (person, false)
         }
         LegacyMatch::New => {
-            let person = people::insert(db, envelope, &newcomer.person)?;
+            let person = people::insert(db, envelope, &imported.person)?;
             audit::record(db, envelope, "person.import", &person.id.to_string())?;
             (person.id, true)
         }
@@ -100,32 +100,34 @@ fn welcome(
     db.prepare_cached(
         "INSERT OR IGNORE INTO imported_person (subject, person, made) VALUES (?1, ?2, ?3)",
     )?
-    .execute(params![newcomer.subject, id, made])?;
+    .execute(params![imported.subject, id, created])?;
     db.prepare_cached("INSERT OR IGNORE INTO import_trace (id) VALUES (?1)")?
-        .execute([newcomer.id.to_string()])?;
-    if let Some(issuer) = &newcomer.issuer
-        && query::legacy_import::may_open(db, &newcomer.subject)?
+        .execute([imported.id.to_string()])?;
+    if let Some(issuer) = &imported.issuer
+        && query::legacy_import::may_open(db, &imported.subject)?
     {
         // The issuer has not claimed a role yet, so time 0 lets any claim override this one.
         db.prepare_cached(
             "INSERT OR IGNORE INTO outside_identity (issuer, subject, person, role, said_at)
              VALUES (?1, ?2, ?3, ?4, 0)",
         )?
-        .execute([issuer, &newcomer.subject, &id, Role::Candidate.as_str()])?;
+        .execute([issuer, &imported.subject, &id, Role::Candidate.as_str()])?;
     }
     Ok(Some(person))
 }
 
 /// Replaces a placeholder email address with the real one, unless another account has it.
-fn tell_address(
+fn fill_in_email(
     db: &Connection,
     envelope: &Envelope,
     id: PersonId,
     known: &NewPerson,
 ) -> ApplyResult<()> {
     let person = people::existing(db, id)?;
-    let named = NewPerson { email: person.email.clone(), ..known.clone() }.has_address();
-    if named || !known.has_address() || query::person::by_email(db, known.email.as_str())?.is_some()
+    let has_email = NewPerson { email: person.email.clone(), ..known.clone() }.has_address();
+    if has_email
+        || !known.has_address()
+        || query::person::by_email(db, known.email.as_str())?.is_some()
     {
         return Ok(());
     }
@@ -160,16 +162,16 @@ fn assign(
         item.id.to_string(),
         item.practice.as_ref().map(|practice| practice.id.to_string())
     ])?;
-    give(db, envelope, person, item)?;
-    keep(db, item, Some(person))?;
+    assign_content(db, envelope, person, item)?;
+    store_original(db, item, Some(person))?;
     audit::record(db, envelope, "import.assign", &format!("{} {person}", item.id))?;
     Ok(CommandOutcome::Done)
 }
 
 /// Refuses if an unowned record probably belongs to a person under a legal hold.
-fn check_unheld(db: &Connection, item: Uuid) -> ApplyResult<()> {
-    let probably = query::legacy_import::unowned_one(db, item)?.and_then(|one| one.probably);
-    if let Some(person) = probably
+fn check_no_hold(db: &Connection, item: Uuid) -> ApplyResult<()> {
+    let probable_owner = query::legacy_import::unowned_one(db, item)?.and_then(|one| one.probably);
+    if let Some(person) = probable_owner
         && query::privacy::is_held(db, person)?
     {
         let detail = "this record probably belongs to a person under a legal hold: assign it to \
@@ -191,7 +193,7 @@ fn remove(db: &Connection, item: Uuid) -> ApplyResult<()> {
 }
 
 /// Writes a record into its owner's tables.
-fn give(
+fn assign_content(
     db: &Connection,
     envelope: &Envelope,
     owner: PersonId,
@@ -205,8 +207,8 @@ fn give(
     if let Some(practice) = &item.practice {
         add_practice(db, owner, item.at, practice)?;
     }
-    if let Some(judgement) = &item.judgement {
-        judge(db, owner, item.at, judgement)?;
+    if let Some(feedback) = &item.judgement {
+        add_feedback(db, owner, item.at, feedback)?;
     }
     Ok(())
 }
@@ -246,13 +248,13 @@ fn add_practice(
 }
 
 /// Stores feedback on the owner's own practice. Other feedback is only kept unconverted.
-fn judge(
+fn add_feedback(
     db: &Connection,
     owner: PersonId,
     at: Time,
-    judgement: &ImportedFeedback,
+    feedback: &ImportedFeedback,
 ) -> ApplyResult<()> {
-    let Some(interview) = query::legacy_import::became(db, judgement.session)? else {
+    let Some(interview) = query::legacy_import::became(db, feedback.session)? else {
         return Ok(());
     };
     let (interview, owner) = (interview.to_string(), owner.to_string());
@@ -262,17 +264,17 @@ fn judge(
            AND NOT EXISTS (SELECT 1 FROM feedback WHERE interview = i.id AND person = i.owner)",
     )?
     .execute(params![
-        judgement.id.to_string(),
+        feedback.id.to_string(),
         interview,
         owner,
         at.0,
-        judgement.accurate,
-        judgement.note
+        feedback.accurate,
+        feedback.note
     ])?;
     Ok(())
 }
 
-fn keep(db: &Connection, item: &ImportItem, owner: Option<PersonId>) -> ApplyResult<()> {
+fn store_original(db: &Connection, item: &ImportItem, owner: Option<PersonId>) -> ApplyResult<()> {
     let Some(body) = &item.kept else { return Ok(()) };
     db.prepare_cached(
         "INSERT INTO imported (id, person, kind, name, hint, at, body)
@@ -297,12 +299,12 @@ pub(super) fn expire(
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
     let mut delete = db.prepare_cached("DELETE FROM imported WHERE id = ?1")?;
-    let mut gone = 0;
+    let mut deleted = 0;
     for item in due {
-        gone += delete.execute([item.to_string()])? as u64;
+        deleted += delete.execute([item.to_string()])? as u64;
     }
-    if gone > 0 {
-        counts.insert("imported".to_owned(), gone);
+    if deleted > 0 {
+        counts.insert("imported".to_owned(), deleted);
     }
     Ok(())
 }

@@ -9,18 +9,18 @@ use super::super::Fault;
 use super::ApplyResult;
 
 /// Only the first review of an answer is kept.
-pub(super) fn keep(
+pub(super) fn store(
     db: &Connection,
     envelope: &Envelope,
-    read: &ReviewedAnswer,
+    review: &ReviewedAnswer,
 ) -> ApplyResult<CommandOutcome> {
-    let answer = read.answer.to_string();
+    let answer = review.answer.to_string();
     let interview: Option<String> = db
         .prepare_cached("SELECT interview FROM answer WHERE id = ?1")?
         .query_row([&answer], |row| row.get(0))
         .optional()?;
     let interview = interview.ok_or_else(|| Refusal::not_found("answer"))?;
-    let body = serde_json::to_string(&read.reading).map_err(Fault::from)?;
+    let body = serde_json::to_string(&review.reading).map_err(Fault::from)?;
     db.prepare_cached(
         "INSERT OR IGNORE INTO reading (answer, interview, at, body) VALUES (?1, ?2, ?3, ?4)",
     )?

@@ -8,7 +8,7 @@ use rusqlite::{Connection, params};
 use super::ApplyResult;
 
 /// Not audited, because no person acted.
-pub(super) fn keep(db: &Connection, minute: &MinuteMetrics) -> ApplyResult<CommandOutcome> {
+pub(super) fn store(db: &Connection, minute: &MinuteMetrics) -> ApplyResult<CommandOutcome> {
     let oldest = minute.at.plus_ms(-limit::HISTORY_MS);
     // Rows in the future were written by a clock that ran ahead.
     db.prepare_cached("DELETE FROM minute WHERE at <= ?1 OR at > ?2")?
@@ -58,7 +58,7 @@ mod tests {
     }
 
     #[test]
-    fn a_day_of_minutes_is_kept_each_once() {
+    fn history_keeps_one_sample_per_minute_for_a_day() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
         assert!(
@@ -73,14 +73,14 @@ mod tests {
         }
         // A second leader in the same minute.
         apply(&state, minute(day + 9, 7));
-        let kept = state.read(query::metrics_history::all).unwrap();
-        let ends =
-            [&kept[0], &kept[kept.len() - 1]].map(|one| (one.at.0 / MINUTE_MS, one.requests));
-        assert_eq!((kept.len() as i64, ends), (day, [(10, 1), (day + 9, 7)]));
+        let samples = state.read(query::metrics_history::all).unwrap();
+        let ends = [&samples[0], &samples[samples.len() - 1]]
+            .map(|sample| (sample.at.0 / MINUTE_MS, sample.requests));
+        assert_eq!((samples.len() as i64, ends), (day, [(10, 1), (day + 9, 7)]));
         // A fast clock was corrected.
         apply(&state, minute(day, 1));
-        let kept = state.read(query::metrics_history::all).unwrap();
-        assert_eq!(kept.last().map(|one| one.at.0 / MINUTE_MS), Some(day));
+        let samples = state.read(query::metrics_history::all).unwrap();
+        assert_eq!(samples.last().map(|sample| sample.at.0 / MINUTE_MS), Some(day));
         let newest = state.read(query::cluster::newest_time).unwrap();
         assert!(newest <= Time(1), "a minute without people is no sign of life: {newest}");
     }

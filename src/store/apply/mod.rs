@@ -54,7 +54,7 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, Transaction};
 
-use self::dispatch::{dispatch, no_place};
+use self::dispatch::{dispatch, no_handler};
 use self::idempotency::{recall, remember};
 pub(super) use self::room_cache::RoomCache;
 use super::Fault;
@@ -85,7 +85,7 @@ pub(super) fn apply(
     tx: &Transaction<'_>,
     rooms: &mut RoomCache,
     envelope: &Envelope,
-    care: RollbackMode,
+    rollback_mode: RollbackMode,
 ) -> Result<Option<Applied>, Fault> {
     if envelope.v > ENVELOPE_VERSION {
         return Err(Fault::plain(format!(
@@ -94,13 +94,13 @@ pub(super) fn apply(
             envelope.v
         )));
     }
-    if let Some(once) = &envelope.once
-        && let Some(outcome) = recall(tx, once, envelope.at)?
+    if let Some(idempotency) = &envelope.once
+        && let Some(outcome) = recall(tx, idempotency, envelope.at)?
     {
         return Ok(Some(Applied { outcome: Some(outcome), events: None }));
     }
-    let savepoint =
-        care == RollbackMode::Savepoints || !matches!(envelope.command, Command::Act { .. });
+    let savepoint = rollback_mode == RollbackMode::Savepoints
+        || !matches!(envelope.command, Command::Act { .. });
     // A fault leaves the savepoint open, and the whole batch is rolled back.
     if savepoint {
         run(tx, "SAVEPOINT command")?;
@@ -108,8 +108,8 @@ pub(super) fn apply(
     let refusal = match dispatch(tx, rooms, envelope) {
         Ok(applied) => {
             pipeline_index::follow(tx, &envelope.command, &applied)?;
-            if let (Some(once), Some(outcome)) = (&envelope.once, &applied.outcome) {
-                remember(tx, once, outcome, envelope.at)?;
+            if let (Some(idempotency), Some(outcome)) = (&envelope.once, &applied.outcome) {
+                remember(tx, idempotency, outcome, envelope.at)?;
             }
             if savepoint {
                 run(tx, "RELEASE command")?;

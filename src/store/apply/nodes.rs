@@ -14,7 +14,7 @@ use super::super::query;
 use super::ApplyResult;
 use crate::audit;
 
-pub(super) fn keep_authority(
+pub(super) fn store_ca(
     db: &Connection,
     envelope: &Envelope,
     certificate: &str,
@@ -107,7 +107,7 @@ pub(super) fn admit(
     Ok(CommandOutcome::Admitted { node: id })
 }
 
-pub(super) fn place(
+pub(super) fn update_address(
     db: &Connection,
     envelope: &Envelope,
     id: u64,
@@ -133,7 +133,7 @@ pub(super) fn retire(db: &Connection, envelope: &Envelope, id: u64) -> ApplyResu
 
 /// Gives the state a new cluster id. The old cluster's nodes are no longer trusted, and rooms begin
 /// a new epoch. The next command stores a new CA.
-pub(super) fn refound(
+pub(super) fn reinitialize(
     db: &Connection,
     envelope: &Envelope,
     cluster_id: ClusterId,

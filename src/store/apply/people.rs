@@ -16,7 +16,7 @@ use super::super::query;
 use super::{ApplyResult, cv_corrections};
 use crate::audit;
 
-pub(super) fn found(
+pub(super) fn bootstrap(
     db: &Connection,
     envelope: &Envelope,
     cluster_id: ClusterId,
@@ -86,7 +86,7 @@ pub(super) fn change(
     }
     if let Some(email) = email.filter(|email| **email != person.email) {
         if query::person::by_email(db, email.as_str())?.is_some() {
-            return Err(taken().into());
+            return Err(email_taken().into());
         }
         person.email = email.clone();
         // A link sent to the old address may be in a stranger's mailbox.
@@ -158,10 +158,10 @@ pub(super) fn accept(
     session: &Session,
 ) -> ApplyResult<CommandOutcome> {
     let mut person = existing(db, id)?;
-    let holds = person.invite_generation == generation
+    let is_valid = person.invite_generation == generation
         && !person.disabled
         && person.invite_expires_at.is_some_and(|end| end > envelope.at);
-    if !holds {
+    if !is_valid {
         return Err(Refusal::not_found("invitation").into());
     }
     account_changes::password_set_by_link(db, &person)?;
@@ -255,7 +255,7 @@ pub(super) fn set_context(
     person: PersonId,
     context: &CandidateContext,
 ) -> ApplyResult<CommandOutcome> {
-    cv_corrections::forget_unless(db, person, &context.cv_text)?;
+    cv_corrections::clear_if_cv_changed(db, person, &context.cv_text)?;
     db.prepare_cached(
         "INSERT OR REPLACE INTO context
          (person, cv_text, job_description, target_role, mode, assist_intensity, updated_at)
@@ -275,7 +275,7 @@ pub(super) fn set_context(
 
 pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> ApplyResult<Person> {
     if query::person::by_email(db, new.email.as_str())?.is_some() {
-        return Err(taken().into());
+        return Err(email_taken().into());
     }
     if let Some(refusal) = query::quota_checks::of_organisation(db, 1)? {
         return Err(refusal.into());
@@ -298,7 +298,7 @@ pub(super) fn insert(db: &Connection, envelope: &Envelope, new: &NewPerson) -> A
 }
 
 /// The refusal for a duplicate email address.
-fn taken() -> Refusal {
+fn email_taken() -> Refusal {
     Refusal::conflict("an account with this email address already exists").about("email")
 }
 
@@ -340,7 +340,7 @@ pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<
 /// tokens have their own limit.
 fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
     // Opening one guest link many times must not end the session of another.
-    let turn = match query::position_access::known(db)? {
+    let rank = match query::position_access::known(db)? {
         true => "row_number() OVER (PARTITION BY interview ORDER BY expires_at DESC, id DESC),",
         false => "",
     };
@@ -348,7 +348,7 @@ fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
         "DELETE FROM session WHERE id IN (
              SELECT s.id FROM session AS s WHERE s.person = ?1 AND s.id <> ?2
              AND NOT EXISTS (SELECT 1 FROM api_token AS t WHERE t.session = s.id)
-             ORDER BY s.revoked_at IS NOT NULL, {turn} s.expires_at DESC, s.id DESC
+             ORDER BY s.revoked_at IS NOT NULL, {rank} s.expires_at DESC, s.id DESC
              LIMIT -1 OFFSET ?3)"
     ))?
     .execute(params![

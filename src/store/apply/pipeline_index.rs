@@ -72,7 +72,7 @@ fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
     db.prepare_cached("DELETE FROM pipeline_missing_cards WHERE person = ?1")?.execute([&key])?;
     // The positions that are hidden from a person are those that they are or were a candidate for.
     for position in query::applicant_conflicts::hidden_positions(db, person)? {
-        let interviews = query::position::sittings_of(db, position, person)?;
+        let interviews = query::position::round_interviews_of(db, position, person)?;
         let missing: usize = interviews.iter().map(RoundInterview::cards_missing).sum();
         if missing > 0 {
             db.prepare_cached("INSERT INTO pipeline_missing_cards VALUES (?1, ?2, ?3)")?

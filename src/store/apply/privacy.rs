@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::super::query;
 use super::room_cache::RoomCache;
-use super::{ApplyResult, erase, job_ads, legacy_import, no_place, people};
+use super::{ApplyResult, erase, job_ads, legacy_import, no_handler, people};
 use crate::audit;
 use crate::query::candidate_retention::{self, ProfilesDue};
 
@@ -34,14 +34,14 @@ pub(super) fn apply(
         }
         Command::Release { hold } => release(db, envelope, *hold),
         Command::Erase { person, receipt } => {
-            rooms.forget();
+            rooms.clear();
             erase_person(db, envelope, *person, *receipt)
         }
         Command::Expire(expired) => {
-            rooms.forget();
+            rooms.clear();
             expire(db, envelope, expired)
         }
-        _ => Err(no_place()),
+        _ => Err(no_handler()),
     }
 }
 
@@ -54,8 +54,9 @@ pub(super) fn consent(
     (text, sha256): (&str, &str),
 ) -> ApplyResult<CommandOutcome> {
     let room = query::room::load(db, interview)?;
-    let asked = |room| may(person, AccessRequest::Room(RoomPermission::Consent, &room)).is_ok();
-    if !room.is_some_and(asked) {
+    let may_consent =
+        |room| may(person, AccessRequest::Room(RoomPermission::Consent, &room)).is_ok();
+    if !room.is_some_and(may_consent) {
         return Err(Refusal::not_found("interview").into());
     }
     let before = query::privacy::consents(db, interview, Some(person))?;
@@ -88,15 +89,15 @@ fn set_retention(
 ) -> ApplyResult<CommandOutcome> {
     privacy::check(rules)?;
     db.execute("DELETE FROM retention", [])?;
-    let mut said = Vec::new();
+    let mut summary = Vec::new();
     for rule in rules {
         db.execute(
             "INSERT INTO retention (kind, days) VALUES (?1, ?2)",
             params![rule.kind.as_str(), rule.days],
         )?;
-        said.push(format!("{} {}", rule.kind.as_str(), rule.days));
+        summary.push(format!("{} {}", rule.kind.as_str(), rule.days));
     }
-    audit::record(db, envelope, "retention.set", &said.join(", "))?;
+    audit::record(db, envelope, "retention.set", &summary.join(", "))?;
     Ok(CommandOutcome::Done)
 }
 
@@ -166,7 +167,7 @@ fn erase_person(
     }
     let counts = erase::person(db, id, Some(envelope.at))?;
     audit::record(db, envelope, "person.erase", &id.to_string())?;
-    receipt_of(db, envelope.at, receipt, Some(id), counts)
+    write_receipt(db, envelope.at, receipt, Some(id), counts)
 }
 
 /// Checks again that each item is due, because the state may have changed since the proposal.
@@ -199,7 +200,7 @@ fn expire(
         return Err(Refusal::conflict("none of this is due for deletion any more").into());
     }
     audit::record(db, envelope, "retention.expire", &receipt.to_string())?;
-    receipt_of(db, envelope.at, receipt, None, counts)
+    write_receipt(db, envelope.at, receipt, None, counts)
 }
 
 fn expire_profiles(
@@ -225,7 +226,7 @@ fn expire_profiles(
     Ok(())
 }
 
-pub(super) fn receipt_of(
+pub(super) fn write_receipt(
     db: &Connection,
     at: Time,
     receipt: Uuid,
@@ -296,12 +297,12 @@ mod tests {
     }
 
     fn left(state: &StateDb) -> Vec<u8> {
-        let there = |n: &u8| state.read(|db| query::room::load(db, interview(*n))).unwrap();
-        (1..=3).filter(|n| there(n).is_some()).collect()
+        let load = |n: &u8| state.read(|db| query::room::load(db, interview(*n))).unwrap();
+        (1..=3).filter(|n| load(n).is_some()).collect()
     }
 
     #[test]
-    fn what_has_been_over_for_long_enough_goes_and_what_is_held_stays() {
+    fn retention_deletes_expired_interviews_except_those_under_hold() {
         let dir = tempfile::tempdir().unwrap();
         let state = filled(&dir.path().join("state.db"));
         let everything = || {

@@ -40,7 +40,7 @@ impl RoomCache {
     }
 
     /// Caches a room that equals its rows.
-    pub(super) fn keep(&mut self, room: Room) {
+    pub(super) fn put(&mut self, room: Room) {
         if self.held.len() >= ROOMS_MAX {
             let oldest = self.held.iter().min_by_key(|(_, (used, _))| *used).map(|(id, _)| *id);
             oldest.map(|id| self.held.remove(&id));
@@ -50,7 +50,7 @@ impl RoomCache {
     }
 
     /// Clears the cache.
-    pub(crate) fn forget(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.held.clear();
     }
 }

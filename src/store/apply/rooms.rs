@@ -17,38 +17,38 @@ use super::{ApplyResult, RoomCache, application_history, content_checks, intervi
 use crate::audit;
 
 /// Applies a room command. All checks run before any write, because it may have no savepoint.
-pub(super) fn act(
+pub(super) fn room_command(
     db: &Connection,
     rooms: &mut RoomCache,
     envelope: &Envelope,
     interview: InterviewId,
-    act: &RoomCommand,
+    command: &RoomCommand,
 ) -> ApplyResult<Applied> {
     let room = rooms.take(db, interview)?.ok_or_else(|| Refusal::not_found("interview"))?;
-    if let RoomCommand::AddMember { person, .. } = act
+    if let RoomCommand::AddMember { person, .. } = command
         && query::person::by_id(db, *person)?.is_none()
     {
-        rooms.keep(room);
+        rooms.put(room);
         return Err(Refusal::not_found("person").into());
     }
-    if let Some(refusal) = declined(db, &room, envelope, act)? {
-        rooms.keep(room);
+    if let Some(refusal) = declined(db, &room, envelope, command)? {
+        rooms.put(room);
         return Err(refusal.into());
     }
-    let by = in_whose_name(db, &room, envelope, act)?;
-    let happenings = match decide(&room, by, act) {
-        Ok(happenings) => happenings,
+    let by = effective_actor(db, &room, envelope, command)?;
+    let kinds = match decide(&room, by, command) {
+        Ok(kinds) => kinds,
         Err(refusal) => {
-            rooms.keep(room);
+            rooms.put(room);
             return Err(refusal.into());
         }
     };
-    let full = query::quota_checks::of_panel(db, &room, act)?;
-    if let Some(refusal) = full.or(misplaced(db, &room, by, act)?) {
-        rooms.keep(room);
+    let full = query::quota_checks::of_panel(db, &room, command)?;
+    if let Some(refusal) = full.or(check_transcript(db, &room, by, command)?) {
+        rooms.put(room);
         return Err(refusal.into());
     }
-    match act {
+    match command {
         RoomCommand::AddMember { person, part: MemberRole::Interviewer } => {
             scorecards::joined(db, &room, *person, envelope.at)?;
         }
@@ -57,23 +57,23 @@ pub(super) fn act(
         }
         _ => {}
     }
-    if let Some((application, kind)) = application_history::of_member_change(db, &room, act)? {
+    if let Some((application, kind)) = application_history::of_member_change(db, &room, command)? {
         application_history::record(db, envelope, application, kind, "")?;
     }
-    let (room, events) = write(db, room, envelope, happenings)?;
-    write_besides(db, envelope, interview, act, events.first())?;
-    rooms.keep(room);
-    let outcome = outcome(act, events.first());
+    let (room, events) = write(db, room, envelope, kinds)?;
+    write_side_effects(db, envelope, interview, command, events.first())?;
+    rooms.put(room);
+    let outcome = outcome(command, events.first());
     Ok(Applied { outcome: Some(outcome), events: Some((interview, events)) })
 }
 
 /// The person whose permissions apply. Managers and admins can cancel a live interview and change
 /// its members as its owner, who is an interviewer and may have left.
-fn in_whose_name(
+fn effective_actor(
     db: &Connection,
     room: &Room,
     envelope: &Envelope,
-    act: &RoomCommand,
+    command: &RoomCommand,
 ) -> ApplyResult<Option<PersonId>> {
     // A panel change has checked its caller, who may hand over the lead halfway through it.
     if let Command::Recruit(step) = &envelope.command
@@ -81,12 +81,12 @@ fn in_whose_name(
     {
         return Ok(Some(room.plan.owner));
     }
-    let shared = envelope.by.map(|by| room_rules::acting_as(room, by, act));
+    let shared = envelope.by.map(|by| room_rules::acting_as(room, by, command));
     if shared != envelope.by && query::schema_version::current(db)? >= RECRUITING {
         return Ok(shared);
     }
     let plans = matches!(
-        act,
+        command,
         RoomCommand::Cancel {} | RoomCommand::AddMember { .. } | RoomCommand::RemoveMember { .. }
     );
     let Some(by) = envelope.by.filter(|_| plans) else {
@@ -107,13 +107,13 @@ fn declined(
     db: &Connection,
     room: &Room,
     envelope: &Envelope,
-    act: &RoomCommand,
+    command: &RoomCommand,
 ) -> ApplyResult<Option<Refusal>> {
-    let keeps_words = matches!(
-        act,
+    let stores_speech = matches!(
+        command,
         RoomCommand::Say { .. } | RoomCommand::Correct { .. } | RoomCommand::Answer { .. }
     );
-    let Some(by) = envelope.by.filter(|_| keeps_words && room.plan.kind == InterviewKind::Live)
+    let Some(by) = envelope.by.filter(|_| stores_speech && room.plan.kind == InterviewKind::Live)
     else {
         return Ok(None);
     };
@@ -122,14 +122,14 @@ fn declined(
 }
 
 /// Refuses duplicate audio and invalid corrections. The cached room has no transcript to check.
-fn misplaced(
+fn check_transcript(
     db: &Connection,
     room: &Room,
     by: Option<PersonId>,
-    act: &RoomCommand,
+    command: &RoomCommand,
 ) -> ApplyResult<Option<Refusal>> {
     let (interview, last_seq) = (room.plan.id, room.last_seq);
-    match (act, by) {
+    match (command, by) {
         // Audio is resent after a reconnect, and may have been transcribed in the meantime.
         (RoomCommand::Say { spoken: Some(spoken), .. }, Some(by)) => {
             let until = query::event::heard_until(db, interview, by, &spoken.listen, last_seq)?;
@@ -154,13 +154,13 @@ fn write(
     db: &Connection,
     mut room: Room,
     envelope: &Envelope,
-    happenings: Vec<EventKind>,
+    kinds: Vec<EventKind>,
 ) -> ApplyResult<(Room, Vec<Event>)> {
-    let mut events = Vec::with_capacity(happenings.len());
-    for (n, what) in happenings.into_iter().enumerate() {
+    let mut events = Vec::with_capacity(kinds.len());
+    for (n, kind) in kinds.into_iter().enumerate() {
         // Follow-on events, such as the next question, have no actor.
         let by = if n == 0 { envelope.by } else { None };
-        let event = Event { seq: room.last_seq + 1, at: envelope.at, by, what };
+        let event = Event { seq: room.last_seq + 1, at: envelope.at, by, what: kind };
         room::fold(&mut room, &event);
         write_event(db, room.plan.id, &event)?;
         write_change(db, &room, &event)?;
@@ -170,9 +170,9 @@ fn write(
     Ok((room, events))
 }
 
-fn outcome(act: &RoomCommand, first: Option<&Event>) -> CommandOutcome {
+fn outcome(command: &RoomCommand, first: Option<&Event>) -> CommandOutcome {
     let (mut question, mut answer, mut note) = (None, None, None);
-    match act {
+    match command {
         RoomCommand::Ask { question_id, .. } | RoomCommand::Next { question_id, .. } => {
             question = Some(*question_id);
         }
@@ -260,17 +260,17 @@ pub(super) fn write_room(db: &Connection, room: &Room) -> ApplyResult<()> {
 }
 
 /// Writes what a command stores besides events: the answer and analysis, the note or the report.
-fn write_besides(
+fn write_side_effects(
     db: &Connection,
     envelope: &Envelope,
     interview: InterviewId,
-    act: &RoomCommand,
+    command: &RoomCommand,
     first: Option<&Event>,
 ) -> ApplyResult<()> {
     let (interview_id, by) = (interview.to_string(), envelope.by.map(|person| person.to_string()));
-    match act {
+    match command {
         RoomCommand::Answer { answer_id, analysis, .. } => {
-            write_answer(db, envelope, interview, act, first)?;
+            write_answer(db, envelope, interview, command, first)?;
             content_checks::enqueue(db, (interview, *answer_id), analysis.as_deref(), envelope.at)?;
         }
         RoomCommand::Note { note_id, text, question_id } => {
@@ -321,10 +321,10 @@ fn write_answer(
     db: &Connection,
     envelope: &Envelope,
     interview: InterviewId,
-    act: &RoomCommand,
+    command: &RoomCommand,
     first: Option<&Event>,
 ) -> ApplyResult<()> {
-    let RoomCommand::Answer { answer_id, question_id, text, words, duration_s, analysis } = act
+    let RoomCommand::Answer { answer_id, question_id, text, words, duration_s, analysis } = command
     else {
         return Ok(());
     };
@@ -400,15 +400,20 @@ mod tests {
             questions: Vec::new(),
             kit: None,
         };
-        [add, create, act(RoomCommand::Start {})]
+        [add, create, room_command(RoomCommand::Start {})]
     }
 
-    fn act(act: RoomCommand) -> Command {
-        Command::Act { interview: id(2), act: Box::new(act) }
+    fn room_command(command: RoomCommand) -> Command {
+        Command::Act { interview: id(2), act: Box::new(command) }
     }
 
     fn say(spoken: Option<AudioSpan>) -> Command {
-        act(RoomCommand::Say { text: "S".to_owned(), question_id: None, words: None, spoken })
+        room_command(RoomCommand::Say {
+            text: "S".to_owned(),
+            question_id: None,
+            words: None,
+            spoken,
+        })
     }
 
     /// Applies one batch. Returns each command's first `seq`, or 99 for a refusal.
@@ -429,11 +434,16 @@ mod tests {
 
     /// Only the schema detects a duplicate note id.
     #[test]
-    fn an_act_that_stops_half_way_leaves_nothing_and_those_beside_it_stay() {
+    fn failed_room_command_is_rolled_back_and_the_rest_of_the_batch_applies() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        let note =
-            || act(RoomCommand::Note { note_id: id(3), text: "N".to_owned(), question_id: None });
+        let note = || {
+            room_command(RoomCommand::Note {
+                note_id: id(3),
+                text: "N".to_owned(),
+                question_id: None,
+            })
+        };
         let commands = [note(), say(None), note(), say(None)];
         let seqs = apply(&state, opening().into_iter().chain(commands));
         assert_eq!(seqs[2..], [Some(1), None, Some(2), Some(99), Some(3)]);
@@ -444,13 +454,13 @@ mod tests {
     }
 
     #[test]
-    fn the_same_sound_is_written_down_once() {
+    fn overlapping_audio_is_transcribed_once() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        let heard = |listen: &str, from_ms, to_ms| {
+        let say_with_audio = |listen: &str, from_ms, to_ms| {
             say(Some(AudioSpan { listen: listen.to_owned(), from_ms, to_ms, at: Time(1) }))
         };
-        let early = apply(&state, opening().into_iter().chain([heard("a", 0, 900)]));
+        let early = apply(&state, opening().into_iter().chain([say_with_audio("a", 0, 900)]));
         assert_eq!(early[3], Some(99), "an older release would lose where it was heard");
         let raise = Command::RaiseLevel { to: crate::schema::NEWEST };
         let raise = Envelope::own(Time(1), raise);
@@ -458,11 +468,11 @@ mod tests {
             .apply(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&raise) }])
             .unwrap();
         let commands = [
-            heard("a", 0, 900),
-            heard("a", 899, 2_000),
-            heard("b", 0, 900),
-            heard("a", 900, 2_000),
-            heard("a", 0, 900),
+            say_with_audio("a", 0, 900),
+            say_with_audio("a", 899, 2_000),
+            say_with_audio("b", 0, 900),
+            say_with_audio("a", 900, 2_000),
+            say_with_audio("a", 0, 900),
         ];
         assert_eq!(apply(&state, commands), [Some(2), Some(99), Some(3), Some(4), Some(99)]);
     }

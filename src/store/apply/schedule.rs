@@ -21,7 +21,7 @@ pub(super) fn apply(
         ScheduleCommand::ChangePanel { interview, add, remove, lead } => {
             // The savepoint rolls back the rows, but the cached room may reflect earlier steps.
             panel::change(db, rooms, envelope, *interview, (add, remove), *lead)
-                .inspect_err(|_| rooms.forget())?;
+                .inspect_err(|_| rooms.clear())?;
         }
         ScheduleCommand::EnableEmail { enabled: true } => {
             db.execute("INSERT OR IGNORE INTO email_enabled VALUES (1)", [])?;

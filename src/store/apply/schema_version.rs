@@ -11,20 +11,20 @@ use super::ApplyResult;
 use crate::audit;
 
 /// Refuses a command that needs a higher schema version than the state has.
-pub(super) fn suffices(db: &Connection, command: &Command) -> ApplyResult<()> {
+pub(super) fn check_version(db: &Connection, command: &Command) -> ApplyResult<()> {
     let needed = schema_version::needed_by(command);
     if needed <= FIRST {
         return Ok(());
     }
-    let level = query::schema_version::current(db)?;
-    if level < needed {
-        return Err(Refusal::conflict(schema_version::too_low(needed, level)).into());
+    let version = query::schema_version::current(db)?;
+    if version < needed {
+        return Err(Refusal::conflict(schema_version::too_low(needed, version)).into());
     }
     Ok(())
 }
 
 pub(super) fn raise(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResult<CommandOutcome> {
-    let level = query::schema_version::current(db)?;
+    let version = query::schema_version::current(db)?;
     if to > NEWEST {
         // Stop: the other nodes migrate, so continuing on the old schema would diverge.
         return Err(Fault::plain(format!(
@@ -33,35 +33,41 @@ pub(super) fn raise(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
         ))
         .into());
     }
-    if to < level {
+    if to < version {
         let detail =
-            format!("the data is at schema version {level}; `greenroom upgrade undo` lowers it");
+            format!("the data is at schema version {version}; `greenroom upgrade undo` lowers it");
         return Err(Refusal::conflict(detail).into());
     }
     // Two successive leaders may both propose the same version.
-    if to > level {
-        schema::raise_state(db, level, to)?;
-        audit::record(db, envelope, query::schema_version::RAISED, &format!("{level} to {to}"))?;
+    if to > version {
+        schema::raise_state(db, version, to)?;
+        audit::record(db, envelope, query::schema_version::RAISED, &format!("{version} to {to}"))?;
     }
     Ok(CommandOutcome::Done)
 }
 
 pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResult<CommandOutcome> {
-    let level = query::schema_version::current(db)?;
-    if to < FIRST || to >= level {
-        let detail = format!("the data is at schema version {level} and cannot be lowered to {to}");
+    let version = query::schema_version::current(db)?;
+    if to < FIRST || to >= version {
+        let detail =
+            format!("the data is at schema version {version} and cannot be lowered to {to}");
         return Err(Refusal::conflict(detail).into());
     }
     let steps = schema::steps_above(to).into_iter();
-    if let Some(stuck) = steps.filter(|step| step.level <= level).find(|step| !step.can_undo) {
-        let detail = format!("schema version {} ({}) cannot be undone", stuck.level, stuck.about);
+    if let Some(irreversible) =
+        steps.filter(|step| step.level <= version).find(|step| !step.can_undo)
+    {
+        let detail = format!(
+            "schema version {} ({}) cannot be undone",
+            irreversible.level, irreversible.about
+        );
         return Err(Refusal::conflict(detail).into());
     }
     if let Some(why) = query::node::kept_by_nodes(db, to)? {
         return Err(Refusal::conflict(why).into());
     }
-    schema::lower_state(db, level, to)?;
-    audit::record(db, envelope, query::schema_version::LOWERED, &format!("{level} to {to}"))?;
+    schema::lower_state(db, version, to)?;
+    audit::record(db, envelope, query::schema_version::LOWERED, &format!("{version} to {to}"))?;
     Ok(CommandOutcome::Done)
 }
 
@@ -100,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn a_command_waits_for_its_level() {
+    fn command_is_refused_until_its_schema_version_is_reached() {
         let (_dir, state) = state();
         let raise = Command::RaiseLevel { to: 2 };
         let outcomes = apply(&state, vec![authority(), raise.clone(), raise, authority()]).unwrap();
@@ -116,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn a_level_that_is_not_known_stops_the_node_and_leaves_nothing() {
+    fn unknown_schema_version_stops_the_node_and_rolls_back_the_batch() {
         let (_dir, state) = state();
         let far = Command::RaiseLevel { to: NEWEST + 1 };
         let fault = apply(&state, vec![Command::RaiseLevel { to: 2 }, far]).unwrap_err();
@@ -125,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn undoing_leaves_the_rows_of_before() {
+    fn downgrade_reports_its_losses_and_restores_the_previous_version() {
         let (_dir, state) = state();
         let lower = Command::LowerLevel { to: 1 };
         let outcomes = apply(&state, vec![lower.clone()]).unwrap();
@@ -143,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_that_ever_had_a_second_node_goes_no_more_below_its_level() {
+    fn downgrade_below_clustering_is_refused_once_a_second_node_has_joined() {
         let (_dir, state) = state();
         let token = uuid::Uuid::from_u128(7);
         let text = |text: &str| text.to_owned();
@@ -162,7 +168,7 @@ mod tests {
     }
 
     #[test]
-    fn a_snapshot_carries_its_level_and_one_too_new_is_refused() {
+    fn snapshot_carries_its_schema_version_and_a_newer_one_is_refused() {
         let (dir, state) = state();
         apply(&state, vec![Command::RaiseLevel { to: NEWEST }]).unwrap();
         let taken = crate::snapshot::build(&state, dir.path()).unwrap();

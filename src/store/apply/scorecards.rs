@@ -24,7 +24,7 @@ struct CardContext<'a> {
     interview: InterviewId,
     person: Person,
     room: Room,
-    standing: CardProgress,
+    progress: CardProgress,
     competencies: Vec<Competency>,
     at: Time,
 }
@@ -36,32 +36,32 @@ pub(super) fn apply(
     interview: InterviewId,
     step: &ScorecardCommand,
 ) -> ApplyResult<()> {
-    let desk = CardContext::at(db, envelope, interview)?;
+    let context = CardContext::at(db, envelope, interview)?;
     let id = interview.to_string();
     match step {
-        ScorecardCommand::Draft { patch } => desk.draft(patch)?,
+        ScorecardCommand::Draft { patch } => context.draft(patch)?,
         ScorecardCommand::Submit {} => {
-            desk.submit()?;
+            context.submit()?;
             audit::record(db, envelope, "scorecard.submit", &id)?;
         }
         ScorecardCommand::Decline { reason } => {
-            desk.decline(reason)?;
+            context.decline(reason)?;
             audit::record(db, envelope, "scorecard.decline", &id)?;
         }
         ScorecardCommand::Amend { reason, patch } => {
-            desk.amend(reason, patch)?;
+            context.amend(reason, patch)?;
             audit::record(db, envelope, "scorecard.amend", &id)?;
         }
         ScorecardCommand::Look { reason } => {
-            desk.may(CardPermission::Look)?;
-            look(db, interview, desk.person.id, desk.at, reason)?;
+            context.may(CardPermission::Look)?;
+            record_early_access(db, interview, context.person.id, context.at, reason)?;
             audit::record(db, envelope, query::scorecard::LOOKED, &id)?;
         }
         ScorecardCommand::Decide { outcome, reason, anyway } => {
             let position = query::position_access::position_of(db, interview)?;
-            desk.may(CardPermission::Decide)?;
+            context.may(CardPermission::Decide)?;
             application_history::check_decider(db, envelope, position)?;
-            desk.decide(outcome.as_str(), reason, anyway.as_deref())?;
+            context.decide(outcome.as_str(), reason, anyway.as_deref())?;
             // Omit the outcome, which must stay hidden from those who still have to rate.
             audit::record(db, envelope, "decision.make", &id)?;
         }
@@ -81,20 +81,26 @@ pub(super) fn joined(
         return Ok(());
     }
     let interview = before.plan.id;
-    let standing = query::scorecard::standing(db, interview)?;
+    let progress = query::scorecard::standing(db, interview)?;
     let Some(account) = query::person::by_id(db, person)? else { return Ok(()) };
-    let may = |action| may(&account, AccessRequest::Cards(action, before, &standing)).is_ok();
+    let may = |action| may(&account, AccessRequest::Cards(action, before, &progress)).is_ok();
     let were_open = query::scorecard::were_open(db, interview)?;
-    let was_there = were_open.is_some_and(|until| account.created_at <= until);
+    let existed_then = were_open.is_some_and(|until| account.created_at <= until);
     // A former manager, or one who had another role here in between, could read them too.
-    let could_read = (was_there || standing.is_complete(before))
+    let could_read = (existed_then || progress.is_complete(before))
         && query::scorecard::was_manager_since_first_card(db, interview, person)?;
-    if may(CardPermission::Read) || (was_there && may(CardPermission::Look)) || could_read {
-        look(db, interview, person, at, "could read the scorecards before interviewing")?;
+    if may(CardPermission::Read) || (existed_then && may(CardPermission::Look)) || could_read {
+        record_early_access(
+            db,
+            interview,
+            person,
+            at,
+            "could read the scorecards before interviewing",
+        )?;
     }
     // Older nodes do not record this, and all nodes must have the same rows.
-    if query::schema_version::current(db)? >= OPERATIONS && standing.is_complete(before) {
-        note_open(db, interview, at)?;
+    if query::schema_version::current(db)? >= OPERATIONS && progress.is_complete(before) {
+        record_cards_open(db, interview, at)?;
     }
     Ok(())
 }
@@ -123,8 +129,8 @@ pub(super) fn left(db: &Connection, before: &Room, person: PersonId, at: Time) -
 }
 
 /// Records, under the placeholder person, that all cards were open until now.
-fn note_open(db: &Connection, interview: InterviewId, until: Time) -> ApplyResult<()> {
-    erase::stand_in(db)?;
+fn record_cards_open(db: &Connection, interview: InterviewId, until: Time) -> ApplyResult<()> {
+    erase::ensure_placeholder_person(db)?;
     db.prepare_cached(
         "INSERT OR REPLACE INTO early_look (interview, person, at, reason) VALUES (?1, ?2, ?3, ?4)",
     )?
@@ -132,7 +138,7 @@ fn note_open(db: &Connection, interview: InterviewId, until: Time) -> ApplyResul
     Ok(())
 }
 
-fn look(
+fn record_early_access(
     db: &Connection,
     id: InterviewId,
     person: PersonId,
@@ -156,14 +162,14 @@ impl<'a> CardContext<'a> {
         let person = people::existing(db, envelope.by.ok_or_else(absent)?)?;
         let person = query::position_access::acting_in(db, interview, person)?;
         let room = query::room::load(db, interview)?.ok_or_else(absent)?;
-        let standing = query::scorecard::standing(db, interview)?;
+        let progress = query::scorecard::standing(db, interview)?;
         let kit = query::scorecard::kit(db, interview)?;
         let competencies = kit.map(|kit| kit.competencies).unwrap_or_default();
-        Ok(CardContext { db, interview, person, room, standing, competencies, at: envelope.at })
+        Ok(CardContext { db, interview, person, room, progress, competencies, at: envelope.at })
     }
 
     fn may(&self, action: CardPermission) -> Result<(), Refusal> {
-        may(&self.person, AccessRequest::Cards(action, &self.room, &self.standing))
+        may(&self.person, AccessRequest::Cards(action, &self.room, &self.progress))
     }
 
     fn own(&self) -> ApplyResult<Option<StoredCard>> {
@@ -174,7 +180,7 @@ impl<'a> CardContext<'a> {
         self.may(CardPermission::Rate)?;
         let (mut card, mut note) = match self.own()? {
             Some(own) => {
-                open(own.state)?;
+                check_draft(own.state)?;
                 (own.card, own.private_note)
             }
             None => (Card::default(), String::new()),
@@ -204,7 +210,7 @@ impl<'a> CardContext<'a> {
         self.may(CardPermission::Rate)?;
         let own = self.own()?;
         let state = own.as_ref().map(|own| own.state);
-        state.map_or(Ok(()), open)?;
+        state.map_or(Ok(()), check_draft)?;
         let card = own.map(|own| own.card).unwrap_or_default();
         let missing = card.missing(&self.competencies);
         if !missing.is_empty() {
@@ -216,7 +222,7 @@ impl<'a> CardContext<'a> {
     fn decline(&self, reason: &str) -> ApplyResult<()> {
         self.may(CardPermission::Rate)?;
         match self.own()? {
-            Some(own) => open(own.state)?,
+            Some(own) => check_draft(own.state)?,
             None => self.draft(&CardPatch::default())?,
         }
         self.end(CardState::Declined, Some(reason))
@@ -254,11 +260,15 @@ impl<'a> CardContext<'a> {
             before.lay_on(&mut card);
         }
         card.take(patch, &self.competencies);
-        let named = |id: &str| patch.ratings.iter().any(|one| one.competency == id);
+        let is_patched = |id: &str| patch.ratings.iter().any(|rating| rating.competency == id);
         let amendment = Amendment {
             at: self.at,
             reason: reason.to_owned(),
-            ratings: card.ratings.into_iter().filter(|one| named(&one.competency)).collect(),
+            ratings: card
+                .ratings
+                .into_iter()
+                .filter(|rating| is_patched(&rating.competency))
+                .collect(),
             recommendation: patch.recommendation.flatten(),
             summary: patch.summary.clone(),
         };
@@ -306,7 +316,7 @@ impl<'a> CardContext<'a> {
     }
 }
 
-fn open(state: CardState) -> Result<(), Refusal> {
+fn check_draft(state: CardState) -> Result<(), Refusal> {
     match state {
         CardState::Draft => Ok(()),
         CardState::Submitted => Err(Refusal::conflict(

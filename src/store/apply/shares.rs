@@ -9,7 +9,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query;
-use super::{ApplyResult, no_place};
+use super::{ApplyResult, no_handler};
 use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
@@ -21,7 +21,7 @@ pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<Command
         Command::GiveFeedback { feedback, interview, accurate, note } => {
             self::feedback(db, envelope, *feedback, *interview, *accurate, note.as_deref())
         }
-        _ => Err(no_place()),
+        _ => Err(no_handler()),
     }
 }
 
@@ -34,12 +34,12 @@ pub(super) fn share(
     expires_at: Time,
 ) -> ApplyResult<CommandOutcome> {
     let room = query::room::load(db, interview)?;
-    let share_it =
+    let may_share =
         |room| may(envelope.by, AccessRequest::Room(RoomPermission::Share, &room)).is_ok();
-    if !room.is_some_and(share_it) {
+    if !room.is_some_and(may_share) {
         return Err(Refusal::not_found("interview").into());
     }
-    if query::share::alive(db, interview, envelope.at)? >= limit::SHARES_PER_INTERVIEW_MAX {
+    if query::share::count_active(db, interview, envelope.at)? >= limit::SHARES_PER_INTERVIEW_MAX {
         let detail = format!(
             "a report has at most {} links at once; revoke one first",
             limit::SHARES_PER_INTERVIEW_MAX

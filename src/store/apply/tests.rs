@@ -21,7 +21,7 @@ fn apply_one(state: &StateDb, command: Command) -> CommandOutcome {
 }
 
 #[test]
-fn the_record_of_a_request_compiles_its_statements_once() {
+fn idempotency_prune_statement_is_prepared_once() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("state.db");
     StateDb::open(&path).unwrap();
@@ -60,7 +60,7 @@ fn made(outcome: &CommandOutcome) -> u128 {
 }
 
 #[test]
-fn a_key_holds_for_a_day_of_the_clock_in_the_log() {
+fn idempotency_key_expires_after_a_day_of_log_time() {
     let dir = tempfile::tempdir().unwrap();
     let state = StateDb::open(&dir.path().join("state.db")).unwrap();
     assert_eq!(made(&add(&state, 1, 1_000, "k", "f")), 1);
@@ -82,7 +82,7 @@ fn a_key_holds_for_a_day_of_the_clock_in_the_log() {
 }
 
 #[test]
-fn ended_records_go_and_those_that_hold_stay() {
+fn only_expired_idempotency_records_are_pruned() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("state.db");
     let state = StateDb::open(&path).unwrap();
@@ -112,7 +112,7 @@ fn ended_records_go_and_those_that_hold_stay() {
 
 /// An interview whose owner does not exist, which only the schema detects.
 #[test]
-fn a_command_that_breaks_a_constraint_is_refused_and_the_state_goes_on() {
+fn constraint_violation_is_refused_and_later_commands_apply() {
     let dir = tempfile::tempdir().unwrap();
     let state = StateDb::open(&dir.path().join("state.db")).unwrap();
     let nobody = PersonId("019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b".parse().unwrap());
@@ -139,7 +139,7 @@ fn a_command_that_breaks_a_constraint_is_refused_and_the_state_goes_on() {
 }
 
 #[test]
-fn the_login_that_was_not_used_for_longest_makes_room() {
+fn session_limit_evicts_the_least_recently_used_session() {
     let dir = tempfile::tempdir().unwrap();
     let state = StateDb::open(&dir.path().join("state.db")).unwrap();
     apply_one(&state, Command::RaiseLevel { to: crate::schema::NEWEST });
@@ -156,17 +156,17 @@ fn the_login_that_was_not_used_for_longest_makes_room() {
         };
         apply_one(&state, Command::OpenSession { session })
     };
-    let most = LOGINS_PER_PERSON_MAX as u128;
-    for n in 1..=most {
+    let max = LOGINS_PER_PERSON_MAX as u128;
+    for n in 1..=max {
         open(n, 1_000 + n as i64);
     }
     let (session, expires_at) = (login(1), Time(9_000));
     apply_one(&state, Command::RefreshSession { session, generation: 0, expires_at });
     // The new session stays, although it expires before the others.
-    open(most + 1, 500);
+    open(max + 1, 500);
     let holds = |n: u128| {
         let found = state.read(|db| query::person::session(db, login(n)));
         found.unwrap().is_some()
     };
-    assert_eq!([1, 2, 3, most, most + 1].map(holds), [true, false, true, true, true]);
+    assert_eq!([1, 2, 3, max, max + 1].map(holds), [true, false, true, true, true]);
 }

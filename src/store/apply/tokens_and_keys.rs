@@ -10,7 +10,7 @@ use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::super::query;
-use super::{ApplyResult, no_place, people};
+use super::{ApplyResult, no_handler, people};
 use crate::audit;
 
 pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcome> {
@@ -25,10 +25,10 @@ pub(super) fn apply(db: &Connection, envelope: &Envelope) -> ApplyResult<Command
             prepare(db, envelope, signing_key, public_key)
         }
         Command::NextKey { step: KeyStep::Turn { public_key, former, until } } => {
-            turn(db, envelope, public_key, former, *until)
+            activate_prepared_key(db, envelope, public_key, former, *until)
         }
-        Command::NoteUses { day, tokens } => note_uses(db, *day, tokens),
-        _ => Err(no_place()),
+        Command::NoteUses { day, tokens } => record_uses(db, *day, tokens),
+        _ => Err(no_handler()),
     }
 }
 
@@ -100,9 +100,9 @@ fn prepare(
     public_key: &str,
 ) -> ApplyResult<CommandOutcome> {
     // Replacing it would withdraw a key that clients may have cached.
-    let waits: bool =
+    let has_next_key: bool =
         db.query_row("SELECT EXISTS (SELECT 1 FROM next_key)", [], |row| row.get(0))?;
-    if waits {
+    if has_next_key {
         return Err(Refusal::conflict("the next key already exists; check the keys").into());
     }
     db.execute(
@@ -113,7 +113,7 @@ fn prepare(
     Ok(CommandOutcome::Done)
 }
 
-fn turn(
+fn activate_prepared_key(
     db: &Connection,
     envelope: &Envelope,
     public_key: &str,
@@ -133,7 +133,7 @@ fn turn(
 }
 
 /// Not audited, because that would turn the audit log into an activity log.
-fn note_uses(db: &Connection, day: Day, tokens: &[SessionId]) -> ApplyResult<CommandOutcome> {
+fn record_uses(db: &Connection, day: Day, tokens: &[SessionId]) -> ApplyResult<CommandOutcome> {
     let mut note = db.prepare_cached(
         "UPDATE api_token SET last_used_on = ?1
          WHERE session = ?2 AND (last_used_on IS NULL OR last_used_on < ?1)",

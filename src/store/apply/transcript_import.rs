@@ -26,15 +26,16 @@ pub(super) fn apply(
     let latest = envelope.at.plus_ms(-(length_ms as i64));
     let planned = query::appointment::of(db, interview)?.map(|it| it.appointment.starts_at);
     let known = [room.started_at, planned.or(room.plan.scheduled_at)].into_iter().flatten();
-    let began = known.filter(|at| *at <= latest).max().unwrap_or(latest);
+    let started_at = known.filter(|at| *at <= latest).max().unwrap_or(latest);
     let mut events = Vec::with_capacity(import.lines.len());
     for line in &import.lines {
         let (from_ms, to_ms) = (line.from_ms, line.to_ms);
-        let at = began.plus_ms(from_ms as i64);
+        let at = started_at.plus_ms(from_ms as i64);
         let spoken = Some(AudioSpan { listen: import.source.clone(), from_ms, to_ms, at });
-        let what =
+        let kind =
             EventKind::Said { question_id: None, text: line.text.clone(), words: None, spoken };
-        let event = Event { seq: room.last_seq + 1, at: envelope.at, by: Some(line.by), what };
+        let event =
+            Event { seq: room.last_seq + 1, at: envelope.at, by: Some(line.by), what: kind };
         room::fold(&mut room, &event);
         rooms::write_event(db, interview, &event)?;
         events.push(event);
@@ -52,8 +53,8 @@ fn check(
 ) -> ApplyResult<()> {
     may(envelope.by, AccessRequest::Room(RoomPermission::Note, room))?;
     query::speech::may_import(db, room)??;
-    let speaks = |by| may(by, AccessRequest::Room(RoomPermission::Say, room)).is_ok();
-    if let Some(by) = import.lines.iter().map(|line| line.by).find(|by| !speaks(*by)) {
+    let may_speak = |by| may(by, AccessRequest::Room(RoomPermission::Say, room)).is_ok();
+    if let Some(by) = import.lines.iter().map(|line| line.by).find(|by| !may_speak(*by)) {
         let detail = format!(
             "{by} is not a candidate or an interviewer of this interview; add them as a member, \
              or map their label to null to leave their lines out"

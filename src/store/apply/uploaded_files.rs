@@ -18,7 +18,7 @@ use rusqlite::{Connection, OptionalExtension, params};
 use super::super::query;
 use super::{ApplyResult, people};
 
-pub(super) fn keep_part(
+pub(super) fn store_part(
     db: &Connection,
     envelope: &Envelope,
     person: PersonId,
@@ -40,7 +40,7 @@ pub(super) fn keep_part(
     if number == 0 {
         begin(db, envelope.at, person, file)?;
     } else if upload_of(db, person)? != Some(file) {
-        return Err(given_up());
+        return Err(upload_superseded());
     }
     db.prepare_cached(
         "INSERT OR REPLACE INTO file_part (file, number, content) VALUES (?1, ?2, ?3)",
@@ -50,7 +50,7 @@ pub(super) fn keep_part(
 }
 
 /// Completes an upload: the file becomes the person's CV, and the engine reads its text.
-pub(super) fn keep_cv(
+pub(super) fn store_cv(
     db: &Connection,
     envelope: &Envelope,
     person: PersonId,
@@ -73,7 +73,7 @@ pub(super) fn complete(
     new: &NewFile,
 ) -> ApplyResult<()> {
     if upload_of(db, uploader)? != Some(new.id) {
-        return Err(given_up());
+        return Err(upload_superseded());
     }
     let (parts, bytes): (i64, i64) = db
         .prepare_cached(
@@ -82,7 +82,7 @@ pub(super) fn complete(
         .query_row([new.id.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
     let wanted = new.bytes.div_ceil(limit::FILE_PART_BYTES as u64);
     if (parts as u64, bytes as u64) != (wanted, new.bytes) {
-        return Err(given_up());
+        return Err(upload_superseded());
     }
     // Each application has a CV of its own, which the caller replaces.
     let is_only = purpose != query::candidate_profile::APPLICATION_CV;
@@ -112,14 +112,14 @@ fn begin(db: &Connection, at: Time, person: PersonId, file: FileId) -> ApplyResu
     if let Some(old) = upload_of(db, person)? {
         remove_upload(db, old)?;
     }
-    let forgotten: Option<String> = db
+    let abandoned: Option<String> = db
         .prepare_cached(
             "SELECT file FROM upload WHERE begun_at <= ?1 ORDER BY begun_at, file LIMIT 1",
         )?
         .query_row([at.plus_ms(-limit::UPLOAD_FORGOTTEN_MS).0], |row| row.get(0))
         .optional()?;
-    if let Some(Ok(forgotten)) = forgotten.map(|id| id.parse()) {
-        remove_upload(db, forgotten)?;
+    if let Some(Ok(abandoned)) = abandoned.map(|id| id.parse()) {
+        remove_upload(db, abandoned)?;
     }
     db.prepare_cached("INSERT INTO upload (file, owner, begun_at) VALUES (?1, ?2, ?3)")?
         .execute(params![file.to_string(), person.to_string(), at.0])?;
@@ -145,7 +145,7 @@ fn remove_parts(db: &Connection, file: FileId) -> ApplyResult<()> {
     Ok(())
 }
 
-fn given_up() -> super::ApplyError {
+fn upload_superseded() -> super::ApplyError {
     let detail = "a newer upload of yours replaced this one; upload the file again";
     Refusal::conflict(detail).into()
 }
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_given_up_goes_and_what_is_under_way_stays() {
+    fn abandoned_uploads_are_removed_and_active_ones_are_kept() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
         apply(&state, 0, Command::RaiseLevel { to: 3 });

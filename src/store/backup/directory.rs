@@ -97,9 +97,16 @@ impl BackupDir {
         for entry in entries {
             let entry = entry.map_err(fault)?;
             let Some(file) = entry.file_name().to_str().map(str::to_owned) else { continue };
-            let Some((created_at, asked, verified)) = read_name(&file) else { continue };
+            let Some((created_at, request_key, verified)) = read_name(&file) else { continue };
             let bytes = disk_space::file_bytes(&entry.path())?;
-            all.push(BackupFile { file, path: entry.path(), created_at, bytes, verified, asked });
+            all.push(BackupFile {
+                file,
+                path: entry.path(),
+                created_at,
+                bytes,
+                verified,
+                asked: request_key,
+            });
         }
         all.sort_by(|a, b| b.file.cmp(&a.file));
         Ok(all)
@@ -109,23 +116,23 @@ impl BackupDir {
     /// cannot be scrubbed, so it is deleted and an error is logged.
     pub fn erase(&self, people: &[PersonId], node: u64) -> Result<usize, Fault> {
         let mut rewritten = 0;
-        for kept in self.list()? {
-            let draft = match without(&kept.path, people, &self.work) {
+        for backup in self.list()? {
+            let draft = match without(&backup.path, people, &self.work) {
                 Ok(None) => continue,
                 Ok(Some(draft)) => draft,
                 Err(BackupError::Fault(fault)) => return Err(fault),
                 Err(BackupError::Refused(why)) => {
                     tracing::error!(
-                        file = %kept.path.display(),
+                        file = %backup.path.display(),
                         why,
                         "this backup is unreadable, so an erased person cannot be removed from \
                          it; deleting it"
                     );
-                    crate::snapshot::remove(&kept.path)?;
+                    crate::snapshot::remove(&backup.path)?;
                     continue;
                 }
             };
-            match self.write(draft, node, |_, _| kept.path.clone()) {
+            match self.write(draft, node, |_, _| backup.path.clone()) {
                 Ok(_) => rewritten += 1,
                 Err(BackupError::Fault(fault)) => return Err(fault),
                 Err(BackupError::Refused(why)) => {
@@ -145,31 +152,35 @@ impl BackupDir {
         &self,
         draft: PendingBackup,
         node: u64,
-        asked: Option<&str>,
+        request_key: Option<&str>,
     ) -> Result<(BackupFile, Verification), BackupError> {
-        let asked = asked.map(mark);
-        let created_at = self.free_time(draft.manifest().created_at, asked.as_deref());
+        let request_key = request_key.map(short_key);
+        let created_at = self.free_time(draft.manifest().created_at, request_key.as_deref());
         let bytes = draft.bytes();
-        let name = |verified| name(created_at, asked.as_deref(), verified);
-        let (path, verdict) =
+        let name = |verified| name(created_at, request_key.as_deref(), verified);
+        let (path, verification) =
             self.write(draft, node, |folder, verified| folder.join(name(verified)))?;
-        let verified = verdict.ok();
+        let verified = verification.ok();
         let file = name(verified);
-        Ok((BackupFile { file, path, created_at, bytes, verified, asked }, verdict))
+        Ok((
+            BackupFile { file, path, created_at, bytes, verified, asked: request_key },
+            verification,
+        ))
     }
 
     /// The newest verified backup with this idempotency key digest.
-    pub fn asked_for(&self, asked: &str) -> Result<Option<BackupFile>, Fault> {
-        let asked = mark(asked);
-        let is_it = |kept: &BackupFile| kept.verified && kept.asked.as_ref() == Some(&asked);
-        Ok(self.list()?.into_iter().find(is_it))
+    pub fn asked_for(&self, request_key: &str) -> Result<Option<BackupFile>, Fault> {
+        let request_key = short_key(request_key);
+        let is_match =
+            |backup: &BackupFile| backup.verified && backup.asked.as_ref() == Some(&request_key);
+        Ok(self.list()?.into_iter().find(is_match))
     }
 
     fn write(
         &self,
         draft: PendingBackup,
         node: u64,
-        named: impl FnOnce(&Path, bool) -> PathBuf,
+        target_path: impl FnOnce(&Path, bool) -> PathBuf,
     ) -> Result<(PathBuf, Verification), BackupError> {
         make_folder(&self.folder)?;
         let unfinished = self.folder.join(format!("{UNFINISHED}-{node}"));
@@ -187,29 +198,29 @@ impl BackupDir {
             .map_err(|e| Fault::new(format!("cannot save {}", unfinished.display()), e))?;
         // Verify what is on the disk, not what is in the page cache.
         disk_space::read_from_disk(&file);
-        let verdict = verify(&unfinished, &self.work)?;
-        let path = named(&self.folder, verdict.ok());
+        let verification = verify(&unfinished, &self.work)?;
+        let path = target_path(&self.folder, verification.ok());
         keep(&file, &unfinished, &path)?;
-        Ok((path, verdict))
+        Ok((path, verification))
     }
 
     /// Deletes the backups that the policy does not keep, and returns them.
     pub fn prune(&self, policy: BackupRetention, now: Time) -> Result<Vec<BackupFile>, Fault> {
         // Backups dated in the future count as the oldest.
         let (ahead, mut all): (Vec<_>, Vec<_>) =
-            self.list()?.into_iter().partition(|kept| kept.is_of_later(now));
+            self.list()?.into_iter().partition(|backup| backup.is_of_later(now));
         all.extend(ahead);
-        let gone = superfluous(&all, policy);
-        for kept in &gone {
-            std::fs::remove_file(&kept.path)
-                .map_err(|e| Fault::new(format!("cannot remove {}", kept.path.display()), e))?;
+        let expired = expired_backups(&all, policy);
+        for backup in &expired {
+            std::fs::remove_file(&backup.path)
+                .map_err(|e| Fault::new(format!("cannot remove {}", backup.path.display()), e))?;
         }
-        Ok(gone)
+        Ok(expired)
     }
 
     /// The first time from `at` that no file has; a clock that was set back repeats times.
-    fn free_time(&self, mut at: Time, asked: Option<&str>) -> Time {
-        let taken = |at| [true, false].map(|v| self.folder.join(name(at, asked, v)).exists());
+    fn free_time(&self, mut at: Time, request_key: Option<&str>) -> Time {
+        let taken = |at| [true, false].map(|v| self.folder.join(name(at, request_key, v)).exists());
         while taken(at).contains(&true) {
             at = at.plus_ms(1);
         }
@@ -218,25 +229,25 @@ impl BackupDir {
 }
 
 /// The backups to delete, given all of them, newest first.
-fn superfluous(all: &[BackupFile], policy: BackupRetention) -> Vec<BackupFile> {
+fn expired_backups(all: &[BackupFile], policy: BackupRetention) -> Vec<BackupFile> {
     let (verified, unverified): (Vec<&BackupFile>, Vec<&BackupFile>) =
         all.iter().partition(|k| k.verified);
     let mut weeks = Vec::new();
-    let mut gone = Vec::new();
-    for (n, kept) in verified.into_iter().enumerate() {
-        let week = week(kept.created_at);
+    let mut expired = Vec::new();
+    for (n, backup) in verified.into_iter().enumerate() {
+        let week = week(backup.created_at);
         let first_of_week = weeks.last() != Some(&week);
         if first_of_week {
             weeks.push(week);
         }
         let weekly = first_of_week && weeks.len() <= policy.weekly;
         if n >= policy.last.max(1) && !weekly {
-            gone.push(kept.clone());
+            expired.push(backup.clone());
         }
     }
     // Keep a few that failed verification, for inspection.
-    gone.extend(unverified.into_iter().skip(limit::BACKUPS_UNVERIFIED_MAX).cloned());
-    gone
+    expired.extend(unverified.into_iter().skip(limit::BACKUPS_UNVERIFIED_MAX).cloned());
+    expired
 }
 
 /// Weeks begin on Monday; the first day of 1970 was a Thursday.
@@ -247,15 +258,15 @@ fn week(at: Time) -> i64 {
 /// `greenroom-2026-11-23T03-15-45.123Z.backup`: sorts by time and has no colons, which some file
 /// systems refuse. `asked` follows the time, as in
 /// `greenroom-2026-11-23T03-15-45.123Z-0f0e….backup`.
-fn name(at: Time, asked: Option<&str>, verified: bool) -> String {
+fn name(at: Time, request_key: Option<&str>, verified: bool) -> String {
     let at = at.to_string().replace(':', "-");
-    let asked = asked.map(|asked| format!("-{asked}")).unwrap_or_default();
-    format!("{PREFIX}{at}{asked}{}", if verified { VERIFIED } else { UNVERIFIED })
+    let request_key = request_key.map(|request_key| format!("-{request_key}")).unwrap_or_default();
+    format!("{PREFIX}{at}{request_key}{}", if verified { VERIFIED } else { UNVERIFIED })
 }
 
 /// A digest prefix that fits in a file name and is long enough not to collide.
-fn mark(asked: &str) -> String {
-    asked.chars().take(MARK_CHARS).collect()
+fn short_key(request_key: &str) -> String {
+    request_key.chars().take(MARK_CHARS).collect()
 }
 
 fn read_name(file: &str) -> Option<(Time, Option<String>, bool)> {
@@ -264,20 +275,21 @@ fn read_name(file: &str) -> Option<(Time, Option<String>, bool)> {
         Some(at) => (at, true),
         None => (rest.strip_suffix(UNVERIFIED)?, false),
     };
-    let (at, asked) = match at.split_once("Z-") {
-        Some((at, asked)) => (format!("{at}Z"), Some(asked)),
+    let (at, request_key) = match at.split_once("Z-") {
+        Some((at, request_key)) => (format!("{at}Z"), Some(request_key)),
         None => (at.to_owned(), None),
     };
-    let is_mark = |asked: &str| {
-        asked.len() == MARK_CHARS && asked.bytes().all(|byte| byte.is_ascii_hexdigit())
+    let is_mark = |request_key: &str| {
+        request_key.len() == MARK_CHARS && request_key.bytes().all(|byte| byte.is_ascii_hexdigit())
     };
-    if !asked.is_none_or(is_mark) {
+    if !request_key.is_none_or(is_mark) {
         return None;
     }
     let (day, hour) = at.split_once('T')?;
     let at = Time::parse(&format!("{day}T{}", hour.replace('-', ":")))?;
     // Accept only our exact spelling, so that a copy renamed by hand is left alone.
-    (name(at, asked, verified) == file).then(|| (at, asked.map(str::to_owned), verified))
+    (name(at, request_key, verified) == file)
+        .then(|| (at, request_key.map(str::to_owned), verified))
 }
 
 #[cfg(test)]
@@ -293,20 +305,20 @@ mod tests {
     }
 
     fn days_left(all: &[BackupFile], last: usize, weekly: usize) -> Vec<i64> {
-        let gone = superfluous(all, BackupRetention { last, weekly });
-        let left = all.iter().filter(|kept| !gone.contains(kept));
-        left.map(|kept| (DAY_0 - kept.created_at.0) / DAY_MS).collect()
+        let expired = expired_backups(all, BackupRetention { last, weekly });
+        let left = all.iter().filter(|backup| !expired.contains(backup));
+        left.map(|backup| (DAY_0 - backup.created_at.0) / DAY_MS).collect()
     }
 
     #[test]
-    fn names_say_when_and_whether_and_nothing_else_is_ours() {
+    fn backup_names_round_trip_and_other_files_are_ignored() {
         let at = Time(DAY_0);
         assert_eq!(name(at, None, true), "greenroom-2026-11-18T11-06-40.123Z.backup");
-        let asked = mark(&"0f".repeat(32));
+        let request_key = short_key(&"0f".repeat(32));
         for verified in [true, false] {
-            for asked in [None, Some(asked.as_str())] {
-                let read = Some((at, asked.map(str::to_owned), verified));
-                assert_eq!(read_name(&name(at, asked, verified)), read);
+            for request_key in [None, Some(request_key.as_str())] {
+                let read = Some((at, request_key.map(str::to_owned), verified));
+                assert_eq!(read_name(&name(at, request_key, verified)), read);
             }
         }
         for other in [
@@ -324,7 +336,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_ones_and_one_a_week_stay() {
+    fn pruning_keeps_the_newest_backups_and_one_per_week() {
         let daily: Vec<BackupFile> = (0..60).map(|days| kept(days, true)).collect();
         // The weeks end on Sundays: 3, 10, 17 days ago.
         assert_eq!(days_left(&daily, 7, 4), [0, 1, 2, 3, 4, 5, 6, 10, 17]);
@@ -336,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn the_newest_verified_one_stays_whatever_failed_after_it() {
+    fn pruning_always_keeps_the_newest_verified_backup() {
         let mut all: Vec<BackupFile> = (0..20).map(|days| kept(days, false)).collect();
         all.extend([kept(20, true), kept(21, true)]);
         assert_eq!(days_left(&all, 1, 0), [0, 1, 2, 20]);

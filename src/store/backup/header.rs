@@ -83,8 +83,8 @@ pub struct BackupPayload {
 /// Encodes the header.
 pub fn header(manifest: &BackupManifest) -> Result<Vec<u8>, Fault> {
     let mut lines = format!("{MAGIC}{FORMAT}\n{}\n", serde_json::to_string(manifest)?);
-    let sum = hexadecimal(&Sha256::digest(lines.as_bytes()));
-    lines.push_str(&sum);
+    let checksum = hexadecimal(&Sha256::digest(lines.as_bytes()));
+    lines.push_str(&checksum);
     lines.push('\n');
     Ok(lines.into_bytes())
 }
@@ -92,10 +92,10 @@ pub fn header(manifest: &BackupManifest) -> Result<Vec<u8>, Fault> {
 /// Reads the header and leaves the input at the start of the payload.
 pub(super) fn read(input: &mut impl BufRead) -> Result<BackupManifest, BackupError> {
     let first = line(input, FIRST_LINE_BYTES_MAX)?;
-    let stranger = || BackupError::refused("it is not a Greenroom backup");
-    let number = first.strip_prefix(MAGIC.as_bytes()).ok_or_else(stranger)?;
+    let not_a_backup = || BackupError::refused("it is not a Greenroom backup");
+    let number = first.strip_prefix(MAGIC.as_bytes()).ok_or_else(not_a_backup)?;
     let number = std::str::from_utf8(number).ok().and_then(|text| text.trim_end().parse().ok());
-    match number.ok_or_else(stranger)? {
+    match number.ok_or_else(not_a_backup)? {
         FORMAT => {}
         newer @ FORMAT.. => {
             return Err(BackupError::refused(format!(
@@ -103,14 +103,14 @@ pub(super) fn read(input: &mut impl BufRead) -> Result<BackupManifest, BackupErr
                  use that release"
             )));
         }
-        0_u32 => return Err(stranger()),
+        0_u32 => return Err(not_a_backup()),
     }
     let second = line(input, limit::BACKUP_MANIFEST_BYTES_MAX)?;
     let third = line(input, limit::BACKUP_MANIFEST_BYTES_MAX)?;
-    let mut sum = Sha256::new();
-    sum.update(&first);
-    sum.update(&second);
-    if third != format!("{}\n", hexadecimal(&sum.finalize())).as_bytes() {
+    let mut checksum = Sha256::new();
+    checksum.update(&first);
+    checksum.update(&second);
+    if third != format!("{}\n", hexadecimal(&checksum.finalize())).as_bytes() {
         return Err(BackupError::refused("its header does not match its checksum"));
     }
     serde_json::from_slice(&second)

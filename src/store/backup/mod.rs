@@ -59,14 +59,14 @@ const CHUNK: usize = 1 << 20;
 /// Copies the state into a pending backup. The copy in `work` is unlinked, so nothing is left of it
 /// however the process ends.
 pub fn make(state: &Path, work: &Path, at: Time) -> Result<PendingBackup, Fault> {
-    let place = unfinished(work)?;
-    let copy = DeleteOnDrop(place.clone());
-    snapshot::copy_pages(state, &place)?;
+    let temp = temp_path(work)?;
+    let copy = DeleteOnDrop(temp.clone());
+    snapshot::copy_pages(state, &temp)?;
     let mut payload =
-        File::open(&place).map_err(|e| Fault::new("cannot read the copy of the state", e))?;
-    let described = describe(&open_reader(&place)?, at)?;
+        File::open(&temp).map_err(|e| Fault::new("cannot read the copy of the state", e))?;
+    let described = describe(&open_reader(&temp)?, at)?;
     drop(copy);
-    let (bytes, sha256) = sum(&mut payload)?;
+    let (bytes, sha256) = size_and_checksum(&mut payload)?;
     let manifest = BackupManifest { payload: BackupPayload { bytes, sha256 }, ..described };
     Ok(PendingBackup { header: header(&manifest)?, manifest, payload })
 }
@@ -80,15 +80,15 @@ pub fn manifest(file: &Path) -> Result<BackupManifest, BackupError> {
 pub fn check_sum(file: &Path) -> Result<BackupManifest, BackupError> {
     let mut input = open(file)?;
     let manifest = header::read(&mut input)?;
-    pour(&mut input, &manifest.payload, &mut std::io::sink())?;
+    copy_verified(&mut input, &manifest.payload, &mut std::io::sink())?;
     Ok(manifest)
 }
 
 /// Restores a backup to a temporary file and runs all checks.
 pub fn verify(file: &Path, work: &Path) -> Result<Verification, BackupError> {
-    let place = unfinished(work)?;
-    let _copy = DeleteOnDrop(place.clone());
-    unpack(file, &place)
+    let temp = temp_path(work)?;
+    let _copy = DeleteOnDrop(temp.clone());
+    unpack(file, &temp)
 }
 
 /// Extracts the state from a backup to a new file, and checks it there.
@@ -96,7 +96,7 @@ pub fn unpack(file: &Path, to: &Path) -> Result<Verification, BackupError> {
     let mut input = open(file)?;
     let manifest = header::read(&mut input)?;
     let mut output = create(to)?;
-    match pour(&mut input, &manifest.payload, &mut output) {
+    match copy_verified(&mut input, &manifest.payload, &mut output) {
         Ok(()) => {}
         Err(BackupError::Refused(why)) => {
             let checks = vec![BackupCheck { name: "payload", ok: false, detail: why }];
@@ -117,10 +117,10 @@ pub fn without(
 ) -> Result<Option<PendingBackup>, BackupError> {
     let mut input = open(file)?;
     let manifest = header::read(&mut input)?;
-    let place = unfinished(work)?;
-    let _copy = DeleteOnDrop(place.clone());
-    pour(&mut input, &manifest.payload, &mut create(&place)?)?;
-    let Some(cleaned) = cleaned(&place, people, work)? else { return Ok(None) };
+    let temp = temp_path(work)?;
+    let _copy = DeleteOnDrop(temp.clone());
+    copy_verified(&mut input, &manifest.payload, &mut create(&temp)?)?;
+    let Some(cleaned) = cleaned(&temp, people, work)? else { return Ok(None) };
     let _cleaned = DeleteOnDrop(cleaned.clone());
     Ok(Some(make(&cleaned, work, manifest.created_at)?))
 }
@@ -128,15 +128,15 @@ pub fn without(
 /// Erases people from a state that is not in use, and returns how many it contained.
 pub fn clean(state: &Path, people: &[PersonId]) -> Result<usize, Fault> {
     let folder = folder_of(state).to_owned();
-    let mut gone = 0;
+    let mut erased = 0;
     for person in people {
         if let Some(cleaned) = cleaned(state, &[*person], &folder)? {
             std::fs::rename(&cleaned, state)
                 .map_err(|e| Fault::new(format!("cannot replace {}", state.display()), e))?;
-            gone += 1;
+            erased += 1;
         }
     }
-    Ok(gone)
+    Ok(erased)
 }
 
 /// Copies a state without some people, vacuumed so that free pages hold none of their data.
@@ -147,17 +147,17 @@ fn cleaned(state: &Path, people: &[PersonId], work: &Path) -> Result<Option<Path
     db.pragma_update(None, "synchronous", "off")?;
     db.pragma_update(None, "foreign_keys", true)?;
     let tx = db.transaction()?;
-    let mut gone = 0;
+    let mut erased = 0;
     for person in people {
-        gone += usize::from(!erase::person(&tx, *person, None)?.is_empty());
+        erased += usize::from(!erase::person(&tx, *person, None)?.is_empty());
     }
     tx.commit()?;
-    if gone == 0 {
+    if erased == 0 {
         return Ok(None);
     }
-    let place = unfinished(work)?;
-    db.execute("VACUUM INTO ?1", [&*place.to_string_lossy()])?;
-    Ok(Some(place))
+    let temp = temp_path(work)?;
+    db.execute("VACUUM INTO ?1", [&*temp.to_string_lossy()])?;
+    Ok(Some(temp))
 }
 
 /// Creates a file that only its owner can read.
@@ -244,7 +244,7 @@ pub fn make_folder(folder: &Path) -> Result<(), Fault> {
 
 /// Creates a file and unlinks it at once, so that nothing is left however its use ends.
 pub fn unnamed_file(work: &Path) -> Result<File, Fault> {
-    let path = unfinished(work)?;
+    let path = temp_path(work)?;
     let open = || {
         let mut options = File::options();
         let file = options.read(true).write(true).create_new(true).mode(0o600).open(&path)?;
@@ -254,7 +254,7 @@ pub fn unnamed_file(work: &Path) -> Result<File, Fault> {
 }
 
 /// A temporary path that is unique within this process.
-fn unfinished(work: &Path) -> Result<PathBuf, Fault> {
+fn temp_path(work: &Path) -> Result<PathBuf, Fault> {
     static NEXT: AtomicU64 = AtomicU64::new(1);
     make_folder(work)?;
     Ok(work.join(format!("unfinished-{}.db", NEXT.fetch_add(1, Ordering::Relaxed))))
@@ -268,9 +268,9 @@ fn open(file: &Path) -> Result<BufReader<File>, BackupError> {
 }
 
 /// Copies the payload and checks its size and checksum.
-fn pour(
+fn copy_verified(
     input: &mut impl Read,
-    promised: &BackupPayload,
+    expected: &BackupPayload,
     to: &mut impl Write,
 ) -> Result<(), BackupError> {
     let fault = |e| BackupError::Fault(Fault::new("cannot copy the backup", e));
@@ -280,10 +280,10 @@ fn pour(
     loop {
         let n = input.read(&mut chunk).map_err(fault)?;
         bytes += n as u64;
-        if bytes > promised.bytes {
-            let promised = promised.bytes;
+        if bytes > expected.bytes {
+            let expected = expected.bytes;
             return Err(BackupError::refused(format!(
-                "it has extra data after its {promised} bytes"
+                "it has extra data after its {expected} bytes"
             )));
         }
         if n == 0 {
@@ -292,13 +292,13 @@ fn pour(
         hash.update(&chunk[..n]);
         to.write_all(&chunk[..n]).map_err(fault)?;
     }
-    if bytes < promised.bytes {
-        let promised = promised.bytes;
+    if bytes < expected.bytes {
+        let expected = expected.bytes;
         return Err(BackupError::refused(format!(
-            "it is truncated: it has {bytes} of {promised} bytes"
+            "it is truncated: it has {bytes} of {expected} bytes"
         )));
     }
-    if hexadecimal(&hash.finalize()) != promised.sha256 {
+    if hexadecimal(&hash.finalize()) != expected.sha256 {
         return Err(BackupError::refused("its content does not match its SHA-256"));
     }
     Ok(())
@@ -307,7 +307,7 @@ fn pour(
 /// The manifest, without the payload's size and checksum.
 fn describe(db: &Connection, at: Time) -> Result<BackupManifest, Fault> {
     let identity = query::cluster::identity(db)?;
-    let chain = audit::follow(db)?;
+    let chain = audit::verify_chain(db)?;
     let (log_id, _) = markers(db)?;
     Ok(BackupManifest {
         greenroom: env!("CARGO_PKG_VERSION").to_owned(),
@@ -323,7 +323,7 @@ fn describe(db: &Connection, at: Time) -> Result<BackupManifest, Fault> {
     })
 }
 
-fn sum(file: &mut File) -> Result<(u64, String), Fault> {
+fn size_and_checksum(file: &mut File) -> Result<(u64, String), Fault> {
     use std::io::{Seek, SeekFrom};
     let mut read = || -> std::io::Result<(u64, String)> {
         let mut hash = Sha256::new();

@@ -46,7 +46,7 @@ const DOCUMENTS: [(&str, &str); 7] = [
 ];
 
 /// SQLite errors that are shown; a corrupt file has thousands.
-const COMPLAINTS_MAX: u32 = 5;
+const PROBLEMS_MAX: u32 = 5;
 
 impl Verification {
     /// Whether all checks passed.
@@ -66,7 +66,7 @@ impl Verification {
 pub(super) fn database(path: &Path, manifest: &BackupManifest) -> Vec<BackupCheck> {
     let size = format!("{} bytes with the expected SHA-256", manifest.payload.bytes);
     let mut checks = vec![BackupCheck { name: "payload", ok: true, detail: size }];
-    let mut note = |name, found: Result<String, String>| {
+    let mut record = |name, found: Result<String, String>| {
         let ok = found.is_ok();
         let detail = found.unwrap_or_else(|why| why);
         checks.push(BackupCheck { name, ok, detail });
@@ -75,17 +75,17 @@ pub(super) fn database(path: &Path, manifest: &BackupManifest) -> Vec<BackupChec
     let db = match open_reader(path) {
         Ok(db) => db,
         Err(fault) => {
-            note("integrity", Err(fault.to_string()));
+            record("integrity", Err(fault.to_string()));
             return checks;
         }
     };
     // The other checks are meaningless on a corrupt database.
-    if note("integrity", integrity(&db)) && note("schema", schema_is_known(&db, manifest)) {
-        note("references", references(&db));
-        note("rows", counts(&db, manifest));
-        note("audit chain", chain(&db, manifest));
-        note("documents", documents(&db));
-        note("identity", identity(&db, manifest));
+    if record("integrity", integrity(&db)) && record("schema", schema_is_known(&db, manifest)) {
+        record("references", references(&db));
+        record("rows", counts(&db, manifest));
+        record("audit chain", chain(&db, manifest));
+        record("documents", documents(&db));
+        record("identity", identity(&db, manifest));
     }
     checks
 }
@@ -117,14 +117,14 @@ pub(super) fn rows(db: &Connection) -> Result<BTreeMap<String, u64>, Fault> {
 }
 
 fn integrity(db: &Connection) -> Result<String, String> {
-    let ask = || -> Result<Vec<String>, rusqlite::Error> {
-        let mut statement = db.prepare(&format!("PRAGMA integrity_check({COMPLAINTS_MAX})"))?;
+    let query = || -> Result<Vec<String>, rusqlite::Error> {
+        let mut statement = db.prepare(&format!("PRAGMA integrity_check({PROBLEMS_MAX})"))?;
         statement.query_map([], |row| row.get(0))?.collect()
     };
-    let complaints = ask().map_err(|error| error.to_string())?;
-    match complaints.as_slice() {
+    let problems = query().map_err(|error| error.to_string())?;
+    match problems.as_slice() {
         [only] if only == "ok" => Ok("all pages and indexes are intact".to_owned()),
-        _ => Err(complaints.join("; ")),
+        _ => Err(problems.join("; ")),
     }
 }
 
@@ -171,15 +171,15 @@ fn tables(db: &Connection) -> Result<Vec<(String, String, Option<String>)>, rusq
 }
 
 fn references(db: &Connection) -> Result<String, String> {
-    let ask = || -> Result<Vec<String>, rusqlite::Error> {
+    let query = || -> Result<Vec<String>, rusqlite::Error> {
         let mut statement = db.prepare("PRAGMA foreign_key_check")?;
         let broken = statement.query_map([], |row| {
             let (table, parent): (String, String) = (row.get(0)?, row.get(2)?);
             Ok(format!("a row of {table} refers to a missing row of {parent}"))
         })?;
-        broken.take(COMPLAINTS_MAX as usize).collect()
+        broken.take(PROBLEMS_MAX as usize).collect()
     };
-    let broken = ask().map_err(|error| error.to_string())?;
+    let broken = query().map_err(|error| error.to_string())?;
     match broken.is_empty() {
         true => Ok("all foreign keys are valid".to_owned()),
         false => Err(broken.join("; ")),
@@ -200,7 +200,7 @@ fn counts(db: &Connection, manifest: &BackupManifest) -> Result<String, String> 
 }
 
 fn chain(db: &Connection, manifest: &BackupManifest) -> Result<String, String> {
-    let chain = audit::follow(db).map_err(|fault| fault.to_string())?;
+    let chain = audit::verify_chain(db).map_err(|fault| fault.to_string())?;
     if let Some(seq) = chain.broken_at {
         return Err(format!("the audit log's hash chain is broken at row {seq}"));
     }
@@ -215,11 +215,11 @@ fn documents(db: &Connection) -> Result<String, String> {
         let count = format!(
             "SELECT count(*) FROM {table} WHERE {column} IS NOT NULL AND NOT json_valid({column})"
         );
-        let wrong: Result<i64, _> = db.query_row(&count, [], |row| row.get(0));
-        match wrong {
+        let invalid: Result<i64, _> = db.query_row(&count, [], |row| row.get(0));
+        match invalid {
             Ok(0) => {}
-            Ok(wrong) => {
-                return Err(format!("{wrong} rows of {table} have invalid JSON in {column}"));
+            Ok(invalid) => {
+                return Err(format!("{invalid} rows of {table} have invalid JSON in {column}"));
             }
             Err(error) => return Err(error.to_string()),
         }

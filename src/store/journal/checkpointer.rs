@@ -18,9 +18,9 @@ use super::{Fault, database, guard};
 /// A thread with a connection of its own.
 pub(super) struct Checkpointer {
     /// Dropped to stop the thread.
-    ask: Option<SyncSender<()>>,
+    requests: Option<SyncSender<()>>,
     /// The result of the last checkpoint, until it is collected.
-    came: Arc<Mutex<Option<io::Result<()>>>>,
+    outcome: Arc<Mutex<Option<io::Result<()>>>>,
     /// Whether a checkpoint was requested and its result not yet collected.
     busy: bool,
     thread: Option<JoinHandle<()>>,
@@ -31,34 +31,34 @@ impl Checkpointer {
         let db = database::connect(journal)?;
         let file = File::open(journal)
             .map_err(|e| Fault::new(format!("cannot open {}", journal.display()), e))?;
-        let came = Arc::default();
+        let outcome = Arc::default();
         // One slot suffices: the next request comes only after the result.
-        let (ask, asked) = sync_channel(1);
-        let tell = Arc::clone(&came);
+        let (sender, receiver) = sync_channel(1);
+        let shared_outcome = Arc::clone(&outcome);
         let thread = std::thread::Builder::new()
             .name("journal-mover".to_owned())
             .spawn(move || {
-                while asked.recv().is_ok() {
-                    *guard(&tell) = Some(work(&db, &file));
+                while receiver.recv().is_ok() {
+                    *guard(&shared_outcome) = Some(work(&db, &file));
                 }
             })
             .map_err(|e| Fault::new("cannot start the journal's checkpoint thread", e))?;
-        Ok(Checkpointer { ask: Some(ask), came, busy: false, thread: Some(thread) })
+        Ok(Checkpointer { requests: Some(sender), outcome, busy: false, thread: Some(thread) })
     }
 
     /// Requests a checkpoint unless one is running. Returns whether the previous one has finished,
     /// so that the writer can checkpoint the rest.
-    pub(super) fn ask(&mut self) -> io::Result<bool> {
+    pub(super) fn poll_or_start(&mut self) -> io::Result<bool> {
         if self.busy
-            && let Some(came) = guard(&self.came).take()
+            && let Some(outcome) = guard(&self.outcome).take()
         {
             self.busy = false;
-            return came.map(|()| true);
+            return outcome.map(|()| true);
         }
         if !self.busy
-            && let Some(ask) = &self.ask
+            && let Some(sender) = &self.requests
         {
-            self.busy = ask.try_send(()).is_ok();
+            self.busy = sender.try_send(()).is_ok();
         }
         // If the thread has ended, the writer does the checkpoint itself.
         Ok(!self.busy)
@@ -73,7 +73,7 @@ fn work(db: &Connection, file: &File) -> io::Result<()> {
 
 impl Drop for Checkpointer {
     fn drop(&mut self) {
-        self.ask = None;
+        self.requests = None;
         if let Some(thread) = self.thread.take() {
             let _ = thread.join();
         }

@@ -44,9 +44,9 @@ impl CommitCounter {
     }
 
     /// Records a count that is durable in the journal.
-    pub(super) fn note(&self, written: u64) {
+    pub(super) fn record(&self, written: u64) {
         // The journal is valid without the counter, so do not fail the write.
-        if let Err(error) = self.file.write_all_at(&form(written), 0) {
+        if let Err(error) = self.file.write_all_at(&encode(written), 0) {
             tracing::warn!(%error, "the journal's commit counter cannot be written");
         }
     }
@@ -59,18 +59,18 @@ impl CommitCounter {
     }
 }
 
-fn form(written: u64) -> [u8; LENGTH] {
+fn encode(written: u64) -> [u8; LENGTH] {
     let mut bytes = [0; LENGTH];
     bytes[..8].copy_from_slice(MAGIC);
     bytes[8..16].copy_from_slice(&written.to_le_bytes());
-    let sum = crc32c::crc32c(&bytes[..16]);
-    bytes[16..].copy_from_slice(&sum.to_le_bytes());
+    let checksum = crc32c::crc32c(&bytes[..16]);
+    bytes[16..].copy_from_slice(&checksum.to_le_bytes());
     bytes
 }
 
 fn read(bytes: &[u8]) -> Option<u64> {
     let written = u64::from_le_bytes(bytes.get(8..16)?.try_into().ok()?);
-    (bytes == form(written)).then_some(written)
+    (bytes == encode(written)).then_some(written)
 }
 
 #[cfg(test)]
@@ -78,13 +78,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_count_is_found_again_unless_it_was_changed() {
+    fn counter_is_read_back_unless_it_is_corrupt() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("journal.count");
-        let (witness, before) = CommitCounter::open(&path).unwrap();
+        let (counter, before) = CommitCounter::open(&path).unwrap();
         assert_eq!(before, None);
-        witness.note(u64::MAX);
-        witness.note(7);
+        counter.record(u64::MAX);
+        counter.record(7);
         assert_eq!(CommitCounter::open(&path).unwrap().1, Some(7));
         let bytes = std::fs::read(&path).unwrap();
         for (at, bit) in (0..bytes.len()).flat_map(|at| (0..8).map(move |bit| (at, bit))) {

@@ -12,8 +12,8 @@ use crate::{Fault, schema};
 /// The writing side of the database.
 pub(super) struct JournalDb {
     db: Connection,
-    extent: JournalMeta,
-    witness: CommitCounter,
+    meta: JournalMeta,
+    counter: CommitCounter,
 }
 
 /// Indices of the first and the last entry, if there is one.
@@ -29,14 +29,14 @@ struct JournalMeta {
 }
 
 /// The name of the metadata marker.
-const EXTENT: &str = "extent";
+const META_MARKER: &str = "extent";
 
 /// Purged entries deleted per write. Deleting tens of megabytes at once would delay the next write.
 /// A large write deletes twice as many as it adds, so that the backlog shrinks.
 const REMOVED_PER_WRITE: i64 = 256;
 
 /// The path of a journal's commit counter.
-pub(super) fn witness_path(path: &Path) -> PathBuf {
+pub(super) fn counter_path(path: &Path) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push("-count");
     PathBuf::from(name)
@@ -47,18 +47,18 @@ impl JournalDb {
     /// node acknowledges anything.
     pub(super) fn open(path: &Path) -> Result<(JournalDb, IndexRange, u64), Fault> {
         wal_check::check(path)?;
-        let (witness, counted) = CommitCounter::open(&witness_path(path))?;
+        let (counter, counted) = CommitCounter::open(&counter_path(path))?;
         let mut db = connect(path)?;
-        let sound: String =
+        let integrity: String =
             db.query_row("PRAGMA quick_check(1)", [], |row| row.get(0)).map_err(fault)?;
-        if sound != "ok" {
-            return Err(damage(&format!("its database file is corrupt ({sound})")));
+        if integrity != "ok" {
+            return Err(damage(&format!("its database file is corrupt ({integrity})")));
         }
         read_migrations(&db)?;
         schema::migrate(&mut db, schema::JOURNAL)?;
-        let extent = match extent(&db)? {
-            Some(extent) => extent,
-            None if counted.is_some_and(|counted| counted > 0) || has_sums(&db)? => {
+        let meta = match meta(&db)? {
+            Some(meta) => meta,
+            None if counted.is_some_and(|counted| counted > 0) || has_checksums(&db)? => {
                 let what = match counted {
                     Some(counted) => format!("{counted} of its transactions are missing"),
                     None => "its metadata is missing".to_owned(),
@@ -68,17 +68,17 @@ impl JournalDb {
             None => begin(&mut db).map_err(fault)?,
         };
         if let Some(counted) = counted
-            && counted > extent.written
+            && counted > meta.written
         {
             return Err(damage(&format!(
                 "its last {} transactions are missing, including acknowledged writes",
-                counted - extent.written
+                counted - meta.written
             )));
         }
-        let (bounds, bytes) = check(&db, extent)?;
-        witness.note(extent.written);
-        witness.sync();
-        Ok((JournalDb { db, extent, witness }, bounds, bytes))
+        let (bounds, bytes) = check(&db, meta)?;
+        counter.record(meta.written);
+        counter.sync();
+        Ok((JournalDb { db, meta, counter }, bounds, bytes))
     }
 
     /// Writes in one transaction and makes it durable.
@@ -87,32 +87,32 @@ impl JournalDb {
         fill: impl FnOnce(&mut JournalTx<'_>) -> Result<(), rusqlite::Error>,
     ) -> Result<(), rusqlite::Error> {
         let tx = self.db.transaction()?;
-        let mut page = JournalTx { tx, extent: self.extent, added: 0 };
-        fill(&mut page)?;
-        let JournalTx { tx, mut extent, added } = page;
-        extent.written += 1;
+        let mut journal_tx = JournalTx { tx, meta: self.meta, added: 0 };
+        fill(&mut journal_tx)?;
+        let JournalTx { tx, mut meta, added } = journal_tx;
+        meta.written += 1;
         tx.prepare_cached(
             "DELETE FROM entry WHERE idx IN
                 (SELECT idx FROM entry WHERE idx <= ?1 ORDER BY idx LIMIT ?2)",
         )?
-        .execute(params![extent.purged, REMOVED_PER_WRITE.max(2 * added)])?;
-        rows::put_marker(&tx, EXTENT, &extent.form())?;
+        .execute(params![meta.purged, REMOVED_PER_WRITE.max(2 * added)])?;
+        rows::put_marker(&tx, META_MARKER, &meta.encode())?;
         tx.commit()?;
-        self.extent = extent;
-        self.witness.note(extent.written);
+        self.meta = meta;
+        self.counter.record(meta.written);
         Ok(())
     }
 
     /// Vacuums the database, so that no deleted data remains in free pages or the write-ahead log.
     /// After a purge there is little to write.
     pub(super) fn scrub(&mut self) -> Result<(), rusqlite::Error> {
-        self.db.execute("DELETE FROM entry WHERE idx <= ?1", [self.extent.purged])?;
+        self.db.execute("DELETE FROM entry WHERE idx <= ?1", [self.meta.purged])?;
         // Keep the intermediate copy out of the temporary directory.
         self.db.pragma_update(None, "temp_store", "memory")?;
         self.db.execute_batch("VACUUM")?;
         let busy: i64 =
             self.db.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
-        self.witness.sync();
+        self.counter.sync();
         match busy {
             0 => Ok(()),
             _ => Err(rusqlite::Error::SqliteFailure(
@@ -125,7 +125,7 @@ impl JournalDb {
     /// Checkpoints the write-ahead log and syncs the commit counter.
     pub(super) fn checkpoint(&self) -> Result<(), rusqlite::Error> {
         checkpoint(&self.db)?;
-        self.witness.sync();
+        self.counter.sync();
         Ok(())
     }
 }
@@ -138,7 +138,7 @@ pub(super) fn checkpoint(db: &Connection) -> Result<(), rusqlite::Error> {
 /// An open write transaction.
 pub(super) struct JournalTx<'a> {
     tx: Transaction<'a>,
-    extent: JournalMeta,
+    meta: JournalMeta,
     added: i64,
 }
 
@@ -149,7 +149,7 @@ impl JournalTx<'_> {
         self.added += 1;
         self.tx
             .prepare_cached("INSERT OR REPLACE INTO entry (idx, payload, sum) VALUES (?1, ?2, ?3)")?
-            .execute(params![index, payload, rows::entry_sum(index, payload)])?;
+            .execute(params![index, payload, rows::entry_checksum(index, payload)])?;
         Ok(())
     }
 
@@ -166,13 +166,13 @@ impl JournalTx<'_> {
 
     /// Marks the entries up to an index as purged; later writes delete them gradually.
     pub(super) fn purge(&mut self, upto: u64, marker: &[u8]) -> Result<(), rusqlite::Error> {
-        self.extent.purged = self.extent.purged.max(signed(upto));
+        self.meta.purged = self.meta.purged.max(signed(upto));
         self.marker(PURGED, marker)
     }
 }
 
 impl JournalMeta {
-    fn form(self) -> [u8; 16] {
+    fn encode(self) -> [u8; 16] {
         let mut bytes = [0; 16];
         bytes[..8].copy_from_slice(&self.written.to_le_bytes());
         bytes[8..].copy_from_slice(&self.purged.to_le_bytes());
@@ -189,13 +189,13 @@ impl JournalMeta {
 /// Prepares a journal for a release without checksums. That release would read purged rows as
 /// entries, and would not maintain the commit counter for a later one.
 pub(crate) fn prepare_lowering(db: &Connection, path: &Path) -> Result<(), Fault> {
-    if let Some(extent) = extent(db)? {
-        db.execute("DELETE FROM entry WHERE idx <= ?1", [extent.purged]).map_err(fault)?;
+    if let Some(meta) = meta(db)? {
+        db.execute("DELETE FROM entry WHERE idx <= ?1", [meta.purged]).map_err(fault)?;
     }
-    let witness = witness_path(path);
-    match std::fs::remove_file(&witness) {
+    let counter = counter_path(path);
+    match std::fs::remove_file(&counter) {
         Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-            Err(Fault::new(format!("cannot remove {}", witness.display()), error))
+            Err(Fault::new(format!("cannot remove {}", counter.display()), error))
         }
         _ => Ok(()),
     }
@@ -218,19 +218,19 @@ fn read_migrations(db: &Connection) -> Result<(), Fault> {
     };
     let list = "SELECT version || name || sha256 FROM migration ORDER BY version";
     read("SELECT name FROM sqlite_schema WHERE name = 'migration'")
-        .and_then(|there| if there.is_empty() { Ok(there) } else { read(list) })
+        .and_then(|tables| if tables.is_empty() { Ok(tables) } else { read(list) })
         .map(drop)
         .map_err(|error| damage(&format!("its list of migrations cannot be read ({error})")))
 }
 
-fn extent(db: &Connection) -> Result<Option<JournalMeta>, Fault> {
-    let Some(bytes) = rows::marker(db, EXTENT)? else { return Ok(None) };
-    let extent = JournalMeta::read(&bytes).ok_or_else(|| damage("its metadata is truncated"));
-    extent.map(Some)
+fn meta(db: &Connection) -> Result<Option<JournalMeta>, Fault> {
+    let Some(bytes) = rows::marker(db, META_MARKER)? else { return Ok(None) };
+    let meta = JournalMeta::read(&bytes).ok_or_else(|| damage("its metadata is truncated"));
+    meta.map(Some)
 }
 
 /// Whether any row has a checksum.
-fn has_sums(db: &Connection) -> Result<bool, Fault> {
+fn has_checksums(db: &Connection) -> Result<bool, Fault> {
     db.query_row(
         "SELECT EXISTS (SELECT 1 FROM entry WHERE sum IS NOT NULL)
              OR EXISTS (SELECT 1 FROM marker WHERE sum IS NOT NULL)",
@@ -243,16 +243,16 @@ fn has_sums(db: &Connection) -> Result<bool, Fault> {
 /// Initialises a new journal, or one from a release without checksums.
 fn begin(db: &mut Connection) -> Result<JournalMeta, rusqlite::Error> {
     let tx = db.transaction()?;
-    rows::seal(&tx)?;
+    rows::add_checksums(&tx)?;
     let first: Option<i64> = tx.query_row("SELECT min(idx) FROM entry", [], |row| row.get(0))?;
-    let extent = JournalMeta { written: 1, purged: first.map_or(-1, |first| first - 1) };
-    rows::put_marker(&tx, EXTENT, &extent.form())?;
+    let meta = JournalMeta { written: 1, purged: first.map_or(-1, |first| first - 1) };
+    rows::put_marker(&tx, META_MARKER, &meta.encode())?;
     tx.commit()?;
-    Ok(extent)
+    Ok(meta)
 }
 
 /// Verifies every live row. Returns the range and total size of the entries.
-fn check(db: &Connection, extent: JournalMeta) -> Result<(IndexRange, u64), Fault> {
+fn check(db: &Connection, meta: JournalMeta) -> Result<(IndexRange, u64), Fault> {
     let names: Vec<String> = db
         .prepare("SELECT name FROM marker")
         .and_then(|mut names| names.query_map([], |row| row.get(0))?.collect())
@@ -261,7 +261,7 @@ fn check(db: &Connection, extent: JournalMeta) -> Result<(IndexRange, u64), Faul
         rows::marker(db, &name)?;
     }
     let (mut bounds, mut bytes) = (IndexRange::None, 0);
-    rows::scan(db, extent.purged + 1, i64::MAX, |index, payload| {
+    rows::scan(db, meta.purged + 1, i64::MAX, |index, payload| {
         bytes += payload.len() as u64;
         let index = index.unsigned_abs();
         bounds = Some((bounds.map_or(index, |(first, _)| first), index));

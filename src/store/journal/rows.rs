@@ -8,13 +8,13 @@ use rusqlite::{Connection, OptionalExtension, Row, params};
 use crate::Fault;
 
 /// What an operator can do about a corrupt journal.
-const NEXT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
+const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
      node, empty this data directory and join again; on a single node: run `greenroom cluster \
      recover` to continue from the state, or restore the newest backup";
 
 /// A fault that describes the journal's corruption and the next step.
 pub(super) fn damage(what: &str) -> Fault {
-    Fault::damaged(format!("the journal is damaged: {what}; {NEXT}"))
+    Fault::damaged(format!("the journal is damaged: {what}; {RECOVERY_HINT}"))
 }
 
 /// Reports corruption that SQLite detected in the same way, and other errors as plain faults.
@@ -32,7 +32,7 @@ pub(super) fn fault(error: rusqlite::Error) -> Fault {
 }
 
 /// The checksum of an entry.
-pub(super) fn entry_sum(index: i64, payload: &[u8]) -> i64 {
+pub(super) fn entry_checksum(index: i64, payload: &[u8]) -> i64 {
     crc32c::crc32c_append(crc32c::crc32c(&index.to_le_bytes()), payload).into()
 }
 
@@ -43,7 +43,7 @@ pub(super) fn put_marker(
     payload: &[u8],
 ) -> Result<(), rusqlite::Error> {
     db.prepare_cached("INSERT OR REPLACE INTO marker (name, payload, sum) VALUES (?1, ?2, ?3)")?
-        .execute(params![name, payload, marker_sum(name, payload)])?;
+        .execute(params![name, payload, marker_checksum(name, payload)])?;
     Ok(())
 }
 
@@ -56,7 +56,9 @@ pub(super) fn marker(db: &Connection, name: &str) -> Result<Option<Vec<u8>>, Fau
         .optional()
         .map_err(fault)?;
     match found {
-        Some((payload, sum)) if sum == Some(marker_sum(name, &payload)) => Ok(Some(payload)),
+        Some((payload, checksum)) if checksum == Some(marker_checksum(name, &payload)) => {
+            Ok(Some(payload))
+        }
         Some(_) => Err(damage(&format!("its marker `{name}` does not match its checksum"))),
         None => Ok(None),
     }
@@ -90,13 +92,13 @@ pub(super) fn scan(
 }
 
 /// Adds a checksum to every row; those of an older release have none.
-pub(super) fn seal(db: &Connection) -> Result<(), rusqlite::Error> {
+pub(super) fn add_checksums(db: &Connection) -> Result<(), rusqlite::Error> {
     let mut indices = db.prepare("SELECT idx FROM entry")?;
     let mut entry = db.prepare("SELECT payload FROM entry WHERE idx = ?1")?;
     let mut put = db.prepare("UPDATE entry SET sum = ?2 WHERE idx = ?1")?;
     for index in indices.query_map([], |row| row.get(0))?.collect::<Result<Vec<i64>, _>>()? {
         let payload: Vec<u8> = entry.query_row([index], |row| row.get(0))?;
-        put.execute(params![index, entry_sum(index, &payload)])?;
+        put.execute(params![index, entry_checksum(index, &payload)])?;
     }
     let markers: Vec<(String, Vec<u8>)> = db
         .prepare("SELECT name, payload FROM marker")?
@@ -113,12 +115,14 @@ fn entry(row: &Row<'_>) -> Result<(i64, Vec<u8>), Fault> {
     // A flipped bit may change the type of a column too.
     let read = || -> rusqlite::Result<(Vec<u8>, Option<i64>)> { Ok((row.get(1)?, row.get(2)?)) };
     match read() {
-        Ok((payload, sum)) if sum == Some(entry_sum(index, &payload)) => Ok((index, payload)),
+        Ok((payload, checksum)) if checksum == Some(entry_checksum(index, &payload)) => {
+            Ok((index, payload))
+        }
         _ => Err(damage(&format!("its entry {index} does not match its checksum"))),
     }
 }
 
-fn marker_sum(name: &str, payload: &[u8]) -> i64 {
+fn marker_checksum(name: &str, payload: &[u8]) -> i64 {
     // The zero byte separates the name from the payload.
     let name = crc32c::crc32c_append(crc32c::crc32c(name.as_bytes()), &[0]);
     crc32c::crc32c_append(name, payload).into()

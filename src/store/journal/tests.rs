@@ -51,7 +51,7 @@ fn a_truncated_tail_is_replaced_and_a_purged_head_is_gone() {
 }
 
 #[test]
-fn the_committed_marker_rides_with_the_next_write() {
+fn committed_marker_is_persisted_with_the_next_write() {
     let dir = tempfile::tempdir().unwrap();
     let journal = open(&dir);
     journal.mark_committed(b"7".to_vec());
@@ -62,7 +62,7 @@ fn the_committed_marker_rides_with_the_next_write() {
 }
 
 #[test]
-fn what_was_purged_goes_by_and_by_and_is_never_seen_again() {
+fn purged_entries_are_hidden_at_once_and_deleted_incrementally() {
     let dir = tempfile::tempdir().unwrap();
     let journal = open(&dir);
     wait(|done| journal.append((0..1_000).map(|n| (n, vec![1])).collect(), done));
@@ -91,11 +91,11 @@ fn what_was_purged_goes_by_and_by_and_is_never_seen_again() {
 }
 
 #[test]
-fn a_journal_without_sums_is_taken_over_once() {
+fn journal_without_checksums_is_migrated_once() {
     let dir = tempfile::tempdir().unwrap();
     let db = Connection::open(dir.path().join("journal.db")).unwrap();
     db.execute_batch(include_str!("../../../migrations/journal/0001_log.sql")).unwrap();
-    let sum = |text: &str| {
+    let checksum = |text: &str| {
         use sha2::{Digest, Sha256};
         crate::schema::hexadecimal(&Sha256::digest(text.as_bytes()))
     };
@@ -105,7 +105,7 @@ fn a_journal_without_sums_is_taken_over_once() {
          INSERT INTO migration VALUES (1, '0001_log', '{}');
          INSERT INTO entry VALUES (7, x'61'), (8, x'62');
          INSERT INTO marker VALUES ('vote', x'63');",
-        sum(include_str!("../../../migrations/journal/0001_log.sql"))
+        checksum(include_str!("../../../migrations/journal/0001_log.sql"))
     ))
     .unwrap();
     drop(db);
@@ -121,7 +121,7 @@ fn a_journal_without_sums_is_taken_over_once() {
 }
 
 /// A directory in memory if possible, because the journal is opened thousands of times.
-fn quick() -> TempDir {
+fn fast_temp_dir() -> TempDir {
     tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).unwrap()
 }
 
@@ -155,7 +155,7 @@ fn payload(n: u64) -> Vec<u8> {
 
 /// Builds a journal with a vote and entries from 3 on, the first of them checkpointed. Returns its
 /// files before and after the last write.
-fn worn(dir: &TempDir) -> (JournalFiles, JournalFiles) {
+fn used_journal(dir: &TempDir) -> (JournalFiles, JournalFiles) {
     // Small pages, because the last write is truncated at every byte.
     let db = Connection::open(dir.path().join("journal.db")).unwrap();
     db.execute_batch("PRAGMA page_size = 512; VACUUM").unwrap();
@@ -177,7 +177,7 @@ fn worn(dir: &TempDir) -> (JournalFiles, JournalFiles) {
 }
 
 /// Verifies the entries from 3 on and the markers, and returns the number of entries.
-fn held(journal: &Journal) -> Result<usize, Fault> {
+fn verified_entry_count(journal: &Journal) -> Result<usize, Fault> {
     let entries = journal.read(..)?;
     for (n, entry) in (3..).zip(&entries) {
         assert_eq!(entry[..], payload(n), "entry {n} is another one");
@@ -189,7 +189,7 @@ fn held(journal: &Journal) -> Result<usize, Fault> {
 
 #[test]
 fn fifty_thousand_writes_leave_small_files() {
-    let dir = quick();
+    let dir = fast_temp_dir();
     let journal = open(&dir);
     let size = |name: &str| fs::metadata(dir.path().join(name)).map_or(0, |file| file.len());
     let (mut database, mut log) = (0, 0);
@@ -210,26 +210,26 @@ fn fifty_thousand_writes_leave_small_files() {
 }
 
 #[test]
-fn a_torn_last_write_is_gone_as_a_whole_at_every_byte() {
-    let source = quick();
-    let (mut before, after) = worn(&source);
+fn torn_last_write_is_discarded_at_every_cut_point() {
+    let source = fast_temp_dir();
+    let (mut before, after) = used_journal(&source);
     let from = before.get("journal.db-wal").len();
     let whole = after.clone().get("journal.db-wal").clone();
-    let dir = quick();
+    let dir = fast_temp_dir();
     for end in from..=whole.len() {
         let mut torn = before.clone();
         *torn.get("journal.db-wal") = whole[..end].to_vec();
         torn.put(&dir);
-        let held = held(&open(&dir)).unwrap();
+        let held = verified_entry_count(&open(&dir)).unwrap();
         assert_eq!(held, if end == whole.len() { 58 } else { 57 }, "cut at {end}");
     }
 }
 
 #[test]
-fn a_lost_write_that_was_acknowledged_is_noticed() {
-    let source = quick();
-    let (mut before, after) = worn(&source);
-    let dir = quick();
+fn loss_of_an_acknowledged_write_is_detected() {
+    let source = fast_temp_dir();
+    let (mut before, after) = used_journal(&source);
+    let dir = fast_temp_dir();
     let refused = |files: &JournalFiles| {
         files.put(&dir);
         let error = try_open(&dir).err().expect("it was noticed").to_string();
@@ -255,18 +255,18 @@ fn a_lost_write_that_was_acknowledged_is_noticed() {
 fn a_flipped_bit_changes_nothing_or_is_refused() {
     let clock = || SystemTime::now().duration_since(UNIX_EPOCH).unwrap().as_nanos() as u64;
     let seed = std::env::var("SEED").ok().and_then(|seed| seed.parse().ok());
-    let mut chance = seed.unwrap_or_else(clock) | 1;
-    println!("SEED={chance}");
+    let mut rng = seed.unwrap_or_else(clock) | 1;
+    println!("SEED={rng}");
     let mut below = |n: usize| {
-        chance ^= chance << 13;
-        chance ^= chance >> 7;
-        chance ^= chance << 17;
-        (chance % n as u64) as usize
+        rng ^= rng << 13;
+        rng ^= rng >> 7;
+        rng ^= rng << 17;
+        (rng % n as u64) as usize
     };
-    let source = quick();
-    let (_, after) = worn(&source);
-    let dir = quick();
-    let (mut sound, mut refused) = (0, 0);
+    let source = fast_temp_dir();
+    let (_, after) = used_journal(&source);
+    let dir = fast_temp_dir();
+    let (mut intact, mut refused) = (0, 0);
     for round in 0..600 {
         let mut files = after.clone();
         let name = NAMES[round % 3];
@@ -274,19 +274,19 @@ fn a_flipped_bit_changes_nothing_or_is_refused() {
         let (at, bit) = (below(bytes.len()), below(8));
         bytes[at] ^= 1 << bit;
         files.put(&dir);
-        match try_open(&dir).and_then(|journal| held(&journal)) {
+        match try_open(&dir).and_then(|journal| verified_entry_count(&journal)) {
             Ok(entries) => {
                 assert_eq!(entries, 58, "bit {bit} of byte {at} in {name}: entries are gone");
-                sound += 1;
+                intact += 1;
             }
             Err(fault) => {
-                let words = fault.to_string();
+                let message = fault.to_string();
                 // A corrupt migration checksum looks like another build's.
-                let clear = words.contains("restore") || words.contains("another build");
-                assert!(clear, "bit {bit} of byte {at} in {name}: {words}");
+                let clear = message.contains("restore") || message.contains("another build");
+                assert!(clear, "bit {bit} of byte {at} in {name}: {message}");
                 refused += 1;
             }
         }
     }
-    assert!(sound > 100 && refused > 100, "{sound} sound, {refused} refused");
+    assert!(intact > 100 && refused > 100, "{intact} sound, {refused} refused");
 }

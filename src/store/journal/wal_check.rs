@@ -32,7 +32,7 @@ pub(super) fn check(database: &Path) -> Result<(), Fault> {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(()),
         Err(error) => return Err(Fault::new(format!("cannot read {}", path.display()), error)),
     };
-    match lost_at(BufReader::with_capacity(1 << 20, file)) {
+    match first_lost_frame(BufReader::with_capacity(1 << 20, file)) {
         Ok(None) => Ok(()),
         Ok(Some(frame)) => Err(damage(&format!(
             "frame {frame} of {} is corrupt, and the acknowledged transactions after it cannot be \
@@ -44,9 +44,9 @@ pub(super) fn check(database: &Path) -> Result<(), Fault> {
 }
 
 /// The number of the corrupt frame, if committed transactions follow it.
-fn lost_at(mut log: impl Read) -> std::io::Result<Option<usize>> {
+fn first_lost_frame(mut log: impl Read) -> std::io::Result<Option<usize>> {
     let mut header = [0; HEADER];
-    if !filled(&mut log, &mut header)? {
+    if !try_fill(&mut log, &mut header)? {
         return Ok(None);
     }
     let big_endian = match word(&header, 0) {
@@ -56,7 +56,7 @@ fn lost_at(mut log: impl Read) -> std::io::Result<Option<usize>> {
     };
     let page = word(&header, 8) as usize;
     let salts = (word(&header, 16), word(&header, 20));
-    let mut before: WordPair = sum((0, 0), &header[..24], big_endian);
+    let mut before: WordPair = checksum((0, 0), &header[..24], big_endian);
     if before != (word(&header, 24), word(&header, 28))
         || !(512..=PAGE_BYTES_MAX).contains(&page)
         || !page.is_power_of_two()
@@ -65,32 +65,32 @@ fn lost_at(mut log: impl Read) -> std::io::Result<Option<usize>> {
         return Ok(None);
     }
     let mut frame = vec![0; FRAME_HEADER + page];
-    let (mut broken, mut ends) = (None, 0);
+    let (mut broken, mut commits) = (None, 0);
     for number in 1.. {
-        if !filled(&mut log, &mut frame)? {
+        if !try_fill(&mut log, &mut frame)? {
             break;
         }
         let ours = (word(&frame, 8), word(&frame, 12)) == salts;
         let stored = (word(&frame, 16), word(&frame, 20));
         let expected =
-            sum(sum(before, &frame[..8], big_endian), &frame[FRAME_HEADER..], big_endian);
-        let whole = ours && stored == expected;
-        if !whole && broken.is_none() {
+            checksum(checksum(before, &frame[..8], big_endian), &frame[FRAME_HEADER..], big_endian);
+        let is_valid = ours && stored == expected;
+        if !is_valid && broken.is_none() {
             broken = Some(number);
         }
         // The first corrupt frame may still be marked as a commit.
-        let counts = whole || (ours && broken == Some(number));
+        let counts = is_valid || (ours && broken == Some(number));
         if broken.is_some() && counts && word(&frame, 4) != 0 {
-            ends += 1;
+            commits += 1;
         }
         // Each frame stores the running checksum, so frames after a corrupt one can be checked.
         before = stored;
     }
-    Ok(broken.filter(|_| ends >= 2))
+    Ok(broken.filter(|_| commits >= 2))
 }
 
 /// SQLite's checksum of a write-ahead log.
-fn sum((mut a, mut b): WordPair, bytes: &[u8], big_endian: bool) -> WordPair {
+fn checksum((mut a, mut b): WordPair, bytes: &[u8], big_endian: bool) -> WordPair {
     let number = |at: usize| {
         let four = [bytes[at], bytes[at + 1], bytes[at + 2], bytes[at + 3]];
         if big_endian { u32::from_be_bytes(four) } else { u32::from_le_bytes(four) }
@@ -107,7 +107,7 @@ fn word(bytes: &[u8], at: usize) -> u32 {
 }
 
 /// Reads until the buffer is full; `false` at the end of the file.
-fn filled(from: &mut impl Read, buffer: &mut [u8]) -> std::io::Result<bool> {
+fn try_fill(from: &mut impl Read, buffer: &mut [u8]) -> std::io::Result<bool> {
     match from.read_exact(buffer) {
         Ok(()) => Ok(true),
         Err(error) if error.kind() == ErrorKind::UnexpectedEof => Ok(false),

@@ -24,7 +24,7 @@ pub struct Committer {
     pub(super) broken: Option<String>,
     unsaved_bytes: usize,
     /// `None` in tests that step the journal manually.
-    mover: Option<Checkpointer>,
+    checkpointer: Option<Checkpointer>,
 }
 
 impl Committer {
@@ -34,13 +34,13 @@ impl Committer {
         pending: Arc<Mutex<PendingLog>>,
         on_written: OnWritten,
     ) -> Committer {
-        let (broken, unsaved_bytes, mover) = (None, 0, None);
-        Committer { db, received, pending, on_written, broken, unsaved_bytes, mover }
+        let (broken, unsaved_bytes, checkpointer) = (None, 0, None);
+        Committer { db, received, pending, on_written, broken, unsaved_bytes, checkpointer }
     }
 
     /// Writes until it is told to stop.
-    pub(super) fn run(mut self, mover: Checkpointer) {
-        self.mover = Some(mover);
+    pub(super) fn run(mut self, checkpointer: Checkpointer) {
+        self.checkpointer = Some(checkpointer);
         while self.received.recv().is_ok_and(|first| !self.commit(first)) {}
     }
 
@@ -55,15 +55,15 @@ impl Committer {
             }
         }
         let stop = batch.iter().any(|write| matches!(write, JournalWrite::Stop));
-        let asked_only = batch.iter().all(|write| matches!(write, JournalWrite::Ask(_)));
-        if self.broken.is_none() && !asked_only {
+        let is_ping_only = batch.iter().all(|write| matches!(write, JournalWrite::Ask(_)));
+        if self.broken.is_none() && !is_ping_only {
             let committed = guard(&self.pending).committed.clone();
             if let Err(error) =
                 write_batch(&mut self.db, &batch, committed.as_deref(), waited, &self.on_written)
             {
                 self.broken = Some(format!("the journal cannot be written: {error}"));
             } else {
-                settle(&self.pending, &batch, committed.as_deref());
+                clear_written(&self.pending, &batch, committed.as_deref());
             }
         }
         self.unsaved_bytes += batch.iter().map(JournalWrite::bytes).sum::<usize>();
@@ -79,7 +79,7 @@ impl Committer {
         // After a failed fsync the disk's content is unknown, and a retry would falsely succeed.
         // The write-ahead log is still intact, and the next start checkpoints it again.
         if self.broken.is_none()
-            && let Err(error) = self.move_on()
+            && let Err(error) = self.checkpoint_if_due()
         {
             tracing::error!(%error, "the journal's checkpoint failed");
             self.broken = Some(format!("the journal cannot be written: {error}"));
@@ -105,15 +105,15 @@ impl Committer {
     }
 
     /// Checkpoints the write-ahead log once it is large enough.
-    fn move_on(&mut self) -> std::io::Result<()> {
+    fn checkpoint_if_due(&mut self) -> std::io::Result<()> {
         if self.unsaved_bytes < CHECKPOINT_BYTES {
             return Ok(());
         }
-        let may_move = match &mut self.mover {
-            Some(mover) => mover.ask()?,
+        let may_checkpoint = match &mut self.checkpointer {
+            Some(checkpointer) => checkpointer.poll_or_start()?,
             None => true,
         };
-        if may_move {
+        if may_checkpoint {
             self.unsaved_bytes = 0;
             self.db.checkpoint().map_err(std::io::Error::other)?;
         }
@@ -128,33 +128,33 @@ fn write_batch(
     waited: Duration,
     on_written: &OnWritten,
 ) -> Result<(), rusqlite::Error> {
-    let mut began = Instant::now();
-    db.write(|page| {
+    let mut started = Instant::now();
+    db.write(|tx| {
         for write in batch {
             match write {
                 JournalWrite::Append(entries, _) => {
                     for (index, payload) in entries {
-                        page.entry(*index, payload)?;
+                        tx.entry(*index, payload)?;
                     }
                 }
-                JournalWrite::Marker(name, payload, _) => page.marker(name, payload)?,
-                JournalWrite::Truncate(index, _) => page.truncate(*index)?,
-                JournalWrite::Purge(upto, payload, _) => page.purge(*upto, payload)?,
+                JournalWrite::Marker(name, payload, _) => tx.marker(name, payload)?,
+                JournalWrite::Truncate(index, _) => tx.truncate(*index)?,
+                JournalWrite::Purge(upto, payload, _) => tx.purge(*upto, payload)?,
                 JournalWrite::Scrub(_) | JournalWrite::Ask(_) | JournalWrite::Stop => {}
             }
         }
         if let Some(payload) = committed {
-            page.marker(COMMITTED, payload)?;
+            tx.marker(COMMITTED, payload)?;
         }
-        began = Instant::now();
+        started = Instant::now();
         Ok(())
     })?;
-    on_written(CommitTiming { waited, synced: began.elapsed() });
+    on_written(CommitTiming { waited, synced: started.elapsed() });
     Ok(())
 }
 
 /// Drops the written entries from memory, unless a newer one has replaced them.
-fn settle(pending: &Mutex<PendingLog>, batch: &[JournalWrite], committed: Option<&[u8]>) {
+fn clear_written(pending: &Mutex<PendingLog>, batch: &[JournalWrite], committed: Option<&[u8]>) {
     let mut pending = guard(pending);
     for write in batch {
         if let JournalWrite::Append(entries, _) = write {

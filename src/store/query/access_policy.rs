@@ -73,7 +73,7 @@ pub fn is_outdated(
     db: &Connection,
     issuer: &str,
     subject: &str,
-    said_at: Time,
+    issued_at: Time,
 ) -> Result<bool, Fault> {
     if schema_version::current(db)? < LOCKS {
         return Ok(false);
@@ -83,7 +83,7 @@ pub fn is_outdated(
         .query_row([trace(issuer, subject)], |row| row.get(0))
         .optional()?;
     // Token times are whole seconds, so one from the same second counts as earlier.
-    Ok(removed_at.is_some_and(|at| said_at.0 <= at))
+    Ok(removed_at.is_some_and(|at| issued_at.0 <= at))
 }
 
 /// The hash that is kept of a removed identity.

@@ -101,14 +101,14 @@ pub(crate) fn raters_due(
     person: PersonId,
 ) -> Result<Vec<(PersonId, Time)>, Fault> {
     let mut raters = Vec::new();
-    for one in position::sittings_of(db, position, person)? {
-        let met = matches!(one.state, InterviewState::Live | InterviewState::Finished);
+    for interview in position::round_interviews_of(db, position, person)? {
+        let met = matches!(interview.state, InterviewState::Live | InterviewState::Finished);
         if met
-            && one.submitted < one.due
-            && let Some(room) = room::load(db, one.interview)?
+            && interview.submitted < interview.due
+            && let Some(room) = room::load(db, interview.interview)?
         {
             let since = room.started_at.unwrap_or(room.plan.created_at);
-            let missing = scorecard::standing(db, one.interview)?.missing(&room);
+            let missing = scorecard::standing(db, interview.interview)?.missing(&room);
             raters.extend(missing.into_iter().map(|rater| (rater, since)));
         }
     }
@@ -122,8 +122,9 @@ pub(crate) fn hides_rejection(
     viewer: PersonId,
 ) -> Result<bool, Fault> {
     let status = applicant_status::of(db, position, person)?;
-    Ok(status.is_some_and(|one| one.status == CandidateStatus::Rejected && one.by != Some(viewer))
-        && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
+    Ok(status.is_some_and(|stored| {
+        stored.status == CandidateStatus::Rejected && stored.by != Some(viewer)
+    }) && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
 }
 
 /// The time from which what colleagues do about a candidate could reveal a hidden outcome: the
@@ -135,8 +136,9 @@ pub fn blind_since(
 ) -> Result<Option<Time>, Fault> {
     let owed = raters_due(db, position, person)?.into_iter().filter(|(rater, _)| *rater == viewer);
     let mut since = owed.map(|(_, since)| since).min();
-    for sitting in position::sittings_of(db, position, person)? {
-        let hidden = ApplicationInterview::load(db, sitting, false)?.first_hidden_decision(viewer);
+    for interview in position::round_interviews_of(db, position, person)? {
+        let hidden =
+            ApplicationInterview::load(db, interview, false)?.first_hidden_decision(viewer);
         since = since.into_iter().chain(hidden).min();
     }
     Ok(since)
@@ -152,7 +154,8 @@ pub fn blind_witnesses(
     for (rater, _) in raters_due(db, position, person)? {
         let sees = super::person::visit(db, rater, interview)?.is_some()
             || position_access::manages(db, rater, Some(position))?;
-        let is_active = super::person::by_id(db, rater)?.is_some_and(|one| one.can_interview());
+        let is_active =
+            super::person::by_id(db, rater)?.is_some_and(|account| account.can_interview());
         if sees && is_active && hides_rejection(db, (position, person), rater)? {
             witnesses.push(rater);
         }

@@ -87,10 +87,10 @@ impl Viewer {
     /// The comments on a candidate, except those that may be about a hidden position.
     pub fn comments(&self, db: &Connection, person: PersonId) -> Result<Vec<StoredComment>, Fault> {
         let mut visible = Vec::new();
-        for one in candidate_profile::comments(db, person)? {
-            let others = candidate_profile::other_positions(db, one.id)?.into_iter().map(Some);
-            if !others.chain([one.position]).any(|position| self.hides(position)) {
-                visible.push(one);
+        for comment in candidate_profile::comments(db, person)? {
+            let others = candidate_profile::other_positions(db, comment.id)?.into_iter().map(Some);
+            if !others.chain([comment.position]).any(|position| self.hides(position)) {
+                visible.push(comment);
             }
         }
         Ok(visible)
@@ -129,17 +129,21 @@ impl CandidateAccess {
     /// Only without any is it what was stored outside a position, which anyone could have sent.
     pub fn scopes(&self, db: &Connection, viewer: &Viewer) -> Result<Vec<ProfileScope>, Fault> {
         let mut applications: Vec<&Application> = self.applications.iter().rev().collect();
-        applications.sort_by_key(|one| one.closed_at.is_some());
-        let mut scopes: Vec<_> =
-            applications.iter().map(|one| ProfileScope::Position(one.position)).collect();
-        for one in &self.interviews {
-            if !scopes.contains(&one.scope()) && one.opens_cv(db, viewer.id)? {
-                scopes.push(one.scope());
+        applications.sort_by_key(|application| application.closed_at.is_some());
+        let mut scopes: Vec<_> = applications
+            .iter()
+            .map(|application| ProfileScope::Position(application.position))
+            .collect();
+        for application in &self.interviews {
+            if !scopes.contains(&application.scope()) && application.opens_cv(db, viewer.id)? {
+                scopes.push(application.scope());
             }
         }
         if scopes.iter().any(|scope| scope.position().is_some()) {
             scopes.retain(|scope| scope.position().is_some());
-        } else if viewer.manages && self.interviews.iter().any(|one| !viewer.hides(one.position)) {
+        } else if viewer.manages
+            && self.interviews.iter().any(|application| !viewer.hides(application.position))
+        {
             scopes.insert(0, ProfileScope::General);
         }
         Ok(scopes)
@@ -149,7 +153,7 @@ impl CandidateAccess {
     pub fn is_managed_by(&self, viewer: &Viewer) -> bool {
         let is_on_panel_only = self.applications.is_empty()
             && !self.interviews.is_empty()
-            && self.interviews.iter().all(|one| viewer.hides(one.position));
+            && self.interviews.iter().all(|entry| viewer.hides(entry.position));
         viewer.manages && !is_on_panel_only
     }
 }
@@ -165,17 +169,20 @@ pub fn of(
     }
     let (mut applications, interviews) =
         (applications(db, person)?, candidacies(db, person, viewer.id)?);
-    let is_rival = applications.iter().any(|one| viewer.hides(Some(one.position)))
-        || interviews.iter().any(|one| viewer.hides(one.position));
-    applications.retain(|one| viewer.manages && !viewer.hides(Some(one.position)));
+    let is_rival = applications.iter().any(|application| viewer.hides(Some(application.position)))
+        || interviews.iter().any(|application| viewer.hides(application.position));
+    applications.retain(|application| viewer.manages && !viewer.hides(Some(application.position)));
     let mut visible = Vec::new();
-    for one in interviews {
-        let sees = match (position_access::role(db, viewer.id, one.position)?, one.viewer_part) {
+    for application in interviews {
+        let sees = match (
+            position_access::role(db, viewer.id, application.position)?,
+            application.viewer_part,
+        ) {
             (PositionRole::Applicant, _) | (_, Some(MemberRole::Candidate)) => false,
             (PositionRole::Outsider, part) => part == Some(MemberRole::Interviewer),
             (PositionRole::HiringTeam, _) => true,
         };
-        visible.extend(sees.then_some(one));
+        visible.extend(sees.then_some(application));
     }
     let is_visible =
         !applications.is_empty() || !visible.is_empty() || had_status(db, viewer, person)?;
@@ -218,7 +225,7 @@ pub fn cv_in(
     // Until CVs have scopes, the one CV may be that of a hidden application.
     let is_open = position_access::known(db)?
         || (viewer.manages && (!access.is_rival || !access.applications.is_empty()));
-    Ok(cv.filter(|cv| is_open || access.interviews.iter().any(|one| one.shares(cv))))
+    Ok(cv.filter(|cv| is_open || access.interviews.iter().any(|entry| entry.shares(cv))))
 }
 
 /// The scope to show if the request names none: the first application with a CV, or else with

@@ -30,7 +30,7 @@ pub fn pending(
     if schema_version::current(db)? < RUBRICS {
         return Ok(Vec::new());
     }
-    let most = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
+    let max = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
     let found = db
         .prepare_cached(
             "SELECT c.answer, c.interview, a.person FROM content_check AS c
@@ -39,7 +39,7 @@ pub fn pending(
              WHERE c.analysis IS NULL AND c.at > ?1 AND (i.kind = 'practice' OR NOT ?2)
              ORDER BY c.at LIMIT ?3",
         )?
-        .query_map(params![now.0 - limit::CONTENT_PENDING_MS, practice_only, most], |row| {
+        .query_map(params![now.0 - limit::CONTENT_PENDING_MS, practice_only, max], |row| {
             let (answer, interview) = (id(row, "answer")?, id(row, "interview")?);
             Ok(PendingCheck { answer, interview, person: id(row, "person")? })
         })?

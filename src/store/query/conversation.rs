@@ -97,13 +97,14 @@ struct TranscriptBuilder {
 pub fn of(db: &Connection, id: InterviewId) -> Result<Conversation, Fault> {
     let built = transcript(db, id)?;
     let mut names = BTreeMap::new();
-    let mut name = |who: PersonId| -> Result<String, Fault> {
-        if let Some(known) = names.get(&who) {
+    let mut name = |person: PersonId| -> Result<String, Fault> {
+        if let Some(known) = names.get(&person) {
             return Ok(String::clone(known));
         }
-        let found = person::by_id(db, who)?;
-        let found = found.map_or_else(|| "Erased person".to_owned(), |one| one.display_name);
-        names.insert(who, found.clone());
+        let found = person::by_id(db, person)?;
+        let found =
+            found.map_or_else(|| "Erased person".to_owned(), |account| account.display_name);
+        names.insert(person, found.clone());
         Ok(found)
     };
     let mut conversation = Conversation::default();

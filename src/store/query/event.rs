@@ -97,8 +97,8 @@ pub fn begun(db: &Connection, room: &Room) -> Result<BTreeSet<QuestionId>, Fault
         "SELECT DISTINCT json_extract(data, '$.question_id') AS question FROM event
          WHERE interview = ?1 AND seq > ?2 AND seq <= ?3 AND kind = 'transcript.final'",
     )?;
-    let place = params![room.plan.id.to_string(), since as i64, room.last_seq as i64];
-    let rows = statement.query_map(place, |row| optional_id(row, "question"))?;
+    let key = params![room.plan.id.to_string(), since as i64, room.last_seq as i64];
+    let rows = statement.query_map(key, |row| optional_id(row, "question"))?;
     Ok(rows.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect())
 }
 
@@ -158,26 +158,26 @@ pub(super) fn up_to(
     let rows = statement.query_map(params![interview.to_string(), seq as i64], |row| {
         let kind: String = row.get("kind")?;
         let data: String = row.get("data")?;
-        let happening = format!("{{\"kind\":{kind:?},\"data\":{data}}}");
+        let json = format!("{{\"kind\":{kind:?},\"data\":{data}}}");
         let (seq, at) = (row.get::<_, i64>("seq")? as u64, time(row, "at")?);
-        Ok((seq, at, optional_id(row, "by")?, happening))
+        Ok((seq, at, optional_id(row, "by")?, json))
     })?;
     let mut events = Vec::new();
     for row in rows {
-        let (seq, at, by, happening) = row?;
-        events.push(Event { seq, at, by, what: serde_json::from_str(&happening)? });
+        let (seq, at, by, json) = row?;
+        events.push(Event { seq, at, by, what: serde_json::from_str(&json)? });
     }
     Ok(events)
 }
 
 /// Splits an event into its `kind` and `data` columns.
-pub(crate) fn columns(what: &EventKind) -> Result<(String, String), Fault> {
+pub(crate) fn columns(event_kind: &EventKind) -> Result<(String, String), Fault> {
     #[derive(serde::Deserialize)]
     struct EventColumns {
         kind: String,
         data: Box<serde_json::value::RawValue>,
     }
-    let EventColumns { kind, data } = serde_json::from_str(&serde_json::to_string(what)?)?;
+    let EventColumns { kind, data } = serde_json::from_str(&serde_json::to_string(event_kind)?)?;
     Ok((kind, data.get().to_owned()))
 }
 
@@ -224,8 +224,8 @@ pub fn words_after(
          ORDER BY seq LIMIT ?3",
     )?;
     let seq = i64::try_from(seq).unwrap_or(i64::MAX);
-    let place = params![interview.to_string(), person.to_string(), items_max as i64, seq];
-    let rows = statement.query_map(place, |row| {
+    let key = params![interview.to_string(), person.to_string(), items_max as i64, seq];
+    let rows = statement.query_map(key, |row| {
         Ok(TranscriptPassage {
             seq: row.get::<_, i64>("seq")? as u64,
             at: time(row, "at")?,

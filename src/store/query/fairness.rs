@@ -34,14 +34,14 @@ pub fn open_decisions(
         return Ok(Vec::new());
     }
     // Two statements, because a condition that fits both cases cannot use the index.
-    let which = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
+    let filter = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
     // `o` says that all cards were in until an interviewer was added, which closes nothing again.
     let mut statement = db.prepare_cached(&format!(
         "SELECT a.position, m.person, d.outcome, g.body, max(d.at, coalesce(g.at, 0), coalesce(
              (SELECT max(submitted_at) FROM scorecard WHERE interview = d.interview AND d.by <> ?2
               AND submitted_at <= coalesce(o.at, submitted_at)), 0)) AS since
          FROM decision AS d
-         JOIN appointment AS a ON a.interview = d.interview AND a.position {which}
+         JOIN appointment AS a ON a.interview = d.interview AND a.position {filter}
          JOIN member AS m ON m.interview = d.interview AND m.part = 'candidate'
          LEFT JOIN demographics AS g ON g.person = m.person
          LEFT JOIN early_look AS o

@@ -97,11 +97,11 @@ pub fn all_demographics(
     position: Option<PositionId>,
 ) -> Result<BTreeMap<PersonId, Demographics>, Fault> {
     // Two statements, because a condition that fits both cases cannot use the index.
-    let which = if position.is_some() { "position = ?1" } else { "?1 IS NULL" };
+    let filter = if position.is_some() { "position = ?1" } else { "?1 IS NULL" };
     let position = position.map(|id| id.to_string());
     let mut statement = db.prepare_cached(&format!(
         "SELECT person, body FROM demographics WHERE person IN
-             (SELECT person FROM applicant WHERE {which})"
+             (SELECT person FROM applicant WHERE {filter})"
     ))?;
     let rows = statement
         .query_map([position], |row| Ok((id(row, "person")?, row.get::<_, String>("body")?)))?;

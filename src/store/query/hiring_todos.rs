@@ -139,10 +139,10 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
         })
     })?;
     let mut found = Vec::new();
-    for one in rows {
-        let one = one?;
-        if !is_abandoned(db, one.interview, Some(person))? {
-            found.push(one);
+    for task in rows {
+        let task = task?;
+        if !is_abandoned(db, task.interview, Some(person))? {
+            found.push(task);
         }
     }
     Ok(found)
@@ -156,7 +156,7 @@ pub fn waiting(
     items_max: usize,
 ) -> Result<Vec<OpenInterviewTask>, Fault> {
     let pending = pending(db, person)?.into_iter().take(items_max);
-    Ok(pending.map(|one| OpenInterviewTask { interview: one.interview, at: one.at }).collect())
+    Ok(pending.map(|task| OpenInterviewTask { interview: task.interview, at: task.at }).collect())
 }
 
 /// Whether nothing is gained any more by holding or rating an interview.

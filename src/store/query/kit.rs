@@ -90,14 +90,14 @@ pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
 }
 
 /// The total size of the kits that a person last edited, excluding one kit.
-pub fn bytes_by(db: &Connection, person: PersonId, but: &str) -> Result<usize, Fault> {
+pub fn bytes_by(db: &Connection, person: PersonId, except: &str) -> Result<usize, Fault> {
     let bytes: i64 = db
         .prepare_cached(
             "SELECT coalesce(sum(length(CAST(body AS BLOB))), 0) FROM kit AS k
              WHERE by = ?1 AND id <> ?2
              AND version = (SELECT max(version) FROM kit WHERE id = k.id)",
         )?
-        .query_row(params![person.to_string(), but], |row| row.get(0))?;
+        .query_row(params![person.to_string(), except], |row| row.get(0))?;
     Ok(bytes as usize)
 }
 

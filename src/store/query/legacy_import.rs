@@ -45,28 +45,28 @@ pub fn has_place(db: &Connection) -> Result<bool, Fault> {
 }
 
 /// Finds the account of a legacy user.
-pub fn who(db: &Connection, newcomer: &ImportedPerson) -> Result<LegacyMatch, Fault> {
+pub fn who(db: &Connection, imported: &ImportedPerson) -> Result<LegacyMatch, Fault> {
     let known: Option<PersonId> = db
         .prepare_cached("SELECT person FROM imported_person WHERE subject = ?1")?
-        .query_row([&newcomer.subject], |row| id(row, "person"))
+        .query_row([&imported.subject], |row| id(row, "person"))
         .optional()?;
     if let Some(person) = known {
         return Ok(LegacyMatch::Here(person));
     }
-    if is_known(db, newcomer.id)? {
+    if is_known(db, imported.id)? {
         return Ok(LegacyMatch::Gone);
     }
-    if let Some(issuer) = &newcomer.issuer {
-        if access_policy::is_outdated(db, issuer, &newcomer.subject, Time(0))? {
+    if let Some(issuer) = &imported.issuer {
+        if access_policy::is_outdated(db, issuer, &imported.subject, Time(0))? {
             return Ok(LegacyMatch::Gone);
         }
-        if let Some(known) = access_policy::identity(db, issuer, &newcomer.subject)? {
+        if let Some(known) = access_policy::identity(db, issuer, &imported.subject)? {
             return Ok(LegacyMatch::Here(known.person));
         }
     }
     // Placeholder addresses are deterministic, so this also finds people imported before a rollback
     // to a schema version that does not track imports.
-    let known = person::by_email(db, newcomer.person.email.as_str())?;
+    let known = person::by_email(db, imported.person.email.as_str())?;
     Ok(known.map_or(LegacyMatch::New, |(person, _)| LegacyMatch::Here(person.id)))
 }
 
@@ -141,14 +141,14 @@ pub fn due(db: &Connection, before: Time, items_max: usize) -> Result<Vec<Uuid>,
     if !has_place(db)? {
         return Ok(Vec::new());
     }
-    let most = i64::try_from(items_max).unwrap_or(i64::MAX);
+    let max = i64::try_from(items_max).unwrap_or(i64::MAX);
     let mut statement = db.prepare_cached(
         "SELECT id FROM imported AS i WHERE at <= ?1
            AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = coalesce(
                i.person, (SELECT person FROM imported_person WHERE subject = i.hint)))
          ORDER BY at, id LIMIT ?2",
     )?;
-    let found = statement.query_map(params![before.0, most], |row| id(row, "id"))?;
+    let found = statement.query_map(params![before.0, max], |row| id(row, "id"))?;
     Ok(found.collect::<Result<_, _>>()?)
 }
 

@@ -7,11 +7,11 @@ use rusqlite::Connection;
 use super::{Fault, id, schema_version};
 
 /// The schema version that adds reviews.
-const READINGS: u32 = 11;
+const LLM_REVIEWS_SINCE: u32 = 11;
 
 /// The reviews of one interview.
 pub fn of(db: &Connection, interview: InterviewId) -> Result<Vec<ReviewedAnswer>, Fault> {
-    if schema_version::current(db)? < READINGS {
+    if schema_version::current(db)? < LLM_REVIEWS_SINCE {
         return Ok(Vec::new());
     }
     let mut statement =

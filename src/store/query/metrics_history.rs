@@ -13,5 +13,5 @@ pub fn all(db: &Connection) -> Result<Vec<MinuteMetrics>, Fault> {
     }
     let mut statement = db.prepare_cached("SELECT figures FROM minute ORDER BY at")?;
     let found = statement.query_map([], |row| row.get::<_, String>(0))?;
-    found.map(|figures| Ok(serde_json::from_str(&figures?)?)).collect()
+    found.map(|json| Ok(serde_json::from_str(&json?)?)).collect()
 }

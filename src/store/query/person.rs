@@ -128,7 +128,7 @@ pub fn is_elsewhere(
     person: PersonId,
     interview: InterviewId,
 ) -> Result<bool, Fault> {
-    let level = schema_version::current(db)?;
+    let version = schema_version::current(db)?;
     // Each table with the schema version that added it.
     for (table, since, where_else) in [
         ("member", 1, "interview <> ?2"),
@@ -147,15 +147,15 @@ pub fn is_elsewhere(
         ),
         ("imported_person", OPERATIONS, "?2 = ?2"),
     ] {
-        if since > level {
+        if since > version {
             continue;
         }
-        let there: bool = db
+        let exists: bool = db
             .prepare_cached(&format!(
                 "SELECT EXISTS (SELECT 1 FROM {table} WHERE person = ?1 AND {where_else})"
             ))?
             .query_row(params![person.to_string(), interview.to_string()], |row| row.get(0))?;
-        if there {
+        if exists {
             return Ok(true);
         }
     }

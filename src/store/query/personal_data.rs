@@ -136,9 +136,9 @@ const INTERVIEW: [(&str, &str, u32); 10] = [
 
 /// The account's data.
 pub fn account(db: &Connection, person: PersonId) -> Result<Vec<ExportSection>, Fault> {
-    let level = schema_version::current(db)?;
+    let version = schema_version::current(db)?;
     let id = person.to_string();
-    let known = ACCOUNT.into_iter().chain(PROFILE).filter(|(_, _, since)| *since <= level);
+    let known = ACCOUNT.into_iter().chain(PROFILE).filter(|(_, _, since)| *since <= version);
     let hides_answers = super::guest_session::hides_demographics(db, person, None)?;
     let hidden = super::applicant_conflicts::hidden_interviews(db, person)?;
     let is_hidden = |row: &Value| {
@@ -179,8 +179,8 @@ pub fn interview(
     person: PersonId,
 ) -> Result<Vec<ExportSection>, Fault> {
     let (interview, person) = (interview.to_string(), person.to_string());
-    let level = schema_version::current(db)?;
-    let parts = INTERVIEW.into_iter().filter(|(_, _, since)| *since <= level);
+    let version = schema_version::current(db)?;
+    let parts = INTERVIEW.into_iter().filter(|(_, _, since)| *since <= version);
     parts.map(|(name, sql, _)| Ok((name, rows(db, sql, &[&interview, &person])?))).collect()
 }
 

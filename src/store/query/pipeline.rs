@@ -47,29 +47,29 @@ impl ApplicationInterview {
     /// Loads the decisions of an interview. `is_rejected`: whether its candidate has that status.
     pub fn load(
         db: &Connection,
-        sitting: RoundInterview,
+        round_interview: RoundInterview,
         is_rejected: bool,
     ) -> Result<ApplicationInterview, Fault> {
-        let (id, is_decided) = (sitting.interview, sitting.decision.is_some());
+        let (id, is_decided) = (round_interview.interview, round_interview.decision.is_some());
         let decisions = if is_decided { scorecard::decisions(db, id)? } else { Vec::new() };
         let mut blind = None;
-        if sitting.submitted < sitting.due && (is_decided || is_rejected) {
+        if round_interview.submitted < round_interview.due && (is_decided || is_rejected) {
             blind = room::load(db, id)?.zip(Some(scorecard::standing(db, id)?));
         }
-        Ok(ApplicationInterview { sitting, decisions, blind })
+        Ok(ApplicationInterview { sitting: round_interview, decisions, blind })
     }
 
     /// The latest decision that a manager or admin may see. Another person's decision reveals
     /// their opinion, so it is hidden like their scorecard while any card is due.
     pub fn decision_for(&self, viewer: PersonId) -> Option<&StoredDecision> {
         let is_open = self.is_open_to(viewer);
-        self.decisions.iter().rfind(|one| is_open || one.by == viewer)
+        self.decisions.iter().rfind(|decision| is_open || decision.by == viewer)
     }
 
     /// The time of the first decision that a manager or admin may not see.
     pub(super) fn first_hidden_decision(&self, viewer: PersonId) -> Option<Time> {
-        let others = self.decisions.iter().find(|one| one.by != viewer);
-        others.filter(|_| !self.is_open_to(viewer)).map(|one| one.at)
+        let others = self.decisions.iter().find(|decision| decision.by != viewer);
+        others.filter(|_| !self.is_open_to(viewer)).map(|decision| decision.at)
     }
 
     fn is_open_to(&self, viewer: PersonId) -> bool {
@@ -79,8 +79,8 @@ impl ApplicationInterview {
 
     /// Whether a manager or admin may see the decisions of others.
     pub(super) fn are_decisions_open(room: &Room, cards: &CardProgress, viewer: PersonId) -> bool {
-        let who = Actor { person: Some(viewer), role: Some(Role::Manager), visits: false };
-        may(who, AccessRequest::Cards(CardPermission::Read, room, cards)).is_ok()
+        let actor = Actor { person: Some(viewer), role: Some(Role::Manager), visits: false };
+        may(actor, AccessRequest::Cards(CardPermission::Read, room, cards)).is_ok()
             || cards.missing(room).is_empty()
     }
 
@@ -95,7 +95,8 @@ impl ApplicationInterview {
 impl Application {
     /// The status, except that a colleague's rejection is hidden from a viewer who owes a card.
     pub fn status_for(&self, viewer: PersonId) -> Option<&StoredStatus> {
-        let owes_card = || self.interviews.iter().any(|one| one.raters_due().contains(&viewer));
+        let owes_card =
+            || self.interviews.iter().any(|interview| interview.raters_due().contains(&viewer));
         self.status.as_ref().filter(|stored| {
             stored.status != CandidateStatus::Rejected || stored.by == Some(viewer) || !owes_card()
         })
@@ -103,12 +104,14 @@ impl Application {
 
     /// The candidate's place in the pipeline, as a manager or admin sees it.
     pub fn placement_for(&self, viewer: PersonId, rounds: &[Round]) -> Placement {
-        let facts = self.interviews.iter().map(|one| InterviewFacts {
-            round: one.sitting.round.as_deref(),
-            state: one.sitting.state,
-            starts_at: one.sitting.starts_at,
-            lacks_cards: one.sitting.submitted < one.sitting.due,
-            decision: one.decision_for(viewer).map(|decision| (decision.outcome, decision.at)),
+        let facts = self.interviews.iter().map(|interview| InterviewFacts {
+            round: interview.sitting.round.as_deref(),
+            state: interview.sitting.state,
+            starts_at: interview.sitting.starts_at,
+            lacks_cards: interview.sitting.submitted < interview.sitting.due,
+            decision: interview
+                .decision_for(viewer)
+                .map(|decision| (decision.outcome, decision.at)),
         });
         let status = self.status_for(viewer).map(|stored| stored.status);
         place(rounds, &facts.collect::<Vec<_>>(), status)
@@ -124,7 +127,7 @@ impl Application {
         let mut people = BTreeSet::new();
         for interview in &self.interviews {
             let Some((room, progress)) = &interview.blind else { continue };
-            people.extend(interview.decisions.iter().map(|one| one.by));
+            people.extend(interview.decisions.iter().map(|decision| decision.by));
             people.extend(progress.cards.keys().chain(&progress.looked));
             people.extend(progress.missing(room));
         }
@@ -150,9 +153,9 @@ pub fn application(
     let Some((display_name, email, added_at)) = found else { return Ok(None) };
     let status = applicant_status::of(db, position, person)?;
     let is_rejected = status.as_ref().is_some_and(|one| one.status == CandidateStatus::Rejected);
-    let interviews = position::sittings_of(db, position, person)?
+    let interviews = position::round_interviews_of(db, position, person)?
         .into_iter()
-        .map(|sitting| ApplicationInterview::load(db, sitting, is_rejected))
+        .map(|round_interview| ApplicationInterview::load(db, round_interview, is_rejected))
         .collect::<Result<_, _>>()?;
     Ok(Some(Application { person, display_name, email, added_at, interviews, status }))
 }

@@ -80,9 +80,11 @@ impl<'a> PipelineView<'a> {
         let (mut prefix, mut rows) = (String::new(), Vec::new());
         if schema_version::current(db)? < RECRUITING {
             prefix = format!("WITH pipeline_entry ({COLUMNS}) AS ({ENTRIES_OF_JSON})");
-            for one in position::applicants(db, position.id)? {
-                let application = pipeline::application(db, position.id, one.person)?;
-                rows.extend(application.iter().flat_map(|one| entries(one, &position.rounds)));
+            for applicant in position::applicants(db, position.id)? {
+                let application = pipeline::application(db, position.id, applicant.person)?;
+                rows.extend(
+                    application.iter().flat_map(|applicant| entries(applicant, &position.rounds)),
+                );
             }
         }
         let common = [position.id.to_string(), serde_json::to_string(&rows)?, viewer.to_string()];
@@ -121,16 +123,16 @@ impl<'a> PipelineView<'a> {
         items_max: usize,
     ) -> Result<Vec<PersonId>, Fault> {
         let (condition, mut values) = self.condition(filter);
-        let way = if filter.descending { "DESC" } else { "ASC" };
+        let direction = if filter.descending { "DESC" } else { "ASC" };
         let first = match filter.sort {
             PipelineSort::Name => String::new(),
-            PipelineSort::Stage => format!("stage {way},"),
-            PipelineSort::Added => format!("added_at {way},"),
-            PipelineSort::Interview => format!("interview_at {way} NULLS LAST,"),
+            PipelineSort::Stage => format!("stage {direction},"),
+            PipelineSort::Added => format!("added_at {direction},"),
+            PipelineSort::Interview => format!("interview_at {direction} NULLS LAST,"),
         };
         let mut statement = self.db.prepare_cached(&format!(
             "{} SELECT person FROM pipeline_entry WHERE {condition}
-             ORDER BY {first} name_key {way}, person {way} LIMIT ?{} + 0 OFFSET ?{}",
+             ORDER BY {first} name_key {direction}, person {direction} LIMIT ?{} + 0 OFFSET ?{}",
             self.prefix,
             values.len() + 1,
             values.len() + 2
@@ -166,7 +168,7 @@ impl<'a> PipelineView<'a> {
 /// The scorecards that a position's finished interviews still lack.
 pub fn cards_missing(db: &Connection, position: PositionId) -> Result<usize, Fault> {
     if schema_version::current(db)? < RECRUITING {
-        let all = position::sittings(db, position)?;
+        let all = position::round_interviews(db, position)?;
         return Ok(all.values().flatten().map(RoundInterview::cards_missing).sum());
     }
     let sql = "SELECT coalesce(sum(cards), 0) FROM pipeline_missing_cards WHERE position = ?1";

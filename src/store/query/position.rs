@@ -214,36 +214,36 @@ pub fn has_applicant(db: &Connection, id: PositionId, person: PersonId) -> Resul
     if !scorecard::known(db)? {
         return Ok(false);
     }
-    let there = db
+    let exists = db
         .prepare_cached(
             "SELECT EXISTS (SELECT 1 FROM applicant WHERE position = ?1 AND person = ?2)",
         )?
         .query_row([id.to_string(), person.to_string()], |row| row.get(0))?;
-    Ok(there)
+    Ok(exists)
 }
 
 /// A position's interviews by candidate, in order of creation.
-pub fn sittings(
+pub fn round_interviews(
     db: &Connection,
     position: PositionId,
 ) -> Result<BTreeMap<PersonId, Vec<RoundInterview>>, Fault> {
     let rows = "appointment AS a CROSS JOIN member AS m";
-    sittings_from(db, rows, "?2 IS NULL", (position, None))
+    round_interviews_from(db, rows, "?2 IS NULL", (position, None))
 }
 
 /// The same for one candidate.
-pub fn sittings_of(
+pub fn round_interviews_of(
     db: &Connection,
     position: PositionId,
     person: PersonId,
 ) -> Result<Vec<RoundInterview>, Fault> {
     let rows = "member AS m CROSS JOIN appointment AS a";
-    let mut found = sittings_from(db, rows, "m.person = ?2", (position, Some(person)))?;
+    let mut found = round_interviews_from(db, rows, "m.person = ?2", (position, Some(person)))?;
     Ok(found.remove(&person).unwrap_or_default())
 }
 
 /// `rows` joins the candidate `m` and the appointment `a`, beginning with the narrower of the two.
-fn sittings_from(
+fn round_interviews_from(
     db: &Connection,
     rows: &str,
     condition: &str,
@@ -286,8 +286,8 @@ fn sittings_from(
     })?;
     let mut found: BTreeMap<PersonId, Vec<RoundInterview>> = BTreeMap::new();
     for row in rows {
-        let sitting: RoundInterview = row?;
-        found.entry(sitting.person).or_default().push(sitting);
+        let round_interview: RoundInterview = row?;
+        found.entry(round_interview.person).or_default().push(round_interview);
     }
     Ok(found)
 }
@@ -310,10 +310,10 @@ pub fn outcomes(
         return Ok(Vec::new());
     }
     // Two statements, because a condition that fits both cases cannot use the index.
-    let which = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
+    let filter = if position.is_some() { "= ?1" } else { "IS NOT NULL AND ?1 IS NULL" };
     let mut statement = db.prepare_cached(&format!(
         "SELECT m.person, d.outcome, max(d.at) FROM decision AS d
-         JOIN appointment AS a ON a.interview = d.interview AND a.position {which}
+         JOIN appointment AS a ON a.interview = d.interview AND a.position {filter}
          JOIN member AS m ON m.interview = d.interview AND m.part = 'candidate'
          GROUP BY a.position, m.person ORDER BY m.person"
     ))?;

@@ -30,7 +30,7 @@ pub fn role(
         Some(position) if applicant_conflicts::applies_for(db, viewer, position)? => {
             return Ok(PositionRole::Applicant);
         }
-        Some(position) => is_shut_out(db, viewer, position)?,
+        Some(position) => is_excluded(db, viewer, position)?,
         None => false,
     };
     Ok(match person::by_id(db, viewer)?.map(|account| account.role) {
@@ -50,7 +50,7 @@ pub fn manages(
 }
 
 /// Whether a position is restricted to a team that does not include this person.
-fn is_shut_out(db: &Connection, viewer: PersonId, position: PositionId) -> Result<bool, Fault> {
+fn is_excluded(db: &Connection, viewer: PersonId, position: PositionId) -> Result<bool, Fault> {
     let sql = format!(
         "SELECT 1 FROM position_access AS a CROSS JOIN position AS p
          WHERE a.position = ?2 AND a.restricted AND p.id = ?2 AND p.owner <> ?1
@@ -132,7 +132,7 @@ pub fn hides_interview(
     let part = person::visit(db, viewer, interview)?.map(|(part, _)| part);
     Ok(match role(db, viewer, Some(position))? {
         PositionRole::Applicant => part != Some(MemberRole::Candidate),
-        PositionRole::Outsider => part.is_none() && is_shut_out(db, viewer, position)?,
+        PositionRole::Outsider => part.is_none() && is_excluded(db, viewer, position)?,
         PositionRole::HiringTeam => false,
     })
 }

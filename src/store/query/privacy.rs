@@ -158,13 +158,13 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
         }
     }
     let held = serde_json::to_string(&held)?;
-    let most = i64::try_from(items_max).unwrap_or(i64::MAX);
+    let max = i64::try_from(items_max).unwrap_or(i64::MAX);
     for rule in rules {
         let before = now.plus_ms(-i64::from(rule.days) * DAY_MS).0;
         if rule.kind == RetentionKind::Practice {
             // All legacy records are practice data.
-            let most = items_max.min(limit::import::EXPIRED_MAX);
-            due.imported = super::legacy_import::due(db, Time(before), most)?;
+            let max = items_max.min(limit::import::EXPIRED_MAX);
+            due.imported = super::legacy_import::due(db, Time(before), max)?;
         }
         match rule.kind {
             RetentionKind::Practice | RetentionKind::Live => {
@@ -178,7 +178,7 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
                        AND id NOT IN (SELECT value FROM json_each(?4))
                      ORDER BY id LIMIT ?3",
                 )?;
-                let values = params![rule.kind.as_str(), before, most, held];
+                let values = params![rule.kind.as_str(), before, max, held];
                 for row in statement.query_map(values, |row| id(row, "id"))? {
                     due.interviews.push(row?);
                 }
@@ -191,7 +191,7 @@ pub fn due(db: &Connection, now: Time, items_max: usize) -> Result<RetentionDue,
                            WHERE ended_at IS NULL AND person = c.person)
                      ORDER BY person LIMIT ?2",
                 )?;
-                for row in statement.query_map(params![before, most], |row| id(row, "person"))? {
+                for row in statement.query_map(params![before, max], |row| id(row, "person"))? {
                     due.contexts.push(row?);
                 }
             }

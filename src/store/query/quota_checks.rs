@@ -38,16 +38,22 @@ pub fn of_position(
 }
 
 /// Why a round's interview cannot take the interviewer that this command adds, if it cannot.
-pub fn of_panel(db: &Connection, room: &Room, act: &RoomCommand) -> Result<Option<Refusal>, Fault> {
-    let RoomCommand::AddMember { part: MemberRole::Interviewer, .. } = act else { return Ok(None) };
+pub fn of_panel(
+    db: &Connection,
+    room: &Room,
+    room_command: &RoomCommand,
+) -> Result<Option<Refusal>, Fault> {
+    let RoomCommand::AddMember { part: MemberRole::Interviewer, .. } = room_command else {
+        return Ok(None);
+    };
     let panel = room.members.values().filter(|part| **part == MemberRole::Interviewer).count();
     // Earlier schema versions have no such limit, and a replay must decide alike.
     if panel < limit::INTERVIEWERS_MAX || schema_version::current(db)? < BATCHES {
         return Ok(None);
     }
     let of_round = appointment::of(db, room.plan.id)?.and_then(|one| one.appointment.position);
-    let most = limit::INTERVIEWERS_MAX;
-    let detail = format!("a round has at most {most} interviewers; remove one, or add an observer");
+    let max = limit::INTERVIEWERS_MAX;
+    let detail = format!("a round has at most {max} interviewers; remove one, or add an observer");
     Ok(of_round.map(|_| Refusal::new(RefusalCode::RoomFull, detail)))
 }
 
@@ -61,8 +67,8 @@ pub fn of_batch(db: &Connection, batch: &Batch) -> Result<Option<Refusal>, Fault
             _ => None,
         },
         // The handler has checked the caller's rights; only the room's state is in question.
-        Command::Act { interview, act } => super::room::load(db, *interview)?
-            .and_then(|room| decide(&room, Some(room.plan.owner), act).err()),
+        Command::Act { interview, act: room_command } => super::room::load(db, *interview)?
+            .and_then(|room| decide(&room, Some(room.plan.owner), room_command).err()),
         _ => None,
     };
     Ok(refusal.or(of_organisation(db, accounts.count())?))

@@ -8,13 +8,13 @@ use crate::schema::{self, DowngradeLoss};
 
 /// The state's schema version.
 pub fn current(db: &Connection) -> Result<u32, Fault> {
-    Ok(schema::level(db)?)
+    Ok(schema::current_version(db)?)
 }
 
 /// The version before the last upgrade, to which an undo returns. `None` at the first version.
 pub fn before(db: &Connection) -> Result<Option<u32>, Fault> {
-    let level = current(db)?;
-    if level <= schema::FIRST {
+    let version = current(db)?;
+    if version <= schema::FIRST {
         return Ok(None);
     }
     // A raise before setup is not an upgrade: a new installation runs all migrations at once, and
@@ -28,10 +28,10 @@ pub fn before(db: &Connection) -> Result<Option<u32>, Fault> {
         .optional()?;
     // Without an audit entry, assume a single step.
     let from = subject.as_deref().and_then(|subject| match subject.split_once(" to ") {
-        Some((from, to)) if to.parse() == Ok(level) => from.parse().ok(),
+        Some((from, to)) if to.parse() == Ok(version) => from.parse().ok(),
         _ => None,
     });
-    Ok(Some(from.filter(|from| (schema::FIRST..level).contains(from)).unwrap_or(level - 1)))
+    Ok(Some(from.filter(|from| (schema::FIRST..version).contains(from)).unwrap_or(version - 1)))
 }
 
 /// The data that lowering the schema version would delete.

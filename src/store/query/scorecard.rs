@@ -72,22 +72,22 @@ pub const LOOKED: &str = "scorecard.open";
 
 /// The progress of an interview's scorecards.
 pub fn standing(db: &Connection, interview: InterviewId) -> Result<CardProgress, Fault> {
-    let mut standing = CardProgress::default();
+    let mut progress = CardProgress::default();
     if !known(db)? {
-        return Ok(standing);
+        return Ok(progress);
     }
     let key = interview.to_string();
-    standing.cards = db
+    progress.cards = db
         .prepare_cached("SELECT person, state FROM scorecard WHERE interview = ?1")?
         .query_map([&key], |row| Ok((id(row, "person")?, word(row, "state")?)))?
         .collect::<Result<_, _>>()?;
-    standing.looked = db
+    progress.looked = db
         .prepare_cached("SELECT person FROM early_look WHERE interview = ?1 AND person <> ?2")?
         .query_map([&*key, NOBODY], |row| id(row, "person"))?
         .collect::<Result<_, _>>()?;
     // Older nodes wait for current members only, and all nodes must decide alike.
     if schema_version::current(db)? >= OPERATIONS {
-        standing.unfinished = db
+        progress.unfinished = db
             .prepare_cached(
                 "SELECT s.person FROM scorecard AS s JOIN interview AS i ON i.id = s.interview
                  WHERE s.interview = ?1 AND s.state = 'draft' AND s.saved_at >= i.started_at",
@@ -95,7 +95,7 @@ pub fn standing(db: &Connection, interview: InterviewId) -> Result<CardProgress,
             .query_map([&key], |row| id(row, "person"))?
             .collect::<Result<_, _>>()?;
     }
-    Ok(standing)
+    Ok(progress)
 }
 
 /// When a new interviewer closed the cards again, after they had all been open to managers.
@@ -190,8 +190,8 @@ pub fn amendments(
     let mut statement = db.prepare_cached(
         "SELECT body FROM amendment WHERE interview = ?1 AND person = ?2 ORDER BY number",
     )?;
-    let place = [interview.to_string(), person.to_string()];
-    let rows = statement.query_map(place, |row| row.get::<_, String>(0))?;
+    let key = [interview.to_string(), person.to_string()];
+    let rows = statement.query_map(key, |row| row.get::<_, String>(0))?;
     rows.map(|body| Ok(serde_json::from_str(&body?)?)).collect()
 }
 
@@ -369,7 +369,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_done_takes_no_place_among_what_waits() {
+    fn finished_tasks_do_not_count_towards_the_pending_limit() {
         let submitted = Some("submitted");
         let db = hired(&[
             (submitted, true),

@@ -49,7 +49,11 @@ pub fn by_token_hash(db: &Connection, hash: &str) -> Result<Option<StoredShare>,
 }
 
 /// The number of an interview's links that are valid at a time.
-pub(crate) fn alive(db: &Connection, interview: InterviewId, at: Time) -> Result<usize, Fault> {
+pub(crate) fn count_active(
+    db: &Connection,
+    interview: InterviewId,
+    at: Time,
+) -> Result<usize, Fault> {
     let count: i64 = db.query_row(
         "SELECT count(*) FROM share
          WHERE interview = ?1 AND revoked_at IS NULL AND expires_at > ?2",

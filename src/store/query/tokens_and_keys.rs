@@ -48,8 +48,8 @@ pub struct PreparedKey {
 
 /// The API token of a session, if it is one.
 pub fn token(db: &Connection, session: SessionId) -> Result<Option<ApiToken>, Fault> {
-    let level = schema_version::current(db)?;
-    if level < KEYS {
+    let version = schema_version::current(db)?;
+    if version < KEYS {
         return Ok(None);
     }
     let found = db
@@ -57,15 +57,15 @@ pub fn token(db: &Connection, session: SessionId) -> Result<Option<ApiToken>, Fa
             "SELECT t.*, s.created_at, s.expires_at FROM api_token AS t
              JOIN session AS s ON s.id = t.session WHERE t.session = ?1",
         )?
-        .query_row([session.to_string()], |row| of_row(row, level))
+        .query_row([session.to_string()], |row| of_row(row, version))
         .optional()?;
     Ok(found)
 }
 
 /// A person's valid API tokens, newest first. Their number is limited on creation.
 pub fn tokens(db: &Connection, person: PersonId, now: Time) -> Result<Vec<ApiToken>, Fault> {
-    let level = schema_version::current(db)?;
-    if level < KEYS {
+    let version = schema_version::current(db)?;
+    if version < KEYS {
         return Ok(Vec::new());
     }
     let found = db
@@ -75,13 +75,13 @@ pub fn tokens(db: &Connection, person: PersonId, now: Time) -> Result<Vec<ApiTok
              WHERE t.person = ?1 AND s.expires_at > ?2 AND s.revoked_at IS NULL
              ORDER BY s.created_at DESC, t.session DESC",
         )?
-        .query_map(params![person.to_string(), now.0], |row| of_row(row, level))?
+        .query_map(params![person.to_string(), now.0], |row| of_row(row, version))?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
 
-fn of_row(row: &rusqlite::Row<'_>, level: u32) -> Result<ApiToken, rusqlite::Error> {
-    let last_used_on = match level < SUCCESSORS {
+fn of_row(row: &rusqlite::Row<'_>, version: u32) -> Result<ApiToken, rusqlite::Error> {
+    let last_used_on = match version < SUCCESSORS {
         true => None,
         false => row.get::<_, Option<i64>>("last_used_on")?.map(Day),
     };
@@ -100,8 +100,8 @@ pub fn keys(db: &Connection) -> Result<Option<StoredKeys>, Fault> {
     let Some(identity) = cluster::identity(db)? else { return Ok(None) };
     let signing_key = identity.signing_key;
     let founded = cluster::founded_at(db)?.unwrap_or(Time(0));
-    let level = schema_version::current(db)?;
-    if level < KEYS {
+    let version = schema_version::current(db)?;
+    if version < KEYS {
         return Ok(Some(StoredKeys {
             signing_key,
             made_at: founded,
@@ -117,7 +117,7 @@ pub fn keys(db: &Connection) -> Result<Option<StoredKeys>, Fault> {
         .prepare_cached("SELECT public_key, until FROM former_key ORDER BY until DESC")?
         .query_map([], |row| Ok((row.get(0)?, time(row, "until")?)))?
         .collect::<Result<_, _>>()?;
-    let next = match level < SUCCESSORS {
+    let next = match version < SUCCESSORS {
         true => None,
         false => next(db)?,
     };

@@ -30,28 +30,28 @@ fn migrating_twice_changes_nothing() {
 }
 
 #[test]
-fn a_migration_that_breaks_leaves_nothing() {
+fn failed_migration_is_rolled_back() {
     let mut db = memory();
     migrate(&mut db, &BROKEN[..1]).unwrap();
     let before = text(&db);
     migrate(&mut db, BROKEN).unwrap_err();
     assert_eq!(text(&db), before);
-    assert_eq!(level(&db).unwrap(), 1);
+    assert_eq!(current_version(&db).unwrap(), 1);
 }
 
 #[test]
-fn a_new_state_begins_at_the_first_level_and_stays_where_it_is() {
+fn new_state_starts_at_the_first_version_and_opening_never_upgrades_it() {
     let mut db = memory();
     open_state(&mut db).unwrap();
-    assert_eq!(level(&db).unwrap(), FIRST);
+    assert_eq!(current_version(&db).unwrap(), FIRST);
     raise_state(&db, FIRST, NEWEST).unwrap();
     open_state(&mut db).unwrap();
-    assert_eq!(level(&db).unwrap(), NEWEST);
+    assert_eq!(current_version(&db).unwrap(), NEWEST);
 }
 
 /// Every rollback restores exactly the previous schema.
 #[test]
-fn what_can_be_taken_back_leaves_the_schema_of_before() {
+fn each_down_migration_restores_the_previous_schema() {
     let steps = steps_above(0);
     assert!(steps.iter().map(|step| step.level).eq(1..=NEWEST));
     for step in steps.iter().filter(|step| step.can_undo) {
@@ -63,7 +63,7 @@ fn what_can_be_taken_back_leaves_the_schema_of_before() {
         assert_ne!(text(&db), before);
         lower_state(&db, step.level, step.level - 1).unwrap();
         assert_eq!(text(&db), before, "{step:?}");
-        assert_eq!(level(&db).unwrap(), step.level - 1);
+        assert_eq!(current_version(&db).unwrap(), step.level - 1);
     }
     let db = memory();
     opened(&db, BROKEN).unwrap();
@@ -73,7 +73,7 @@ fn what_can_be_taken_back_leaves_the_schema_of_before() {
 }
 
 #[test]
-fn what_lowering_destroys_is_counted() {
+fn downgrade_losses_are_counted() {
     let mut db = memory();
     open_state(&mut db).unwrap();
     assert_eq!(losses(&db, FIRST).unwrap(), []);
@@ -89,28 +89,28 @@ fn what_lowering_destroys_is_counted() {
 
 /// The previous release refuses a kit with an unknown field.
 #[test]
-fn what_questions_ask_for_leaves_the_kits_with_its_level() {
+fn question_types_are_removed_from_kits_on_downgrade() {
     let mut db = memory();
     open_state(&mut db).unwrap();
     raise_state(&db, FIRST, 14).unwrap();
     db.execute_batch("PRAGMA foreign_keys = OFF").unwrap();
-    let said = r#"{"id":"a","questions":[{"id":"q","asks":"habit"},{"id":"r"}]}"#;
+    let kit = r#"{"id":"a","questions":[{"id":"q","asks":"habit"},{"id":"r"}]}"#;
     let rows = ["kit VALUES ('a', 1, ?1, 'p', 0)", "pinned_kit VALUES ('x', ?1)"];
     for row in rows.into_iter().chain(["kit_draft VALUES ('a', ?1, 'p', 0)"]) {
-        db.execute(&format!("INSERT INTO {row}"), [said]).unwrap();
+        db.execute(&format!("INSERT INTO {row}"), [kit]).unwrap();
     }
     let body = |table: &str| -> String {
         db.query_row(&format!("SELECT body FROM {table}"), [], |row| row.get(0)).unwrap()
     };
     lower_state(&db, 14, 13).unwrap();
     for table in ["kit", "pinned_kit", "kit_draft"] {
-        assert_eq!(body(table), said.replace(r#","asks":"habit""#, ""), "{table}");
+        assert_eq!(body(table), kit.replace(r#","asks":"habit""#, ""), "{table}");
     }
     // Schema version 12 introduced probes and minutes.
-    db.execute("UPDATE kit SET body = ?1", [said.replace("asks\":\"habit\"", "minutes\":7")])
+    db.execute("UPDATE kit SET body = ?1", [kit.replace("asks\":\"habit\"", "minutes\":7")])
         .unwrap();
     lower_state(&db, 13, 11).unwrap();
-    assert_eq!(body("kit"), said.replace(r#","asks":"habit""#, ""));
+    assert_eq!(body("kit"), kit.replace(r#","asks":"habit""#, ""));
 }
 
 /// The previous release refuses a kit with these fields.
@@ -138,7 +138,7 @@ fn rubrics_are_removed_from_kits_when_their_schema_version_is_rolled_back() {
 }
 
 #[test]
-fn a_journal_goes_back_to_what_a_level_knew() {
+fn journal_is_downgraded_to_match_the_schema_version() {
     let dir = tempfile::tempdir().unwrap();
     let path = dir.path().join("journal.db");
     migrate(&mut Connection::open(&path).unwrap(), JOURNAL).unwrap();

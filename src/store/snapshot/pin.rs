@@ -26,8 +26,8 @@ pub fn pin(snapshot: &Snapshot, folder: &Path) -> Result<Snapshot, Fault> {
         .or_else(|_| std::fs::copy(&snapshot.path, &unnamed).map(|_| ()))
         .map_err(|e| Fault::new("cannot pin the snapshot", e))?;
     let found = describe(unnamed.clone())?;
-    let place = Sha256::digest(found.log_id.as_deref().unwrap_or_default());
-    let path = folder.join(format!("{PINNED}{}.db", hexadecimal(&place)));
+    let hash = Sha256::digest(found.log_id.as_deref().unwrap_or_default());
+    let path = folder.join(format!("{PINNED}{}.db", hexadecimal(&hash)));
     std::fs::rename(&unnamed, &path).map_err(|e| Fault::new("cannot pin the snapshot", e))?;
     // A rename between two links to the same file leaves both.
     remove(&unnamed)?;
@@ -57,8 +57,8 @@ mod tests {
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
         let folder = dir.path().join("snapshots");
         std::fs::create_dir(&folder).unwrap();
-        let build = |place: u8| {
-            state.apply(&[StateEntry { log_id: vec![place], what: StatePayload::Blank }]).unwrap();
+        let build = |index: u8| {
+            state.apply(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }]).unwrap();
             snapshot::build(&state, &folder).unwrap();
             snapshot::current(&folder).unwrap().unwrap()
         };

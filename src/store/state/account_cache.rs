@@ -86,7 +86,7 @@ mod tests {
     use crate::query;
 
     #[test]
-    fn a_row_that_was_read_before_a_change_is_not_served_after_it() {
+    fn row_read_before_a_change_is_not_cached_after_it() {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
         let apply = |command| {

@@ -20,7 +20,9 @@ impl StateDb {
         let fresh = crash_recovery::with_suffix(&self.path, ".new");
         chunked_write::file(snapshot, &fresh)?;
         let mut writer = guard(&self.writer);
-        self.exchange(&mut writer, |own, writer, mover| own.swap(&fresh, writer, mover))
+        self.exchange(&mut writer, |own, writer, checkpointer| {
+            own.swap(&fresh, writer, checkpointer)
+        })
     }
 
     /// Rewrites the state, so that no deleted data remains in its pages or write-ahead log. Writes
@@ -44,13 +46,13 @@ impl StateDb {
             chunked_write::remove(fresh)?;
             return Err(fault);
         }
-        let kept = restrict(fresh, 0o600).and_then(|()| match crash_recovery::boot() {
+        let kept = restrict(fresh, 0o600).and_then(|()| match crash_recovery::boot_id() {
             Some(_) => Ok(()),
             None => std::fs::File::open(fresh)?.sync_all(),
         });
         kept.map_err(|e| Fault::new(format!("cannot save {}", fresh.display()), e))?;
-        self.exchange(writer, |own, writer, mover| {
-            let taken = own.take_name(fresh, writer, mover)?;
+        self.exchange(writer, |own, writer, checkpointer| {
+            let taken = own.rename_into_place(fresh, writer, checkpointer)?;
             if !taken {
                 chunked_write::remove(fresh)?;
             }
@@ -64,14 +66,14 @@ impl StateDb {
         writer: &mut Connection,
         work: impl FnOnce(&StateDb, &mut Connection, &mut Connection) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
-        guard(&self.rooms).forget();
-        let mut mover = guard(&self.mover);
+        guard(&self.rooms).clear();
+        let mut checkpointer = guard(&self.checkpointer);
         let mut readers = guard(&self.readers);
         while readers.len() < READERS {
             readers = self.returned.wait(readers).unwrap_or_else(PoisonError::into_inner);
         }
         readers.clear();
-        let done = work(self, writer, &mut mover);
+        let done = work(self, writer, &mut checkpointer);
         self.accounts.clear();
         self.key_changes.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
         // If reopening fails, waiting readers get empty connections and fail instead of hanging.
@@ -90,9 +92,9 @@ impl StateDb {
         &self,
         fresh: &Path,
         writer: &mut Connection,
-        mover: &mut Connection,
+        checkpointer: &mut Connection,
     ) -> Result<(), Fault> {
-        if !self.take_name(fresh, writer, mover)? {
+        if !self.rename_into_place(fresh, writer, checkpointer)? {
             // A snapshot build or an external tool is reading the file, so replace its pages in one
             // transaction instead of renaming.
             let copied = install_through(writer, fresh);
@@ -103,11 +105,11 @@ impl StateDb {
     }
 
     /// Renames another file over the state; false if another connection is reading it.
-    fn take_name(
+    fn rename_into_place(
         &self,
         fresh: &Path,
         writer: &mut Connection,
-        mover: &mut Connection,
+        checkpointer: &mut Connection,
     ) -> Result<bool, Fault> {
         let busy: i64 =
             writer.query_row("PRAGMA wal_checkpoint(TRUNCATE)", [], |row| row.get(0))?;
@@ -116,13 +118,13 @@ impl StateDb {
         }
         // The write-ahead log is fully checkpointed, and closing the last connection deletes it, so
         // it cannot be applied to the new file.
-        *mover = Connection::open_in_memory()?;
+        *checkpointer = Connection::open_in_memory()?;
         *writer = Connection::open_in_memory()?;
-        crash_recovery::note_unsynced_next(&self.path, fresh)?;
+        crash_recovery::mark_replacement_unsynced(&self.path, fresh)?;
         replace(fresh, &self.path)
             .map_err(|e| Fault::new(format!("cannot replace {}", self.path.display()), e))?;
         *writer = open_writer(&self.path)?;
-        *mover = open_writer(&self.path)?;
+        *checkpointer = open_writer(&self.path)?;
         Ok(true)
     }
 }

@@ -55,7 +55,7 @@ async fn open(
             });
             (member, room.clone())
         };
-        carry(socket, member, room).await;
+        relay(socket, member, room).await;
     })
 }
 
@@ -75,7 +75,7 @@ async fn run(mut inputs: mpsc::Receiver<Input>) {
     }
 }
 
-async fn carry(socket: WebSocket, member: u64, room: mpsc::Sender<Input>) {
+async fn relay(socket: WebSocket, member: u64, room: mpsc::Sender<Input>) {
     let (mut sink, mut stream) = socket.split();
     let Some(Ok(Message::Text(_))) = stream.next().await else { return };
     if sink.send(Message::Text(r#"{"type":"welcome"}"#.into())).await.is_err() {

@@ -11,11 +11,11 @@ use tokio::sync::Notify;
 use tokio::task::JoinSet;
 use tokio_tungstenite::tungstenite::Message;
 
-use crate::place::{Place, Room, Shape, Socket};
+use crate::target::{Room, Shape, Socket, Target};
 
 /// Throughput and latency.
 #[derive(Clone, Copy, Debug)]
-pub struct Figure {
+pub struct Measurement {
     pub per_second: f64,
     pub p50_ms: f64,
     pub p99_ms: f64,
@@ -32,32 +32,32 @@ pub struct Idle {
 const SPEAKERS: usize = 4;
 
 /// The frames in flight per speaker when no rate is set.
-const UNDER_WAY: u64 = 4;
+const IN_FLIGHT: u64 = 4;
 
 /// The text length that makes a frame about 200 bytes.
-const FILLING: usize = 90;
+const PADDING: usize = 90;
 
 /// Connections that are opened at once.
-const OPENING: usize = 64;
+const CONCURRENT_CONNECTS: usize = 64;
 
 /// How many of a speaker's frames have reached the room's last socket.
 #[derive(Default)]
 struct Echo {
-    heard: AtomicU64,
+    received: AtomicU64,
     more: Notify,
 }
 
-struct Heard {
+struct Received {
     frames: u64,
     took_us: Vec<u32>,
 }
 
 /// The sockets of rooms, room by room.
-async fn fill(place: &Place, shape: Shape) -> Vec<Vec<Socket>> {
+async fn fill(target: &Target, shape: Shape) -> Vec<Vec<Socket>> {
     let mut filled = Vec::new();
-    for room in place.rooms(shape).await {
-        let joins = (0..shape.sockets).map(|n| place.join(&room, n, None));
-        filled.push(stream::iter(joins).buffered(OPENING).collect().await);
+    for room in target.rooms(shape).await {
+        let joins = (0..shape.sockets).map(|n| target.join(&room, n, None));
+        filled.push(stream::iter(joins).buffered(CONCURRENT_CONNECTS).collect().await);
     }
     filled
 }
@@ -73,16 +73,16 @@ struct Window {
 /// Sends frames from the speakers of every room to its other sockets, at full speed or at a
 /// delivery rate.
 pub async fn deliver(
-    place: &Place,
+    target: &Target,
     shape: Shape,
     durable: bool,
     rate: Option<usize>,
     time: Duration,
-) -> Figure {
-    let filled = fill(place, shape).await;
+) -> Measurement {
+    let filled = fill(target, shape).await;
     let began = Instant::now();
     let window = Window { began, counts: began + time / 4, ends: began + time / 4 + time };
-    let echoed = durable && matches!(place, Place::Ours(_));
+    let echoed = durable && matches!(target, Target::Ours(_));
     let pause = rate.map(|rate| {
         let receivers = shape.sockets - usize::from(!echoed);
         let frames = rate as f64 / (receivers * SPEAKERS * shape.rooms) as f64;
@@ -104,10 +104,10 @@ pub async fn deliver(
         }
     }
     let (mut frames, mut took) = (0, Vec::new());
-    while let Some(heard) = listening.join_next().await {
-        let heard = heard.unwrap();
-        frames += heard.frames;
-        took.extend(heard.took_us);
+    while let Some(received) = listening.join_next().await {
+        let received = received.unwrap();
+        frames += received.frames;
+        took.extend(received.took_us);
     }
     while speaking.join_next().await.is_some() {}
     took.sort_unstable();
@@ -115,7 +115,11 @@ pub async fn deliver(
         true => f64::NAN,
         false => f64::from(took[((took.len() - 1) as f64 * share) as usize]) / 1_000.0,
     };
-    Figure { per_second: frames as f64 / time.as_secs_f64(), p50_ms: at(0.5), p99_ms: at(0.99) }
+    Measurement {
+        per_second: frames as f64 / time.as_secs_f64(),
+        p50_ms: at(0.5),
+        p99_ms: at(0.99),
+    }
 }
 
 /// The sending half of one socket.
@@ -140,7 +144,7 @@ impl Speaker {
             let turn = async {
                 match &mut beat {
                     Some(beat) => drop(beat.tick().await),
-                    None => self.echoes[self.n].until_heard(number).await,
+                    None => self.echoes[self.n].wait_until_received(number).await,
                 }
             };
             if tokio::time::timeout_at(ends.into(), turn).await.is_err() {
@@ -160,7 +164,7 @@ impl Speaker {
     }
 
     fn frame(&self, number: u64) -> Value {
-        let (n, filling) = (self.n, "w".repeat(FILLING));
+        let (n, filling) = (self.n, "w".repeat(PADDING));
         let words = format!("@{n}.{number}.{}.{filling}", self.window.began.elapsed().as_micros());
         match self.durable {
             true => json!({"type": "say", "id": format!("{n}.{number}"), "text": words}),
@@ -170,8 +174,8 @@ impl Speaker {
 }
 
 impl Echo {
-    async fn until_heard(&self, number: u64) {
-        while number >= self.heard.load(Ordering::Relaxed) + UNDER_WAY {
+    async fn wait_until_received(&self, number: u64) {
+        while number >= self.received.load(Ordering::Relaxed) + IN_FLIGHT {
             self.more.notified().await;
         }
     }
@@ -181,24 +185,24 @@ async fn listen(
     mut stream: SplitStream<Socket>,
     window: Window,
     echoes: Option<Arc<Vec<Echo>>>,
-) -> Heard {
+) -> Received {
     let Window { began, counts, ends } = window;
-    let mut heard = Heard { frames: 0, took_us: Vec::new() };
+    let mut received = Received { frames: 0, took_us: Vec::new() };
     while let Ok(Some(Ok(message))) = tokio::time::timeout_at(ends.into(), stream.next()).await {
         let Some((speaker, number, at)) = message.to_text().ok().and_then(read) else { continue };
         if let Some(echo) = echoes.as_ref().and_then(|echoes| echoes.get(speaker)) {
-            echo.heard.store(number, Ordering::Relaxed);
+            echo.received.store(number, Ordering::Relaxed);
             echo.more.notify_one();
         }
         if Instant::now() >= counts {
-            heard.frames += 1;
-            if heard.frames.is_multiple_of(8) {
+            received.frames += 1;
+            if received.frames.is_multiple_of(8) {
                 let took = began.elapsed().as_micros() as u64 - at;
-                heard.took_us.push(took as u32);
+                received.took_us.push(took as u32);
             }
         }
     }
-    heard
+    received
 }
 
 /// Parses a frame's speaker, sequence number and send time.
@@ -209,33 +213,33 @@ fn read(frame: &str) -> Option<(usize, u64, u64)> {
 }
 
 /// Measures connecting, from the ticket to the welcome.
-pub async fn connect(place: &Place, shape: Shape) -> Figure {
-    let rooms = place.rooms(shape).await;
+pub async fn connect(target: &Target, shape: Shape) -> Measurement {
+    let rooms = target.rooms(shape).await;
     let began = Instant::now();
-    let sockets = join_all(place, &rooms, shape, |_| None).await;
+    let sockets = join_all(target, &rooms, shape, |_| None).await;
     let per_second = sockets.len() as f64 / began.elapsed().as_secs_f64();
-    Figure { per_second, p50_ms: f64::NAN, p99_ms: f64::NAN }
+    Measurement { per_second, p50_ms: f64::NAN, p99_ms: f64::NAN }
 }
 
 async fn join_all(
-    place: &Place,
+    target: &Target,
     rooms: &[Room],
     shape: Shape,
     after: impl Fn(&Room) -> Option<u64>,
 ) -> Vec<Socket> {
     let all = rooms.iter().flat_map(|room| (0..shape.sockets).map(move |n| (room, n)));
-    let joins = all.map(|(room, n)| place.join(room, n, after(room)));
-    stream::iter(joins).buffer_unordered(OPENING).collect().await
+    let joins = all.map(|(room, n)| target.join(room, n, after(room)));
+    stream::iter(joins).buffer_unordered(CONCURRENT_CONNECTS).collect().await
 }
 
 /// Measures how long all clients take to reconnect and catch up.
-pub async fn resume(place: &Place, shape: Shape, missed: usize) -> Duration {
-    let rooms = place.rooms(shape).await;
+pub async fn resume(target: &Target, shape: Shape, missed: usize) -> Duration {
+    let rooms = target.rooms(shape).await;
     let mut head = 0;
     for room in &rooms {
-        let mut speaker = place.join(room, 0, Some(0)).await;
+        let mut speaker = target.join(room, 0, Some(0)).await;
         for n in 0..missed {
-            let say = json!({"type": "say", "id": format!("{n}"), "text": "w".repeat(FILLING)});
+            let say = json!({"type": "say", "id": format!("{n}"), "text": "w".repeat(PADDING)});
             speaker.send(Message::text(say.to_string())).await.unwrap();
         }
         let last = format!(r#""id":"{}""#, missed - 1);
@@ -253,7 +257,7 @@ pub async fn resume(place: &Place, shape: Shape, missed: usize) -> Duration {
     let began = Instant::now();
     let all = rooms.iter().flat_map(|room| (0..shape.sockets).map(move |n| (room, n)));
     let joins = all.map(|(room, n)| async move {
-        let mut socket = place.join(room, n, Some(after)).await;
+        let mut socket = target.join(room, n, Some(after)).await;
         let last = format!(r#""seq":{head},"#);
         loop {
             let message = socket.next().await.unwrap().unwrap();
@@ -263,17 +267,18 @@ pub async fn resume(place: &Place, shape: Shape, missed: usize) -> Duration {
             }
         }
     });
-    let back: Vec<Socket> = stream::iter(joins).buffer_unordered(OPENING).collect().await;
+    let back: Vec<Socket> =
+        stream::iter(joins).buffer_unordered(CONCURRENT_CONNECTS).collect().await;
     let took = began.elapsed();
     assert_eq!(back.len(), shape.rooms * shape.sockets);
     took
 }
 
 /// Measures the memory and CPU use of connections that only answer pings.
-pub async fn idle(place: &Place, shape: Shape, time: Duration) -> Idle {
-    let rooms = place.rooms(shape).await;
-    let before = place.resident_kib();
-    let sockets = join_all(place, &rooms, shape, |_| None).await;
+pub async fn idle(target: &Target, shape: Shape, time: Duration) -> Idle {
+    let rooms = target.rooms(shape).await;
+    let before = target.resident_kib();
+    let sockets = join_all(target, &rooms, shape, |_| None).await;
     let count = sockets.len() as f64;
     let mut reading = JoinSet::new();
     for mut socket in sockets {
@@ -281,9 +286,9 @@ pub async fn idle(place: &Place, shape: Shape, time: Duration) -> Idle {
     }
     // Wait for the cost of connecting to subside.
     tokio::time::sleep(time).await;
-    let ticks = place.ticks();
+    let ticks = target.ticks();
     tokio::time::sleep(time).await;
-    let used = place.ticks() - ticks;
-    let kib_each = (place.resident_kib() - before) / count;
+    let used = target.ticks() - ticks;
+    let kib_each = (target.resident_kib() - before) / count;
     Idle { kib_each, core_percent: used / time.as_secs_f64() }
 }

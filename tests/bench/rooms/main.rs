@@ -23,12 +23,12 @@ mod node;
 #[path = "../../it/org.rs"]
 #[allow(dead_code)]
 mod org;
-mod place;
+mod target;
 
 use std::time::Duration;
 
-use load::Figure;
-use place::{Place, Shape};
+use load::Measurement;
+use target::{Shape, Target};
 
 /// The duration of each measurement.
 const SECONDS: u64 = 3;
@@ -57,26 +57,26 @@ async fn main() {
         return;
     }
     let nodes = std::env::args().find_map(|arg| arg.parse().ok()).unwrap_or(1);
-    let ours = Place::ours(nodes).await;
-    let bare = Place::control().await;
+    let ours = Target::ours(nodes).await;
+    let bare = Target::control().await;
     let time = Duration::from_secs(SECONDS);
     for (name, shape) in [("50 x 10", SMALL), ("1 x 500", LARGE)] {
         for durable in [false, true] {
             let kind = if durable { "durable" } else { "ephemeral" };
             let what = format!("{kind} {name}, delivered a second");
             let flat_out =
-                async |place: &Place| load::deliver(place, shape, durable, None, time).await;
+                async |target: &Target| load::deliver(target, shape, durable, None, time).await;
             compare(&what, &ours, &bare, flat_out).await;
             let what = format!("{kind} {name}, at {MODERATE} a second");
-            let gently = async |place: &Place| {
-                load::deliver(place, shape, durable, Some(MODERATE), time).await
+            let moderate_load = async |target: &Target| {
+                load::deliver(target, shape, durable, Some(MODERATE), time).await
             };
-            compare(&what, &ours, &bare, gently).await;
+            compare(&what, &ours, &bare, moderate_load).await;
         }
     }
-    let connects = async |place: &Place| load::connect(place, STORM).await;
+    let connects = async |target: &Target| load::connect(target, STORM).await;
     compare("connections a second, with ticket and welcome", &ours, &bare, connects).await;
-    if wanted("resume") {
+    if is_selected("resume") {
         let mut times: Vec<Duration> = Vec::new();
         for _ in 0..ROUNDS {
             times.push(load::resume(&ours, STORM, MISSED).await);
@@ -86,9 +86,9 @@ async fn main() {
         println!("resume: {clients} clients with {MISSED} missed events each: {:?}", times[1]);
     }
     for shape in IDLE {
-        for (name, place) in [("greenroom", &ours), ("control", &bare)] {
-            if wanted("idle") {
-                let idle = load::idle(place, shape, time).await;
+        for (name, target) in [("greenroom", &ours), ("control", &bare)] {
+            if is_selected("idle") {
+                let idle = load::idle(target, shape, time).await;
                 println!(
                     "idle, {} connections, {name}: {:.1} KiB each, {:.1} % of a core",
                     shape.rooms * shape.sockets,
@@ -100,12 +100,17 @@ async fn main() {
     }
 }
 
-fn wanted(what: &str) -> bool {
+fn is_selected(what: &str) -> bool {
     std::env::var("ONLY").map_or(true, |only| what.contains(&only))
 }
 
-async fn compare(what: &str, ours: &Place, bare: &Place, measure: impl AsyncFn(&Place) -> Figure) {
-    if !wanted(what) {
+async fn compare(
+    what: &str,
+    ours: &Target,
+    bare: &Target,
+    measure: impl AsyncFn(&Target) -> Measurement,
+) {
+    if !is_selected(what) {
         return;
     }
     let (mut greenroom, mut control) = (Vec::new(), Vec::new());
@@ -113,7 +118,7 @@ async fn compare(what: &str, ours: &Place, bare: &Place, measure: impl AsyncFn(&
         control.push(measure(bare).await);
         greenroom.push(measure(ours).await);
     }
-    let [ours, bare] = [greenroom, control].map(|mut runs: Vec<Figure>| {
+    let [ours, bare] = [greenroom, control].map(|mut runs: Vec<Measurement>| {
         runs.sort_by(|a, b| a.per_second.total_cmp(&b.per_second));
         runs[runs.len() / 2]
     });

@@ -1,6 +1,6 @@
 //! Frames for as long as one likes: `cargo +nightly fuzz run --fuzz-dir tests/fuzz frame`.
 //!
-//! What has to hold of a frame that is taken is asked in `tests/it/rooms/hostile.rs`, which reads
+//! What has to hold of a frame that is taken is asked in `tests/it/rooms/fuzzed_frames.rs`, which reads
 //! the same corpus. A find goes into the corpus as `good-…` or `bad-…`.
 
 #![no_main]
@@ -12,7 +12,7 @@ use serde_json::Value;
 
 fuzz_target!(|bytes: &[u8]| {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
-    let _ = (tunnel_frames::passing(text), tunnel_frames::keeping(text));
+    let _ = (tunnel_frames::leader_frame_of(text), tunnel_frames::replay_policy(text));
     if let Err(bad) = tunnel_frames::opening(text) {
         check(&bad);
     }

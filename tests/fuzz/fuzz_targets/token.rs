@@ -53,7 +53,7 @@ fuzz_target!(|bytes: &[u8]| {
         let _ = keys.verify(token, &EXPECTED, NOW).map(check);
     }
     if let Ok(claims) = external_token::read_unverified(token, NOW) {
-        let _ = external_token::stranger(ISSUER, &claims, NOW);
+        let _ = external_token::external_user(ISSUER, &claims, NOW);
     }
     // Behind a right signature: whatever an issuer may say.
     let Ok(claims @ Value::Object(_)) = serde_json::from_str(set) else { return };
@@ -67,7 +67,7 @@ fn check(claims: external_token::ExternalClaims) {
     assert_eq!(claims["iss"], ISSUER, "only of the issuer that was named");
     let roles = BTreeMap::from([("boss".to_owned(), Role::Admin)]);
     let _ = external_token::role(&claims, Some("realm_access.roles"), &roles);
-    if let Ok(stranger) = external_token::stranger(ISSUER, &claims, NOW) {
+    if let Ok(stranger) = external_token::external_user(ISSUER, &claims, NOW) {
         assert!(!stranger.display_name.is_empty() && stranger.said_at <= NOW);
         assert!(!stranger.subject.chars().any(char::is_control));
     }

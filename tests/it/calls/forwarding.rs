@@ -5,7 +5,7 @@ use str0m::net::Protocol::{Tcp, Udp};
 
 use super::client::{CAMERAS, Offer, SCREEN, State};
 use super::interview::Interview;
-use super::{is_silent, is_told, receives, sees};
+use super::{assert_silent, receives, wait_for_bye, wait_for_state};
 use crate::cluster::Cluster;
 use crate::org::shared;
 
@@ -25,7 +25,7 @@ async fn members_receive_each_other_over_udp_and_tcp_until_they_lose_access() {
         for seat in (0..3).filter(|seat| *seat != viewer) {
             let sources = [(10 + seat as u8, true)];
             let started = |state: &State| state.slots[CAMERAS + seat].sources == sources;
-            sees(client, "video that starts with a keyframe", started).await;
+            wait_for_state(client, "video that starts with a keyframe", started).await;
             receives(client, seat, 10 + seat as u8).await;
         }
         let state = client.state();
@@ -36,40 +36,47 @@ async fn members_receive_each_other_over_udp_and_tcp_until_they_lose_access() {
     assert_eq!((parts(&call).len(), &call["available"]), (3, &json!(true)));
 
     second.state().speaks = true;
-    sees(&first, "the speaker", |state| state.roster["speaker"] == 1).await;
+    wait_for_state(&first, "the speaker", |state| state.roster["speaker"] == 1).await;
     // The client keeps sending, so it is the server that mutes.
     second.send([false, false, false]);
-    sees(&first, "a mute", |state| state.roster["participants"][1]["microphone"] == false).await;
-    is_silent(&first, 1, (2, 12)).await;
-    is_silent(&first, CAMERAS + 1, (2, 12)).await;
+    wait_for_state(&first, "a mute", |state| {
+        state.roster["participants"][1]["microphone"] == false
+    })
+    .await;
+    assert_silent(&first, 1, (2, 12)).await;
+    assert_silent(&first, CAMERAS + 1, (2, 12)).await;
 
     // One screen at a time: the second waits for the first to stop.
     for (client, camera) in [(&first, true), (&second, false)] {
         client.state().video_rates[1] = 10;
         client.send([true, camera, true]);
-        sees(&third, "a screen", |state| state.slots[SCREEN].sources == [(10, true)]).await;
+        wait_for_state(&third, "a screen", |state| state.slots[SCREEN].sources == [(10, true)])
+            .await;
     }
     receives(&third, 1, 11).await;
     assert_eq!(third.state().roster["presenter"], 0);
     first.send([true, true, false]);
-    sees(&third, "the next screen", |s| s.slots[SCREEN].sources == [(10, true), (11, true)]).await;
+    wait_for_state(&third, "the next screen", |s| {
+        s.slots[SCREEN].sources == [(10, true), (11, true)]
+    })
+    .await;
 
     owner.api.delete(&interview.path(&format!("/members/{}", observer.id))).await.ok(204);
-    is_told(&third, "revoked").await;
-    is_silent(&first, 2, (1, 11)).await;
+    wait_for_bye(&third, "revoked").await;
+    assert_silent(&first, 2, (1, 11)).await;
     interview.offer(&observer.api, &Offer::new().sdp, json!({})).await.refused(404, "not_found");
 
     // Another device takes over the seat, and the first cannot take it back by reconnecting.
     let moved = interview.join(&candidate.api, 21, Udp).await;
-    is_told(&second, "replaced").await;
+    wait_for_bye(&second, "replaced").await;
     receives(&first, 1, 21).await;
     let resume = json!({"device": "11", "resume": true});
     interview.offer(&candidate.api, &Offer::new().sdp, resume).await.refused(409, "conflict.state");
 
     candidate.api.post("/api/v1/auth/logout", json!({})).await;
-    is_told(&moved, "revoked").await;
+    wait_for_bye(&moved, "revoked").await;
     owner.api.post(&interview.path("/cancel"), json!({})).await.ok(200);
-    is_told(&first, "finished").await;
+    wait_for_bye(&first, "finished").await;
     interview.offer(&owner.api, &Offer::new().sdp, json!({})).await.refused(409, "room.closed");
 }
 
@@ -80,10 +87,11 @@ async fn a_congested_viewer_loses_video_and_keeps_audio() {
     let second = interview.join(&interview.members[1].api, 11, Udp).await;
     receives(&second, CAMERAS, 10).await;
     second.state().drops_every = 4;
-    sees(&first, "poor quality", |s| s.roster["participants"][1]["quality"] == "poor").await;
+    wait_for_state(&first, "poor quality", |s| s.roster["participants"][1]["quality"] == "poor")
+        .await;
     let paused = |state: &State| state.roster["participants"][0]["camera_forwarded"] == false;
-    sees(&second, "paused video", paused).await;
-    is_silent(&second, CAMERAS, (0, 10)).await;
+    wait_for_state(&second, "paused video", paused).await;
+    assert_silent(&second, CAMERAS, (0, 10)).await;
     receives(&first, CAMERAS + 1, 11).await;
 }
 
@@ -98,7 +106,7 @@ async fn a_call_is_served_by_the_leader_and_moves_with_it() {
         let second = interview.join(&apis[1], tag + 1, Udp).await;
         receives(&first, 1, tag + 1).await;
         cluster.org.admin.api.post("/api/v1/admin/cluster/stepdown", json!({})).await.ok(200);
-        is_told(&first, "moved").await;
-        is_told(&second, "moved").await;
+        wait_for_bye(&first, "moved").await;
+        wait_for_bye(&second, "moved").await;
     }
 }

@@ -9,12 +9,12 @@ use tokio::net::{TcpStream, UdpSocket};
 
 use super::client::{CAMERAS, Offer};
 use super::interview::{Interview, address};
-use super::{receives, sees};
+use super::{receives, wait_for_state};
 use crate::api::text;
 use crate::deadline::soon;
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{Org, shared};
-use crate::scene;
 
 #[tokio::test]
 async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate() {
@@ -40,7 +40,7 @@ async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate(
         let refused = interview.offer(owner, &wrong, json!({})).await;
         assert_eq!(refused.wrong_fields("input.invalid"), ["offer"]);
     }
-    let practice = Interview { live: scene::practice(owner, &["Why?"]).await, members: vec![] };
+    let practice = Interview { live: fixtures::practice(owner, &["Why?"]).await, members: vec![] };
     practice.offer(owner, &sdp, json!({})).await.refused(409, "conflict.state");
     // A manager can read the interview, but must be added to it to listen.
     let manager = org.person("manager").await.api;
@@ -60,8 +60,8 @@ async fn invalid_offers_are_refused_and_the_last_seat_is_kept_for_the_candidate(
 
 #[tokio::test]
 async fn one_interviewer_and_their_guests_cannot_take_all_seats() {
-    let within = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
-    let org = Org::on(Node::start_in(&within, "127.0.0.1:0")).await;
+    let wrapper = ["env", "RATE_LIMIT_ENABLED=false"].map(str::to_owned);
+    let org = Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await;
     let (greedy, sdp) = (org.person("interviewer").await.api, Offer::new().sdp);
     let mut guests = Vec::new();
     for _ in 0..4 {
@@ -73,7 +73,7 @@ async fn one_interviewer_and_their_guests_cannot_take_all_seats() {
         let live = greedy.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
         for guest in &guests {
             let member = json!({"person_id": guest.id, "part": "observer"});
-            greedy.post(&scene::path(&live, "/members"), member).await.ok(201);
+            greedy.post(&fixtures::path(&live, "/members"), member).await.ok(201);
         }
         interviews.push(Interview { live, members: vec![] });
     }
@@ -131,7 +131,7 @@ async fn strangers_get_no_response_and_a_flood_is_not_passed_on() {
     receives(&viewer, 2, 12).await;
     let (began, before) = (Instant::now(), viewer.state().slots[CAMERAS + 2].packets);
     flooder.state().video_rates[0] = 2_000;
-    sees(&flooder, "a flood", |state| state.camera_packets_sent > 2_000).await;
+    wait_for_state(&flooder, "a flood", |state| state.camera_packets_sent > 2_000).await;
     receives(&viewer, 1, 11).await;
     // 225 kB a second and a burst of two seconds, in packets of 1 kB.
     let forwarded = viewer.state().slots[CAMERAS + 2].packets - before;

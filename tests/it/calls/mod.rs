@@ -13,14 +13,14 @@ use client::{Client, State};
 use crate::deadline::until;
 
 /// Waits until a client's state meets a condition.
-async fn sees(client: &Client, what: &str, holds: impl Fn(&State) -> bool) {
+async fn wait_for_state(client: &Client, what: &str, holds: impl Fn(&State) -> bool) {
     until(what, async || holds(&client.state()).then_some(())).await;
 }
 
 /// Waits until a slot has delivered ten more packets, the last from the sender with this tag.
 async fn receives(client: &Client, slot: usize, tag: u8) {
     let before = client.state().slots[slot].packets;
-    sees(client, &format!("packets from {tag} in slot {slot}"), |state| {
+    wait_for_state(client, &format!("packets from {tag} in slot {slot}"), |state| {
         let received = &state.slots[slot];
         received.packets >= before + 10 && received.sources.last().unwrap().0 == tag
     })
@@ -28,7 +28,7 @@ async fn receives(client: &Client, slot: usize, tag: u8) {
 }
 
 /// Checks that a slot delivers nothing while another one, with its sender's tag, keeps going.
-async fn is_silent(client: &Client, slot: usize, (other, tag): (usize, u8)) {
+async fn assert_silent(client: &Client, slot: usize, (other, tag): (usize, u8)) {
     receives(client, other, tag).await;
     let before = client.state().slots[slot].packets;
     receives(client, other, tag).await;
@@ -36,6 +36,6 @@ async fn is_silent(client: &Client, slot: usize, (other, tag): (usize, u8)) {
 }
 
 /// Waits until the server ends a client's connection for this reason.
-async fn is_told(client: &Client, reason: &str) {
-    sees(client, reason, |state| state.bye.as_deref() == Some(reason)).await;
+async fn wait_for_bye(client: &Client, reason: &str) {
+    wait_for_state(client, reason, |state| state.bye.as_deref() == Some(reason)).await;
 }

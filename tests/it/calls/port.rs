@@ -30,7 +30,7 @@ async fn a_taken_port_disables_only_calls_and_a_public_address_is_announced_firs
     assert!(check["status"] == "fail" && text(&check["fix"]).contains("media.listen"), "{check}");
 
     org.node.kill();
-    org.node.set_within(&["env", "GREENROOM_MEDIA_PUBLIC_ADDRESS=203.0.113.7"]);
+    org.node.set_wrapper(&["env", "GREENROOM_MEDIA_PUBLIC_ADDRESS=203.0.113.7"]);
     org.node.restart();
     let joined = interview.offer(&owner.at(org.node.address()), &sdp, json!({})).await.ok(200);
     let port = address(&joined).port();

@@ -7,9 +7,9 @@ use super::interview::Interview;
 use super::receives;
 use crate::cluster::Cluster;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::{Node, signal};
 use crate::org::Org;
-use crate::scene;
 use crate::socket::Socket;
 
 /// Waits for a call process other than `previous`.
@@ -19,7 +19,7 @@ async fn next_process(node: &Node, previous: u32) -> u32 {
 
 #[tokio::test]
 async fn a_dead_or_hung_call_process_is_logged_counted_and_replaced() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let interview = Interview::with(&org, &["candidate"]).await;
     let [owner, candidate] = &interview.members[..] else { unreachable!() };
     owner.api.post(&interview.path("/start"), json!({})).await.ok(200);
@@ -48,7 +48,7 @@ async fn a_cluster_acknowledges_writes_while_its_call_process_is_killed_sixty_ti
         process = next_process(cluster.node(leader), process).await;
         let _client = interview.join(&interview.members[round % 2].api, 1, Udp).await;
         signal(process, "KILL");
-        scene::practice(&cluster.at(round % 3, admin), &["Why?"]).await;
+        fixtures::practice(&cluster.at(round % 3, admin), &["Why?"]).await;
     }
     let practices = admin.get("/api/v1/interviews?limit=100").await.ok(200);
     assert_eq!(practices["items"].as_array().unwrap().len(), 60);

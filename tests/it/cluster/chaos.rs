@@ -103,7 +103,7 @@ pub(super) async fn wait_for(writers: &Writers, more: usize) {
 }
 
 #[tokio::test]
-async fn the_leader_is_killed_again_and_again_under_load() {
+async fn repeated_leader_kills_under_load_lose_no_writes() {
     let mut cluster = Cluster::start(3).await;
     let writers = Writers::new();
     let mut kills = Vec::new();
@@ -112,7 +112,7 @@ async fn the_leader_is_killed_again_and_again_under_load() {
         // A restarted node gets a new port.
         let nodes: Vec<Api> = (0..3).map(|n| cluster.at(n, &cluster.org.admin.api)).collect();
         let writing = join_all((0..4).map(|_| writers.run(&nodes)));
-        let killing = async {
+        let killer = async {
             wait_for(&writers, 20).await;
             let leader = cluster.leader().await;
             kills.push(leader + 1);
@@ -121,7 +121,7 @@ async fn the_leader_is_killed_again_and_again_under_load() {
             writers.stop.store(true, Ordering::Relaxed);
             leader
         };
-        let (_, leader) = tokio::join!(writing, killing);
+        let (_, leader) = tokio::join!(writing, killer);
         cluster.restart(leader);
     }
     eprintln!("killed the leader of each round: {kills:?}, {} acknowledged", writers.count());
@@ -129,16 +129,16 @@ async fn the_leader_is_killed_again_and_again_under_load() {
 }
 
 #[tokio::test]
-async fn all_nodes_are_killed_at_once_and_come_back() {
+async fn cluster_recovers_after_all_nodes_are_killed_at_once() {
     let mut cluster = Cluster::start(3).await;
     let writers = Writers::new();
     let nodes: Vec<Api> = (0..3).map(|n| cluster.at(n, &cluster.org.admin.api)).collect();
     let writing = join_all((0..4).map(|_| writers.run(&nodes)));
-    let killing = async {
+    let killer = async {
         wait_for(&writers, 30).await;
         writers.stop.store(true, Ordering::Relaxed);
     };
-    tokio::join!(writing, killing);
+    tokio::join!(writing, killer);
     for n in 0..3 {
         cluster.kill(n);
     }
@@ -147,7 +147,7 @@ async fn all_nodes_are_killed_at_once_and_come_back() {
 }
 
 #[tokio::test]
-async fn one_of_three_comes_up_alone_and_says_so() {
+async fn node_that_starts_without_a_quorum_reports_it() {
     let mut cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     let admin = cluster.org.admin.api.clone();
@@ -182,7 +182,7 @@ async fn one_of_three_comes_up_alone_and_says_so() {
 }
 
 #[tokio::test]
-async fn a_frozen_leader_shows_nothing_old_when_it_wakes() {
+async fn frozen_leader_serves_no_stale_reads_after_it_resumes() {
     let cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     let other = cluster.followers().await[0];
@@ -202,12 +202,12 @@ async fn a_frozen_leader_shows_nothing_old_when_it_wakes() {
         .await;
         // Send the request before the node wakes. It must not respond from stale state.
         let sleeper = cluster.at(leader, &cluster.org.admin.api);
-        let asking = tokio::spawn(async move {
+        let pending_read = tokio::spawn(async move {
             sleeper.call(Method::GET, "/api/v1/me/context").try_send().await
         });
         tokio::task::yield_now().await;
         frozen.thaw();
-        if let Some(reply) = asking.await.unwrap() {
+        if let Some(reply) = pending_read.await.unwrap() {
             assert!([200, 503].contains(&reply.status), "{}", reply.text());
             if reply.status == 200 {
                 assert_eq!(reply.json()["cv_text"], words.as_str());
@@ -226,7 +226,7 @@ async fn a_frozen_leader_shows_nothing_old_when_it_wakes() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_new_node_catches_up_while_writes_go_on() {
+async fn new_node_catches_up_during_writes() {
     let cluster = Cluster::start(1).await;
     let writers = Writers::new();
     let nodes = [cluster.at(0, &cluster.org.admin.api)];

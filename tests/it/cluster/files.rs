@@ -12,7 +12,7 @@ use crate::org::{ADMIN, PASSWORD, Person};
 const CV: &str = "/api/v1/me/cv";
 
 #[tokio::test]
-async fn a_file_is_on_every_node_and_a_follower_makes_a_whole_backup() {
+async fn files_replicate_to_every_node_and_a_follower_creates_a_full_backup() {
     let mut cluster = Cluster::start(3).await;
     let person = cluster.org.person("candidate").await;
     let followers = cluster.followers().await;
@@ -32,11 +32,11 @@ async fn a_file_is_on_every_node_and_a_follower_makes_a_whole_backup() {
     }
     // Each node keeps its own backups.
     let (here, leader) = (cluster.at(one, &cluster.org.admin.api), cluster.leader().await);
-    let made = here.post("/api/v1/admin/backups", json!({})).await.ok(201);
+    let backup = here.post("/api/v1/admin/backups", json!({})).await.ok(201);
     let there = cluster.at(leader, &cluster.org.admin.api);
     for (node, has) in [(here, true), (there, false)] {
         let list = items(&node.get("/api/v1/admin/backups").await.ok(200));
-        assert_eq!(list.iter().any(|kept| kept["file"] == made["file"]), has, "{list:?}");
+        assert_eq!(list.iter().any(|listed| listed["file"] == backup["file"]), has, "{list:?}");
     }
 
     // A follower's backup is complete with the leader down, and then with all other nodes down.

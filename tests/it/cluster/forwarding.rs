@@ -6,21 +6,21 @@ use serde_json::json;
 use super::Cluster;
 use crate::api::{items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::{ADMIN, PASSWORD, fresh_email};
-use crate::scene;
 
 #[tokio::test]
-async fn what_one_node_wrote_every_node_reads_at_once() {
+async fn write_on_one_node_is_readable_on_every_node_immediately() {
     let cluster = Cluster::start(3).await;
     for writer in 0..cluster.len() {
         let admin = cluster.at(writer, &cluster.org.admin.api);
         for round in 0..5 {
             let title = format!("{writer}-{round}");
             let body = json!({"kind": "practice", "title": title, "questions": ["Why?"]});
-            let made = admin.post("/api/v1/interviews", body).await.ok(201);
+            let interview = admin.post("/api/v1/interviews", body).await.ok(201);
             for reader in 0..cluster.len() {
                 let reader = cluster.at(reader, &cluster.org.admin.api);
-                let seen = reader.get(&scene::path(&made, "")).await.ok(200);
+                let seen = reader.get(&fixtures::path(&interview, "")).await.ok(200);
                 assert_eq!(seen["title"], title);
             }
         }
@@ -28,10 +28,10 @@ async fn what_one_node_wrote_every_node_reads_at_once() {
 }
 
 #[tokio::test]
-async fn a_stale_read_is_of_this_node_and_says_how_new_it_is() {
+async fn stale_read_is_served_locally_and_reports_its_freshness() {
     let cluster = Cluster::start(3).await;
-    let made = scene::begun(&cluster.org.admin.api).await;
-    let path = scene::path(&made, "");
+    let interview = fixtures::started(&cluster.org.admin.api).await;
+    let path = fixtures::path(&interview, "");
     let plain = cluster.org.admin.api.get(&path).await;
     plain.ok(200);
     assert_eq!(plain.header("greenroom-applied"), "", "only a stale read is of some moment");
@@ -44,7 +44,8 @@ async fn a_stale_read_is_of_this_node_and_says_how_new_it_is() {
         .await;
         let applied: u64 = seen.header("greenroom-applied").parse().unwrap();
         assert!(applied > 0);
-        let events = admin.get(&scene::path(&made, "/events?after=0&stale=ok")).await.ok(200);
+        let events =
+            admin.get(&fixtures::path(&interview, "/events?after=0&stale=ok")).await.ok(200);
         assert_eq!(items(&events).len(), 2);
         let stranger = cluster.node(n).api();
         stranger.get(&format!("{path}?stale=ok")).await.refused(401, "auth.missing");
@@ -52,12 +53,12 @@ async fn a_stale_read_is_of_this_node_and_says_how_new_it_is() {
 }
 
 #[tokio::test]
-async fn a_stale_read_needs_no_leader_and_a_plain_one_says_when_to_come_back() {
+async fn without_a_leader_stale_reads_work_and_normal_reads_get_retry_after() {
     let mut cluster = Cluster::start(3).await;
-    let made = scene::begun(&cluster.org.admin.api).await;
+    let interview = fixtures::started(&cluster.org.admin.api).await;
     let last = cluster.followers().await[0];
     let admin = cluster.at(last, &cluster.org.admin.api);
-    let path = scene::path(&made, "?stale=ok");
+    let path = fixtures::path(&interview, "?stale=ok");
     until("the state to arrive", async || (admin.get(&path).await.status == 200).then_some(()))
         .await;
     for n in cluster.running() {
@@ -66,7 +67,7 @@ async fn a_stale_read_needs_no_leader_and_a_plain_one_says_when_to_come_back() {
         }
     }
     admin.get(&path).await.ok(200);
-    let refused = admin.get(&scene::path(&made, "")).await;
+    let refused = admin.get(&fixtures::path(&interview, "")).await;
     let problem = refused.refused(503, "cluster.no_leader");
     assert!(problem["retry_after_ms"].as_u64().unwrap() > 0, "{problem}");
     assert!(!refused.header("retry-after").is_empty());
@@ -75,7 +76,7 @@ async fn a_stale_read_needs_no_leader_and_a_plain_one_says_when_to_come_back() {
 }
 
 #[tokio::test]
-async fn a_key_holds_on_every_node() {
+async fn idempotency_key_is_honoured_on_every_node() {
     let cluster = Cluster::start(3).await;
     let body = json!({"kind": "practice", "title": "Once", "questions": ["Why?"]});
     let mut first = None;
@@ -83,9 +84,9 @@ async fn a_key_holds_on_every_node() {
         let admin = cluster.at(n, &cluster.org.admin.api);
         let call = admin.call(Method::POST, "/api/v1/interviews").key("once").json(&body);
         let reply = call.send().await;
-        let made = reply.ok(201);
+        let interview = reply.ok(201);
         assert_eq!(reply.is_replayed(), n > 0);
-        assert_eq!(first.get_or_insert_with(|| text(&made["id"])), &text(&made["id"]));
+        assert_eq!(first.get_or_insert_with(|| text(&interview["id"])), &text(&interview["id"]));
     }
     let other = json!({"kind": "practice", "title": "Another", "questions": ["Why?"]});
     let admin = cluster.at(cluster.followers().await[0], &cluster.org.admin.api);
@@ -94,25 +95,25 @@ async fn a_key_holds_on_every_node() {
 }
 
 #[tokio::test]
-async fn a_failover_is_a_slow_answer() {
+async fn keyed_write_during_a_failover_waits_and_is_applied_once() {
     let mut cluster = Cluster::start(3).await;
-    let made = scene::begun(&cluster.org.admin.api).await;
+    let interview = fixtures::started(&cluster.org.admin.api).await;
     let leader = cluster.leader().await;
     let others: Vec<usize> = cluster.followers().await;
     cluster.kill(leader);
     // Sent during the election: a write with an idempotency key may wait, and is applied once.
     for (turn, n) in others.iter().enumerate() {
         let admin = cluster.at(*n, &cluster.org.admin.api);
-        let path = scene::path(&made, "/questions");
+        let path = fixtures::path(&interview, "/questions");
         let call = admin.call(Method::POST, &path).key(&format!("after-{turn}"));
         call.json(&json!({"text": "And then?"})).send().await.ok(201);
-        let seen = admin.get(&scene::path(&made, "")).await.ok(200);
+        let seen = admin.get(&fixtures::path(&interview, "")).await.ok(200);
         assert_eq!(seen["questions"].as_array().unwrap().len(), 4 + turn);
     }
 }
 
 #[tokio::test]
-async fn a_login_at_one_node_holds_at_all_and_ends_at_all() {
+async fn session_is_valid_and_revoked_on_all_nodes() {
     let cluster = Cluster::start(3).await;
     let followers = cluster.followers().await;
     let body = json!({"email": ADMIN, "password": PASSWORD});
@@ -137,7 +138,7 @@ async fn a_login_at_one_node_holds_at_all_and_ends_at_all() {
 }
 
 #[tokio::test]
-async fn nobody_becomes_the_operator_by_saying_so() {
+async fn client_cannot_claim_to_be_the_operator() {
     let cluster = Cluster::start(3).await;
     for n in 0..cluster.len() {
         let stranger = cluster.node(n).api();
@@ -174,7 +175,7 @@ async fn both_nodes_log_the_same_request_id() {
 }
 
 #[tokio::test]
-async fn bodies_and_answers_pass_whole() {
+async fn request_and_response_bodies_are_forwarded_intact() {
     let cluster = Cluster::start(3).await;
     let follower = cluster.followers().await[0];
     let admin = cluster.at(follower, &cluster.org.admin.api);

@@ -12,32 +12,32 @@ use tokio::net::TcpStream;
 
 use super::Cluster;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::{Node, run};
 use crate::org::Org;
-use crate::scene;
 
 fn cli(node: &Node, args: &[&str]) -> Output {
     run(node.command().args(args), b"")
 }
 
-fn said(output: &Output) -> String {
+fn output_text(output: &Output) -> String {
     String::from_utf8_lossy(&output.stderr).into_owned()
 }
 
 fn status(node: &Node) -> Value {
     let output = cli(node, &["cluster", "status", "--json"]);
-    assert!(output.status.success(), "{}", said(&output));
+    assert!(output.status.success(), "{}", output_text(&output));
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
 fn token(node: &Node) -> String {
     let output = cli(node, &["cluster", "token"]);
-    assert!(output.status.success(), "{}", said(&output));
+    assert!(output.status.success(), "{}", output_text(&output));
     String::from_utf8(output.stdout).unwrap().trim().to_owned()
 }
 
 /// Checks that a write succeeds, at the latest once every node knows the new leader.
-async fn writes_go_on(cluster: &Cluster, n: usize) {
+async fn assert_writable(cluster: &Cluster, n: usize) {
     let admin = cluster.at(n, &cluster.org.admin.api);
     let body = json!({"kind": "practice", "title": "After it"});
     until("a write", async || {
@@ -48,19 +48,19 @@ async fn writes_go_on(cluster: &Cluster, n: usize) {
 }
 
 #[tokio::test]
-async fn a_token_lets_one_machine_in_once() {
-    let org = Org::found().await;
+async fn join_token_admits_one_node_once() {
+    let org = Org::start().await;
     let url = format!("http://{}", org.node.address());
     let token = token(&org.node);
     let first = Node::on(|_| {});
     let joined = cli(&first, &["cluster", "join", &url, "--token", &token, "--json"]);
-    assert_eq!(joined.status.code(), Some(0), "{}", said(&joined));
+    assert_eq!(joined.status.code(), Some(0), "{}", output_text(&joined));
     let identity: Value = serde_json::from_slice(&joined.stdout).unwrap();
     assert_eq!(identity["node"], 2);
 
     let again = cli(&first, &["cluster", "join", &url, "--token", &token]);
     assert_eq!(again.status.code(), Some(1), "it has joined already");
-    assert!(said(&again).contains("not an empty data directory"), "{}", said(&again));
+    assert!(output_text(&again).contains("not an empty data directory"), "{}", output_text(&again));
 
     let second = Node::on(|_| {});
     for (token, why) in [
@@ -71,16 +71,16 @@ async fn a_token_lets_one_machine_in_once() {
     ] {
         let refused = cli(&second, &["cluster", "join", &url, "--token", token]);
         assert_eq!(refused.status.code(), Some(1), "{token}");
-        assert!(said(&refused).contains(why), "{why}: {}", said(&refused));
+        assert!(output_text(&refused).contains(why), "{why}: {}", output_text(&refused));
     }
     assert!(!second.data_dir().join("node.json").exists(), "nobody was let in");
     let usage = cli(&second, &["cluster", "join", &url]);
-    assert_eq!(usage.status.code(), Some(2), "{}", said(&usage));
+    assert_eq!(usage.status.code(), Some(2), "{}", output_text(&usage));
 }
 
 #[tokio::test]
-async fn a_lost_answer_is_no_lost_token() {
-    let org = Org::found().await;
+async fn join_can_be_retried_with_the_same_token_after_a_lost_response() {
+    let org = Org::start().await;
     let url = format!("http://{}", org.node.address());
     let token = token(&org.node);
     let node = Node::on(|_| {});
@@ -91,10 +91,10 @@ async fn a_lost_answer_is_no_lost_token() {
     let key = granted["papers"]["key"].as_str().unwrap();
     std::fs::remove_file(node.data_dir().join("node.json")).unwrap();
     let public = public_key(key);
-    let kept = json!({"private": key, "public": public}).to_string();
-    std::fs::write(node.data_dir().join("joining.json"), kept).unwrap();
+    let key_file = json!({"private": key, "public": public}).to_string();
+    std::fs::write(node.data_dir().join("joining.json"), key_file).unwrap();
     let again = cli(&node, &["cluster", "join", &url, "--token", &token, "--json"]);
-    assert_eq!(again.status.code(), Some(0), "{}", said(&again));
+    assert_eq!(again.status.code(), Some(0), "{}", output_text(&again));
     let identity: Value = serde_json::from_slice(&again.stdout).unwrap();
     assert_eq!(identity["node"], 2, "the same machine is the same node");
 }
@@ -108,10 +108,10 @@ fn public_key(pem: &str) -> String {
 }
 
 #[tokio::test]
-async fn a_removed_node_ends_and_its_id_is_never_given_again() {
+async fn removed_node_exits_and_its_id_is_never_reused() {
     let mut cluster = Cluster::start(3).await;
     let removed = cli(cluster.node(0), &["cluster", "remove", "3"]);
-    assert_eq!(removed.status.code(), Some(0), "{}", said(&removed));
+    assert_eq!(removed.status.code(), Some(0), "{}", output_text(&removed));
     let ids = |status: &Value| -> Vec<u64> {
         status["nodes"]
             .as_array()
@@ -125,28 +125,28 @@ async fn a_removed_node_ends_and_its_id_is_never_given_again() {
     assert_eq!(gone.wait(), 1, "it ends by itself");
 
     let again = cli(cluster.node(0), &["cluster", "remove", "3"]);
-    assert_eq!(again.status.code(), Some(0), "it is gone: {}", said(&again));
+    assert_eq!(again.status.code(), Some(0), "it is gone: {}", output_text(&again));
     let unknown = cli(cluster.node(0), &["cluster", "remove", "4"]);
-    assert_eq!(unknown.status.code(), Some(1), "{}", said(&unknown));
+    assert_eq!(unknown.status.code(), Some(1), "{}", output_text(&unknown));
     let next = Node::join(cluster.node(0));
     let now = status(cluster.node(0));
     assert_eq!(ids(&now), [1, 2, 4]);
     drop(next);
     let admin = cluster.at(1, &cluster.org.admin.api);
-    scene::begun(&admin).await;
+    fixtures::started(&admin).await;
 }
 
 /// Removes a node with the CLI on a member, and checks that the others continue without it.
-async fn leaves(cluster: &mut Cluster, gone: usize, asked: usize) {
+async fn remove_node(cluster: &mut Cluster, gone: usize, via: usize) {
     let id = (gone + 1).to_string();
-    let removed = cli(cluster.node(asked), &["cluster", "remove", &id]);
-    assert_eq!(removed.status.code(), Some(0), "{}", said(&removed));
+    let removed = cli(cluster.node(via), &["cluster", "remove", &id]);
+    assert_eq!(removed.status.code(), Some(0), "{}", output_text(&removed));
     assert_eq!(cluster.node_mut(gone).wait(), 1, "it ends by itself");
     let (code, words) = cluster.node_mut(gone).try_restart().unwrap_err();
     assert_eq!(code, 1, "{words}");
     assert!(words.contains("was removed from its cluster"), "{words}");
     let leader = cluster.leader().await;
-    writes_go_on(cluster, leader).await;
+    assert_writable(cluster, leader).await;
     let left = status(cluster.node(leader))["nodes"].as_array().unwrap().len();
     assert_eq!(left, cluster.running().len());
 }
@@ -155,49 +155,49 @@ async fn leaves(cluster: &mut Cluster, gone: usize, asked: usize) {
 async fn the_leader_of_two_nodes_may_leave() {
     let mut cluster = Cluster::start(2).await;
     let leader = cluster.leader().await;
-    leaves(&mut cluster, leader, leader).await;
+    remove_node(&mut cluster, leader, leader).await;
     let alone = cluster.leader().await;
     cluster.kill(alone);
     cluster.restart(alone);
-    writes_go_on(&cluster, alone).await;
+    assert_writable(&cluster, alone).await;
 }
 
 #[tokio::test]
 async fn the_follower_of_two_nodes_may_leave() {
     let mut cluster = Cluster::start(2).await;
     let follower = cluster.followers().await[0];
-    leaves(&mut cluster, follower, follower).await;
+    remove_node(&mut cluster, follower, follower).await;
 }
 
 #[tokio::test]
-async fn one_leader_after_the_other_may_leave() {
+async fn successive_leaders_can_leave_the_cluster() {
     let mut cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
-    leaves(&mut cluster, leader, leader).await;
+    remove_node(&mut cluster, leader, leader).await;
     let leader = cluster.leader().await;
     let other = cluster.followers().await[0];
-    leaves(&mut cluster, leader, other).await;
+    remove_node(&mut cluster, leader, other).await;
 }
 
 #[tokio::test]
 async fn a_removal_that_would_stop_the_cluster_is_refused() {
     let mut cluster = Cluster::start(3).await;
-    let alone = Org::found().await;
+    let alone = Org::start().await;
     let last = cli(&alone.node, &["cluster", "remove", "1"]);
-    assert_eq!(last.status.code(), Some(1), "{}", said(&last));
-    assert!(said(&last).contains("last node"), "{}", said(&last));
+    assert_eq!(last.status.code(), Some(1), "{}", output_text(&last));
+    assert!(output_text(&last).contains("last node"), "{}", output_text(&last));
     let leader = cluster.leader().await;
     let followers = cluster.followers().await;
     cluster.kill(followers[0]);
     let live = (followers[1] + 1).to_string();
     let refused = cli(cluster.node(leader), &["cluster", "remove", &live]);
-    assert_eq!(refused.status.code(), Some(1), "{}", said(&refused));
-    assert!(said(&refused).contains("no majority"), "{}", said(&refused));
+    assert_eq!(refused.status.code(), Some(1), "{}", output_text(&refused));
+    assert!(output_text(&refused).contains("no majority"), "{}", output_text(&refused));
     // The dead node can be removed, because the remaining two form a majority.
     let dead = (followers[0] + 1).to_string();
     let removed = cli(cluster.node(leader), &["cluster", "remove", &dead]);
-    assert_eq!(removed.status.code(), Some(0), "{}", said(&removed));
-    writes_go_on(&cluster, followers[1]).await;
+    assert_eq!(removed.status.code(), Some(0), "{}", output_text(&removed));
+    assert_writable(&cluster, followers[1]).await;
 }
 
 #[tokio::test]
@@ -207,31 +207,31 @@ async fn leadership_is_handed_over() {
     let to = cluster.followers().await[1];
     let id = (to + 1).to_string();
     let done = cli(cluster.node(leader), &["cluster", "stepdown", "--to", &id, "--json"]);
-    assert_eq!(done.status.code(), Some(0), "{}", said(&done));
+    assert_eq!(done.status.code(), Some(0), "{}", output_text(&done));
     let done: Value = serde_json::from_slice(&done.stdout).unwrap();
     assert_eq!(done["leader"], to + 1);
     assert_eq!(cluster.leader().await, to);
     let nobody = cli(cluster.node(leader), &["cluster", "stepdown", "--to", "9"]);
-    assert_eq!(nobody.status.code(), Some(1), "{}", said(&nobody));
+    assert_eq!(nobody.status.code(), Some(1), "{}", output_text(&nobody));
 
-    let alone = Org::found().await;
+    let alone = Org::start().await;
     let refused = cli(&alone.node, &["cluster", "stepdown"]);
-    assert_eq!(refused.status.code(), Some(1), "{}", said(&refused));
-    assert!(said(&refused).contains("only voter"), "{}", said(&refused));
+    assert_eq!(refused.status.code(), Some(1), "{}", output_text(&refused));
+    assert!(output_text(&refused).contains("only voter"), "{}", output_text(&refused));
 }
 
 #[tokio::test]
-async fn a_leader_that_stops_hands_over_first() {
+async fn leader_transfers_leadership_before_it_shuts_down() {
     let mut cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     assert_eq!(cluster.node_mut(leader).terminate(), 0);
     let next = cluster.leader().await;
     assert_ne!(next, leader);
-    writes_go_on(&cluster, next).await;
+    assert_writable(&cluster, next).await;
 }
 
 #[tokio::test]
-async fn addresses_may_change() {
+async fn node_addresses_can_change() {
     let mut cluster = Cluster::start(3).await;
     for n in 0..3 {
         cluster.kill(n);
@@ -257,13 +257,13 @@ async fn addresses_may_change() {
 }
 
 #[tokio::test]
-async fn what_is_left_begins_anew_after_a_lost_quorum() {
+async fn surviving_node_recovers_after_a_lost_quorum() {
     let mut cluster = Cluster::start(3).await;
-    let made = scene::reported(&cluster.org.admin.api).await;
+    let interview = fixtures::reported(&cluster.org.admin.api).await;
     let running = cli(cluster.node(1), &["cluster", "recover", "--accept-data-loss"]);
-    assert_eq!(running.status.code(), Some(1), "{}", said(&running));
+    assert_eq!(running.status.code(), Some(1), "{}", output_text(&running));
     until("node 2 to have the report", async || {
-        let path = format!("{}?stale=ok", scene::path(&made, "/report"));
+        let path = format!("{}?stale=ok", fixtures::path(&interview, "/report"));
         let reply = cluster.at(1, &cluster.org.admin.api).get(&path).await;
         (reply.status == 200).then_some(())
     })
@@ -271,11 +271,15 @@ async fn what_is_left_begins_anew_after_a_lost_quorum() {
     for n in 0..3 {
         cluster.kill(n);
     }
-    let asked = cli(cluster.node(1), &["cluster", "recover"]);
-    assert_eq!(asked.status.code(), Some(1));
-    assert!(said(&asked).contains("LOST") && said(&asked).contains("node 3"), "{}", said(&asked));
+    let unconfirmed = cli(cluster.node(1), &["cluster", "recover"]);
+    assert_eq!(unconfirmed.status.code(), Some(1));
+    assert!(
+        output_text(&unconfirmed).contains("LOST") && output_text(&unconfirmed).contains("node 3"),
+        "{}",
+        output_text(&unconfirmed)
+    );
     let done = cli(cluster.node(1), &["cluster", "recover", "--accept-data-loss", "--json"]);
-    assert_eq!(done.status.code(), Some(0), "{}", said(&done));
+    assert_eq!(done.status.code(), Some(0), "{}", output_text(&done));
     let done: Value = serde_json::from_slice(&done.stdout).unwrap();
     assert_eq!(done["given_up"], json!([1, 3]));
     assert_eq!(done["node"], 4, "a new node of a new cluster");
@@ -285,8 +289,8 @@ async fn what_is_left_begins_anew_after_a_lost_quorum() {
     let login = json!({"email": crate::org::ADMIN, "password": crate::org::PASSWORD});
     let login = admin.post("/api/v1/auth/login", login).await.ok(200);
     let admin = cluster.node(1).api().bearer(login["access_token"].as_str().unwrap());
-    admin.get(&scene::path(&made, "/report")).await.ok(200);
-    scene::begun(&admin).await;
+    admin.get(&fixtures::path(&interview, "/report")).await.ok(200);
+    fixtures::started(&admin).await;
     // A node of the old cluster is no longer a member.
     cluster.node_mut(0).restart_without_waiting();
     let next = Node::join(cluster.node(1));
@@ -305,14 +309,19 @@ fn audited(data_dir: &Path, action: &str) -> String {
 }
 
 /// The credentials of a stopped node.
-fn papers(node: &Node) -> Value {
+fn credentials(node: &Node) -> Value {
     let text = std::fs::read_to_string(node.data_dir().join("node.json")).unwrap();
     serde_json::from_str::<Value>(&text).unwrap()["papers"].take()
 }
 
 /// Connects to a node with these credentials and this hello. Returns the reply or the error.
-async fn greet(to: &str, name: String, papers: &Value, hello: Value) -> Result<Value, String> {
-    let pem = |field: &str| papers[field].as_str().unwrap().as_bytes().to_vec();
+async fn handshake(
+    to: &str,
+    name: String,
+    peer_credentials: &Value,
+    hello: Value,
+) -> Result<Value, String> {
+    let pem = |field: &str| peer_credentials[field].as_str().unwrap().as_bytes().to_vec();
     let mut roots = rustls::RootCertStore::empty();
     roots.add(CertificateDer::from_pem_slice(&pem("trusted")).unwrap()).unwrap();
     let provider = Arc::new(rustls::crypto::aws_lc_rs::default_provider());
@@ -328,28 +337,28 @@ async fn greet(to: &str, name: String, papers: &Value, hello: Value) -> Result<V
     let connector = tokio_rustls::TlsConnector::from(Arc::new(config));
     let stream = TcpStream::connect(to).await.map_err(|e| e.to_string())?;
     let name = ServerName::try_from(name).unwrap();
-    let mut way = connector.connect(name, stream).await.map_err(|e| e.to_string())?;
+    let mut tls = connector.connect(name, stream).await.map_err(|e| e.to_string())?;
     let text = hello.to_string();
-    let talk = async {
-        way.write_all(&(text.len() as u32).to_be_bytes()).await?;
-        way.write_all(text.as_bytes()).await?;
-        way.flush().await?;
-        let len = way.read_u32().await?;
-        let mut answer = vec![0; len as usize];
-        way.read_exact(&mut answer).await?;
-        Ok::<_, std::io::Error>(answer)
+    let exchange = async {
+        tls.write_all(&(text.len() as u32).to_be_bytes()).await?;
+        tls.write_all(text.as_bytes()).await?;
+        tls.flush().await?;
+        let len = tls.read_u32().await?;
+        let mut reply = vec![0; len as usize];
+        tls.read_exact(&mut reply).await?;
+        Ok::<_, std::io::Error>(reply)
     };
-    let answer = talk.await.map_err(|e| e.to_string())?;
-    Ok(serde_json::from_slice(&answer).unwrap())
+    let reply = exchange.await.map_err(|e| e.to_string())?;
+    Ok(serde_json::from_slice(&reply).unwrap())
 }
 
 #[tokio::test]
-async fn strangers_at_the_cluster_port_are_refused_in_words() {
+async fn cluster_port_rejects_unknown_peers_with_a_reason() {
     let cluster = Cluster::start(2).await;
-    let elsewhere = Org::found().await;
+    let elsewhere = Org::start().await;
     let status = status(cluster.node(0));
     let address = status["nodes"][0]["address"].as_str().unwrap().to_owned();
-    let mut ours = papers(cluster.node(1));
+    let mut ours = credentials(cluster.node(1));
     ours["trusted"] = ours["authority"].clone();
     let cluster_id = ours["cluster"].as_str().unwrap().to_owned();
     let name = format!("node-1.{cluster_id}.greenroom");
@@ -368,19 +377,19 @@ async fn strangers_at_the_cluster_port_are_refused_in_words() {
         (with("to", json!(2)), "target", "this is node 1"),
         (with("from", json!(1)), "identity", "not that of node 1"),
     ] {
-        let answer = greet(&address, name.clone(), &ours, hello).await.unwrap();
-        assert_eq!(answer["refused"]["code"], code);
-        let detail = answer["refused"]["detail"].as_str().unwrap();
+        let reply = handshake(&address, name.clone(), &ours, hello).await.unwrap();
+        assert_eq!(reply["refused"]["code"], code);
+        let detail = reply["refused"]["detail"].as_str().unwrap();
         assert!(detail.contains(words), "{detail}");
     }
     // A certificate from another cluster fails the handshake.
-    let mut foreign = papers(&elsewhere.node);
+    let mut foreign = credentials(&elsewhere.node);
     foreign["trusted"] = ours["trusted"].clone();
-    greet(&address, name, &foreign, hello).await.unwrap_err();
+    handshake(&address, name, &foreign, hello).await.unwrap_err();
     until("the log line about it", async || {
         let log = cluster.node(0).stderr();
         log.contains("not issued by this cluster's CA").then_some(())
     })
     .await;
-    scene::begun(&cluster.org.admin.api).await;
+    fixtures::started(&cluster.org.admin.api).await;
 }

@@ -3,7 +3,7 @@
 mod chaos;
 mod files;
 mod forwarding;
-mod keys;
+mod idempotency;
 mod membership;
 mod network;
 mod sockets;
@@ -27,7 +27,7 @@ pub(crate) struct Cluster {
 impl Cluster {
     /// Starts a cluster with this many voters.
     pub(crate) async fn start(nodes: usize) -> Cluster {
-        Cluster::of(Org::found().await, nodes).await
+        Cluster::of(Org::start().await, nodes).await
     }
 
     /// Builds a cluster around an existing node.
@@ -77,12 +77,12 @@ impl Cluster {
     /// The leader. Waits until all running nodes agree on it.
     pub(crate) async fn leader(&self) -> usize {
         until("one leader", async || {
-            let mut said = Vec::new();
+            let mut views = Vec::new();
             for n in self.running() {
-                said.push(self.overview(n).await?["leader"].as_u64()?);
+                views.push(self.overview(n).await?["leader"].as_u64()?);
             }
-            said.dedup();
-            let [id] = said[..] else { return None };
+            views.dedup();
+            let [id] = views[..] else { return None };
             let leader = usize::try_from(id.checked_sub(self.first)?).ok()?;
             self.node(leader).is_running().then_some(leader)
         })

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use super::Cluster;
 use crate::api::{Api, text};
 use crate::deadline::until;
-use crate::scene;
+use crate::fixtures;
 use crate::socket::{PLAIN, Socket, ticket};
 
 fn say(id: &str, words: &str) -> Value {
@@ -14,8 +14,8 @@ fn say(id: &str, words: &str) -> Value {
 }
 
 fn texts(events: &[Value]) -> Vec<String> {
-    let said = events.iter().filter(|event| event["kind"] == "transcript.final");
-    said.map(|event| text(&event["data"]["text"])).collect()
+    let transcripts = events.iter().filter(|event| event["kind"] == "transcript.final");
+    transcripts.map(|event| text(&event["data"]["text"])).collect()
 }
 
 fn admin(cluster: &Cluster, n: usize) -> Api {
@@ -23,9 +23,9 @@ fn admin(cluster: &Cluster, n: usize) -> Api {
 }
 
 #[tokio::test]
-async fn one_room_has_sockets_at_every_node() {
+async fn sockets_on_different_nodes_share_one_room() {
     let cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
+    let practice = fixtures::started(&cluster.org.admin.api).await;
     let mut sockets = Vec::new();
     for n in 0..cluster.len() {
         sockets.push(Socket::join(&admin(&cluster, n), &practice, Some(0)).await);
@@ -58,12 +58,12 @@ async fn one_room_has_sockets_at_every_node() {
 #[tokio::test]
 async fn a_ticket_of_one_node_opens_a_socket_at_another_and_only_once() {
     let cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
+    let practice = fixtures::started(&cluster.org.admin.api).await;
     for from in 0..cluster.len() {
         let to = (from + 1) % cluster.len();
         let ticket = ticket(&admin(&cluster, from), &practice).await;
         let api = admin(&cluster, to);
-        let room = scene::id(&practice);
+        let room = fixtures::id(&practice);
         let mut socket = Socket::open(&api, &room, &PLAIN).await.unwrap();
         socket.say_hello(&ticket, None).await;
         socket.wait("welcome").await;
@@ -74,10 +74,10 @@ async fn a_ticket_of_one_node_opens_a_socket_at_another_and_only_once() {
 }
 
 #[tokio::test]
-async fn what_nodes_say_to_each_other_is_refused_from_a_client() {
+async fn node_to_node_frames_are_rejected_from_a_client() {
     let cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
-    let room = scene::id(&practice);
+    let practice = fixtures::started(&cluster.org.admin.api).await;
+    let room = fixtures::id(&practice);
     for n in 0..cluster.len() {
         let api = admin(&cluster, n);
         let mut socket = Socket::open(&api, &room, &PLAIN).await.unwrap();
@@ -95,11 +95,11 @@ async fn what_nodes_say_to_each_other_is_refused_from_a_client() {
 }
 
 #[tokio::test]
-async fn goodbyes_and_close_codes_pass_through_a_tunnel() {
+async fn bye_frames_and_close_codes_pass_through_a_tunnel() {
     let cluster = Cluster::start(3).await;
     let follower = cluster.followers().await[0];
     let api = admin(&cluster, follower);
-    let practice = scene::begun(&api).await;
+    let practice = fixtures::started(&api).await;
     let mut bad = Socket::join(&api, &practice, None).await;
     for _ in 0..3 {
         bad.send(json!([])).await;
@@ -120,7 +120,7 @@ async fn goodbyes_and_close_codes_pass_through_a_tunnel() {
 #[tokio::test]
 async fn a_tunnel_keeps_its_socket_when_the_leader_hands_over() {
     let cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
+    let practice = fixtures::started(&cluster.org.admin.api).await;
     let leader = cluster.leader().await;
     let mut sockets = Vec::new();
     for n in cluster.followers().await {
@@ -152,21 +152,21 @@ struct Speaker {
     api: Api,
     name: String,
     socket: Option<Socket>,
-    said: usize,
+    sent: usize,
     events: Vec<Value>,
-    came_back: usize,
+    reconnects: usize,
 }
 
 impl Speaker {
     async fn join(api: Api, name: &str, practice: &Value) -> Speaker {
         let socket = Some(Socket::join(&api, practice, Some(0)).await);
         let name = name.to_owned();
-        Speaker { api, name, socket, said: 0, events: Vec::new(), came_back: 0 }
+        Speaker { api, name, socket, sent: 0, events: Vec::new(), reconnects: 0 }
     }
 
     fn seq(&self) -> u64 {
-        let told = self.socket.iter().flat_map(|socket| &socket.events);
-        told.chain(&self.events).filter_map(|event| event["seq"].as_u64()).max().unwrap_or(0)
+        let received = self.socket.iter().flat_map(|socket| &socket.events);
+        received.chain(&self.events).filter_map(|event| event["seq"].as_u64()).max().unwrap_or(0)
     }
 
     /// Collects the events that the last socket received.
@@ -176,11 +176,11 @@ impl Speaker {
 
     /// Sends the next word until it is acknowledged.
     async fn say(&mut self, practice: &Value) {
-        let id = format!("{}-{}", self.name, self.said);
-        self.said += 1;
+        let id = format!("{}-{}", self.name, self.sent);
+        self.sent += 1;
         loop {
             if self.socket.is_none() {
-                self.socket = Some(self.come_back(practice).await);
+                self.socket = Some(self.reconnect(practice).await);
             }
             let socket = self.socket.as_mut().expect("it was opened");
             socket.send(say(&id, &id)).await;
@@ -193,21 +193,21 @@ impl Speaker {
                         self.name
                     );
                     self.collect();
-                    self.came_back += 1;
+                    self.reconnects += 1;
                 }
             }
         }
     }
 
-    async fn come_back(&self, practice: &Value) -> Socket {
+    async fn reconnect(&self, practice: &Value) -> Socket {
         let after = self.seq();
         until("a way back in", async || {
-            let path = scene::path(practice, "/ticket");
+            let path = fixtures::path(practice, "/ticket");
             let reply = self.api.post(&path, json!({})).await;
             if reply.status != 201 {
                 return None;
             }
-            let room = scene::id(practice);
+            let room = fixtures::id(practice);
             let mut socket = Socket::open(&self.api, &room, &PLAIN).await.ok()?;
             socket.say_hello(&text(&reply.json()["ticket"]), Some(after)).await;
             socket.welcomed().await.then_some(socket)
@@ -217,9 +217,9 @@ impl Speaker {
 }
 
 #[tokio::test]
-async fn a_killed_leader_loses_nothing_and_doubles_nothing() {
+async fn killing_the_leader_loses_and_duplicates_no_room_events() {
     let mut cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
+    let practice = fixtures::started(&cluster.org.admin.api).await;
     for round in 0..3 {
         let leader = cluster.leader().await;
         let mut speakers = Vec::new();
@@ -236,22 +236,22 @@ async fn a_killed_leader_loses_nothing_and_doubles_nothing() {
         }));
         // Kill the leader midway, once some words are known to be stored.
         let watcher = admin(&cluster, leader);
-        let killing = async {
+        let killer = async {
             until("some words", async || {
-                let seen = watcher.get(&scene::path(&practice, "")).await.ok(200);
+                let seen = watcher.get(&fixtures::path(&practice, "")).await.ok(200);
                 (seen["last_seq"].as_u64()? >= 2 + (2 * round * words + 10) as u64).then_some(())
             })
             .await;
             cluster.kill(leader);
         };
-        let (speakers, ()) = tokio::join!(speaking, killing);
+        let (speakers, ()) = tokio::join!(speaking, killer);
         let mut kept = 0;
         for mut speaker in speakers {
-            kept += usize::from(speaker.came_back == 0);
+            kept += usize::from(speaker.reconnects == 0);
             let head = 2 + (2 * (round + 1) * words) as u64;
             speaker.socket.as_mut().expect("it is in the room").wait_seq(head).await;
             speaker.collect();
-            let all = scene::events(&speaker.api, &practice).await;
+            let all = fixtures::events(&speaker.api, &practice).await;
             assert_eq!(all.len() as u64, head, "each word once");
             for event in &mut speaker.events {
                 event.as_object_mut().unwrap().remove("type");
@@ -269,9 +269,9 @@ async fn a_killed_leader_loses_nothing_and_doubles_nothing() {
 }
 
 #[tokio::test]
-async fn a_leader_that_hangs_is_left_and_sends_its_own_clients_away_when_it_is_back() {
+async fn hung_leader_is_replaced_and_disconnects_its_clients_when_it_resumes() {
     let cluster = Cluster::start(3).await;
-    let practice = scene::begun(&cluster.org.admin.api).await;
+    let practice = fixtures::started(&cluster.org.admin.api).await;
     let leader = cluster.leader().await;
     let followers = cluster.followers().await;
     let mut sockets = Vec::new();
@@ -282,7 +282,7 @@ async fn a_leader_that_hangs_is_left_and_sends_its_own_clients_away_when_it_is_b
     cluster.node(leader).freeze();
     for (n, socket) in sockets.iter_mut().enumerate() {
         socket.act(say(&format!("{n}"), "Meanwhile.")).await;
-        let seen = admin(&cluster, followers[n]).get(&scene::path(&practice, "")).await.ok(200);
+        let seen = admin(&cluster, followers[n]).get(&fixtures::path(&practice, "")).await.ok(200);
         assert_eq!(seen["last_seq"], 3 + n);
     }
     cluster.node(leader).thaw();

@@ -65,19 +65,19 @@ fn sha256(bytes: &[u8]) -> String {
 #[test]
 fn a_content_model_is_installed_listed_used_and_replaced() {
     let (dir, files) = (tempfile::tempdir().unwrap(), tiny::marker());
-    let (hub, sum) = (Hub::serve(files.clone()), sha256(&files[2].1));
+    let (hub, checksum) = (Hub::serve(files.clone()), sha256(&files[2].1));
     assert_eq!(hub.list(dir.path()), json!({"items": []}));
     let folder = tiny::write(&dir.path().join("random"), &tiny::random(true));
     hub.model(dir.path(), &["install", "content", &folder], 0);
     let first = hub.list(dir.path())["items"][0].clone();
     assert_eq!((&first["kind"], &first["name"]), (&json!("content"), &json!("random")));
 
-    let args = ["install", "content", "acme/tiny@v1", "--sha256", &sum];
+    let args = ["install", "content", "acme/tiny@v1", "--sha256", &checksum];
     let (_, progress) = hub.model(dir.path(), &args, 0);
     assert!(progress.contains("licence") && progress.contains(" of "), "{progress}");
     assert_eq!(hub.requests.lock().unwrap()[0], "/acme/tiny/resolve/v1/config.json");
     let second = hub.list(dir.path())["items"][0].clone();
-    assert_eq!((&second["name"], &second["sha256"]), (&json!("acme/tiny"), &json!(sum)));
+    assert_eq!((&second["name"], &second["sha256"]), (&json!("acme/tiny"), &json!(checksum)));
     assert!(!Path::new(&text(&first["path"])).exists(), "the previous model is removed");
     let line = json!({"id": 1, "answer": "It is a zebra.", "reference": "The horse has stripes."});
     let results = score(&["--content-model", &text(&second["path"])], &[line], 0);
@@ -86,7 +86,7 @@ fn a_content_model_is_installed_listed_used_and_replaced() {
     std::fs::write(Path::new(&text(&second["path"])).join("model.safetensors"), "cut").unwrap();
     assert!(hub.model(dir.path(), &["list"], 1).1.contains("model install content"));
     hub.model(dir.path(), &args, 0);
-    assert_eq!(hub.list(dir.path())["items"][0]["sha256"], sum);
+    assert_eq!(hub.list(dir.path())["items"][0]["sha256"], checksum);
 }
 
 #[test]
@@ -125,11 +125,11 @@ fn another_kind_of_model_is_refused_before_its_weights_are_requested() {
 #[test]
 fn a_whisper_model_is_installed_from_its_publishers_files_or_a_ggml_file() {
     let (dir, files) = (tempfile::tempdir().unwrap(), whisper());
-    let (hub, sum) = (Hub::serve(files.clone()), sha256(&files[2].1));
+    let (hub, checksum) = (Hub::serve(files.clone()), sha256(&files[2].1));
     let other = sha256(b"other");
     hub.model(dir.path(), &["install", "speech", "acme/whisper", "--sha256", &other], 1);
     assert_eq!(hub.list(dir.path()), json!({"items": []}));
-    hub.model(dir.path(), &["install", "speech", "acme/whisper", "--sha256", &sum], 0);
+    hub.model(dir.path(), &["install", "speech", "acme/whisper", "--sha256", &checksum], 0);
     let converted = hub.list(dir.path())["items"][0].clone();
     assert_eq!((&converted["kind"], &converted["name"]), (&json!("speech"), &json!("unnamed.en")));
 

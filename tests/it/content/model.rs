@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 
 use super::tiny::{self, AGREES, DISAGREES};
 use super::{number, quoted, score, statuses};
-use crate::durability::Chance;
+use crate::durability::Rng;
+use crate::fixtures::{self, check_analysis};
 use crate::node::{greenroom, run};
-use crate::scene::{self, check_analysis};
 
 const STORY: &str = "Tell me about a time when you improved something.";
 
@@ -40,7 +40,7 @@ fn logits_match_the_python_reference_in_both_precisions() {
 
 #[test]
 fn a_covered_point_has_a_quote_and_raises_the_score_and_a_red_flag_lowers_it() {
-    let marked = format!("{} I fed the {AGREES}.", scene::ANSWER);
+    let marked = format!("{} I fed the {AGREES}.", fixtures::ANSWER);
     let line = |answer: &str, red_flags: &[&str]| {
         json!({"id": 1, "question": STORY, "answer": answer, "looks_for": ["I measured it."],
             "red_flags": red_flags})
@@ -75,7 +75,7 @@ fn a_factual_point_is_contradicted_and_a_line_without_a_rubric_is_left_alone() {
 #[test]
 fn the_end_of_an_answer_longer_than_the_window_is_read() {
     // The tiny vocabulary has a token per letter, so this is several windows.
-    let filler = format!("{} ", scene::ANSWER).repeat(3);
+    let filler = format!("{} ", fixtures::ANSWER).repeat(3);
     assert!(filler.len() > 2 * 320);
     let answer = format!("{filler}Then I fed the {AGREES}.");
     let line = json!({"id": 1, "question": STORY, "answer": answer, "looks_for": ["I did."]});
@@ -116,8 +116,8 @@ fn a_missing_unsupported_or_damaged_model_gives_its_cause() {
 #[test]
 fn randomly_changed_model_files_load_or_are_refused_without_a_panic() {
     let (dir, whole) = (tempfile::tempdir().unwrap(), tiny::random(true));
-    let (mut chance, mut loaded) = (Chance::new(), 0);
-    let mut below = |n: usize| chance.below(n as u64) as usize;
+    let (mut rng, mut loaded) = (Rng::new(), 0);
+    let mut below = |n: usize| rng.below(n as u64) as usize;
     for _ in 0..200 {
         let mut files = whole.clone();
         let bytes = &mut files[below(3)].1;

@@ -19,8 +19,8 @@ const CONTENT: usize = 0;
 const SPEECH: usize = 1;
 
 async fn with_hub(url: &str) -> Org {
-    let within = ["env".to_owned(), format!("HF_ENDPOINT={url}")];
-    Org::on(Node::start_in(&within, "127.0.0.1:0")).await
+    let wrapper = ["env".to_owned(), format!("HF_ENDPOINT={url}")];
+    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
 }
 
 /// Waits until what the nodes report about one kind of model passes a check.
@@ -109,7 +109,7 @@ async fn a_download_shows_its_progress_and_is_not_started_twice() {
 
 #[tokio::test]
 async fn every_node_gets_the_newest_model_and_a_deleted_one_stays_deleted() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let weights = install(&org.node, "content", "first", &tiny::marker()).join("model.safetensors");
     let intact = std::fs::read(&weights).unwrap();
     let mut damaged = intact.clone();

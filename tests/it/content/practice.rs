@@ -6,9 +6,9 @@ use super::quoted;
 use super::tiny::{self, AGREES};
 use crate::api::{Api, text};
 use crate::deadline::until_idle;
+use crate::fixtures;
 use crate::node::run;
 use crate::org::{Org, shared};
-use crate::scene;
 
 /// A started practice.
 struct Practice {
@@ -19,15 +19,15 @@ struct Practice {
 impl Practice {
     async fn start(api: &Api, kit: &str) -> Practice {
         let body = json!({"kind": "practice", "kit_id": kit});
-        let made = api.post("/api/v1/interviews", body).await.ok(201);
-        let interview = api.post(&scene::path(&made, "/start"), json!({})).await.ok(200);
+        let created = api.post("/api/v1/interviews", body).await.ok(201);
+        let interview = api.post(&fixtures::path(&created, "/start"), json!({})).await.ok(200);
         Practice { api: api.clone(), interview }
     }
 
     /// Answers a question and returns the path of the answer.
     async fn answer(&self, question: &Value, words: &str) -> String {
         let body = json!({"question_id": question["question_id"], "text": words});
-        let path = scene::path(&self.interview, "/answers");
+        let path = fixtures::path(&self.interview, "/answers");
         format!("{path}/{}", text(&self.api.post(&path, body).await.ok(201)["answer_id"]))
     }
 
@@ -44,12 +44,12 @@ impl Practice {
     }
 
     async fn finish(&self) {
-        self.api.post(&scene::path(&self.interview, "/finish"), json!({})).await.ok(200);
+        self.api.post(&fixtures::path(&self.interview, "/finish"), json!({})).await.ok(200);
     }
 
     async fn report(&self, is_ready: impl Fn(&Value) -> bool) -> Value {
         until_idle("the report", async || {
-            let reply = self.api.get(&scene::path(&self.interview, "/report")).await;
+            let reply = self.api.get(&fixtures::path(&self.interview, "/report")).await;
             (reply.status == 200).then(|| reply.ok(200)).filter(&is_ready)
         })
         .await
@@ -71,7 +71,7 @@ async fn publish(org: &Org) -> String {
     let kit = json!({"title": "Porter", "practice": true,
         "competencies": [{"id": "care", "name": "Care", "about": "",
             "anchors": ["1", "2", "3", "4", "5"]}],
-        "questions": [{"id": "q", "text": scene::QUESTIONS[0], "competency": "care",
+        "questions": [{"id": "q", "text": fixtures::QUESTIONS[0], "competency": "care",
             "looks_for": ["I mapped the steps.", "I asked the customers."],
             "follow_ups": ["Which steps were there?", "Whom did you ask?"],
             "example": "I drew a map and asked around."}]});
@@ -88,7 +88,7 @@ async fn without_a_model_a_story_is_not_approved_and_the_follow_up_skips_ticked_
         (json!([0, 1]), Value::Null),
     ] {
         let practice = Practice::start(&api, &kit).await;
-        let answer = practice.answer_first(scene::ANSWER).await;
+        let answer = practice.answer_first(fixtures::ANSWER).await;
         let content = api.get(&format!("{answer}/content")).await.ok(200);
         assert_eq!((&content["pending"], &content["score"]), (&json!(false), &Value::Null));
         assert_eq!(content["example"], "I drew a map and asked around.");
@@ -116,34 +116,34 @@ async fn a_retry_replaces_its_attempt_in_the_report() {
     let mut answer = practice.answer_first("We did some things and it went well enough.").await;
     let asked = practice.api.post(&format!("{answer}/follow-up"), json!({})).await.ok(201);
     practice.answer(&asked, "There were a few of them, as far as I remember.").await;
-    for words in ["I changed the order of the scans and it helped a little.", scene::ANSWER] {
+    for words in ["I changed the order of the scans and it helped a little.", fixtures::ANSWER] {
         let again = practice.api.post(&format!("{answer}/retry"), json!({})).await.ok(201);
-        assert_eq!(again["text"], scene::QUESTIONS[0]);
+        assert_eq!(again["text"], fixtures::QUESTIONS[0]);
         answer = practice.answer(&again, words).await;
     }
     practice.finish().await;
     let report = practice.report(|_| true).await;
     let answers = report["answers"].as_array().unwrap();
-    assert_eq!((answers.len(), &answers[0]["answer"]["text"]), (1, &json!(scene::ANSWER)));
+    assert_eq!((answers.len(), &answers[0]["answer"]["text"]), (1, &json!(fixtures::ANSWER)));
     assert_eq!(report["score"], answers[0]["analysis"]["score"]);
     assert_eq!(report["coverage"][0]["status"], "thin", "the retry has its question's competency");
 }
 
 #[tokio::test]
 async fn the_local_model_checks_answers_and_a_follow_up_counts_toward_the_rubric() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     install(&org);
     let practice = Practice::start(&org.admin.api, &publish(&org).await).await;
-    let answer = practice.answer_first(scene::ANSWER).await;
+    let answer = practice.answer_first(fixtures::ANSWER).await;
     let before = practice.checked(&answer).await;
     assert_eq!(
         (&before["method"], &before["points"][0]["status"]),
         (&json!("model"), &json!("unknown"))
     );
-    scene::check_analysis(&before["analysis"]);
+    fixtures::check_analysis(&before["analysis"]);
 
     let asked = practice.api.post(&format!("{answer}/follow-up"), json!({})).await.ok(201);
-    let words = format!("{} I fed the {AGREES}.", scene::ANSWER);
+    let words = format!("{} I fed the {AGREES}.", fixtures::ANSWER);
     let follow_up = practice.answer(&asked, &words).await;
     let own = practice.checked(&follow_up).await;
     assert_eq!(own["points"].as_array().unwrap().len(), 1);
@@ -151,7 +151,7 @@ async fn the_local_model_checks_answers_and_a_follow_up_counts_toward_the_rubric
     let point = &after["points"][0];
     assert!(follow_up.ends_with(&text(&point["answer_id"])) && !quoted(&words, point).is_empty());
     assert!(after["analysis"]["score"].as_f64() > before["analysis"]["score"].as_f64());
-    scene::check_analysis(&after["analysis"]);
+    fixtures::check_analysis(&after["analysis"]);
 
     practice.finish().await;
     let report = practice.report(|_| true).await;
@@ -163,9 +163,9 @@ async fn the_local_model_checks_answers_and_a_follow_up_counts_toward_the_rubric
 
 #[tokio::test]
 async fn a_pending_check_survives_a_crash_and_updates_a_finished_report() {
-    let mut org = Org::found().await;
+    let mut org = Org::start().await;
     let mut practice = Practice::start(&org.admin.api, &publish(&org).await).await;
-    practice.answer_first(&format!("{} I fed the {AGREES}.", scene::ANSWER)).await;
+    practice.answer_first(&format!("{} I fed the {AGREES}.", fixtures::ANSWER)).await;
     practice.finish().await;
     let before = practice.report(|_| true).await;
     org.crash();
@@ -179,11 +179,11 @@ async fn a_pending_check_survives_a_crash_and_updates_a_finished_report() {
 
 #[tokio::test]
 async fn a_damaged_model_leaves_the_answer_scored_without_it() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     std::fs::write(install(&org).join("config.json"), "{").unwrap();
     let practice = Practice::start(&org.admin.api, &publish(&org).await).await;
-    let content = practice.checked(&practice.answer_first(scene::ANSWER).await).await;
+    let content = practice.checked(&practice.answer_first(fixtures::ANSWER).await).await;
     assert_eq!(content["method"], "none");
-    scene::check_analysis(&content["analysis"]);
+    fixtures::check_analysis(&content["analysis"]);
     assert!(org.node.stderr().contains("greenroom model install content"));
 }

@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::statuses;
 use crate::api::text;
+use crate::fixtures;
 use crate::org::{Person, shared};
-use crate::scene;
 
 const ANSWER: &str = "Yeast ferments the sugar and releases carbon dioxide.";
 
@@ -30,7 +30,7 @@ async fn publish(author: &Person, practice: bool) -> Value {
 
 async fn start(person: &Person, body: Value) -> Value {
     let practice = person.api.post("/api/v1/interviews", body).await.ok(201);
-    person.api.post(&scene::path(&practice, "/start"), json!({})).await.ok(200)
+    person.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200)
 }
 
 #[tokio::test]
@@ -40,14 +40,14 @@ async fn a_practice_answer_has_the_content_of_its_kit_until_the_kit_is_closed() 
     let mut kit = publish(&author, true).await;
     let body = json!({"kind": "practice", "kit_id": kit["id"]});
     let (first, second) = (start(&person, body.clone()).await, start(&person, body).await);
-    let analysis = &scene::answer(&person.api, &first, 0, ANSWER).await["analysis"];
-    scene::check_analysis(analysis);
+    let analysis = &fixtures::answer(&person.api, &first, 0, ANSWER).await["analysis"];
+    fixtures::check_analysis(analysis);
     assert_eq!(analysis["content"]["method"], "lexical");
     assert_eq!(statuses(analysis), ["covered", "unknown"]);
 
     kit["practice"] = false.into();
     author.api.put(&format!("/api/v1/kits/{}", text(&kit["id"])), kit).await.ok(200);
-    let analysis = &scene::answer(&person.api, &second, 0, ANSWER).await["analysis"];
+    let analysis = &fixtures::answer(&person.api, &second, 0, ANSWER).await["analysis"];
     assert_eq!(analysis["content"], json!({"method": "none", "score": null, "points": []}));
 }
 
@@ -56,15 +56,15 @@ async fn questions_of_built_in_kits_and_of_the_coach_come_with_their_points() {
     let person = shared().await.person("candidate").await;
     let practice = start(&person, json!({"kind": "practice", "kit_id": "teacher"})).await;
     let kit = person.api.get("/api/v1/kits/teacher").await.ok(200);
-    let answer = scene::answer(&person.api, &practice, 0, scene::ANSWER).await;
+    let answer = fixtures::answer(&person.api, &practice, 0, fixtures::ANSWER).await;
     let first = &answer["analysis"]["content"]["points"][0];
     assert_eq!(text(&first["text"]), text(&kit["questions"][0]["looks_for"][0]));
 
     let practice = start(&person, json!({"kind": "practice"})).await;
-    let next = scene::path(&practice, "/questions/next");
+    let next = fixtures::path(&practice, "/questions/next");
     let asked = person.api.post(&next, json!({})).await.ok(201);
-    let body = json!({"question_id": asked["question_id"], "text": scene::ANSWER});
-    let answer = person.api.post(&scene::path(&practice, "/answers"), body).await.ok(201);
+    let body = json!({"question_id": asked["question_id"], "text": fixtures::ANSWER});
+    let answer = person.api.post(&fixtures::path(&practice, "/answers"), body).await.ok(201);
     assert!(!statuses(&answer["analysis"]).is_empty(), "{answer}");
 }
 
@@ -75,23 +75,23 @@ async fn a_live_interview_shows_no_content_score_and_no_rubric() {
     let body = json!({"kind": "live", "kit_id": publish(&host, false).await["id"]});
     let live = start(&host, body).await;
     let member = json!({"person_id": guest.id, "part": "candidate"});
-    host.api.post(&scene::path(&live, "/members"), member).await.ok(201);
+    host.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
     let question = json!({"text": "Why does dough rise?"});
-    host.api.post(&scene::path(&live, "/questions"), question).await.ok(201);
-    assert_eq!(scene::answer(&guest.api, &live, 0, ANSWER).await["analysis"], Value::Null);
-    host.api.post(&scene::path(&live, "/finish"), json!({})).await.ok(200);
+    host.api.post(&fixtures::path(&live, "/questions"), question).await.ok(201);
+    assert_eq!(fixtures::answer(&guest.api, &live, 0, ANSWER).await["analysis"], Value::Null);
+    host.api.post(&fixtures::path(&live, "/finish"), json!({})).await.ok(200);
     let card = json!({"ratings": [{"competency": "dough", "rating": 3, "evidence": "Yeast."}],
         "recommendation": "yes"});
-    host.api.put(&scene::path(&live, "/scorecards/me"), card).await.ok(200);
-    host.api.post(&scene::path(&live, "/scorecards/me/submit"), json!({})).await.ok(200);
+    host.api.put(&fixtures::path(&live, "/scorecards/me"), card).await.ok(200);
+    host.api.post(&fixtures::path(&live, "/scorecards/me/submit"), json!({})).await.ok(200);
     let report = crate::deadline::until("the report is ready", async || {
-        let reply = host.api.get(&scene::path(&live, "/report")).await;
+        let reply = host.api.get(&fixtures::path(&live, "/report")).await;
         (reply.status != 409).then(|| reply.ok(200))
     })
     .await;
     let content = &report["answers"][0]["analysis"]["content"];
     assert_eq!(*content, json!({"method": "none", "score": null, "points": []}));
-    assert!(!json!(scene::events(&guest.api, &live).await).to_string().contains("Gluten"));
+    assert!(!json!(fixtures::events(&guest.api, &live).await).to_string().contains("Gluten"));
 }
 
 #[test]

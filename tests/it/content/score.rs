@@ -4,7 +4,7 @@ use greenroom_formats::kits;
 use serde_json::{Value, json};
 
 use super::{number, quoted, score, statuses};
-use crate::scene::{self, check_analysis};
+use crate::fixtures::{self, check_analysis};
 
 const QUESTION: &str = "What is the difference between TCP and UDP?";
 const REFERENCE: &str = "TCP is connection-oriented and guarantees ordered delivery. UDP is \
@@ -94,7 +94,7 @@ fn a_bad_rubric_is_refused_with_its_cause() {
     ];
     let line = |(rubric, _): &(Value, &str)| {
         let mut line = rubric.clone();
-        (line["id"], line["answer"]) = (json!(1), json!(scene::ANSWER));
+        (line["id"], line["answer"]) = (json!(1), json!(fixtures::ANSWER));
         line
     };
     let results = score(&[], &rows.iter().map(line).collect::<Vec<_>>(), 1);

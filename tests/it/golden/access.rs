@@ -6,7 +6,7 @@ use greenroom_domain::command::{AccessCommand, AuditedAction, Command};
 use super::commands::{AT, text};
 use super::id;
 
-pub(super) fn place(step: &AccessCommand) -> usize {
+pub(super) fn variant_index(step: &AccessCommand) -> usize {
     match step {
         AccessCommand::TokenShare { .. } => 88,
         AccessCommand::GuestConsent { .. } => 89,

@@ -9,7 +9,7 @@ use super::id;
 /// The number of variants.
 pub(super) const KINDS: usize = 5;
 
-pub(super) fn place(step: &ApplicationCommand) -> usize {
+pub(super) fn variant_index(step: &ApplicationCommand) -> usize {
     match step {
         ApplicationCommand::Scoped { .. } => 0,
         ApplicationCommand::SetAccess { .. } => 1,

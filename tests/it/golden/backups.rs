@@ -8,7 +8,7 @@ use greenroom_store::backup::{
 use super::{id, same_as_golden};
 
 #[test]
-fn the_header_of_a_backup_is_kept_for_ever() {
+fn backup_header_format_is_stable() {
     let written = BackupManifest {
         greenroom: "0.1.0".to_owned(),
         created_at: Time(1_795_000_000_120),

@@ -10,7 +10,7 @@ use super::id;
 /// The number of variants.
 pub(super) const KINDS: usize = 7;
 
-pub(super) fn place(step: &ProfileCommand) -> usize {
+pub(super) fn variant_index(step: &ProfileCommand) -> usize {
     match step {
         ProfileCommand::Import { .. } => 0,
         ProfileCommand::Update { .. } => 1,

@@ -25,8 +25,8 @@ use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 
-use super::places::place;
-use super::{analysis, id, kept_for_ever};
+use super::variants::variant_index;
+use super::{analysis, assert_stable_format, id};
 
 pub(super) const AT: Time = Time(1_795_000_000_120);
 
@@ -144,7 +144,7 @@ fn file_commands() -> Vec<Command> {
     ]
 }
 
-fn door_commands() -> Vec<Command> {
+fn rate_limit_and_issuer_commands() -> Vec<Command> {
     let (class, tier) = (RateClass::Upload, RateTier::Anonymous);
     let outsider = ExternalSubject {
         issuer: text("https://id.example.org"),
@@ -266,7 +266,9 @@ fn interview_commands() -> Vec<Command> {
         Command::Unshare { share, interview },
         Command::GiveFeedback { feedback: id(7), interview, accurate: false, note: None },
     ];
-    commands.extend(acts().into_iter().map(|act| Command::Act { interview, act: Box::new(act) }));
+    commands.extend(
+        room_commands().into_iter().map(|act| Command::Act { interview, act: Box::new(act) }),
+    );
     commands
 }
 
@@ -282,7 +284,7 @@ fn kind_commands() -> Vec<Command> {
     commands
 }
 
-fn acts() -> Vec<RoomCommand> {
+fn room_commands() -> Vec<RoomCommand> {
     let words = vec![TimedWord(text("caf\u{e9}"), Milli(120), Milli::whole(1))];
     vec![
         RoomCommand::Start {},
@@ -321,12 +323,11 @@ fn calibration_commands() -> [Command; 2] {
     [put, Command::ActivateCalibration { version: text("own-1") }]
 }
 
-fn spoken_acts() -> [RoomCommand; 2] {
+fn speech_commands() -> [RoomCommand; 2] {
     let spoken = AudioSpan { listen: text("microphone-1"), from_ms: 90, to_ms: 1_300, at: AT };
     let (words, spoken) = (None, Some(spoken));
-    let said =
-        RoomCommand::Say { question_id: Some(id(2)), text: text("caf\u{e9}"), words, spoken };
-    [said, RoomCommand::Correct { seq: 7, text: text("caf\u{e9}s") }]
+    let say = RoomCommand::Say { question_id: Some(id(2)), text: text("caf\u{e9}"), words, spoken };
+    [say, RoomCommand::Correct { seq: 7, text: text("caf\u{e9}s") }]
 }
 
 fn career() -> Career {
@@ -369,7 +370,7 @@ fn all_commands() -> Vec<Command> {
     let act = |act| Command::Act { interview: id(4), act: Box::new(act) };
     commands.extend(turns.map(act));
     commands.extend(calibration_commands());
-    commands.extend(door_commands().into_iter().chain(privacy_commands()));
+    commands.extend(rate_limit_and_issuer_commands().into_iter().chain(privacy_commands()));
     let read_only = true;
     commands.push(Command::OpenToken { session: session(), name: text("Nightly"), read_only });
     let (signing_key, former) = (text("MFECAQ=="), text("AAAA"));
@@ -406,7 +407,7 @@ fn all_commands() -> Vec<Command> {
     let mut whole = *kit(true);
     (whole.questions[0].probes, whole.questions[0].minutes) = (vec![text("When?")], Some(5));
     commands.extend(super::hiring::commands(whole));
-    commands.extend(spoken_acts().map(act));
+    commands.extend(speech_commands().map(act));
     commands.push(Command::KeepMinute(Box::new(minute())));
     commands.extend(super::imports::commands());
     commands.push(change(Some(Email::parse("email", "ada.l@example.org").unwrap())));
@@ -423,10 +424,10 @@ fn all_commands() -> Vec<Command> {
 }
 
 #[test]
-fn every_command_is_read_as_it_was_written() {
+fn every_command_matches_its_golden_serialisation() {
     let commands = all_commands();
-    let places: BTreeSet<usize> = commands.iter().map(place).collect();
-    assert!(places.into_iter().eq(0..super::places::KINDS), "one of each command at least");
+    let indices: BTreeSet<usize> = commands.iter().map(variant_index).collect();
+    assert!(indices.into_iter().eq(0..super::variants::KINDS), "one of each command at least");
     let once =
         IdempotencyKey { scope: text("person:1"), key: text("k"), fingerprint: "0f".repeat(32) };
     let envelope = |(n, command): (usize, Command)| Envelope {
@@ -439,5 +440,5 @@ fn every_command_is_read_as_it_was_written() {
         command,
     };
     let envelopes: Vec<Envelope> = commands.into_iter().enumerate().map(envelope).collect();
-    kept_for_ever("commands.json", &envelopes);
+    assert_stable_format("commands.json", &envelopes);
 }

@@ -5,7 +5,7 @@ use greenroom_domain::fixed_point::Milli;
 
 use super::{analysis, id};
 
-pub(super) fn place(step: &ContentCheck) -> usize {
+pub(super) fn variant_index(step: &ContentCheck) -> usize {
     match step {
         ContentCheck::Done { .. } => 94,
         ContentCheck::Report { .. } => 95,

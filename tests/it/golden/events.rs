@@ -8,9 +8,9 @@ use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::interview::{MemberRole, QuestionReason};
 use greenroom_domain::time::Time;
 
-use super::{analysis, id, insufficient, kept_for_ever};
+use super::{analysis, assert_stable_format, id, insufficient};
 
-fn happenings() -> Vec<EventKind> {
+fn event_kinds() -> Vec<EventKind> {
     let words = vec![TimedWord("caf\u{e9}".to_owned(), Milli(120), Milli::whole(1))];
     let answered = |analysis| EventKind::Answered {
         answer_id: id(3),
@@ -74,7 +74,7 @@ fn happenings() -> Vec<EventKind> {
 
 /// An event kind's index. A new kind fails to compile here, and then fails the test until it has a
 /// sample.
-fn place(what: &EventKind) -> usize {
+fn variant_index(what: &EventKind) -> usize {
     match what {
         EventKind::Started {} => 0,
         EventKind::Asked { .. } => 1,
@@ -91,14 +91,14 @@ fn place(what: &EventKind) -> usize {
 }
 
 #[test]
-fn every_event_is_read_as_it_was_written() {
-    let happenings = happenings();
-    let places: BTreeSet<usize> = happenings.iter().map(place).collect();
-    assert!(places.into_iter().eq(0..=10), "one of each kind at least");
+fn every_event_matches_its_golden_serialisation() {
+    let kinds = event_kinds();
+    let indices: BTreeSet<usize> = kinds.iter().map(variant_index).collect();
+    assert!(indices.into_iter().eq(0..=10), "one of each kind at least");
     let event = |(n, what): (usize, EventKind)| {
         let by = if n % 2 == 0 { Some(id(1)) } else { None };
         Event { seq: n as u64 + 1, at: Time(1_795_000_000_120 + n as i64), by, what }
     };
-    let events: Vec<Event> = happenings.into_iter().enumerate().map(event).collect();
-    kept_for_ever("events.json", &events);
+    let events: Vec<Event> = kinds.into_iter().enumerate().map(event).collect();
+    assert_stable_format("events.json", &events);
 }

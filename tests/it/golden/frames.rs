@@ -87,33 +87,33 @@ fn filled(text: &str) -> String {
     text.replace("\"Q\"", &format!("\"{QUESTION}\"")).replace("\"P\"", &format!("\"{PERSON}\""))
 }
 
-fn meaning(text: &str) -> String {
+fn parse_frame(text: &str) -> String {
     match protocol::read(text) {
         Ok((frame, kind)) => format!("{kind}: {frame:?}"),
         Err(bad) => format!("refused, id {:?}: {}", bad.id, bad.refusal),
     }
 }
 
-fn first_meaning(text: &str) -> String {
+fn parse_first(text: &str) -> String {
     match protocol::hello(text) {
         Ok(hello) => format!("{hello:?}"),
         Err(bad) => format!("refused, id {:?}: {}", bad.id, bad.refusal),
     }
 }
 
-fn opening_meaning(text: &str) -> String {
+fn parse_opening(text: &str) -> String {
     match tunnel_frames::opening(text) {
         Ok(opening) => format!("{opening:?}"),
         Err(bad) => format!("refused, id {:?}: {}", bad.id, bad.refusal),
     }
 }
 
-fn passing_meaning(text: &str) -> String {
-    format!("{:?}", tunnel_frames::passing(text))
+fn parse_passing(text: &str) -> String {
+    format!("{:?}", tunnel_frames::leader_frame_of(text))
 }
 
-fn keeping_meaning(text: &str) -> String {
-    format!("{:?}", tunnel_frames::keeping(text))
+fn parse_keeping(text: &str) -> String {
+    format!("{:?}", tunnel_frames::replay_policy(text))
 }
 
 fn between_nodes() -> [String; 2] {
@@ -138,28 +138,28 @@ fn raw(text: &str) -> Box<RawValue> {
     RawValue::from_string(text.to_owned()).unwrap()
 }
 
-fn prompt(place: Option<(u32, u32)>) -> LiveHint {
+fn prompt(span: Option<(u32, u32)>) -> LiveHint {
     LiveHint {
         code: "ownership.own_part",
         rule: "coach.no_own_action",
         text: "Say which part of this you did yourself.".to_owned(),
         severity: HintSeverity::Medium,
         priority: 3,
-        place,
+        place: span,
     }
 }
 
 fn server() -> Vec<String> {
-    let made = |noun| Some((noun, QUESTION.to_owned()));
+    let created = |noun| Some((noun, QUESTION.to_owned()));
     let person: PersonId = PERSON.parse().unwrap();
     let plain = Refusal::new(RefusalCode::ConflictState, "the interview has not begun");
     let field = Refusal::field("text", "must not be empty");
     let interview = json!({"id": QUESTION, "members": []});
     let mut frames = vec![
         protocol::ack("1", Some(7), None),
-        protocol::ack("1", Some(7), made("question_id")),
-        protocol::ack("1", Some(7), made("answer_id")),
-        protocol::ack("1", None, made("note_id")),
+        protocol::ack("1", Some(7), created("question_id")),
+        protocol::ack("1", Some(7), created("answer_id")),
+        protocol::ack("1", None, created("note_id")),
         protocol::refused(Some("1"), &plain),
         protocol::refused(None, &field),
         protocol::partial(person, None, "I me"),
@@ -223,19 +223,19 @@ fn byes() -> impl Iterator<Item = CloseReason> {
 }
 
 #[test]
-fn every_frame_means_and_reads_what_it_did_before() {
-    let told = |texts: &[&str], meaning: fn(&str) -> String| -> Vec<Value> {
+fn every_frame_parses_and_serialises_as_in_the_golden_file() {
+    let parse_all = |texts: &[&str], parse_frame: fn(&str) -> String| -> Vec<Value> {
         let texts = texts.iter().map(|text| filled(text));
-        texts.map(|text| json!({"means": meaning(&text), "text": text})).collect()
+        texts.map(|text| json!({"means": parse_frame(&text), "text": text})).collect()
     };
     let closes: Vec<Value> = byes().map(|bye| json!([bye.code(), bye.close_code()])).collect();
     let page = json!({
-        "client": told(&CLIENT, meaning),
-        "first": told(&FIRST, first_meaning),
+        "client": parse_all(&CLIENT, parse_frame),
+        "first": parse_all(&FIRST, parse_first),
         "tunnel": {
-            "first": told(&FROM_NODES, opening_meaning),
-            "keeps": told(&CLIENT, keeping_meaning),
-            "passes": told(&TO_TUNNELS, passing_meaning),
+            "first": parse_all(&FROM_NODES, parse_opening),
+            "keeps": parse_all(&CLIENT, parse_keeping),
+            "passes": parse_all(&TO_TUNNELS, parse_passing),
             "says": between_nodes(),
         },
         "server": server(),

@@ -16,7 +16,7 @@ use super::id;
 const FIRST: usize = 63;
 
 /// A command's index. A new one does not compile until it is listed here.
-pub(super) fn place(step: &HiringCommand) -> usize {
+pub(super) fn variant_index(step: &HiringCommand) -> usize {
     let n = match step {
         HiringCommand::Keep { .. } => 0,
         HiringCommand::Close { .. } => 1,
@@ -52,12 +52,12 @@ pub(super) fn commands(kit: Kit) -> Vec<Command> {
     let rate =
         |card| HiringCommand::Rate { interview: id(5), card: Box::new(card), tell: Vec::new() };
     steps.extend(cards().into_iter().map(rate));
-    let told = HiringCommand::Rate {
+    let rating_command = HiringCommand::Rate {
         interview: id(5),
         card: Box::new(ScorecardCommand::Submit {}),
         tell: vec![call()],
     };
-    steps.push(told);
+    steps.push(rating_command);
     let adjustments =
         Adjustments { more_time: 25, text_only: true, no_delivery: true, note: text("A ramp.") };
     let demographics =
@@ -113,13 +113,13 @@ fn plans(kit: Kit) -> Vec<HiringCommand> {
         position: Some(id(9)),
         round: Some(text("first")),
     };
-    let letter = Delivery { person: Some(id(1)), hook: None, event: text("appointment"), ..call() };
+    let email = Delivery { person: Some(id(1)), hook: None, event: text("appointment"), ..call() };
     vec![
         HiringCommand::Keep { position, kit: Some(PinnedKit { sha256: "0f".repeat(32), kit }) },
         HiringCommand::Close { position: id(9) },
         HiringCommand::Enter { position: id(9), people: vec![id(1)] },
         HiringCommand::Withdraw { position: id(9), person: id(1) },
-        HiringCommand::Appoint { appointment, tell: vec![letter] },
+        HiringCommand::Appoint { appointment, tell: vec![email] },
         HiringCommand::DraftKit { id: text("porter"), body: text("{\"title\":\"\"}") },
         HiringCommand::DropKit { id: text("porter") },
         HiringCommand::OpenCalendar { calendar: id(7) },

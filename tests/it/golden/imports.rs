@@ -17,7 +17,7 @@ use super::id;
 const FIRST: usize = 85;
 
 /// A command's index. A new one does not compile until it is listed here.
-pub(super) fn place(step: &Import) -> usize {
+pub(super) fn variant_index(step: &Import) -> usize {
     let n = match step {
         Import::Take { .. } => 0,
         Import::Assign { .. } => 1,

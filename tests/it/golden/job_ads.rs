@@ -7,7 +7,7 @@ use greenroom_domain::kit::KitQuestion;
 use super::commands::text;
 use super::id;
 
-pub(super) fn place(step: &JobAdCommand) -> usize {
+pub(super) fn variant_index(step: &JobAdCommand) -> usize {
     match step {
         JobAdCommand::Add { .. } => 96,
         JobAdCommand::Rename { .. } => 97,

@@ -17,9 +17,9 @@ mod job_ads;
 mod kit_precondition;
 mod outbox;
 mod pipeline;
-mod places;
 mod schedule;
 mod transcript_import;
+mod variants;
 
 use std::path::Path;
 
@@ -38,14 +38,14 @@ pub(crate) fn same_as_golden(name: &str, text: &str) {
     if std::env::var_os("BLESS").is_some() {
         std::fs::write(&path, text).unwrap();
     }
-    let kept = std::fs::read_to_string(&path).unwrap_or_default();
-    let line = kept.lines().zip(text.lines()).position(|(kept, is)| kept != is);
+    let stored = std::fs::read_to_string(&path).unwrap_or_default();
+    let line = stored.lines().zip(text.lines()).position(|(stored, is)| stored != is);
     let line = line.map_or_else(|| "at its end".to_owned(), |n| format!("from line {}", n + 1));
-    assert!(kept == text, "{name} differs {line}; BLESS=1 writes it anew");
+    assert!(stored == text, "{name} differs {line}; BLESS=1 writes it anew");
 }
 
 /// Compares values with their stored texts, in both directions.
-fn kept_for_ever<T>(name: &str, values: &[T])
+fn assert_stable_format<T>(name: &str, values: &[T])
 where
     T: Serialize + DeserializeOwned + PartialEq + std::fmt::Debug,
 {

@@ -6,7 +6,7 @@ use uuid::Uuid;
 /// The number of variants.
 pub(super) const KINDS: usize = 1;
 
-pub(super) fn place(step: &OutboxCommand) -> usize {
+pub(super) fn variant_index(step: &OutboxCommand) -> usize {
     match step {
         OutboxCommand::Retry { .. } => 0,
     }

@@ -12,7 +12,7 @@ use super::id;
 /// The number of variants.
 pub(super) const KINDS: usize = 3;
 
-pub(super) fn place(step: &PipelineCommand) -> usize {
+pub(super) fn variant_index(step: &PipelineCommand) -> usize {
     match step {
         PipelineCommand::SetStatus { .. } => 0,
         PipelineCommand::Describe { .. } => 1,

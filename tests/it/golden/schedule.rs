@@ -9,7 +9,7 @@ use super::id;
 /// The number of variants.
 pub(super) const KINDS: usize = 4;
 
-pub(super) fn place(step: &ScheduleCommand) -> usize {
+pub(super) fn variant_index(step: &ScheduleCommand) -> usize {
     match step {
         ScheduleCommand::ChangePanel { .. } => 0,
         ScheduleCommand::EnableEmail { .. } => 1,

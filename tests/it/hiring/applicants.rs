@@ -3,31 +3,31 @@
 use hyper::Method;
 use serde_json::json;
 
-use super::leaks::Places;
+use super::leaks::PathIds;
 use super::{COMPETENCIES, at, card, in_days, kit, position, publish, schedule, submit};
 use crate::api::text;
+use crate::fixtures;
 use crate::http::routes::{NOWHERE, routes};
 use crate::org::{Org, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 #[tokio::test]
 async fn no_route_shows_or_changes_a_rivals_interview() {
-    let org = Org::found().await;
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
+    let org = Org::start().await;
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
     let (rival, panellist) = (org.person("candidate").await, org.person("interviewer").await);
     let kit = publish(&host.api, kit(&COMPETENCIES)).await;
-    let opening = position(&chief, Some(&kit), &[&host, &panellist]).await;
-    let live = schedule(&chief, &opening, &rival).await;
+    let opening = position(&manager, Some(&kit), &[&host, &panellist]).await;
+    let live = schedule(&manager, &opening, &rival).await;
     for interviewer in [&host, &panellist] {
         submit(interviewer, &live, card(&COMPETENCIES, 4)).await;
     }
     let all = routes(&org.node.api().get("/api/openapi.json").await.ok(200));
-    let (id, position_id) = (scene::id(&live), text(&opening["id"]));
+    let (id, position_id) = (fixtures::id(&live), text(&opening["id"]));
 
     for applicant in [org.person("manager").await, org.person("admin").await, panellist] {
         let feed = applicant.api.post("/api/v1/me/calendar", json!({})).await.ok(201);
-        let places = Places {
+        let ids = PathIds {
             interview: id.clone(),
             position: position_id.clone(),
             kit: kit.clone(),
@@ -35,16 +35,20 @@ async fn no_route_shows_or_changes_a_rivals_interview() {
             calendar: text(&feed["url"]).rsplit('/').next().unwrap().to_owned(),
         };
         let leaks = async || -> Vec<String> {
-            let read = places.read_all(&all, &applicant.api).await.into_iter();
+            let read = ids.read_all(&all, &applicant.api).await.into_iter();
             // The audit log has ids only, and its hash chain cannot skip rows.
             let read =
                 read.filter(|(route, _)| !route.contains("/audit") && !route.contains("me/ex"));
-            let tells = |says: &str| [&id, &position_id, "Asseen"].iter().any(|s| says.contains(s));
-            read.filter(|(_, says)| tells(says)).map(|(route, _)| route).collect()
+            let reveals = |response_body: &str| {
+                [&id, &position_id, "Asseen"].iter().any(|s| response_body.contains(s))
+            };
+            read.filter(|(_, response_body)| reveals(response_body))
+                .map(|(route, _)| route)
+                .collect()
         };
         assert!(leaks().await.len() > 3, "the walk finds what is open");
         let list = json!({"candidates": [{"email": applicant.email}]});
-        chief.api.post(&at(&opening, "/candidates"), list).await.ok(200);
+        manager.api.post(&at(&opening, "/candidates"), list).await.ok(200);
         assert_eq!(leaks().await, [""; 0]);
 
         let below = all.iter().filter(|route| route.path.starts_with("/api/v1/interviews/{id}"));
@@ -63,28 +67,28 @@ async fn no_route_shows_or_changes_a_rivals_interview() {
 #[tokio::test]
 async fn an_applicant_keeps_their_own_interview_and_joins_no_panel() {
     let org = shared().await;
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
     let (rival, applicant) = (org.person("candidate").await, org.person("manager").await);
-    let opening = position(&chief, None, &[&host]).await;
-    let rivals = schedule(&chief, &opening, &rival).await;
+    let opening = position(&manager, None, &[&host]).await;
+    let rivals = schedule(&manager, &opening, &rival).await;
     let observer = json!({"person_id": applicant.id, "part": "observer"});
-    host.api.post(&scene::path(&rivals, "/members"), observer).await.ok(201);
+    host.api.post(&fixtures::path(&rivals, "/members"), observer).await.ok(201);
     let mut socket = Socket::join(&applicant.api, &rivals, None).await;
 
-    let own = schedule(&chief, &opening, &applicant).await;
+    let own = schedule(&manager, &opening, &applicant).await;
     assert_eq!(socket.wait("bye").await["code"], "removed");
-    applicant.api.get(&scene::path(&own, "/guide")).await.ok(200);
+    applicant.api.get(&fixtures::path(&own, "/guide")).await.ok(200);
     let panel = json!({"person_id": applicant.id, "part": "interviewer"});
-    host.api.post(&scene::path(&rivals, "/members"), panel).await.refused(403, "access.denied");
+    host.api.post(&fixtures::path(&rivals, "/members"), panel).await.refused(403, "access.denied");
     let body = json!({
         "candidate": rival.id, "round": "first", "starts_at": in_days(3), "time_zone": "Etc/UTC",
         "interviewers": [applicant.id],
     });
-    let refused = chief.api.post(&at(&opening, "/interviews"), body).await;
+    let refused = manager.api.post(&at(&opening, "/interviews"), body).await;
     assert_eq!(refused.wrong_fields("input.invalid"), ["interviewers"]);
 
     // Being withdrawn after an interview does not open the position.
-    chief.api.delete(&at(&opening, &format!("/candidates/{}", applicant.id))).await.ok(204);
+    manager.api.delete(&at(&opening, &format!("/candidates/{}", applicant.id))).await.ok(204);
     applicant.api.get(&at(&opening, "")).await.refused(404, "not_found");
-    applicant.api.get(&scene::path(&rivals, "")).await.refused(404, "not_found");
+    applicant.api.get(&fixtures::path(&rivals, "")).await.refused(404, "not_found");
 }

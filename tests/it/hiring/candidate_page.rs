@@ -3,12 +3,14 @@
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::{COMPETENCIES, appoint, at, card, come_in, kit, let_in, position, publish};
+use super::{
+    COMPETENCIES, add_member, appoint, at, card, kit, open_guest_session, position, publish,
+};
 use super::{schedule, submit};
 use crate::api::{Api, Reply, text};
+use crate::fixtures;
 use crate::http::cv::upload;
 use crate::org::{Person, fresh_email, shared, token_of};
-use crate::scene;
 
 /// The path of a candidate, followed by `rest`.
 pub(super) fn page(id: &str, rest: &str) -> String {
@@ -44,25 +46,25 @@ pub(super) fn column(list: &Value, field: &str) -> String {
 #[tokio::test]
 async fn a_manager_corrects_a_guest_and_no_other_account() {
     let org = shared().await;
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
-    let opening = position(&chief, None, &[&host]).await;
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
+    let opening = position(&manager, None, &[&host]).await;
     let (typo, right) = (fresh_email("mria"), fresh_email("mira"));
-    let id = enter(&chief, &opening, "Mria Toland", &typo).await;
-    let old_link = come_in(org, &appoint(&chief, &opening, &id).await, &typo).await;
+    let id = enter(&manager, &opening, "Mria Toland", &typo).await;
+    let old_link = open_guest_session(org, &appoint(&manager, &opening, &id).await, &typo).await;
     let account = |id: &str| format!("/api/v1/people/{id}");
     let fix = json!({"display_name": "Mira Tolland", "email": right});
     host.api.patch(&account(&id), fix.clone()).await.refused(403, "access.denied");
-    let taken = chief.api.patch(&account(&id), json!({"email": host.email})).await;
+    let taken = manager.api.patch(&account(&id), json!({"email": host.email})).await;
     taken.refused(409, "conflict.state");
-    assert!(chief.api.patch(&account(&id), fix).await.ok(200).get("invite_url").is_none());
+    assert!(manager.api.patch(&account(&id), fix).await.ok(200).get("invite_url").is_none());
     assert_eq!(old_link.get("/api/v1/me").await.status, 401, "a stranger may have the old link");
 
     let details = json!({"phone": " 555\t0101 ", "source": "Referral", "links": ["example.org/m"]});
-    chief.api.patch(&page(&id, ""), details).await.ok(200);
+    manager.api.patch(&page(&id, ""), details).await.ok(200);
     let bad = json!({"phone": "5".repeat(201), "links": ["javascript:alert(1.0)"]});
-    let fields = chief.api.patch(&page(&id, ""), bad).await.wrong_fields("input.invalid");
+    let fields = manager.api.patch(&page(&id, ""), bad).await.wrong_fields("input.invalid");
     assert_eq!(fields, ["phone", "links"]);
-    let shown = chief.api.patch(&page(&id, ""), json!({"source": ""})).await.ok(200);
+    let shown = manager.api.patch(&page(&id, ""), json!({"source": ""})).await.ok(200);
     assert_eq!((&shown["display_name"], &shown["email"]), (&json!("Mira Tolland"), &json!(right)));
     let details = json!({"phone": "555 0101", "location": null, "source": null,
         "links": ["https://example.org/m"], "other": []});
@@ -72,7 +74,7 @@ async fn a_manager_corrects_a_guest_and_no_other_account() {
     assert_eq!(column(&shown["timeline"], "kind"), history);
 
     for change in [json!({"role": "admin"}), json!({"disabled": true})] {
-        chief.api.patch(&account(&id), change).await.refused(403, "access.denied");
+        manager.api.patch(&account(&id), change).await.refused(403, "access.denied");
     }
     // Adding an account to a position must not put it in the manager's hands.
     let mut others = vec![(host.id.clone(), host.email.clone())];
@@ -83,10 +85,10 @@ async fn a_manager_corrects_a_guest_and_no_other_account() {
         others.push((text(&invited["id"]), text(&invited["email"])));
     }
     for (other, email) in others {
-        enter(&chief, &opening, "", &email).await;
-        assert_eq!(chief.api.get(&page(&other, "")).await.ok(200)["may_correct"], false);
+        enter(&manager, &opening, "", &email).await;
+        assert_eq!(manager.api.get(&page(&other, "")).await.ok(200)["may_correct"], false);
         for change in [json!({"email": fresh_email("mine")}), json!({"display_name": "Mine"})] {
-            chief.api.patch(&account(&other), change).await.refused(403, "access.denied");
+            manager.api.patch(&account(&other), change).await.refused(403, "access.denied");
         }
     }
 }
@@ -94,21 +96,21 @@ async fn a_manager_corrects_a_guest_and_no_other_account() {
 #[tokio::test]
 async fn a_cv_comes_from_staff_or_a_guest_and_reaches_only_the_panel() {
     let org = shared().await;
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
-    let opening = position(&chief, None, &[&host]).await;
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
+    let opening = position(&manager, None, &[&host]).await;
     let email = fresh_email("noor");
-    let id = enter(&chief, &opening, "Noor", &email).await;
+    let id = enter(&manager, &opening, "Noor", &email).await;
     let pdf = include_bytes!("../../documents/one-column.pdf");
-    let shown = put_file(&chief.api, &page(&id, "/cv"), "Zoë.pdf", pdf).await.ok(200);
+    let shown = put_file(&manager.api, &page(&id, "/cv"), "Zoë.pdf", pdf).await.ok(200);
     assert!(text(&shown["cv"]["text"]).len() > 200 && shown["cv"]["by_candidate"] == false);
     host.api.get(&page(&id, "/cv")).await.refused(404, "not_found");
-    let appointment = appoint(&chief, &opening, &id).await;
+    let appointment = appoint(&manager, &opening, &id).await;
     assert_eq!(host.api.get(&page(&id, "/cv")).await.body, pdf[..]);
-    let refused = put_file(&chief.api, &page(&id, "/cv"), "cv.exe", b"MZ\0\0").await;
+    let refused = put_file(&manager.api, &page(&id, "/cv"), "cv.exe", b"MZ\0\0").await;
     assert!([415, 422].contains(&refused.status), "{}", refused.text());
 
     let in_room = format!("/api/v1/interviews/{}/cv", text(&appointment["interview_id"]));
-    let guest = come_in(org, &appointment, &email).await;
+    let guest = open_guest_session(org, &appointment, &email).await;
     put_file(&guest, &in_room, "cv.txt", b"Night porter since 2019").await.ok(200);
     let cv = &host.api.get(&in_room).await.ok(200)["items"][0]["cv"];
     assert_eq!(
@@ -119,50 +121,50 @@ async fn a_cv_comes_from_staff_or_a_guest_and_reaches_only_the_panel() {
     guest.get(&page(&id, "")).await.refused(403, "access.denied");
 
     // An interviewer who adds the address to an interview of their own gets nothing by it.
-    let curious = org.person("interviewer").await.api;
-    let own = curious.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+    let outsider = org.person("interviewer").await.api;
+    let own = outsider.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let member = json!({"email": email, "part": "candidate"});
-    let link = curious.post(&scene::path(&own, "/members"), member).await.ok(201);
+    let link = outsider.post(&fixtures::path(&own, "/members"), member).await.ok(201);
     let accept = json!({"token": token_of(&link["invite_url"])});
     let login = org.node.api().post("/api/v1/auth/accept", accept).await.ok(200);
     let copied = Person::of(&org.node.api(), login).api;
-    for api in [&curious, &copied] {
-        assert!(api.get(&scene::path(&own, "/cv")).await.ok(200)["items"][0]["cv"].is_null());
+    for api in [&outsider, &copied] {
+        assert!(api.get(&fixtures::path(&own, "/cv")).await.ok(200)["items"][0]["cv"].is_null());
     }
-    curious.get(&page(&id, "/cv")).await.refused(404, "not_found");
-    put_file(&copied, &scene::path(&own, "/cv"), "cv.txt", b"Forged").await.ok(200);
+    outsider.get(&page(&id, "/cv")).await.refused(404, "not_found");
+    put_file(&copied, &fixtures::path(&own, "/cv"), "cv.txt", b"Forged").await.ok(200);
     assert_eq!(host.api.get(&page(&id, "/cv")).await.text(), "Night porter since 2019");
 
     // The practice CV and the CV for applications never touch each other.
     let practising = org.person("candidate").await;
     upload(&practising.api, "cv.txt", "text/plain", b"Private draft").send().await.ok(200);
-    let live = schedule(&chief, &opening, &practising).await;
-    assert!(chief.api.get(&page(&practising.id, "")).await.ok(200)["cv"].is_null());
-    assert!(host.api.get(&scene::path(&live, "/cv")).await.ok(200)["items"][0]["cv"].is_null());
+    let live = schedule(&manager, &opening, &practising).await;
+    assert!(manager.api.get(&page(&practising.id, "")).await.ok(200)["cv"].is_null());
+    assert!(host.api.get(&fixtures::path(&live, "/cv")).await.ok(200)["items"][0]["cv"].is_null());
     let (path, observer) = (page(&practising.id, "/cv"), org.person("observer").await);
-    let scan = put_file(&chief.api, &path, "scan.pdf", b"%PDF-1.4\n%%EOF").await.ok(200);
+    let scan = put_file(&manager.api, &path, "scan.pdf", b"%PDF-1.4\n%%EOF").await.ok(200);
     assert_eq!(scan["cv"]["text"], "", "a PDF without text is kept");
-    let_in(&host, &live, &observer, "observer").await;
+    add_member(&host, &live, &observer, "observer").await;
     observer.api.get(&path).await.refused(404, "not_found");
-    observer.api.get(&scene::path(&live, "/cv")).await.refused(403, "access.denied");
-    chief.api.delete(&path).await.ok(204);
+    observer.api.get(&fixtures::path(&live, "/cv")).await.refused(403, "access.denied");
+    manager.api.delete(&path).await.ok(204);
     assert_eq!(practising.api.get("/api/v1/me/cv").await.text(), "Private draft");
 }
 
 #[tokio::test]
 async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
     let org = shared().await;
-    let (chief, rater) = (org.person("manager").await, org.person("manager").await);
+    let (manager, rater) = (org.person("manager").await, org.person("manager").await);
     let (host, colleague) = (org.person("interviewer").await, org.person("admin").await);
     let kit = publish(&host.api, kit(&COMPETENCIES)).await;
-    let opening = position(&chief, Some(&kit), &[&host, &rater]).await;
-    let (live, id) = (schedule(&chief, &opening, &colleague).await, &colleague.id);
-    comment(&chief, id, "Before").await;
-    chief.api.patch(&page(id, ""), json!({"phone": "555 0199"})).await.ok(200);
+    let opening = position(&manager, Some(&kit), &[&host, &rater]).await;
+    let (live, id) = (schedule(&manager, &opening, &colleague).await, &colleague.id);
+    comment(&manager, id, "Before").await;
+    manager.api.patch(&page(id, ""), json!({"phone": "555 0199"})).await.ok(200);
     submit(&host, &live, card(&COMPETENCIES, 2)).await;
-    comment(&chief, id, "After").await;
+    comment(&manager, id, "After").await;
     let decision = json!({"outcome": "decline", "reason": "Too early", "anyway": "Urgent"});
-    chief.api.post(&scene::path(&live, "/decision"), decision).await.ok(200);
+    manager.api.post(&fixtures::path(&live, "/decision"), decision).await.ok(200);
     let seen_by = async |viewer: &Person| -> Vec<&'static str> {
         let reply = viewer.api.get(&page(id, "")).await;
         reply.ok(200);
@@ -171,7 +173,7 @@ async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
     };
     assert_eq!(seen_by(&rater).await, ["Before", "555 0199"]);
     assert_eq!(
-        seen_by(&chief).await,
+        seen_by(&manager).await,
         ["Before", "After", "555 0199", "Too early", "decision_made"]
     );
     let of_panel = ["As seen", "scorecard_submitted", "Too early", "decision_made"];
@@ -181,7 +183,7 @@ async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
 
     // The candidate is an admin, and the rival a manager who also sees them through another job.
     let rival = org.person("manager").await;
-    enter(&chief, &opening, "", &rival.email).await;
+    enter(&manager, &opening, "", &rival.email).await;
     let search = format!("/api/v1/search?q={}", colleague.email);
     for applicant in [&colleague, &rival] {
         applicant.api.get(&page(id, "")).await.refused(404, "not_found");
@@ -190,8 +192,8 @@ async fn the_page_is_as_blind_as_the_scorecards_and_closed_to_applicants() {
         let found = applicant.api.get("/api/v1/search?q=night+baker&limit=200").await;
         assert!(!found.text().contains(&text(&opening["id"])));
     }
-    let other = position(&chief, None, &[&host]).await;
-    enter(&chief, &other, "", &colleague.email).await;
+    let other = position(&manager, None, &[&host]).await;
+    enter(&manager, &other, "", &colleague.email).await;
     assert_eq!(seen_by(&rival).await, [""; 0]);
     colleague.api.get(&page(id, "")).await.refused(404, "not_found");
 }

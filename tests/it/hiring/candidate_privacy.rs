@@ -28,27 +28,27 @@ async fn fill(manager: &Person, id: &str, mark: &str) -> Value {
 
 #[tokio::test]
 async fn a_profile_is_exported_held_and_erased() {
-    let org = Org::found().await;
-    let (chief, candidate) = (org.person("manager").await, org.person("candidate").await);
+    let org = Org::start().await;
+    let (manager, candidate) = (org.person("manager").await, org.person("candidate").await);
     let (admin, id) = (&org.admin.api, &candidate.id);
-    enter(&chief, &position(&chief, None, &[]).await, "", &candidate.email).await;
-    let note = text(&fill(&chief, id, "Quxolatl").await["comments"][0]["id"]);
+    enter(&manager, &position(&manager, None, &[]).await, "", &candidate.email).await;
+    let note = text(&fill(&manager, id, "Quxolatl").await["comments"][0]["id"]);
     let own = unpacked(&candidate.api.get("/api/v1/me/export").await);
     assert!(own["candidate-profile.json"].contains("Quxolatlphone"));
     assert_eq!(own["candidate-cv/cv.txt"], "Quxolatlcv");
     assert!(!own.values().any(|file| file.contains("Quxolatlcomment")));
-    let authors = unpacked(&chief.api.get("/api/v1/me/export").await);
+    let authors = unpacked(&manager.api.get("/api/v1/me/export").await);
     assert!(authors["candidate-comments.json"].contains("Quxolatlcomment"));
 
     let (note, cv) = (page(id, &format!("/comments/{note}")), page(id, "/cv"));
     org.person("manager").await.api.delete(&note).await.refused(403, "access.denied");
     let account = |id: &str| format!("/api/v1/people/{id}");
-    for held in [&chief.id, id] {
+    for held in [&manager.id, id] {
         let hold = json!({"person_id": held, "reason": "A claim"});
         let hold = admin.post("/api/v1/admin/holds", hold).await.ok(201);
-        let mut paths = vec![note.clone(), account(id), account(&chief.id)];
+        let mut paths = vec![note.clone(), account(id), account(&manager.id)];
         if held == id {
-            put_file(&chief.api, &cv, "cv.txt", b"New").await.refused(409, "conflict.state");
+            put_file(&manager.api, &cv, "cv.txt", b"New").await.refused(409, "conflict.state");
             paths.push(cv.clone());
         }
         for path in paths {
@@ -59,7 +59,7 @@ async fn a_profile_is_exported_held_and_erased() {
     }
 
     comment(&org.admin, id, "Quxolatlsecond").await;
-    admin.delete(&account(&chief.id)).await.ok(204);
+    admin.delete(&account(&manager.id)).await.ok(204);
     let left = admin.get(&page(id, "")).await.ok(200);
     assert_eq!(column(&left["comments"], "text"), "Quxolatlsecond");
     assert_eq!(admin.get(&cv).await.text(), "Quxolatlcv", "a CV outlives its uploader");
@@ -80,16 +80,16 @@ async fn a_profile_is_exported_held_and_erased() {
 
 #[tokio::test]
 async fn retention_deletes_what_no_application_or_hold_needs() {
-    let mut org = Org::found().await;
-    let (chief, open) = (&org.admin, position(&org.admin, None, &[]).await);
+    let mut org = Org::start().await;
+    let (manager, open) = (&org.admin, position(&org.admin, None, &[]).await);
     let closing = json!({"title": "Porter", "retention_days": 10});
-    let closed = chief.api.post("/api/v1/positions", closing).await.ok(201);
+    let closed = manager.api.post("/api/v1/positions", closing).await.ok(201);
     let (once, twice) = (org.person("candidate").await, org.person("candidate").await);
     for (candidate, mark) in [(&once, "once"), (&twice, "twice")] {
-        fill(chief, &enter(chief, &closed, "", &candidate.email).await, mark).await;
+        fill(manager, &enter(manager, &closed, "", &candidate.email).await, mark).await;
     }
-    enter(chief, &open, "", &twice.email).await;
-    comment(chief, &twice.id, "second").await;
+    enter(manager, &open, "", &twice.email).await;
+    comment(manager, &twice.id, "second").await;
     let mut guests = Vec::new();
     for mark in ["removed", "held", "practises"] {
         let email = match mark {
@@ -100,15 +100,15 @@ async fn retention_deletes_what_no_application_or_hold_needs() {
             }
             _ => fresh_email(mark),
         };
-        guests.push(enter(chief, &open, "", &email).await);
-        fill(chief, guests.last().unwrap(), mark).await;
+        guests.push(enter(manager, &open, "", &email).await);
+        fill(manager, guests.last().unwrap(), mark).await;
     }
     for id in &guests[..2] {
-        chief.api.delete(&at(&open, &format!("/candidates/{id}"))).await.ok(204);
+        manager.api.delete(&at(&open, &format!("/candidates/{id}"))).await.ok(204);
     }
     let hold = json!({"person_id": guests[1], "reason": "A claim"});
-    chief.api.post("/api/v1/admin/holds", hold).await.ok(201);
-    chief.api.post(&at(&closed, "/close"), json!({})).await.ok(200);
+    manager.api.post("/api/v1/admin/holds", hold).await.ok(201);
+    manager.api.post(&at(&closed, "/close"), json!({})).await.ok(200);
 
     // Forty days pass, except for the CV that was uploaded beside a practice CV.
     assert_eq!(org.node.terminate(), 0);
@@ -129,13 +129,13 @@ async fn retention_deletes_what_no_application_or_hold_needs() {
         SELECT phone AS mark FROM candidate_profile UNION ALL SELECT text FROM candidate_comment
         UNION ALL SELECT 'file:' || cast(content AS TEXT) FROM file_part
         UNION ALL SELECT text FROM candidate_cv)";
-    let wanted = "file:heldcv file:practisescv heldcomment heldcv heldphone practisescomment \
+    let expected = "file:heldcv file:practisescv heldcomment heldcv heldphone practisescomment \
         practisescv practisesphone second";
     // The sweep at start-up may run beside the one that the new rule starts.
-    until(wanted, async || {
+    until(expected, async || {
         let db = Connection::open(&state).unwrap();
         let left: String = db.query_row(left, [], |row| row.get(0)).unwrap();
-        (left == wanted).then_some(())
+        (left == expected).then_some(())
     })
     .await;
 }
@@ -167,7 +167,7 @@ fn an_import_fills_gaps_and_overwrites_nothing() {
     let field = |label, value| json!({"label": label, "value": value});
     let other = [field("Tag", "a"), field("Tag", "b"), field("Other", "x\ny")];
     let source = format!("{}…", "é".repeat(98));
-    let wanted = json!({"phone": "555 0101", "source": source, "location": "Łódź", "links": [],
+    let expected = json!({"phone": "555 0101", "source": source, "location": "Łódź", "links": [],
         "other": other});
-    assert_eq!(details, wanted);
+    assert_eq!(details, expected);
 }

@@ -5,9 +5,9 @@ use serde_json::{Value, json};
 use super::{COMPETENCIES, card, kit, panel, publish, submit};
 use crate::api::{Reply, items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::{Org, Person};
 use crate::privacy::files_with;
-use crate::scene;
 
 /// An interview that two people rated and a manager decided.
 struct Decided {
@@ -29,7 +29,7 @@ async fn decided(org: &Org) -> Decided {
         submit(rater, &live, card).await;
     }
     let decision = json!({"outcome": "decline", "reason": "Too little baking"});
-    decider.api.post(&scene::path(&live, "/decision"), decision).await.ok(200);
+    decider.api.post(&fixtures::path(&live, "/decision"), decision).await.ok(200);
     Decided { raters, decider, candidate, live }
 }
 
@@ -39,20 +39,20 @@ async fn erase(org: &Org, person: &Person) -> Reply {
 
 #[tokio::test]
 async fn submitted_ratings_and_decisions_stay_without_their_authors() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let Decided { raters, decider, live, .. } = decided(&org).await;
     let admin = &org.admin.api;
     let before = admin.get("/api/v1/reliability").await.ok(200);
     for person in raters.iter().chain([&decider]) {
         erase(&org, person).await.ok(204);
     }
-    let cards = items(&admin.get(&scene::path(&live, "/scorecards")).await.ok(200));
+    let cards = items(&admin.get(&fixtures::path(&live, "/scorecards")).await.ok(200));
     let seen =
         |card: &Value| json!([card["display_name"], card["ratings"][0]["rating"], card["summary"]]);
     let expected = |rating| json!(["Erased person", rating, "Solid. Ask [erased]"]);
     assert_eq!(cards.iter().map(seen).collect::<Vec<_>>(), [expected(2), expected(5)]);
     assert!(cards.iter().all(|card| raters.iter().all(|rater| card["person_id"] != rater.id)));
-    let decision = &items(&admin.get(&scene::path(&live, "/decision")).await.ok(200))[0];
+    let decision = &items(&admin.get(&fixtures::path(&live, "/decision")).await.ok(200))[0];
     assert_eq!(decision["reason"], "Too little baking");
     assert_ne!(decision["by"], decider.id);
     assert_eq!(admin.get("/api/v1/reliability").await.ok(200), before);
@@ -67,9 +67,9 @@ async fn submitted_ratings_and_decisions_stay_without_their_authors() {
 
 #[tokio::test]
 async fn a_hold_blocks_every_erasure_that_would_change_its_subjects_record() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let Decided { raters: [lead, removed], decider, candidate, live } = decided(&org).await;
-    lead.api.delete(&scene::path(&live, &format!("/members/{}", removed.id))).await.ok(204);
+    lead.api.delete(&fixtures::path(&live, &format!("/members/{}", removed.id))).await.ok(204);
     for (subject, blocked) in [
         (json!({"person_id": candidate.id}), vec![&lead, &removed, &decider]),
         (json!({"interview_id": live["id"]}), vec![&removed, &decider]),
@@ -87,19 +87,19 @@ async fn a_hold_blocks_every_erasure_that_would_change_its_subjects_record() {
         erase(&org, &org.person("interviewer").await).await.ok(204);
         org.admin.api.delete(&format!("/api/v1/admin/holds/{}", text(&hold["id"]))).await.ok(204);
     }
-    assert_eq!(lead.api.get(&scene::path(&live, "")).await.ok(200)["state"], "lobby");
+    assert_eq!(lead.api.get(&fixtures::path(&live, "")).await.ok(200)["state"], "lobby");
     erase(&org, &removed).await.ok(204);
 }
 
 #[tokio::test]
 async fn a_decision_stays_visible_when_the_only_interviewer_is_erased_before_rating() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (host, decider) = (org.person("interviewer").await, org.person("manager").await);
     let kit = publish(&host.api, kit(&COMPETENCIES)).await;
     let live = panel(&kit, &[&host], &org.person("candidate").await).await;
     let decision = json!({"outcome": "hold", "reason": "Budget", "anyway": "Urgent"});
-    decider.api.post(&scene::path(&live, "/decision"), decision).await.ok(200);
+    decider.api.post(&fixtures::path(&live, "/decision"), decision).await.ok(200);
     erase(&org, &host).await.ok(204);
-    let seen = org.admin.api.get(&scene::path(&live, "/decision")).await.ok(200);
+    let seen = org.admin.api.get(&fixtures::path(&live, "/decision")).await.ok(200);
     assert_eq!(seen["items"][0]["outcome"], "hold");
 }

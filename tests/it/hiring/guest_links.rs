@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::leaks::unpacked;
-use super::{appoint, at, come_in, invitation, position};
+use super::{appoint, at, invitation, open_guest_session, position};
 use crate::api::{Api, items, text};
 use crate::org::{Org, PASSWORD, Person, fresh_email, shared, token_of};
 
@@ -35,12 +35,12 @@ impl Scheduled {
     /// The lead opens the link that the appointment shows them.
     async fn impersonate(&self, org: &Org) -> Api {
         let shown = self.lead.api.get(&self.path("/appointment")).await.ok(200);
-        come_in(org, &shown, &self.email).await
+        open_guest_session(org, &shown, &self.email).await
     }
 
     async fn consent(&self, api: &Api, given: bool) -> Value {
-        let asked = api.get(&self.path("/consent")).await.ok(200);
-        let body = json!({"given": given, "sha256": asked["sha256"]});
+        let prompt = api.get(&self.path("/consent")).await.ok(200);
+        let body = json!({"given": given, "sha256": prompt["sha256"]});
         api.post(&self.path("/consent"), body).await.ok(200)
     }
 }
@@ -57,10 +57,10 @@ async fn sign_in_status(org: &Org, email: &str) -> u16 {
 }
 
 #[tokio::test]
-async fn demographic_answers_open_only_for_the_session_that_saved_them() {
-    let org = Org::found().await;
+async fn demographic_answers_are_readable_only_by_the_session_that_saved_them() {
+    let org = Org::start().await;
     let meeting = Scheduled::new(&org).await;
-    let guest = come_in(&org, &meeting.appointment, &meeting.email).await;
+    let guest = open_guest_session(&org, &meeting.appointment, &meeting.email).await;
     let (path, answers) = (meeting.path("/demographics"), json!({"ethnicity": "pacific_islander"}));
     guest.put(&path, answers).await.ok(200);
     assert_eq!(guest.get(&path).await.ok(200)["answers"]["ethnicity"], "pacific_islander");
@@ -85,7 +85,7 @@ async fn seeing_a_link_and_reversing_a_refusal_with_it_are_both_recorded() {
     let org = shared().await;
     let meeting = Scheduled::new(org).await;
     let (lead, guest_id) = (&meeting.lead, &meeting.guest_id);
-    let guest = come_in(org, &meeting.appointment, &meeting.email).await;
+    let guest = open_guest_session(org, &meeting.appointment, &meeting.email).await;
     meeting.consent(&guest, false).await;
     let own = meeting.consent(&guest, true).await;
     assert_eq!(own["now"], json!([{"person_id": guest_id, "given": true}]), "a change of mind");
@@ -97,8 +97,8 @@ async fn seeing_a_link_and_reversing_a_refusal_with_it_are_both_recorded() {
     meeting.consent(&meeting.impersonate(org).await, true).await;
     assert_eq!(audited(org, "link.view", &lead.id).await, 1);
     assert_eq!(audited(org, "consent.reverse", guest_id).await, 1);
-    let told = guest.get(&meeting.path("/consent")).await.ok(200);
-    assert_eq!(told["now"][0]["reversed_on_another_device"], true);
+    let consent = guest.get(&meeting.path("/consent")).await.ok(200);
+    assert_eq!(consent["now"][0]["reversed_on_another_device"], true);
 
     let again = json!({"person_id": guest_id, "part": "candidate"});
     lead.api.post(&meeting.path("/members"), again).await.ok(201);
@@ -112,7 +112,7 @@ async fn a_reissued_link_or_a_corrected_address_ends_the_old_link_and_its_sessio
     let accept = async |token: String| {
         org.node.api().post("/api/v1/auth/accept", json!({"token": token})).await
     };
-    let old = come_in(org, &meeting.appointment, &meeting.email).await;
+    let old = open_guest_session(org, &meeting.appointment, &meeting.email).await;
     let path = meeting.path(&format!("/members/{}/link", meeting.guest_id));
     old.post(&path, json!({})).await.refused(403, "access.denied");
     let new = meeting.lead.api.post(&path, json!({})).await.ok(201);

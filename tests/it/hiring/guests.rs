@@ -4,19 +4,19 @@
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::leaks::{Places, unpacked};
-use super::{COMPETENCIES, at, card, kit, let_in, position, publish, schedule, submit};
+use super::leaks::{PathIds, unpacked};
+use super::{COMPETENCIES, add_member, at, card, kit, position, publish, schedule, submit};
 use crate::api::{items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::http::routes::{NOWHERE, routes};
 use crate::org::{Org, Person, shared};
 use crate::privacy::files_with;
-use crate::scene;
 use crate::socket::Socket;
 
 /// An interview that a manager scheduled and the host conducts.
 struct Meeting {
-    chief: Person,
+    manager: Person,
     host: Person,
     guest: Person,
     opening: Value,
@@ -24,17 +24,17 @@ struct Meeting {
 }
 
 async fn meet(org: &Org) -> Meeting {
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
     let guest = org.person("candidate").await;
     let kit = publish(&host.api, kit(&COMPETENCIES)).await;
-    let opening = position(&chief, Some(&kit), &[&host]).await;
-    let live = schedule(&chief, &opening, &guest).await;
-    Meeting { chief, host, guest, opening, live }
+    let opening = position(&manager, Some(&kit), &[&host]).await;
+    let live = schedule(&manager, &opening, &guest).await;
+    Meeting { manager, host, guest, opening, live }
 }
 
 impl Meeting {
     fn path(&self, rest: &str) -> String {
-        scene::path(&self.live, rest)
+        fixtures::path(&self.live, rest)
     }
 
     /// Starts the interview, asks the question and answers it.
@@ -56,11 +56,11 @@ impl Meeting {
 }
 
 #[tokio::test]
-async fn candidates_are_told_what_awaits_them_and_say_what_they_need() {
+async fn candidates_read_the_guide_and_request_adjustments() {
     let org = shared().await;
     let meeting = meet(org).await;
     let Meeting { host, guest, live, .. } = &meeting;
-    let told = guest.api.get(&meeting.path("/guide")).await.ok(200);
+    let guide = guest.api.get(&meeting.path("/guide")).await.ok(200);
     let nothing = json!({"more_time": 0, "text_only": false, "no_delivery": false, "note": ""});
     for (field, expected) in [
         ("organisation", &json!("Lighthouse")),
@@ -71,10 +71,10 @@ async fn candidates_are_told_what_awaits_them_and_say_what_they_need() {
         ("asks_demographics", &json!(true)),
         ("adjustments", &nothing),
     ] {
-        assert_eq!(&told[field], expected, "{field}");
+        assert_eq!(&guide[field], expected, "{field}");
     }
-    assert_eq!(told["people"].as_array().map(Vec::len), Some(2));
-    assert!(!told.to_string().contains(&text(&meeting.opening["id"])), "{told}");
+    assert_eq!(guide["people"].as_array().map(Vec::len), Some(2));
+    assert!(!guide.to_string().contains(&text(&meeting.opening["id"])), "{guide}");
 
     let path = meeting.path("/adjustments");
     let needs = json!({"more_time": 50, "text_only": true, "no_delivery": true, "note": "A lift"});
@@ -90,16 +90,16 @@ async fn candidates_are_told_what_awaits_them_and_say_what_they_need() {
 }
 
 #[tokio::test]
-async fn who_wants_no_figure_of_how_they_speak_has_none() {
+async fn opting_out_of_delivery_metrics_removes_them_from_analyses() {
     let meeting = meet(shared().await).await;
-    meeting.talk("Why nights?", scene::ANSWER).await;
+    meeting.talk("Why nights?", fixtures::ANSWER).await;
     submit(&meeting.host, &meeting.live, card(&COMPETENCIES, 4)).await;
     for no_delivery in [true, false] {
         let needs = json!({"no_delivery": no_delivery});
         meeting.guest.api.put(&meeting.path("/adjustments"), needs).await.ok(200);
-        let told = meeting.host.api.get(&meeting.path("/analyses")).await.ok(200);
-        let signals = &told["items"][0]["signals"];
-        assert!(signals["structure"].is_object(), "{told}");
+        let analyses = meeting.host.api.get(&meeting.path("/analyses")).await.ok(200);
+        let signals = &analyses["items"][0]["signals"];
+        assert!(signals["structure"].is_object(), "{analyses}");
         for name in ["filler_rate", "words_per_minute", "pause_share"] {
             assert_eq!(signals.get(name).is_none(), no_delivery, "{name}");
         }
@@ -107,22 +107,23 @@ async fn who_wants_no_figure_of_how_they_speak_has_none() {
 }
 
 #[tokio::test]
-async fn candidates_read_what_was_kept_of_them_and_contest_what_is_wrong() {
+async fn candidates_read_their_stored_transcript_and_dispute_errors() {
     let meeting = meet(shared().await).await;
-    let Meeting { chief, host, guest, opening, live } = &meeting;
+    let Meeting { manager, host, guest, opening, live } = &meeting;
     meeting.talk("Why nights?", "I saved 50 loaves a night.").await;
-    let mut says = Socket::join(&guest.api, live, None).await;
-    says.act(json!({"type": "say", "id": "s", "text": "And I like rye."})).await;
-    let mut asks = Socket::join(&host.api, live, None).await;
-    let others = asks.act(json!({"type": "say", "id": "s", "text": "We begin at two."})).await;
+    let mut guest_socket = Socket::join(&guest.api, live, None).await;
+    guest_socket.act(json!({"type": "say", "id": "s", "text": "And I like rye."})).await;
+    let mut host_socket = Socket::join(&host.api, live, None).await;
+    let others =
+        host_socket.act(json!({"type": "say", "id": "s", "text": "We begin at two."})).await;
     let kept = items(&guest.api.get(&meeting.path("/kept")).await.ok(200));
     let words: Value = kept.iter().map(|one| json!([one["question"], one["text"]])).collect();
     let expected =
         json!([["Why nights?", "I saved 50 loaves a night."], [null, "And I like rye."]]);
     assert_eq!(words, expected);
 
-    let made = meeting.contest("50 loaves", "It was 15").await;
-    assert_eq!(meeting.contest("50 loaves", "It was 15").await, made, "once under its key");
+    let dispute = meeting.contest("50 loaves", "It was 15").await;
+    assert_eq!(meeting.contest("50 loaves", "It was 15").await, dispute, "once under its key");
     let path = meeting.path("/contests");
     for (seq, passage) in [(&kept[0]["seq"], "60 loaves"), (&others["seq"], "at two")] {
         let body = json!({"seq": seq, "passage": passage, "text": "T"});
@@ -130,18 +131,18 @@ async fn candidates_read_what_was_kept_of_them_and_contest_what_is_wrong() {
         assert_eq!(reply.wrong_fields("input.invalid"), ["passage"]);
     }
     let own = guest.api.get(&meeting.path("/kept")).await.ok(200);
-    assert_eq!(own["contests"], json!([made]));
-    assert_eq!(items(&host.api.get(&path).await.ok(200)), [made]);
+    assert_eq!(own["contests"], json!([dispute]));
+    assert_eq!(items(&host.api.get(&path).await.ok(200)), [dispute]);
     guest.api.get(&path).await.refused(403, "access.denied");
-    let seen = chief.api.get(&at(opening, "")).await.ok(200);
+    let seen = manager.api.get(&at(opening, "")).await.ok(200);
     assert_eq!(seen["people"][0]["interviews"][0]["contested"], 1);
 }
 
 #[tokio::test]
-async fn nobody_else_reads_what_candidates_say_of_who_they_are() {
-    let org = Org::found().await;
+async fn demographic_answers_are_hidden_from_everyone_else() {
+    let org = Org::start().await;
     let meeting = meet(&org).await;
-    let Meeting { chief, host, guest, opening, live } = &meeting;
+    let Meeting { manager, host, guest, opening, live } = &meeting;
     let path = meeting.path("/demographics");
     let form = guest.api.get(&path).await.ok(200);
     let empty = json!({"sex": null, "ethnicity": null});
@@ -150,36 +151,40 @@ async fn nobody_else_reads_what_candidates_say_of_who_they_are() {
     assert_eq!(guest.api.put(&path, answers.clone()).await.ok(200)["answers"], answers);
     guest.api.put(&path, json!({"sex": "tall"})).await.refused(400, "input.invalid");
 
-    let places = Places {
-        interview: scene::id(live),
+    let ids = PathIds {
+        interview: fixtures::id(live),
         position: text(&opening["id"]),
         kit: text(&live["kit_id"]),
         person: guest.id.clone(),
         calendar: NOWHERE.to_owned(),
     };
     let all = routes(&org.node.api().get("/api/openapi.json").await.ok(200));
-    for (person, is_own) in [(guest, true), (host, false), (chief, false), (&org.admin, false)] {
+    for (person, is_own) in [(guest, true), (host, false), (manager, false), (&org.admin, false)] {
         let reply = person.api.get(&path).await;
         assert_eq!(reply.status == 200, is_own, "{}", reply.text());
-        let mut found = places.read_all(&all, &person.api).await;
-        let tells = |says: &str| says.contains("pacific_islander") || says.contains("PacificIsl");
+        let mut found = ids.read_all(&all, &person.api).await;
+        let reveals = |response_body: &str| {
+            response_body.contains("pacific_islander") || response_body.contains("PacificIsl")
+        };
         // Exclude the OpenAPI document, which lists every possible answer.
-        found.retain(|(route, says)| route.starts_with("/api/v1/") && tells(says));
+        found.retain(|(route, response_body)| {
+            route.starts_with("/api/v1/") && reveals(response_body)
+        });
         assert_eq!(!found.is_empty(), is_own, "{found:#?}");
     }
     // Demographics are not stored unless a position asks for them.
     let elsewhere = host.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-    let_in(host, &elsewhere, guest, "candidate").await;
-    let path = scene::path(&elsewhere, "/demographics");
+    add_member(host, &elsewhere, guest, "candidate").await;
+    let path = fixtures::path(&elsewhere, "/demographics");
     let form = guest.api.get(&path).await.ok(200);
     assert_eq!((&form["asked"], &form["answers"]), (&json!(false), &empty));
     guest.api.put(&path, answers).await.refused(409, "conflict.state");
 }
 
 #[tokio::test]
-async fn everything_that_candidates_say_is_in_their_own_file() {
+async fn personal_export_contains_all_candidate_input() {
     // Use a separate node: concurrent exports are limited, and other tests use the shared one.
-    let org = Org::found().await;
+    let org = Org::start().await;
     let meeting = meet(&org).await;
     let guest = &meeting.guest;
     meeting.talk("Why nights?", "vimanswer").await;
@@ -194,21 +199,21 @@ async fn everything_that_candidates_say_is_in_their_own_file() {
 }
 
 /// A unique marker word.
-fn mark(place: &str) -> String {
-    format!("Quxolguest{place}zyn")
+fn mark(field: &str) -> String {
+    format!("Quxolguest{field}zyn")
 }
 
 /// Puts a marker in every place that can hold data from or about a candidate.
 async fn leave_marks(meeting: &Meeting) -> Vec<String> {
-    let Meeting { chief, host, guest, live, .. } = meeting;
+    let Meeting { manager, host, guest, live, .. } = meeting;
     let needs = json!({"note": mark("need")});
     guest.api.put(&meeting.path("/adjustments"), needs).await.ok(200);
     meeting.talk(&mark("question"), &mark("answer")).await;
     meeting.contest(&mark("answer"), &mark("contest")).await;
     let mut socket = Socket::join(&host.api, live, None).await;
     socket.act(json!({"type": "note", "id": "n", "text": mark("note")})).await;
-    let look = json!({"reason": mark("look")});
-    chief.api.post(&meeting.path("/scorecards/open"), look).await.ok(200);
+    let early_reveal = json!({"reason": mark("look")});
+    manager.api.post(&meeting.path("/scorecards/open"), early_reveal).await.ok(200);
     let mut whole = card(&COMPETENCIES, 4);
     whole["ratings"][0]["evidence"] = json!(mark("evidence"));
     whole["summary"] = json!(mark("summary"));
@@ -217,17 +222,17 @@ async fn leave_marks(meeting: &Meeting) -> Vec<String> {
     let later = json!({"reason": mark("amended"), "summary": mark("later")});
     host.api.post(&meeting.path("/scorecards/me/amendments"), later).await.ok(200);
     let decision = json!({"outcome": "offer", "reason": mark("decision")});
-    chief.api.post(&meeting.path("/decision"), decision).await.ok(200);
-    let places = [
+    manager.api.post(&meeting.path("/decision"), decision).await.ok(200);
+    let fields = [
         "need", "question", "answer", "contest", "note", "look", "evidence", "summary", "private",
         "amended", "later", "decision",
     ];
-    places.map(mark).into_iter().chain([guest.email.clone()]).collect()
+    fields.map(mark).into_iter().chain([guest.email.clone()]).collect()
 }
 
 #[tokio::test]
-async fn everything_about_a_candidate_goes_with_them() {
-    let org = Org::found().await;
+async fn erasing_a_candidate_removes_all_their_data() {
+    let org = Org::start().await;
     let meeting = meet(&org).await;
     let marks = leave_marks(&meeting).await;
     let held = files_with(&org.node.data_dir(), &marks);
@@ -236,7 +241,7 @@ async fn everything_about_a_candidate_goes_with_them() {
     }
     meeting.guest.api.delete("/api/v1/me").await.ok(200);
     meeting.host.api.get(&meeting.path("")).await.refused(404, "not_found");
-    let opening = meeting.chief.api.get(&at(&meeting.opening, "")).await.ok(200);
+    let opening = meeting.manager.api.get(&at(&meeting.opening, "")).await.ok(200);
     assert_eq!((&opening["people"], &opening["candidates"]), (&json!([]), &json!(0)));
     until("what was written about them to be in no file", async || {
         files_with(&org.node.data_dir(), &marks).is_empty().then_some(())

@@ -8,7 +8,7 @@ use crate::org::{Org, shared};
 
 #[tokio::test]
 async fn each_person_has_a_quota_of_kits_and_drafts() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (greedy, other) =
         (org.person("interviewer").await.api, org.person("interviewer").await.api);
     let mut last = String::new();

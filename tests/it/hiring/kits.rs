@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::{COMPETENCIES, kit, publish};
 use crate::api::{items, text};
+use crate::fixtures;
 use crate::org::{Org, shared};
-use crate::scene;
 
 /// The path of a kit.
 fn at(id: &str) -> String {
@@ -14,12 +14,12 @@ fn at(id: &str) -> String {
 }
 
 /// The fields reported as invalid for a draft or a file.
-fn lacks(told: &Value) -> Vec<String> {
-    told["wrong"].as_array().unwrap().iter().map(|one| text(&one["field"])).collect()
+fn invalid_fields(parsed: &Value) -> Vec<String> {
+    parsed["wrong"].as_array().unwrap().iter().map(|one| text(&one["field"])).collect()
 }
 
 #[tokio::test]
-async fn a_draft_may_lack_anything_and_goes_when_it_is_published() {
+async fn draft_may_be_incomplete_and_is_deleted_when_published() {
     let org = shared().await;
     let (ann, ben) = (org.person("interviewer").await, org.person("interviewer").await);
     let guest = org.person("candidate").await;
@@ -29,10 +29,10 @@ async fn a_draft_may_lack_anything_and_goes_when_it_is_published() {
     ann.api.get(&draft).await.refused(404, "not_found");
     let begun = ann.api.put(&draft, json!({"kit": {"title": "Bakers"}})).await.ok(200);
     assert_eq!((&begun["kit"], &begun["by"]), (&json!({"title": "Bakers"}), &json!("Sam")));
-    assert_eq!(lacks(&begun), ["competencies", "questions"]);
+    assert_eq!(invalid_fields(&begun), ["competencies", "questions"]);
     // Another person continues the draft. It cannot be used for interviews yet.
     let done = ben.api.put(&draft, json!({"kit": whole})).await.ok(200);
-    assert_eq!(lacks(&done), Vec::<String>::new());
+    assert_eq!(invalid_fields(&done), Vec::<String>::new());
     assert_eq!(ann.api.get(&draft).await.ok(200), done);
     ann.api.get(&at(&id)).await.refused(404, "not_found");
     let list = ann.api.get("/api/v1/kits").await.ok(200);
@@ -57,23 +57,23 @@ async fn a_draft_may_lack_anything_and_goes_when_it_is_published() {
 }
 
 #[tokio::test]
-async fn a_kit_is_what_is_asked_and_rated_and_goes_back_as_it_was_read() {
+async fn kit_needs_only_competencies_and_questions_and_round_trips() {
     let ann = shared().await.person("interviewer").await;
     let whole = kit(&COMPETENCIES);
     let bare = json!({"competencies": whole["competencies"], "questions": whole["questions"]});
-    let made = ann.api.post("/api/v1/kits", bare.clone()).await.ok(201);
+    let created = ann.api.post("/api/v1/kits", bare.clone()).await.ok(201);
     let other = ann.api.post("/api/v1/kits", bare.clone()).await.ok(201);
-    assert_ne!(made["id"], other["id"], "each has an id of its own");
-    let path = at(&text(&made["id"]));
+    assert_ne!(created["id"], other["id"], "each has an id of its own");
+    let path = at(&text(&created["id"]));
     let mut read = ann.api.get(&path).await.ok(200);
     read["title"] = json!("Bakers");
     let next = ann.api.put(&path, read).await.ok(200);
     assert_eq!((&next["title"], &next["version"]), (&json!("Bakers"), &json!(2)));
-    assert_eq!(ann.api.put(&path, bare).await.ok(200)["id"], made["id"], "the path names it");
+    assert_eq!(ann.api.put(&path, bare).await.ok(200)["id"], created["id"], "the path names it");
 }
 
 #[tokio::test]
-async fn kits_come_in_pages_where_somebody_asks_for_less() {
+async fn kits_are_paginated_when_a_limit_is_given() {
     let ann = shared().await.person("interviewer").await;
     let page = async |rest: &str| ann.api.get(&format!("/api/v1/kits?limit=2{rest}")).await;
     let first = page("").await.ok(200);
@@ -85,7 +85,7 @@ async fn kits_come_in_pages_where_somebody_asks_for_less() {
 }
 
 #[tokio::test]
-async fn every_version_stays_and_says_what_changed() {
+async fn every_kit_version_is_kept_and_lists_its_changes() {
     let org = shared().await;
     let (ann, guest) = (org.person("interviewer").await, org.person("candidate").await);
     let mut whole = kit(&COMPETENCIES);
@@ -123,7 +123,7 @@ async fn every_version_stays_and_says_what_changed() {
 
 /// Making a later version a practice kit does not reveal the live-only versions.
 #[tokio::test]
-async fn candidates_read_no_version_that_was_not_there_to_practise_with() {
+async fn candidates_cannot_read_versions_that_were_not_open_for_practice() {
     let org = shared().await;
     let (ann, guest) = (org.person("interviewer").await, org.person("candidate").await);
     let mut whole = kit(&COMPETENCIES);
@@ -138,9 +138,9 @@ async fn candidates_read_no_version_that_was_not_there_to_practise_with() {
 
 /// Every practising user loads the kit list.
 #[tokio::test]
-async fn nobody_makes_the_list_of_kits_endless() {
+async fn kit_size_and_count_are_limited() {
     // Use a separate node, so that other tests do not load these kits.
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (ann, ben) = (org.person("interviewer").await, org.person("interviewer").await);
     let with = |looks_for: Vec<String>| {
         let mut whole = kit(&COMPETENCIES);
@@ -165,7 +165,7 @@ async fn nobody_makes_the_list_of_kits_endless() {
 }
 
 #[tokio::test]
-async fn an_answer_is_read_by_what_the_kit_says_that_its_question_asks_for() {
+async fn answer_is_analysed_by_the_question_kind_in_the_kit() {
     const KINDS: [&str; 2] = ["story", "habit"];
     let ann = shared().await.person("interviewer").await;
     let mut whole = kit(&COMPETENCIES);
@@ -175,9 +175,9 @@ async fn an_answer_is_read_by_what_the_kit_says_that_its_question_asks_for() {
     }
     let body = json!({"kind": "practice", "kit_id": publish(&ann.api, whole.clone()).await});
     let practice = ann.api.post("/api/v1/interviews", body).await.ok(201);
-    ann.api.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
     for (n, kind) in KINDS.into_iter().enumerate() {
-        let answer = scene::answer(&ann.api, &practice, n, scene::ANSWER).await;
+        let answer = fixtures::answer(&ann.api, &practice, n, fixtures::ANSWER).await;
         assert_eq!(answer["analysis"]["asks"], kind);
     }
     whole["questions"][1]["asks"] = json!(3);
@@ -190,7 +190,7 @@ async fn an_answer_is_read_by_what_the_kit_says_that_its_question_asks_for() {
 }
 
 #[tokio::test]
-async fn a_kit_reads_back_from_each_kind_of_file() {
+async fn kit_round_trips_through_each_file_format() {
     let ann = shared().await.person("interviewer").await;
     let mut whole = kit(&COMPETENCIES);
     whole["description"] = json!("Bread, rolls; nothing \"sweet\"");
@@ -215,7 +215,7 @@ async fn a_kit_reads_back_from_each_kind_of_file() {
         assert!(name.contains(&format!("\"{id}.{format}\"")), "{name}");
         let body = json!({"format": format, "text": file.text()});
         let read = ann.api.post("/api/v1/kits/read", body).await.ok(200);
-        assert_eq!((lacks(&read), &read["changes"]), (Vec::new(), &json!([])), "{format}");
+        assert_eq!((invalid_fields(&read), &read["changes"]), (Vec::new(), &json!([])), "{format}");
         for field in ["id", "title", "role", "description", "practice", "competencies", "questions"]
         {
             assert_eq!(read["kit"][field], kept[field], "{field} in {format}");
@@ -224,23 +224,23 @@ async fn a_kit_reads_back_from_each_kind_of_file() {
 }
 
 #[tokio::test]
-async fn a_file_that_lacks_something_is_read_as_far_as_it_goes() {
+async fn incomplete_kit_file_is_parsed_as_far_as_possible() {
     let ann = shared().await.person("interviewer").await;
     let read = async |format: &str, text: &str| {
         let body = json!({"format": format, "text": text});
         ann.api.post("/api/v1/kits/read", body).await
     };
     let list = "question,competency\nWhy nights?,Craft\nWhat woke you?,Craft\n";
-    let told = read("csv", list).await.ok(200);
-    let second = &told["kit"]["questions"][1];
+    let parsed = read("csv", list).await.ok(200);
+    let second = &parsed["kit"]["questions"][1];
     assert_eq!(second["text"], "What woke you?");
     // The preview has every field, including those that the file omits.
     assert_eq!(
         (second.get("probes"), second.get("minutes")),
         (Some(&json!([])), Some(&Value::Null))
     );
-    assert!(!lacks(&told).is_empty(), "it has no levels and no title: {told}");
+    assert!(!invalid_fields(&parsed).is_empty(), "it has no levels and no title: {parsed}");
     let broken = read("toml", "title = ").await.ok(200);
-    assert_eq!((&broken["kit"], lacks(&broken).is_empty()), (&Value::Null, false));
+    assert_eq!((&broken["kit"], invalid_fields(&broken).is_empty()), (&Value::Null, false));
     assert_eq!(read("pdf", "").await.wrong_fields("input.invalid"), ["format"]);
 }

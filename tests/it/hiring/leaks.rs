@@ -9,12 +9,12 @@ use std::io::Read;
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::{COMPETENCIES, card, kit, let_in, panel, position, publish, schedule, submit};
+use super::{COMPETENCIES, add_member, card, kit, panel, position, publish, schedule, submit};
 use crate::api::{Api, Reply, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::http::routes::{NOWHERE, Route, routes};
 use crate::org::{Org, Person};
-use crate::scene;
 use crate::socket::Socket;
 
 /// In the kit, which all interviewers may read.
@@ -42,7 +42,7 @@ const ALL: [&[&str]; 6] = [KIT, NOTE, CARD, PRIVATE, SECOND, DECISION];
 const WHOLE_STATE: &str = "/api/v1/admin/backup";
 
 /// Routes that return more with these query strings.
-const ASKED: &[(&str, &str)] = &[
+const EXTRA_QUERIES: &[(&str, &str)] = &[
     ("/{person}/record", "?format=csv"),
     ("/{person}/record", "?format=html"),
     ("/interviews/{id}/export", "?format=csv"),
@@ -53,7 +53,7 @@ const ASKED: &[(&str, &str)] = &[
 ];
 
 /// Existing ids to use as path parameters.
-pub(super) struct Places {
+pub(super) struct PathIds {
     pub(super) interview: String,
     pub(super) position: String,
     pub(super) kit: String,
@@ -63,19 +63,19 @@ pub(super) struct Places {
     pub(super) calendar: String,
 }
 
-impl Places {
+impl PathIds {
     /// Every GET response that this client gets, with its route.
     pub(super) async fn read_all(&self, all: &[Route], api: &Api) -> Vec<(String, String)> {
         let mut read = Vec::new();
         let reads = |route: &&Route| route.method == Method::GET && route.path != WHOLE_STATE;
         for route in all.iter().filter(reads) {
             let path = self.filled(route);
-            let more = ASKED.iter().filter(|(end, _)| route.path.ends_with(*end));
+            let more = EXTRA_QUERIES.iter().filter(|(end, _)| route.path.ends_with(*end));
             for query in [""].into_iter().chain(more.map(|(_, query)| *query)) {
                 let reply = api.get(&format!("{path}{query}")).await;
-                let says = said(&reply);
-                assert!(reply.status != 429 && reply.status != 500, "{}: {says}", route.path);
-                read.push((format!("{}{query}", route.path), says));
+                let body = response_text(&reply);
+                assert!(reply.status != 429 && reply.status != 500, "{}: {body}", route.path);
+                read.push((format!("{}{query}", route.path), body));
             }
         }
         assert!(read.len() > 60, "the document has all routes: {}", read.len());
@@ -99,13 +99,13 @@ impl Places {
 }
 
 /// A response's text, including the files in an archive, with JSON in compact form.
-fn said(reply: &Reply) -> String {
-    let mut said = reply.text();
+fn response_text(reply: &Reply) -> String {
+    let mut content = reply.text();
     if reply.header("content-type") == "application/zip" {
-        said = unpacked(reply).into_values().collect();
+        content = unpacked(reply).into_values().collect();
     }
-    said.retain(|c| !matches!(c, ' ' | '\\'));
-    said
+    content.retain(|c| !matches!(c, ' ' | '\\'));
+    content
 }
 
 /// The files of an archive by their names.
@@ -122,8 +122,8 @@ pub(super) fn unpacked(reply: &Reply) -> BTreeMap<String, String> {
     files
 }
 
-fn words_in(said: &str) -> BTreeSet<&'static str> {
-    ALL.concat().into_iter().filter(|word| said.contains(word)).collect()
+fn words_in(content: &str) -> BTreeSet<&'static str> {
+    ALL.concat().into_iter().filter(|word| content.contains(word)).collect()
 }
 
 /// Everyone involved in one interview. The admin owns it and is also an interviewer.
@@ -133,21 +133,21 @@ struct Cast {
     ann: Person,
     ben: Person,
     /// The decider, who is not a member.
-    chief: Person,
+    manager: Person,
     guest: Person,
     watcher: Person,
     /// An interviewer who is not a member.
     other: Person,
     live: Value,
-    places: Places,
+    ids: PathIds,
     all: Vec<Route>,
 }
 
 impl Cast {
-    async fn gather() -> Cast {
-        let org = Org::found().await;
+    async fn set_up() -> Cast {
+        let org = Org::start().await;
         let (ann, ben) = (org.person("interviewer").await, org.person("interviewer").await);
-        let (chief, guest) = (org.person("manager").await, org.person("candidate").await);
+        let (manager, guest) = (org.person("manager").await, org.person("candidate").await);
         let (watcher, other) = (org.person("observer").await, org.person("interviewer").await);
         let mut whole = kit(&COMPETENCIES);
         whole["title"] = json!("vimkit");
@@ -158,22 +158,22 @@ impl Cast {
         let opening = position(admin, Some(&kit), &[admin, &ann, &ben]).await;
         let live = schedule(admin, &opening, &guest).await;
         assert_eq!(live["owner"], admin.id.as_str());
-        let_in(admin, &live, &watcher, "observer").await;
-        admin.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+        add_member(admin, &live, &watcher, "observer").await;
+        admin.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
         let asked = json!({"text": "What brings you here?"});
-        let asked = admin.api.post(&scene::path(&live, "/questions"), asked).await.ok(201);
-        let answer = json!({"question_id": asked["question_id"], "text": scene::ANSWER});
-        guest.api.post(&scene::path(&live, "/answers"), answer).await.ok(201);
+        let asked = admin.api.post(&fixtures::path(&live, "/questions"), asked).await.ok(201);
+        let answer = json!({"question_id": asked["question_id"], "text": fixtures::ANSWER});
+        guest.api.post(&fixtures::path(&live, "/answers"), answer).await.ok(201);
         let calendar = text(&ann.api.post("/api/v1/me/calendar", json!({})).await.ok(201)["url"]);
-        let places = Places {
-            interview: scene::id(&live),
+        let ids = PathIds {
+            interview: fixtures::id(&live),
             position: text(&opening["id"]),
             kit,
             person: guest.id.clone(),
             calendar: calendar.rsplit('/').next().unwrap().to_owned(),
         };
         let all = routes(&org.node.api().get("/api/openapi.json").await.ok(200));
-        Cast { org, ann, ben, chief, guest, watcher, other, live, places, all }
+        Cast { org, ann, ben, manager, guest, watcher, other, live, ids, all }
     }
 
     /// Puts every marker on Ann's scorecard and submits it.
@@ -184,7 +184,7 @@ impl Cast {
         first["private_note"] = json!("vimprivate");
         submit(&self.ann, &self.live, first).await;
         let later = json!({"reason": "vimamendment", "recommendation": "no"});
-        let path = scene::path(&self.live, "/scorecards/me/amendments");
+        let path = fixtures::path(&self.live, "/scorecards/me/amendments");
         self.ann.api.post(&path, later).await.ok(200);
     }
 
@@ -208,21 +208,21 @@ impl Cast {
     /// Reads everything as each person and compares it with what they may see. For the candidate,
     /// the observer and non-members that never changes.
     async fn compare(&self, staff: [Vec<&'static str>; 4]) {
-        let [ann, ben, admin, chief] = staff;
+        let [ann, ben, admin, manager] = staff;
         let nobody = self.org.node.api();
         for (who, api, open) in [
             ("ann", &self.ann.api, ann),
             ("ben", &self.ben.api, ben),
             ("admin", &self.org.admin.api, admin),
-            ("manager", &self.chief.api, chief),
+            ("manager", &self.manager.api, manager),
             ("candidate", &self.guest.api, Vec::new()),
             ("observer", &self.watcher.api, Vec::new()),
             ("other interviewer", &self.other.api, KIT.to_vec()),
             ("nobody", &nobody, Vec::new()),
         ] {
             let mut found: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-            for (route, says) in self.places.read_all(&self.all, api).await {
-                for word in words_in(&says) {
+            for (route, body) in self.ids.read_all(&self.all, api).await {
+                for word in words_in(&body) {
                     found.entry(word).or_default().push(route.clone());
                 }
             }
@@ -234,7 +234,7 @@ impl Cast {
 }
 
 /// The aggregate statistics that this client gets.
-async fn sums(api: &Api) -> Vec<Value> {
+async fn aggregates(api: &Api) -> Vec<Value> {
     let mut all = Vec::new();
     for path in ["reliability", "me/rating", "fairness", "admin/stats"] {
         let reply = api.get(&format!("/api/v1/{path}")).await;
@@ -247,35 +247,35 @@ async fn sums(api: &Api) -> Vec<Value> {
 }
 
 /// Checks everything that these sockets received.
-async fn hear(room: Vec<(Vec<&'static str>, Socket)>) {
+async fn check_sockets(room: Vec<(Vec<&'static str>, Socket)>) {
     for (may, mut socket) in room {
         let frames = socket.settle().await;
-        let mut heard = json!([socket.welcome, socket.events, frames]).to_string();
-        heard.retain(|c| !matches!(c, ' ' | '\\'));
-        let found = words_in(&heard);
-        assert!(found.iter().all(|word| may.contains(word)), "{found:?} in {heard}");
+        let mut received = json!([socket.welcome, socket.events, frames]).to_string();
+        received.retain(|c| !matches!(c, ' ' | '\\'));
+        let found = words_in(&received);
+        assert!(found.iter().all(|word| may.contains(word)), "{found:?} in {received}");
     }
 }
 
 #[tokio::test]
-async fn what_is_closed_comes_back_on_no_route() {
-    let cast = Cast::gather().await;
-    let waiting = [&cast.ben.api, &cast.org.admin.api, &cast.chief.api];
+async fn no_route_leaks_hidden_scorecard_data() {
+    let cast = Cast::set_up().await;
+    let waiting = [&cast.ben.api, &cast.org.admin.api, &cast.manager.api];
     let mut before = Vec::new();
     for api in waiting {
-        before.push(sums(api).await);
+        before.push(aggregates(api).await);
     }
     let mut room = cast.enter().await;
     room[0].1.act(json!({"type": "note", "id": "n", "text": "vimnote"})).await;
     cast.ann_rates().await;
     let draft = json!({"summary": "vimsecond"});
-    cast.ben.api.put(&scene::path(&cast.live, "/scorecards/me"), draft).await.ok(200);
+    cast.ben.api.put(&fixtures::path(&cast.live, "/scorecards/me"), draft).await.ok(200);
     for (api, before) in waiting.into_iter().zip(before) {
-        assert_eq!(sums(api).await, before, "no sum tells of a scorecard that is closed");
+        assert_eq!(aggregates(api).await, before, "no sum tells of a scorecard that is closed");
     }
     let decision = json!({"outcome": "hold", "reason": "vimdecision", "anyway": "vimanyway"});
-    cast.chief.api.post(&scene::path(&cast.live, "/decision"), decision).await.ok(200);
-    hear(room).await;
+    cast.manager.api.post(&fixtures::path(&cast.live, "/decision"), decision).await.ok(200);
+    check_sockets(room).await;
     cast.compare([
         [KIT, NOTE, CARD, PRIVATE, DECISION].concat(),
         [KIT, NOTE, SECOND].concat(),
@@ -290,24 +290,24 @@ async fn what_is_closed_comes_back_on_no_route() {
     second["summary"] = json!("vimsecond");
     submit(&cast.ben, &cast.live, second).await;
     submit(&cast.org.admin, &cast.live, card(&COMPETENCIES, 3)).await;
-    hear(room).await;
-    cast.org.admin.api.post(&scene::path(&cast.live, "/finish"), json!({})).await.ok(200);
+    check_sockets(room).await;
+    cast.org.admin.api.post(&fixtures::path(&cast.live, "/finish"), json!({})).await.ok(200);
     until("the report", async || {
-        let report = cast.ann.api.get(&scene::path(&cast.live, "/report")).await;
+        let report = cast.ann.api.get(&fixtures::path(&cast.live, "/report")).await;
         (report.status == 200).then_some(())
     })
     .await;
     let open = [KIT, NOTE, CARD, SECOND, DECISION].concat();
     let own = [open.as_slice(), PRIVATE].concat();
     cast.compare([own, open.clone(), open.clone(), open]).await;
-    let agreement = &sums(&cast.chief.api).await[0];
+    let agreement = &aggregates(&cast.manager.api).await[0];
     assert_eq!(agreement["n_ratings"], 6, "now it counts: {agreement}");
 }
 
 #[tokio::test]
-async fn the_own_file_has_the_own_scorecard_and_nobody_elses() {
+async fn personal_export_contains_only_the_callers_own_scorecard() {
     // Use a separate node: concurrent exports are limited, and other tests use the shared one.
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (ann, ben) = (org.person("interviewer").await, org.person("interviewer").await);
     let guest = org.person("candidate").await;
     let kit = publish(&ann.api, kit(&COMPETENCIES)).await;
@@ -323,9 +323,9 @@ async fn the_own_file_has_the_own_scorecard_and_nobody_elses() {
         assert_eq!(reply.status, 200, "{}", reply.text());
         let file: String = unpacked(&reply).into_values().collect();
         for name in ["ann", "ben"] {
-            for place in ["summary", "private"] {
-                let there = file.contains(&format!("vim{place}-{name}"));
-                assert_eq!(there, name == own, "{place} of {name} for {own:?}");
+            for field in ["summary", "private"] {
+                let there = file.contains(&format!("vim{field}-{name}"));
+                assert_eq!(there, name == own, "{field} of {name} for {own:?}");
             }
         }
     }

@@ -6,7 +6,6 @@ mod applicants;
 mod candidate_page;
 mod candidate_privacy;
 mod erased_staff;
-mod figures;
 mod guest_links;
 mod guests;
 mod kit_quota;
@@ -20,6 +19,7 @@ mod room;
 mod scorecards;
 mod search;
 mod staff;
+mod statistics;
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};
@@ -28,8 +28,8 @@ use greenroom_domain::time::Time;
 use serde_json::{Value, json};
 
 use crate::api::{Api, text};
+use crate::fixtures;
 use crate::org::{Org, Person, token_of};
-use crate::scene;
 
 /// The competencies of most test kits, in order.
 const COMPETENCIES: [&str; 2] = ["craft", "care"];
@@ -66,15 +66,15 @@ async fn panel(kit: &str, interviewers: &[&Person], candidate: &Person) -> Value
     let owner = interviewers[0];
     let live = owner.api.post("/api/v1/interviews", body).await.ok(201);
     for person in &interviewers[1..] {
-        let_in(owner, &live, person, "interviewer").await;
+        add_member(owner, &live, person, "interviewer").await;
     }
-    let_in(owner, &live, candidate, "candidate").await;
+    add_member(owner, &live, candidate, "candidate").await;
     live
 }
 
-async fn let_in(owner: &Person, live: &Value, person: &Person, part: &str) {
+async fn add_member(owner: &Person, live: &Value, person: &Person, part: &str) {
     let body = json!({"person_id": person.id, "part": part});
-    owner.api.post(&scene::path(live, "/members"), body).await.ok(201);
+    owner.api.post(&fixtures::path(live, "/members"), body).await.ok(201);
 }
 
 /// A complete scorecard with the same rating for each competency.
@@ -89,7 +89,7 @@ fn card(competencies: &[&str], rating: u8) -> Value {
 
 /// Fills in a person's scorecard and submits it.
 async fn submit(person: &Person, live: &Value, card: Value) -> Value {
-    let own = scene::path(live, "/scorecards/me");
+    let own = fixtures::path(live, "/scorecards/me");
     person.api.put(&own, card).await.ok(200);
     person.api.post(&format!("{own}/submit"), json!({})).await.ok(200)
 }
@@ -121,7 +121,7 @@ async fn appoint(manager: &Person, position: &Value, candidate: &str) -> Value {
 }
 
 /// Opens a guest session with the link in a person's email.
-async fn come_in(org: &Org, appointment: &Value, email: &str) -> Api {
+async fn open_guest_session(org: &Org, appointment: &Value, email: &str) -> Api {
     let body = json!({"token": invitation(appointment, email)});
     let login = org.node.api().post("/api/v1/auth/accept", body).await.ok(200);
     Person::of(&org.node.api(), login).api
@@ -129,9 +129,9 @@ async fn come_in(org: &Org, appointment: &Value, email: &str) -> Api {
 
 /// The guest link token in a person's email.
 fn invitation(appointment: &Value, email: &str) -> String {
-    let letters = appointment["letters"].as_array().unwrap();
-    let letter = letters.iter().find(|one| one["email"] == email).expect("a letter");
-    let words = text(&letter["text"]);
+    let emails = appointment["letters"].as_array().unwrap();
+    let entry = emails.iter().find(|one| one["email"] == email).expect("a letter");
+    let words = text(&entry["text"]);
     let link = words.lines().find(|line| line.contains("/invite#")).expect("a link in it");
     token_of(&json!(link))
 }

@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 
 use super::{appoint, at, card, position, submit};
 use crate::api::{items, text};
+use crate::fixtures;
 use crate::org::{Org, Person, fresh_email, shared};
-use crate::scene;
 
 /// Adds candidates with these names, and returns their ids.
 async fn add<const N: usize>(manager: &Person, position: &Value, names: [&str; N]) -> [String; N] {
@@ -47,7 +47,7 @@ async fn set_status(manager: &Person, position: &Value, people: &[&str], status:
     manager.api.put(&at(position, "/pipeline/status"), body).await.ok(200)
 }
 
-/// Schedules an interview, in the form that `scene::path` takes.
+/// Schedules an interview, in the form that `fixtures::path` takes.
 async fn interview(manager: &Person, position: &Value, candidate: &str) -> Value {
     json!({"id": appoint(manager, position, candidate).await["interview_id"]})
 }
@@ -55,7 +55,7 @@ async fn interview(manager: &Person, position: &Value, candidate: &str) -> Value
 /// Starts or finishes an interview as whichever member of the panel may.
 async fn act(panel: &[&Person], live: &Value, step: &str) {
     for person in panel {
-        if person.api.post(&scene::path(live, step), json!({})).await.status == 200 {
+        if person.api.post(&fixtures::path(live, step), json!({})).await.status == 200 {
             return;
         }
     }
@@ -64,7 +64,7 @@ async fn act(panel: &[&Person], live: &Value, step: &str) {
 
 async fn decide(manager: &Person, live: &Value, outcome: &str) {
     let body = json!({"outcome": outcome, "reason": "Secret reason", "anyway": "No time"});
-    manager.api.post(&scene::path(live, "/decision"), body).await.ok(200);
+    manager.api.post(&fixtures::path(live, "/decision"), body).await.ok(200);
 }
 
 #[tokio::test]
@@ -79,7 +79,7 @@ async fn the_stage_follows_interviews_decisions_rounds_and_statuses() {
     assert_eq!(stage(&max, &job).await, "scheduled");
     let row = set_status(&max, &job, &[&noor], json!("no_show")).await["items"][0].clone();
     assert_eq!(row["interviews"][0]["state"], "cancelled");
-    assert_eq!(ann.api.get(&scene::path(&missed, "")).await.ok(200)["state"], "cancelled");
+    assert_eq!(ann.api.get(&fixtures::path(&missed, "")).await.ok(200)["state"], "cancelled");
     assert_eq!(stage(&max, &job).await, "no_show");
     set_status(&max, &job, &[&noor], Value::Null).await;
     assert_eq!(stage(&max, &job).await, "to_schedule");
@@ -221,7 +221,7 @@ async fn candidates_are_found_sorted_paged_and_exported_as_text() {
 
 #[tokio::test]
 async fn the_pipeline_is_the_same_before_and_after_its_schema_version() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (max, ann) = (org.person("manager").await, org.person("interviewer").await);
     let job = position(&max, None, &[&ann]).await;
     let [ada, ben, _] = add(&max, &job, ["Ada", "Ben", "Émile"]).await;

@@ -5,13 +5,13 @@ use serde_json::{Value, json};
 use super::{COMPETENCIES, at, card, kit, position, publish, schedule, submit};
 use crate::api::text;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::{Person, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 /// The part of a person in an interview, as this reader sees it; null for a non-member.
 async fn part(reader: &Person, live: &Value, person: &Person) -> Value {
-    let seen = reader.api.get(&scene::path(live, "")).await.ok(200);
+    let seen = reader.api.get(&fixtures::path(live, "")).await.ok(200);
     let mut members = seen["members"].as_array().unwrap().iter();
     let member = members.find(|one| one["person_id"] == person.id.as_str());
     member.map_or(Value::Null, |one| one["part"].clone())
@@ -20,59 +20,59 @@ async fn part(reader: &Person, live: &Value, person: &Person) -> Value {
 #[tokio::test]
 async fn a_manager_enters_as_an_observer_whom_everyone_sees() {
     let org = shared().await;
-    let (chief, applicant) = (org.person("manager").await, org.person("manager").await);
+    let (manager, applicant) = (org.person("manager").await, org.person("manager").await);
     let (ann, other) = (org.person("interviewer").await, org.person("interviewer").await);
     let guest = org.person("candidate").await;
     let kit = publish(&ann.api, kit(&COMPETENCIES)).await;
-    let opening = position(&chief, Some(&kit), &[&ann]).await;
-    let live = schedule(&chief, &opening, &guest).await;
+    let opening = position(&manager, Some(&kit), &[&ann]).await;
+    let live = schedule(&manager, &opening, &guest).await;
     let list = json!({"candidates": [{"email": applicant.email}]});
-    chief.api.post(&at(&opening, "/candidates"), list).await.ok(200);
+    manager.api.post(&at(&opening, "/candidates"), list).await.ok(200);
     let listed = &ann.api.get("/api/v1/interviews").await.ok(200)["items"][0];
     assert_eq!(text(&listed["scheduled_at"]), text(&live["scheduled_at"]));
 
-    let observe = scene::path(&live, "/observe");
+    let observe = fixtures::path(&live, "/observe");
     for outsider in [&applicant, &other] {
         outsider.api.post(&observe, json!({})).await.refused(404, "not_found");
     }
-    let practice = scene::path(&scene::begun(&guest.api).await, "/observe");
-    chief.api.post(&practice, json!({})).await.refused(404, "not_found");
-    chief.api.post(&scene::path(&live, "/ticket"), json!({})).await.refused(404, "not_found");
+    let practice = fixtures::path(&fixtures::started(&guest.api).await, "/observe");
+    manager.api.post(&practice, json!({})).await.refused(404, "not_found");
+    manager.api.post(&fixtures::path(&live, "/ticket"), json!({})).await.refused(404, "not_found");
     for member in [&ann, &guest] {
         member.api.post(&observe, json!({})).await.refused(409, "conflict.state");
     }
-    assert_eq!(part(&guest, &live, &chief).await, Value::Null, "reading does not join");
+    assert_eq!(part(&guest, &live, &manager).await, Value::Null, "reading does not join");
 
-    ann.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let mut candidate = Socket::join(&guest.api, &live, None).await;
     let mut interviewer = Socket::join(&ann.api, &live, None).await;
-    chief.api.post(&observe, json!({})).await.ok(200);
-    let mut observer = Socket::join(&chief.api, &live, Some(0)).await;
+    manager.api.post(&observe, json!({})).await.ok(200);
+    let mut observer = Socket::join(&manager.api, &live, Some(0)).await;
     assert_eq!(observer.welcome["you"]["part"], "observer");
-    assert_eq!(part(&guest, &live, &chief).await, "observer");
-    let shows_chief = |frame: &Value| frame["people"].to_string().contains(&chief.id);
+    assert_eq!(part(&guest, &live, &manager).await, "observer");
+    let shows_chief = |frame: &Value| frame["people"].to_string().contains(&manager.id);
     candidate.find("presence with the manager".to_owned(), shows_chief).await;
 
     interviewer.act(json!({"type": "note", "id": "n", "text": "vimnote"})).await;
     observer.refused(json!({"type": "ask", "id": "q", "text": "Why?"}), "access.denied").await;
     assert!(!json!(observer.settle().await).to_string().contains("vimnote"));
     for rest in ["/notes", "/analyses", "/scorecards/me"] {
-        chief.api.get(&scene::path(&live, rest)).await.refused(403, "access.denied");
+        manager.api.get(&fixtures::path(&live, rest)).await.refused(403, "access.denied");
     }
-    let cards = chief.api.get(&scene::path(&live, "/scorecards")).await.ok(200);
+    let cards = manager.api.get(&fixtures::path(&live, "/scorecards")).await.ok(200);
     assert_eq!((&cards["open"], cards["items"].as_array().unwrap().len()), (&json!(false), 1));
 
-    let own = scene::path(&live, &format!("/members/{}", chief.id));
-    assert_eq!(chief.api.delete(&own).await.status, 204);
+    let own = fixtures::path(&live, &format!("/members/{}", manager.id));
+    assert_eq!(manager.api.delete(&own).await.status, 204);
     observer.ends(Some("removed"), 1008).await;
-    ann.api.post(&scene::path(&live, "/finish"), json!({})).await.ok(200);
-    chief.api.post(&observe, json!({})).await.refused(409, "room.closed");
-    chief.api.get(&scene::path(&live, "/events")).await.ok(200);
+    ann.api.post(&fixtures::path(&live, "/finish"), json!({})).await.ok(200);
+    manager.api.post(&observe, json!({})).await.refused(409, "room.closed");
+    manager.api.get(&fixtures::path(&live, "/events")).await.ok(200);
 }
 
 /// Holds an interview with speech, a correction, a long written answer and a note.
 async fn hold(live: &Value, ann: &Person, guest: &Person) {
-    ann.api.post(&scene::path(live, "/start"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(live, "/start"), json!({})).await.ok(200);
     let mut interviewer = Socket::join(&ann.api, live, None).await;
     let mut candidate = Socket::join(&guest.api, live, None).await;
     let asked = interviewer.act(json!({"type": "ask", "id": "q", "text": "Why nights?"})).await;
@@ -87,9 +87,9 @@ async fn hold(live: &Value, ann: &Person, guest: &Person) {
         let long = format!("{} vimlong{n}", "größer ".repeat(2_000));
         interviewer.act(json!({"type": "say", "id": format!("s{n}"), "text": long})).await;
     }
-    ann.api.post(&scene::path(live, "/finish"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(live, "/finish"), json!({})).await.ok(200);
     until("the report", async || {
-        let seen = ann.api.get(&scene::path(live, "")).await.ok(200);
+        let seen = ann.api.get(&fixtures::path(live, "")).await.ok(200);
         (seen["report_ready"] == true).then_some(())
     })
     .await;
@@ -98,25 +98,25 @@ async fn hold(live: &Value, ann: &Person, guest: &Person) {
 #[tokio::test]
 async fn every_export_has_the_notes_and_the_transcript_once_the_scorecards_are_open() {
     let org = shared().await;
-    let (chief, ann) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, ann) = (org.person("manager").await, org.person("interviewer").await);
     let guest = org.person("candidate").await;
     let kit = publish(&ann.api, kit(&COMPETENCIES)).await;
-    let opening = position(&chief, Some(&kit), &[&ann]).await;
-    let live = schedule(&chief, &opening, &guest).await;
+    let opening = position(&manager, Some(&kit), &[&ann]).await;
+    let live = schedule(&manager, &opening, &guest).await;
     hold(&live, &ann, &guest).await;
     let record = at(&opening, &format!("/candidates/{}/record?format=", guest.id));
-    let report = scene::path(&live, "/export?format=");
+    let report = fixtures::path(&live, "/export?format=");
     let records = ["json", "csv", "html"].map(|format| format!("{record}{format}"));
     let reports = ["json", "csv", "html", "md"].map(|format| format!("{report}{format}"));
     for path in records.iter().chain(&reports) {
-        assert!(!chief.api.get(path).await.text().contains("vim"), "{path}");
+        assert!(!manager.api.get(path).await.text().contains("vim"), "{path}");
     }
 
     let mut rated = card(&COMPETENCIES, 4);
     rated["private_note"] = json!("vimprivate");
     submit(&ann, &live, rated).await;
     let own = reports.iter().map(|path| (&ann, path));
-    for (reader, path) in records.iter().chain(&reports).map(|path| (&chief, path)).chain(own) {
+    for (reader, path) in records.iter().chain(&reports).map(|path| (&manager, path)).chain(own) {
         let file = reader.api.get(path).await.text();
         for word in ["vimnote", "Why nights?", "vimspoken", "vimlong0", "vimlong2"] {
             assert!(file.contains(word), "{path} lacks {word}");
@@ -128,7 +128,7 @@ async fn every_export_has_the_notes_and_the_transcript_once_the_scorecards_are_o
             assert!(file.split("\r\n").all(|row| row.len() < 32_767), "{path}: a cell is too long");
         }
     }
-    let interview = &chief.api.get(&records[0]).await.ok(200)["interviews"][0];
+    let interview = &manager.api.get(&records[0]).await.ok(200)["interviews"][0];
     assert_eq!(interview["notes"][0]["question"], "Why nights?");
     let lines = interview["transcript"].as_array().unwrap();
     let kinds: Vec<String> = lines.iter().map(|line| text(&line["kind"])).collect();

@@ -4,12 +4,12 @@
 use hyper::Method;
 use serde_json::{Value, json};
 
-use super::{COMPETENCIES, card, kit, let_in, panel, publish, submit};
+use super::{COMPETENCIES, add_member, card, kit, panel, publish, submit};
 use crate::api::{items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::run;
 use crate::org::{Org, Person, shared};
-use crate::scene;
 
 /// Two interviewers (the first is the owner), their candidate and the interview.
 async fn cast(org: &Org) -> (Person, Person, Person, Value) {
@@ -30,7 +30,7 @@ fn rated(competency: &str, rating: Option<u8>, not_assessed: bool, evidence: &st
 
 /// Whether a person may read the scorecards, and how many of them show ratings.
 async fn sees(person: &Person, live: &Value) -> String {
-    let reply = person.api.get(&scene::path(live, "/scorecards")).await;
+    let reply = person.api.get(&fixtures::path(live, "/scorecards")).await;
     if reply.status != 200 {
         return reply.status.to_string();
     }
@@ -43,9 +43,9 @@ async fn sees(person: &Person, live: &Value) -> String {
 }
 
 #[tokio::test]
-async fn a_draft_keeps_what_is_left_out_and_null_takes_back() {
+async fn draft_update_keeps_omitted_fields_and_null_clears_them() {
     let (ann, _, _, live) = cast(shared().await).await;
-    let path = scene::path(&live, "/scorecards/me");
+    let path = fixtures::path(&live, "/scorecards/me");
     let mut before = ann.api.get(&path).await.ok(200);
     let empty = json!({
         "state": "empty", "ratings": [], "recommendation": null, "summary": "", "private_note": "",
@@ -96,9 +96,9 @@ async fn a_draft_keeps_what_is_left_out_and_null_takes_back() {
 }
 
 #[tokio::test]
-async fn what_is_missing_is_named_and_what_is_submitted_stays() {
+async fn incomplete_scorecard_lists_missing_fields_and_a_submitted_one_is_frozen() {
     let (ann, _, _, live) = cast(shared().await).await;
-    let path = scene::path(&live, "/scorecards/me");
+    let path = fixtures::path(&live, "/scorecards/me");
     let lacks = async || {
         let reply = ann.api.post(&format!("{path}/submit"), json!({})).await;
         reply.wrong_fields("input.invalid")
@@ -123,9 +123,9 @@ async fn what_is_missing_is_named_and_what_is_submitted_stays() {
 }
 
 #[tokio::test]
-async fn a_change_of_mind_stands_beside_what_was_submitted() {
+async fn amendment_is_stored_beside_the_submitted_scorecard() {
     let (ann, _, _, live) = cast(shared().await).await;
-    let path = scene::path(&live, "/scorecards/me/amendments");
+    let path = fixtures::path(&live, "/scorecards/me/amendments");
     let amend = async |body: Value| ann.api.post(&path, body).await;
     let lower = json!({"reason": "Li showed me the log", "recommendation": "no",
         "ratings": [{"competency": "care", "rating": 2}]});
@@ -159,13 +159,13 @@ async fn a_change_of_mind_stands_beside_what_was_submitted() {
 }
 
 #[tokio::test]
-async fn scorecards_open_to_one_after_the_other() {
+async fn scorecards_are_revealed_to_each_interviewer_after_submitting() {
     let org = shared().await;
     let (ann, ben, guest, live) = cast(org).await;
-    let (chief, other) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, other) = (org.person("manager").await, org.person("interviewer").await);
     let watcher = org.person("observer").await;
-    let_in(&ann, &live, &watcher, "observer").await;
-    let own = scene::path(&live, "/scorecards/me");
+    add_member(&ann, &live, &watcher, "observer").await;
+    let own = fixtures::path(&live, "/scorecards/me");
     for (who, submits, expected) in [
         (&ann, false, "closed 1, closed 0, closed 0, closed 0"),
         (&ann, true, "open 1, closed 0, closed 0, closed 0"),
@@ -178,19 +178,19 @@ async fn scorecards_open_to_one_after_the_other() {
             true => who.api.post(&format!("{own}/submit"), json!({})).await.ok(200),
         };
         let mut seen = Vec::new();
-        for person in [&ann, &ben, &chief, &org.admin, &guest, &watcher, &other] {
+        for person in [&ann, &ben, &manager, &org.admin, &guest, &watcher, &other] {
             seen.push(sees(person, &live).await);
         }
         assert_eq!(seen.join(", "), format!("{expected}, 403, 403, 404"));
         // Those who are waiting can see who has submitted.
-        let told = chief.api.get(&scene::path(&live, "/scorecards")).await.ok(200);
-        let states = items(&told);
+        let scorecards = manager.api.get(&fixtures::path(&live, "/scorecards")).await.ok(200);
+        let states = items(&scorecards);
         let line = states.iter().find(|one| one["person_id"] == who.id.as_str()).unwrap();
         let state = if submits { "submitted" } else { "draft" };
         assert_eq!((&line["state"], &line["display_name"]), (&json!(state), &json!("Sam")));
     }
     for (person, status) in
-        [(&chief, 403), (&org.admin, 403), (&guest, 403), (&watcher, 403), (&other, 404)]
+        [(&manager, 403), (&org.admin, 403), (&guest, 403), (&watcher, 403), (&other, 404)]
     {
         let reply = person.api.put(&own, json!({"summary": "S"})).await;
         assert_eq!(reply.status, status, "only its interviewers rate: {}", reply.text());
@@ -198,74 +198,74 @@ async fn scorecards_open_to_one_after_the_other() {
 }
 
 #[tokio::test]
-async fn whoever_looks_early_is_in_the_audit_log_and_rates_no_more() {
+async fn early_reveal_is_audited_and_bars_the_viewer_from_rating() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let (chief, late) = (org.person("manager").await, org.person("manager").await);
-    let own = scene::path(&live, "/scorecards/me");
-    let open = scene::path(&live, "/scorecards/open");
+    let (manager, late) = (org.person("manager").await, org.person("manager").await);
+    let own = fixtures::path(&live, "/scorecards/me");
+    let open = fixtures::path(&live, "/scorecards/open");
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
     ben.api.put(&own, card(&COMPETENCIES, 2)).await.ok(200);
     let why = json!({"reason": "The offer goes out tonight"});
     for person in [&ann, &ben] {
         person.api.post(&open, why.clone()).await.refused(403, "access.denied");
     }
-    let blank = chief.api.post(&open, json!({"reason": " "})).await;
+    let blank = manager.api.post(&open, json!({"reason": " "})).await;
     assert_eq!(blank.wrong_fields("input.invalid"), ["reason"]);
-    assert_eq!(chief.api.post(&open, why).await.ok(200)["open"], true);
-    assert_eq!(sees(&chief, &live).await, "open 1", "a draft is its author's alone");
+    assert_eq!(manager.api.post(&open, why).await.ok(200)["open"], true);
+    assert_eq!(sees(&manager, &live).await, "open 1", "a draft is its author's alone");
     assert_eq!(sees(&late, &live).await, "closed 0", "who has not looked has not seen");
 
     let log = "/api/v1/admin/audit?action=scorecard.open&limit=1000";
     let rows = items(&org.admin.api.get(log).await.ok(200));
-    let of_this: Vec<&Value> =
-        rows.iter().filter(|row| row["subject"] == scene::id(&live).as_str()).collect();
-    assert_eq!((of_this.len(), &of_this[0]["by"]), (1, &json!(chief.id)));
+    let matching: Vec<&Value> =
+        rows.iter().filter(|row| row["subject"] == fixtures::id(&live).as_str()).collect();
+    assert_eq!((matching.len(), &matching[0]["by"]), (1, &json!(manager.id)));
     let exported = run(org.node.command().args(["audit", "export"]), b"");
     let exported = String::from_utf8(exported.stdout).unwrap();
-    let row = exported.lines().find(|row| row.contains(&text(&of_this[0]["hash"])));
+    let row = exported.lines().find(|row| row.contains(&text(&matching[0]["hash"])));
     let row: Value = serde_json::from_str(row.expect("an export has every row")).unwrap();
-    assert_eq!((&row, &row["reason"]), (of_this[0], &json!("The offer goes out tonight")));
+    assert_eq!((&row, &row["reason"]), (matching[0], &json!("The offer goes out tonight")));
 
     // Joining as an interviewer later does not restore the right to rate, or make a card due.
-    let_in(&ann, &live, &chief, "interviewer").await;
-    chief.api.put(&own, card(&COMPETENCIES, 4)).await.refused(403, "access.denied");
-    let submits = chief.api.post(&format!("{own}/submit"), json!({})).await;
+    add_member(&ann, &live, &manager, "interviewer").await;
+    manager.api.put(&own, card(&COMPETENCIES, 4)).await.refused(403, "access.denied");
+    let submits = manager.api.post(&format!("{own}/submit"), json!({})).await;
     submits.refused(403, "access.denied");
     ben.api.post(&format!("{own}/submit"), json!({})).await.ok(200);
     assert_eq!(sees(&late, &live).await, "open 2");
     // The same applies to a person who could already read all scorecards.
-    let_in(&ann, &live, &late, "interviewer").await;
+    add_member(&ann, &live, &late, "interviewer").await;
     late.api.put(&own, card(&COMPETENCIES, 4)).await.refused(403, "access.denied");
 }
 
 #[tokio::test]
-async fn whoever_could_read_all_scorecards_rates_none_when_others_have_closed_them() {
+async fn manager_who_could_read_all_scorecards_cannot_rate_after_they_are_hidden_again() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let (chief, cleo) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, cleo) = (org.person("manager").await, org.person("interviewer").await);
     for person in [&ann, &ben] {
         submit(person, &live, card(&COMPETENCIES, 4)).await;
     }
-    assert_eq!(sees(&chief, &live).await, "open 2");
-    let_in(&ann, &live, &cleo, "interviewer").await;
-    assert_eq!(sees(&chief, &live).await, "closed 0");
-    let own = scene::path(&live, "/scorecards/me");
-    let_in(&ann, &live, &chief, "interviewer").await;
-    chief.api.put(&own, card(&COMPETENCIES, 4)).await.refused(403, "access.denied");
+    assert_eq!(sees(&manager, &live).await, "open 2");
+    add_member(&ann, &live, &cleo, "interviewer").await;
+    assert_eq!(sees(&manager, &live).await, "closed 0");
+    let own = fixtures::path(&live, "/scorecards/me");
+    add_member(&ann, &live, &manager, "interviewer").await;
+    manager.api.put(&own, card(&COMPETENCIES, 4)).await.refused(403, "access.denied");
     // An account created after that cannot have read them.
     let late = org.person("manager").await;
-    let_in(&ann, &live, &late, "interviewer").await;
+    add_member(&ann, &live, &late, "interviewer").await;
     for person in [&cleo, &late] {
         submit(person, &live, card(&COMPETENCIES, 2)).await;
     }
 }
 
 #[tokio::test]
-async fn whoever_declines_to_rate_reads_nothing_and_is_not_waited_for() {
+async fn interviewer_who_declines_to_rate_reads_nothing_and_blocks_no_reveal() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let own = scene::path(&live, "/scorecards/me");
+    let own = fixtures::path(&live, "/scorecards/me");
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
     let decline = async |reason: &str| {
         ben.api.post(&format!("{own}/decline"), json!({"reason": reason})).await
@@ -278,110 +278,110 @@ async fn whoever_declines_to_rate_reads_nothing_and_is_not_waited_for() {
     ben.api.post(&format!("{own}/submit"), json!({})).await.refused(409, "conflict.state");
     assert_eq!(sees(&ben, &live).await, "closed 0");
     assert_eq!(sees(&org.admin, &live).await, "open 1");
-    let told = ann.api.get(&scene::path(&live, "/scorecards")).await.ok(200);
-    assert!(!told.to_string().contains("cousins"), "{told}");
+    let scorecards = ann.api.get(&fixtures::path(&live, "/scorecards")).await.ok(200);
+    assert!(!scorecards.to_string().contains("cousins"), "{scorecards}");
 }
 
 /// Removing an interviewer reveals no scorecards. Viewing them early needs an audited reason.
 #[tokio::test]
-async fn an_interviewer_who_was_let_out_is_waited_for() {
+async fn removed_interviewers_scorecard_is_still_awaited() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let chief = org.person("manager").await;
-    ann.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    let manager = org.person("manager").await;
+    ann.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
-    let out = scene::path(&live, &format!("/members/{}", ben.id));
-    chief.api.delete(&out).await.ok(204);
-    assert_eq!(sees(&chief, &live).await, "closed 0");
+    let out = fixtures::path(&live, &format!("/members/{}", ben.id));
+    manager.api.delete(&out).await.ok(204);
+    assert_eq!(sees(&manager, &live).await, "closed 0");
     // The same if they become an observer. As an interviewer again, they can continue.
-    let_in(&ann, &live, &ben, "interviewer").await;
-    let_in(&ann, &live, &ben, "observer").await;
-    assert_eq!(sees(&chief, &live).await, "closed 0");
-    let_in(&ann, &live, &ben, "interviewer").await;
+    add_member(&ann, &live, &ben, "interviewer").await;
+    add_member(&ann, &live, &ben, "observer").await;
+    assert_eq!(sees(&manager, &live).await, "closed 0");
+    add_member(&ann, &live, &ben, "interviewer").await;
     submit(&ben, &live, card(&COMPETENCIES, 2)).await;
-    chief.api.delete(&out).await.ok(204);
-    assert_eq!(sees(&chief, &live).await, "open 2");
+    manager.api.delete(&out).await.ok(204);
+    assert_eq!(sees(&manager, &live).await, "open 2");
 }
 
 #[tokio::test]
-async fn whoever_has_not_waited_for_an_interviewer_who_left_has_said_why() {
+async fn early_reveal_with_a_reason_skips_a_removed_interviewer() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    ann.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
-    ann.api.delete(&scene::path(&live, &format!("/members/{}", ben.id))).await.ok(204);
+    ann.api.delete(&fixtures::path(&live, &format!("/members/{}", ben.id))).await.ok(204);
     let why = json!({"reason": "Ben is ill"});
-    org.admin.api.post(&scene::path(&live, "/scorecards/open"), why).await.ok(200);
+    org.admin.api.post(&fixtures::path(&live, "/scorecards/open"), why).await.ok(200);
     assert_eq!(sees(&org.admin, &live).await, "open 1");
 }
 
 #[tokio::test]
-async fn a_competency_that_nobody_assessed_stands_in_the_way_of_a_decision() {
+async fn unassessed_competency_blocks_a_decision() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let chief = org.person("manager").await;
-    let path = scene::path(&live, "/decision");
+    let manager = org.person("manager").await;
+    let path = fixtures::path(&live, "/decision");
     let advance = json!({"outcome": "advance", "reason": "Calm and exact"});
-    chief.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
+    manager.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
     let half = json!({"recommendation": "yes", "ratings": [
         {"competency": "craft", "rating": 4, "evidence": "“I cut it twice”"},
         {"competency": "care", "not_assessed": true}]});
     for person in [&ann, &ben] {
         submit(person, &live, half.clone()).await;
     }
-    let cards = chief.api.get(&scene::path(&live, "/scorecards")).await.ok(200);
+    let cards = manager.api.get(&fixtures::path(&live, "/scorecards")).await.ok(200);
     assert_eq!(cards["unassessed"], json!(["care"]));
-    let before = chief.api.get(&path).await.ok(200);
+    let before = manager.api.get(&path).await.ok(200);
     assert_eq!((&before["may_decide"], &before["items"]), (&json!(false), &json!([])));
     assert!(text(&before["why"]).contains("CARE"), "{before}");
-    let refused = chief.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
+    let refused = manager.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
     assert!(text(&refused["detail"]).contains("CARE"), "{refused}");
-    let mut anyway = advance;
-    anyway["anyway"] = json!("The next round asks for it");
-    ann.api.post(&path, anyway.clone()).await.refused(403, "access.denied");
-    chief.api.post(&path, anyway.clone()).await.ok(200);
-    anyway["outcome"] = json!("hold");
-    let decided = items(&org.admin.api.post(&path, anyway.clone()).await.ok(200));
+    let mut overridden = advance;
+    overridden["anyway"] = json!("The next round asks for it");
+    ann.api.post(&path, overridden.clone()).await.refused(403, "access.denied");
+    manager.api.post(&path, overridden.clone()).await.ok(200);
+    overridden["outcome"] = json!("hold");
+    let decided = items(&org.admin.api.post(&path, overridden.clone()).await.ok(200));
     let line = |one: &Value| json!([one["outcome"], one["by"], one["anyway"]]);
-    let (lines, why) = (decided.iter().map(line).collect::<Value>(), &anyway["anyway"]);
-    assert_eq!(lines, json!([["advance", chief.id, why], ["hold", org.admin.id, why]]));
+    let (lines, why) = (decided.iter().map(line).collect::<Value>(), &overridden["anyway"]);
+    assert_eq!(lines, json!([["advance", manager.id, why], ["hold", org.admin.id, why]]));
 }
 
 #[tokio::test]
 async fn one_scorecard_that_assesses_everything_is_enough_to_decide() {
     let org = shared().await;
     let (ann, ben, _, live) = cast(org).await;
-    let (chief, path) = (org.person("manager").await, scene::path(&live, "/decision"));
+    let (manager, path) = (org.person("manager").await, fixtures::path(&live, "/decision"));
     let advance = json!({"outcome": "advance", "reason": "Calm and exact"});
     let draft = card(&COMPETENCIES, 2);
-    ben.api.put(&scene::path(&live, "/scorecards/me"), draft).await.ok(200);
-    let refused = chief.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
+    ben.api.put(&fixtures::path(&live, "/scorecards/me"), draft).await.ok(200);
+    let refused = manager.api.post(&path, advance.clone()).await.refused(409, "conflict.state");
     let detail = text(&refused["detail"]);
     assert!(detail.contains("`anyway`") && !detail.contains("CARE"), "closed is closed: {detail}");
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
-    assert_eq!(sees(&chief, &live).await, "closed 0");
-    assert_eq!(chief.api.get(&path).await.ok(200)["may_decide"], true);
-    let decided = chief.api.post(&path, advance).await.ok(200);
+    assert_eq!(sees(&manager, &live).await, "closed 0");
+    assert_eq!(manager.api.get(&path).await.ok(200)["may_decide"], true);
+    let decided = manager.api.post(&path, advance).await.ok(200);
     assert_eq!(items(&decided).len(), 1);
 }
 
 #[tokio::test]
-async fn a_repeated_request_is_done_once_under_its_key() {
+async fn repeated_scorecard_request_with_a_key_is_applied_once() {
     let org = shared().await;
     let (ann, _, _, live) = cast(org).await;
-    let chief = org.person("manager").await;
+    let manager = org.person("manager").await;
     let amend = json!({"reason": "The log", "summary": "Less calm"});
     let decide = json!({"outcome": "offer", "reason": "Calm", "anyway": "Ben is ill"});
     let send = async |person: &Person, method: &Method, rest: &str, body: &Value| {
-        let call = person.api.call(method.clone(), &scene::path(&live, rest));
+        let call = person.api.call(method.clone(), &fixtures::path(&live, rest));
         call.key(&rest.replace('/', "-")).json(body).send().await
     };
     for (person, method, rest, body, status) in [
         (&ann, Method::PUT, "/scorecards/me", card(&COMPETENCIES, 4), 200),
         (&ann, Method::POST, "/scorecards/me/submit", json!({}), 200),
         (&ann, Method::POST, "/scorecards/me/amendments", amend.clone(), 200),
-        (&chief, Method::POST, "/scorecards/open", json!({"reason": "Tonight"}), 200),
-        (&chief, Method::POST, "/decision", decide, 200),
+        (&manager, Method::POST, "/scorecards/open", json!({"reason": "Tonight"}), 200),
+        (&manager, Method::POST, "/decision", decide, 200),
     ] {
         let first = send(person, &method, rest, &body).await.ok(status);
         let again = send(person, &method, rest, &body).await;
@@ -394,12 +394,12 @@ async fn a_repeated_request_is_done_once_under_its_key() {
 }
 
 #[tokio::test]
-async fn what_was_answered_is_there_after_the_node_was_killed() {
-    let mut org = Org::found().await;
+async fn acknowledged_scorecard_writes_survive_a_crash() {
+    let mut org = Org::start().await;
     let guest = org.person("candidate").await;
     let kit = publish(&org.admin.api, kit(&COMPETENCIES)).await;
     let live = panel(&kit, &[&org.admin], &guest).await;
-    let path = scene::path(&live, "/scorecards/me");
+    let path = fixtures::path(&live, "/scorecards/me");
     let draft = org.admin.api.put(&path, card(&COMPETENCIES, 3)).await.ok(200);
     org.crash();
     assert_eq!(org.admin.api.get(&path).await.ok(200), draft);
@@ -409,7 +409,7 @@ async fn what_was_answered_is_there_after_the_node_was_killed() {
 }
 
 #[tokio::test]
-async fn a_new_version_of_a_kit_is_for_later_interviews() {
+async fn new_kit_version_applies_only_to_later_interviews() {
     let org = shared().await;
     let (ann, guest) = (org.person("interviewer").await, org.person("candidate").await);
     let mut whole = kit(&COMPETENCIES);
@@ -421,10 +421,10 @@ async fn a_new_version_of_a_kit_is_for_later_interviews() {
     let after = panel(&id, &[&ann], &guest).await;
     for (live, version, asked, other) in [(&before, 1, "care", "luck"), (&after, 2, "luck", "care")]
     {
-        let told = ann.api.get(&scene::path(live, "/kit")).await.ok(200);
-        assert_eq!(told["kit"]["version"], version);
-        assert_eq!(told["kit"]["competencies"][1]["id"], asked);
-        let path = scene::path(live, "/scorecards/me");
+        let room_kit = ann.api.get(&fixtures::path(live, "/kit")).await.ok(200);
+        assert_eq!(room_kit["kit"]["version"], version);
+        assert_eq!(room_kit["kit"]["competencies"][1]["id"], asked);
+        let path = fixtures::path(live, "/scorecards/me");
         let wrong = ann.api.put(&path, card(&["craft", other], 3)).await;
         assert_eq!(wrong.wrong_fields("input.invalid"), ["ratings[1].competency"]);
         submit(&ann, live, card(&["craft", asked], 3)).await;
@@ -432,22 +432,22 @@ async fn a_new_version_of_a_kit_is_for_later_interviews() {
 }
 
 #[tokio::test]
-async fn the_engine_marks_words_after_the_own_card_and_sums_nothing_up() {
+async fn analyses_appear_after_submitting_a_scorecard_and_contain_no_score() {
     let (ann, ben, guest, live) = cast(shared().await).await;
-    ann.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    ann.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let question = json!({"text": "When was craft needed?"});
-    let asked = ann.api.post(&scene::path(&live, "/questions"), question).await.ok(201);
-    let answer = json!({"question_id": asked["question_id"], "text": scene::ANSWER});
-    guest.api.post(&scene::path(&live, "/answers"), answer).await.ok(201);
-    ann.api.post(&scene::path(&live, "/finish"), json!({})).await.ok(200);
+    let asked = ann.api.post(&fixtures::path(&live, "/questions"), question).await.ok(201);
+    let answer = json!({"question_id": asked["question_id"], "text": fixtures::ANSWER});
+    guest.api.post(&fixtures::path(&live, "/answers"), answer).await.ok(201);
+    ann.api.post(&fixtures::path(&live, "/finish"), json!({})).await.ok(200);
     until("the report", async || {
-        let seen = ann.api.get(&scene::path(&live, "")).await.ok(200);
+        let seen = ann.api.get(&fixtures::path(&live, "")).await.ok(200);
         (seen["report_ready"] == true).then_some(())
     })
     .await;
     let closed = async |person: &Person| {
         for rest in ["/analyses", "/report", "/export?format=csv"] {
-            let reply = person.api.get(&scene::path(&live, rest)).await;
+            let reply = person.api.get(&fixtures::path(&live, rest)).await;
             reply.refused(403, "access.denied");
         }
     };
@@ -455,15 +455,18 @@ async fn the_engine_marks_words_after_the_own_card_and_sums_nothing_up() {
     submit(&ann, &live, card(&COMPETENCIES, 4)).await;
     closed(&ben).await;
     closed(&guest).await;
-    let told = ann.api.get(&scene::path(&live, "/analyses")).await.ok(200);
-    let one = &told["items"][0];
-    assert_eq!((&one["text"], &one["competency"]), (&json!(scene::ANSWER), &json!("craft")));
-    assert!(one["signals"]["structure"].is_object(), "{told}");
-    for sum in ["score", "drivers", "baseline", "points"] {
-        assert!(!told.to_string().contains(&format!("\"{sum}\"")), "{sum} in {told}");
+    let analyses = ann.api.get(&fixtures::path(&live, "/analyses")).await.ok(200);
+    let one = &analyses["items"][0];
+    assert_eq!((&one["text"], &one["competency"]), (&json!(fixtures::ANSWER), &json!("craft")));
+    assert!(one["signals"]["structure"].is_object(), "{analyses}");
+    for aggregate in ["score", "drivers", "baseline", "points"] {
+        assert!(
+            !analyses.to_string().contains(&format!("\"{aggregate}\"")),
+            "{aggregate} in {analyses}"
+        );
     }
-    let report = ann.api.get(&scene::path(&live, "/report")).await.ok(200);
+    let report = ann.api.get(&fixtures::path(&live, "/report")).await.ok(200);
     let answered = &report["answers"][0];
-    assert_eq!(answered["answer"]["text"], scene::ANSWER);
+    assert_eq!(answered["answer"]["text"], fixtures::ANSWER);
     assert_eq!((&report["score"], &answered["analysis"]["score"]), (&Value::Null, &Value::Null));
 }

@@ -14,7 +14,7 @@ async fn find(api: &Api, path: &str, words: &str) -> Value {
 }
 
 #[test]
-fn folding_removes_what_people_leave_out_when_they_type() {
+fn search_folding_removes_case_and_diacritics() {
     for (written, typed) in [
         ("STRAẞE Weiß", "strasse weiss"),
         ("Đặng Thị Hương", "dang thi huong"),
@@ -38,16 +38,16 @@ fn folding_removes_what_people_leave_out_when_they_type() {
 
 #[tokio::test]
 async fn search_ignores_accents_respects_roles_and_says_when_there_is_more() {
-    let org = Org::found().await;
-    let (chief, host) = (org.person("manager").await, org.person("interviewer").await);
-    let (admin, opening) = (&org.admin.api, position(&chief, None, &[&host]).await);
+    let org = Org::start().await;
+    let (manager, host) = (org.person("manager").await, org.person("interviewer").await);
+    let (admin, opening) = (&org.admin.api, position(&manager, None, &[&host]).await);
     let mut ids = Vec::new();
     for name in ["Łucja Dąbrowska", "Søren Holm", "Zoë O’Dwyer", "Émile Roux", "Emil Weiß", "Demil"]
     {
-        ids.push(enter(&chief, &opening, name, &fresh_email("applicant")).await);
+        ids.push(enter(&manager, &opening, name, &fresh_email("applicant")).await);
     }
-    chief.api.patch(&page(&ids[1], ""), json!({"phone": "+45 (20) 765-432"})).await.ok(200);
-    for (words, wanted) in [
+    manager.api.patch(&page(&ids[1], ""), json!({"phone": "+45 (20) 765-432"})).await.ok(200);
+    for (words, expected) in [
         ("lucja", "Łucja Dąbrowska"),
         ("SOREN", "Søren Holm"),
         ("O'Dwyer", "Zoë O’Dwyer"),
@@ -58,20 +58,20 @@ async fn search_ignores_accents_respects_roles_and_says_when_there_is_more() {
         ("%", ""),
         ("' ", ""),
     ] {
-        let found = find(&chief.api, "search?", words).await;
-        assert_eq!(column(&found["candidates"], "display_name"), wanted, "{words}");
+        let found = find(&manager.api, "search?", words).await;
+        assert_eq!(column(&found["candidates"], "display_name"), expected, "{words}");
         assert_eq!(found["more"], false);
     }
-    let two = find(&chief.api, "search?limit=2&", "emil").await;
+    let two = find(&manager.api, "search?limit=2&", "emil").await;
     assert_eq!((two["candidates"].as_array().unwrap().len(), &two["more"]), (2, &json!(true)));
-    let long = chief.api.get(&format!("/api/v1/search?q={}", "a".repeat(301))).await;
+    let long = manager.api.get(&format!("/api/v1/search?q={}", "a".repeat(301))).await;
     assert_eq!(long.wrong_fields("input.invalid"), ["q"]);
 
-    appoint(&chief, &opening, &ids[3]).await;
+    appoint(&manager, &opening, &ids[3]).await;
     let practising = org.person("candidate").await;
-    for (api, wanted) in [
+    for (api, expected) in [
         (admin, [3, 1, 3]),
-        (&chief.api, [3, 1, 0]),
+        (&manager.api, [3, 1, 0]),
         (&host.api, [1, 0, 0]),
         (&practising.api, [0; 3]),
     ] {
@@ -79,7 +79,7 @@ async fn search_ignores_accents_respects_roles_and_says_when_there_is_more() {
         for (words, list) in [("emil", "candidates"), ("BAKÉR", "positions"), ("sam", "people")] {
             counts.push(find(api, "search?", words).await[list].as_array().unwrap().len());
         }
-        assert_eq!(counts, wanted);
+        assert_eq!(counts, expected);
     }
     assert_eq!(find(&host.api, "search?", "applicant").await["candidates"], json!([]));
 

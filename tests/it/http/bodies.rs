@@ -3,16 +3,16 @@
 use hyper::Method;
 use serde_json::json;
 
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 #[tokio::test]
-async fn a_wrong_body_is_told_which_field_and_why() {
+async fn invalid_body_error_names_the_field_and_reason() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let answers = scene::path(&practice, "/answers");
-    let question = scene::question(&practice, 0);
+    let practice = fixtures::started(&person.api).await;
+    let answers = fixtures::path(&practice, "/answers");
+    let question = fixtures::question(&practice, 0);
     let unknown = [
         ("/api/v1/interviews", json!({"kind": "practice", "colour": "red"}), "colour"),
         (
@@ -61,7 +61,7 @@ async fn a_wrong_body_is_told_which_field_and_why() {
     }
     let none = json!({"question_id": "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b", "text": "x"});
     person.api.post(&answers, none).await.refused(404, "not_found");
-    let later = json!({"question_id": scene::question(&practice, 1), "text": "x"});
+    let later = json!({"question_id": fixtures::question(&practice, 1), "text": "x"});
     person.api.post(&answers, later).await.refused(409, "conflict.state");
     let retention = json!({"rules": [{"kind": "live"}]});
     let reply = org.admin.api.put("/api/v1/admin/retention", retention).await;
@@ -69,12 +69,12 @@ async fn a_wrong_body_is_told_which_field_and_why() {
 }
 
 #[tokio::test]
-async fn what_somebody_calls_their_practice_comes_back_as_they_wrote_it() {
+async fn practice_title_is_returned_unchanged() {
     let api = &shared().await.person("candidate").await.api;
     for text in [" x ", "x\n", "\tx", "\u{1}x", "\u{200F}x", "x\r\ny"] {
         let body = json!({"kind": "practice", "title": text, "role": text});
-        let made = api.post("/api/v1/interviews", body).await.ok(201);
-        let seen = api.get(&scene::path(&made, "")).await.ok(200);
+        let created = api.post("/api/v1/interviews", body).await.ok(201);
+        let seen = api.get(&fixtures::path(&created, "")).await.ok(200);
         assert_eq!((&seen["title"], &seen["role"]), (&json!(text), &json!(text)));
         api.put("/api/v1/me/context", json!({"target_role": text})).await.ok(200);
         assert_eq!(api.get("/api/v1/me/context").await.ok(200)["target_role"], text);
@@ -84,7 +84,7 @@ async fn what_somebody_calls_their_practice_comes_back_as_they_wrote_it() {
 }
 
 #[tokio::test]
-async fn what_is_not_json_is_refused_by_its_kind() {
+async fn non_json_body_is_rejected_by_content_type() {
     let org = shared().await;
     let person = org.person("candidate").await;
     let post = |content_type: &'static str, body: Vec<u8>| {
@@ -111,16 +111,16 @@ async fn what_is_not_json_is_refused_by_its_kind() {
 }
 
 #[tokio::test]
-async fn half_a_character_harms_nobody() {
+async fn lone_surrogate_in_a_body_is_harmless() {
     let org = shared().await;
     let (one, other) = (org.person("candidate").await, org.person("candidate").await);
-    let practice = scene::begun(&one.api).await;
-    let question = scene::question(&practice, 0);
+    let practice = fixtures::started(&one.api).await;
+    let question = fixtures::question(&practice, 0);
     let halves = [
         ("/api/v1/interviews".to_owned(), r#"{"kind":"practice","title":"\ud800"}"#.to_owned()),
         ("/api/v1/interviews".to_owned(), r#"{"kind":"practice","\udc00":"x"}"#.to_owned()),
         (
-            scene::path(&practice, "/answers"),
+            fixtures::path(&practice, "/answers"),
             format!(r#"{{"question_id":"{question}","text":"so \ud83d"}}"#),
         ),
     ];
@@ -132,15 +132,15 @@ async fn half_a_character_harms_nobody() {
     let call = one.api.call(Method::PUT, "/api/v1/me/context").text("application/json", body);
     call.send().await.refused(400, "input.invalid");
     // Both the sender and other clients can still write.
-    scene::answer(&one.api, &practice, 0, "I wrote \u{1f600} and it was kept.").await;
-    scene::reported(&other.api).await;
-    let events = scene::events(&one.api, &practice).await;
+    fixtures::answer(&one.api, &practice, 0, "I wrote \u{1f600} and it was kept.").await;
+    fixtures::reported(&other.api).await;
+    let events = fixtures::events(&one.api, &practice).await;
     let kept = events.iter().find(|event| event["kind"] == "answer.analysed").unwrap();
     assert_eq!(kept["data"]["text"], "I wrote \u{1f600} and it was kept.");
 }
 
 #[tokio::test]
-async fn what_is_not_there_says_so_as_a_problem() {
+async fn unknown_resource_returns_a_problem_response() {
     let api = shared().await.node.api();
     for path in ["/api/v1/nothing", "/api", "/api/v2/me", "/.well-known/nothing"] {
         api.get(path).await.refused(404, "not_found");

@@ -3,13 +3,13 @@
 use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
+use crate::fixtures;
 use crate::org::Org;
-use crate::scene;
 
 const PATH: &str = "/api/v1/calibrations";
 
 async fn add(api: &Api, version: &str) -> Value {
-    let body = json!({"version": version, "toml": scene::calibration(version)});
+    let body = json!({"version": version, "toml": fixtures::calibration(version)});
     api.post(PATH, body).await.ok(201)
 }
 
@@ -18,22 +18,22 @@ async fn activate(api: &Api, version: &str) -> Value {
 }
 
 /// The calibration and the score of a new answer.
-async fn weighed(api: &Api) -> (String, f64) {
-    let practice = scene::begun(api).await;
-    let answer = scene::answer(api, &practice, 0, scene::ANSWER).await;
+async fn score_new_answer(api: &Api) -> (String, f64) {
+    let practice = fixtures::started(api).await;
+    let answer = fixtures::answer(api, &practice, 0, fixtures::ANSWER).await;
     let analysis = &answer["analysis"];
-    scene::check_analysis(analysis);
+    fixtures::check_analysis(analysis);
     (text(&analysis["calibration"]["version"]), analysis["score"].as_f64().unwrap())
 }
 
 #[tokio::test]
-async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
-    let mut org = Org::found().await;
+async fn calibration_applies_from_activation_and_can_be_rolled_back() {
+    let mut org = Org::start().await;
     let person = org.person("candidate").await;
-    let (version, usual) = weighed(&person.api).await;
+    let (version, usual) = score_new_answer(&person.api).await;
     assert_eq!(version, "core-11");
-    let stored = scene::reported(&person.api).await;
-    let report = person.api.get(&scene::path(&stored, "/report")).await.ok(200);
+    let stored = fixtures::reported(&person.api).await;
+    let report = person.api.get(&fixtures::path(&stored, "/report")).await.ok(200);
 
     let admin = &org.admin.api;
     let added = add(admin, "house-1").await;
@@ -41,9 +41,9 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
     assert_eq!(added["weights"]["structure"], 150);
     assert_eq!(added["by"], json!(org.admin.id));
     assert!(added["golden"].as_array().unwrap().len() >= 20);
-    assert_eq!(weighed(&person.api).await.0, "core-11", "it is not in force yet");
+    assert_eq!(score_new_answer(&person.api).await.0, "core-11", "it is not in force yet");
     assert_eq!(activate(admin, "house-1").await["active"], true);
-    let (version, other) = weighed(&person.api).await;
+    let (version, other) = score_new_answer(&person.api).await;
     assert_eq!(version, "house-1");
     assert_ne!(usual, other);
     let modes = person.api.get("/api/v1/modes").await.ok(200);
@@ -53,13 +53,13 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
     assert!(changes.contains("Structure: counts 140 % instead of 150 %."), "{changes}");
 
     // Existing reports are unchanged.
-    let again = person.api.get(&scene::path(&stored, "/report")).await.ok(200);
+    let again = person.api.get(&fixtures::path(&stored, "/report")).await.ok(200);
     assert_eq!(again, report);
 
     org.crash();
     let admin = &org.admin.api;
     let person = person.api.at(org.node.address());
-    assert_eq!(weighed(&person).await.0, "house-1");
+    assert_eq!(score_new_answer(&person).await.0, "house-1");
     let list = admin.get(PATH).await.ok(200);
     assert_eq!(list["active"], "house-1");
     let versions: Vec<String> = items(&list).iter().map(|one| text(&one["version"])).collect();
@@ -71,7 +71,7 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
         ]
     );
     activate(admin, "core-11").await;
-    let (version, back) = weighed(&person).await;
+    let (version, back) = score_new_answer(&person).await;
     assert_eq!((version.as_str(), back), ("core-11", usual));
     let list = admin.get(PATH).await.ok(200);
     let then: Vec<&Value> =
@@ -80,14 +80,14 @@ async fn a_calibration_weighs_from_its_activation_on_and_can_be_taken_back() {
 }
 
 #[tokio::test]
-async fn a_calibration_never_changes_and_bad_ones_are_refused_with_the_rule() {
-    let org = Org::found().await;
+async fn calibrations_are_immutable_and_invalid_ones_are_rejected_with_the_rule() {
+    let org = Org::start().await;
     let admin = &org.admin.api;
     let post = async |version: &str, toml: String| {
         admin.post(PATH, json!({"version": version, "toml": toml})).await
     };
     add(admin, "house-1").await;
-    let other = scene::calibration("house-1").replacen("weight = 50", "weight = 51", 1);
+    let other = fixtures::calibration("house-1").replacen("weight = 50", "weight = 51", 1);
     post("house-1", other).await.refused(409, "conflict.state");
     let toml = greenroom_insight::calibration::built_in::NEWEST.to_owned();
     post("core-11", toml.clone()).await.refused(409, "conflict.state");
@@ -105,12 +105,12 @@ async fn a_calibration_never_changes_and_bad_ones_are_refused_with_the_rule() {
     let path = format!("{PATH}/house-9/activate");
     admin.post(&path, json!({})).await.refused(404, "not_found");
     let shown = admin.get(&format!("{PATH}/house-1")).await.ok(200);
-    assert_eq!(shown["toml"], json!(scene::calibration("house-1")));
+    assert_eq!(shown["toml"], json!(fixtures::calibration("house-1")));
 
     for role in ["manager", "interviewer", "candidate", "observer"] {
         let person = org.person(role).await;
         person.api.get(PATH).await.refused(403, "access.denied");
-        let body = json!({"version": "mine", "toml": scene::calibration("mine")});
+        let body = json!({"version": "mine", "toml": fixtures::calibration("mine")});
         person.api.post(PATH, body).await.refused(403, "access.denied");
         let path = format!("{PATH}/house-1/activate");
         person.api.post(&path, json!({})).await.refused(403, "access.denied");
@@ -119,14 +119,14 @@ async fn a_calibration_never_changes_and_bad_ones_are_refused_with_the_rule() {
 
 #[tokio::test]
 async fn drift_says_what_would_change_over_stored_answers() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (person, admin) = (org.person("candidate").await, &org.admin.api);
     add(admin, "house-1").await;
     for _ in 0..3 {
-        weighed(&person.api).await;
+        score_new_answer(&person.api).await;
     }
-    let practice = scene::begun(&person.api).await;
-    scene::answer(&person.api, &practice, 0, "Patience, I think.").await;
+    let practice = fixtures::started(&person.api).await;
+    fixtures::answer(&person.api, &practice, 0, "Patience, I think.").await;
     let drift = admin.get(&format!("{PATH}/house-1/drift?against=core-11")).await.ok(200);
     assert_eq!(
         (&drift["from"]["version"], &drift["to"]["version"]),
@@ -162,10 +162,10 @@ async fn drift_says_what_would_change_over_stored_answers() {
 
 #[tokio::test]
 async fn modes_can_be_mixed_one_of_each_kind() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     let practice = async |mode: &str| {
-        let body = json!({"kind": "practice", "mode": mode, "questions": scene::QUESTIONS});
+        let body = json!({"kind": "practice", "mode": mode, "questions": fixtures::QUESTIONS});
         person.api.post("/api/v1/interviews", body).await
     };
     let mixed = practice("amazon+backend+system_design").await.ok(201);

@@ -21,8 +21,8 @@ fn posts(profile: &Value) -> Vec<[String; 2]> {
 }
 
 #[tokio::test]
-async fn people_correct_once_what_was_read_of_their_cv() {
-    let org = Org::found().await;
+async fn corrected_career_replaces_the_parsed_one_until_the_cv_changes() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     let api = &person.api;
     let career = json!({"stages": [
@@ -38,12 +38,12 @@ async fn people_correct_once_what_was_read_of_their_cv() {
     );
     assert_eq!(posts(&read), [["Nurse", "Oak Ward"]]);
 
-    let told = api.put(PROFILE, career).await.ok(200);
-    assert_eq!(api.get(PROFILE).await.ok(200), told);
-    assert_eq!(told["cv"]["confirmed"], true);
-    assert_eq!(posts(&told), [["Ward manager", "Oak Ward"], ["Diploma", "Leeds College"]]);
-    assert_eq!(told["cv"]["stages"][1]["kind"], "study");
-    assert_eq!((&told["cv"]["years"], &told["cv"]["goes_on"]), (&json!(null), &json!(true)));
+    let profile = api.put(PROFILE, career).await.ok(200);
+    assert_eq!(api.get(PROFILE).await.ok(200), profile);
+    assert_eq!(profile["cv"]["confirmed"], true);
+    assert_eq!(posts(&profile), [["Ward manager", "Oak Ward"], ["Diploma", "Leeds College"]]);
+    assert_eq!(profile["cv"]["stages"][1]["kind"], "study");
+    assert_eq!((&profile["cv"]["years"], &profile["cv"]["goes_on"]), (&json!(null), &json!(true)));
 
     // Other context fields can change freely, but a new CV discards the correction.
     api.put("/api/v1/me/context", json!({"cv_text": CV, "target_role": "Nurse"})).await.ok(200);
@@ -64,7 +64,7 @@ async fn people_correct_once_what_was_read_of_their_cv() {
 }
 
 #[tokio::test]
-async fn a_career_that_cannot_be_is_refused_by_field() {
+async fn invalid_career_is_rejected_with_field_errors() {
     let api = &shared().await.person("candidate").await.api;
     with_cv(api, CV).await;
     for (stage, field) in [

@@ -1,24 +1,24 @@
 //! Tests of the optional LLM, against a mock server.
 
-mod careful;
 mod job_ads;
-mod model;
+mod llm_mock;
 mod rephrase;
+mod review;
 mod rubric;
-mod secure;
+mod tls;
 
-use model::{Act, Model};
+use llm_mock::{Behaviour, Model};
 use serde_json::json;
 
 use crate::api::text;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{Org, Person, shared};
-use crate::scene;
 
 /// A node with this model and these extra settings.
 async fn with(model: &Model, more: &[String]) -> Org {
-    let mut within: Vec<String> = [
+    let mut wrapper: Vec<String> = [
         "env",
         &format!("GREENROOM_CHAT_URL={}", model.url),
         "GREENROOM_CHAT_MODEL=tiny",
@@ -27,8 +27,8 @@ async fn with(model: &Model, more: &[String]) -> Org {
     ]
     .map(str::to_owned)
     .to_vec();
-    within.extend_from_slice(more);
-    Org::on(Node::start_in(&within, "127.0.0.1:0")).await
+    wrapper.extend_from_slice(more);
+    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
 }
 
 /// A person with a CV, and the path of the example for an answer.
@@ -36,10 +36,10 @@ async fn practised(org: &Org) -> (Person, String) {
     let person = org.person("candidate").await;
     let context = json!({"cv_text": "Shift lead at a returns desk. Nine colleagues."});
     person.api.put("/api/v1/me/context", context).await.ok(200);
-    let practice = scene::begun(&person.api).await;
-    let told = scene::answer(&person.api, &practice, 0, scene::ANSWER).await;
-    let answer = text(&told["answer_id"]);
-    let path = scene::path(&practice, &format!("/answers/{answer}/model-answer"));
+    let practice = fixtures::started(&person.api).await;
+    let analysed = fixtures::answer(&person.api, &practice, 0, fixtures::ANSWER).await;
+    let answer = text(&analysed["answer_id"]);
+    let path = fixtures::path(&practice, &format!("/answers/{answer}/model-answer"));
     (person, path)
 }
 
@@ -56,45 +56,45 @@ async fn an_example_is_marked_and_quotes_only_what_the_person_wrote() {
     let written = json!({"text": "At the returns desk I led nine colleagues.",
         "quotes": ["removed the second scan", "Nine colleagues", "moved the second scan",
             "a robot"]});
-    model.will_write(&format!("```json\n{written}\n```"));
-    let told = person.api.post(&path, json!({})).await.ok(200);
-    assert_eq!(told["text"], written["text"]);
-    assert_eq!(told["written_by"], json!({"kind": "model", "model": "tiny"}));
-    assert_eq!(told["dropped_quotes"], 2);
-    let quotes = told["quotes"].as_array().unwrap();
+    model.respond_with(&format!("```json\n{written}\n```"));
+    let example = person.api.post(&path, json!({})).await.ok(200);
+    assert_eq!(example["text"], written["text"]);
+    assert_eq!(example["written_by"], json!({"kind": "model", "model": "tiny"}));
+    assert_eq!(example["dropped_quotes"], 2);
+    let quotes = example["quotes"].as_array().unwrap();
     assert_eq!((&quotes[0]["source"], &quotes[1]["source"]), (&json!("answer"), &json!("cv")));
     let (from, to) = (quotes[0]["from"].as_u64().unwrap(), quotes[0]["to"].as_u64().unwrap());
     let words: String =
-        scene::ANSWER.chars().skip(from as usize).take((to - from) as usize).collect();
+        fixtures::ANSWER.chars().skip(from as usize).take((to - from) as usize).collect();
     assert_eq!(words, "removed the second scan");
-    let (head, asked) = model.last();
+    let (head, request) = model.last();
     assert!(head.starts_with("POST /v1/chat/completions HTTP/1.1"), "{head}");
     assert!(head.to_lowercase().contains("authorization: bearer sesame"), "{head}");
-    assert_eq!((&asked["model"], &asked["stream"]), (&json!("tiny"), &json!(false)));
-    let material = text(&asked["messages"][1]["content"]);
-    assert!(material.contains(scene::ANSWER) && material.contains(scene::QUESTIONS[0]));
-    assert!(!asked.to_string().contains(&person.id), "the model learns no id of ours");
+    assert_eq!((&request["model"], &request["stream"]), (&json!("tiny"), &json!(false)));
+    let material = text(&request["messages"][1]["content"]);
+    assert!(material.contains(fixtures::ANSWER) && material.contains(fixtures::QUESTIONS[0]));
+    assert!(!request.to_string().contains(&person.id), "the model learns no id of ours");
     let after = person.api.get(&format!("{interview}/events")).await.ok(200);
     assert_eq!(after, events, "nothing of it is kept");
 }
 
 #[tokio::test]
-async fn a_model_that_is_slow_huge_broken_or_gone_is_told_and_harms_nothing() {
+async fn slow_oversized_broken_or_unreachable_llm_is_reported_and_harmless() {
     let model = Model::start().await;
     let org = with(&model, &[]).await;
     let (person, path) = practised(&org).await;
-    let refused = async |act: Act, words: &str| {
+    let refused = async |act: Behaviour, words: &str| {
         // Succeed in between, so that the circuit breaker stays closed.
-        model.will_write("Just words.");
+        model.respond_with("Just words.");
         person.api.post(&path, json!({})).await.ok(200);
-        model.will(act.clone());
+        model.set_behaviour(act.clone());
         let problem = person.api.post(&path, json!({})).await.refused(503, "chat.unavailable");
         let detail = text(&problem["detail"]);
         assert!(detail.contains(words), "{act:?}: {detail}");
     };
-    let say = |status, headers, body: &str| Act::Say(status, headers, body.to_owned());
-    refused(Act::Wait, "within 2 seconds").await;
-    refused(Act::Flood, "larger than 4096 bytes").await;
+    let say = |status, headers, body: &str| Behaviour::Say(status, headers, body.to_owned());
+    refused(Behaviour::Wait, "within 2 seconds").await;
+    refused(Behaviour::Flood, "larger than 4096 bytes").await;
     refused(say(200, "", "{\"choices\": ["), "not a chat completion").await;
     refused(say(200, "", "{\"choices\": []}"), "empty").await;
     refused(say(200, "", "{\"error\": \"no\"}"), "not a chat completion").await;
@@ -106,7 +106,7 @@ async fn a_model_that_is_slow_huge_broken_or_gone_is_told_and_harms_nothing() {
 }
 
 #[tokio::test]
-async fn a_model_that_is_gone_is_left_alone_after_some_failures() {
+async fn unreachable_llm_is_paused_after_repeated_failures() {
     let model = Model::start().await;
     let org = with(&model, &[]).await;
     let (person, path) = practised(&org).await;
@@ -114,7 +114,7 @@ async fn a_model_that_is_gone_is_left_alone_after_some_failures() {
         let problem = person.api.post(&path, json!({})).await.refused(503, "chat.unavailable");
         assert!(text(&problem["detail"]).contains(words), "{problem}");
     };
-    model.will(Act::Say(500, "", "oops".to_owned()));
+    model.set_behaviour(Behaviour::Say(500, "", "oops".to_owned()));
     refused("status 500").await;
     refused("status 500").await;
     model.stop().await;
@@ -122,20 +122,20 @@ async fn a_model_that_is_gone_is_left_alone_after_some_failures() {
     for _ in 0..5 {
         refused("paused after repeated failures; try again in").await;
     }
-    assert_eq!(model.asked(), 2);
-    let told = || org.node.stderr().matches("pausing language model requests").count();
-    until("the log says so", async || (told() > 0).then_some(())).await;
-    assert_eq!(told(), 1);
+    assert_eq!(model.request_count(), 2);
+    let pause_logs = || org.node.stderr().matches("pausing language model requests").count();
+    until("the log says so", async || (pause_logs() > 0).then_some(())).await;
+    assert_eq!(pause_logs(), 1);
 }
 
 #[tokio::test]
-async fn without_a_model_it_says_so_and_strangers_learn_nothing() {
+async fn missing_llm_is_reported_and_other_users_get_not_found() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let told = scene::answer(&person.api, &practice, 0, scene::ANSWER).await;
-    let path = |answer: &str| scene::path(&practice, &format!("/answers/{answer}/model-answer"));
-    let own = path(&text(&told["answer_id"]));
+    let practice = fixtures::started(&person.api).await;
+    let analysed = fixtures::answer(&person.api, &practice, 0, fixtures::ANSWER).await;
+    let path = |answer: &str| fixtures::path(&practice, &format!("/answers/{answer}/model-answer"));
+    let own = path(&text(&analysed["answer_id"]));
     person.api.post(&own, json!({})).await.refused(503, "chat.unavailable");
     org.admin.api.post(&own, json!({})).await.refused(404, "not_found");
     person.api.post(&path("no-id"), json!({})).await.refused(404, "not_found");

@@ -28,8 +28,8 @@ async fn cv_text(api: &Api) -> String {
 }
 
 #[tokio::test]
-async fn a_cv_comes_back_as_it_was_and_its_text_is_in_the_context() {
-    let mut org = Org::found().await;
+async fn cv_downloads_unchanged_and_its_text_is_in_the_context() {
+    let mut org = Org::start().await;
     let person = org.person("candidate").await;
     person.api.get(CV).await.refused(404, "not_found");
     let before = json!({"cv_text": "old", "job_description": "Bake.", "target_role": "Baker",
@@ -38,11 +38,11 @@ async fn a_cv_comes_back_as_it_was_and_its_text_is_in_the_context() {
     // 190,000 bytes make two parts. The text has normalised line endings and no byte order mark.
     let line = "Led the night shift; Zo\u{eb} kept the books.\r\n";
     let bytes = ["\u{feff}".to_owned(), line.repeat(190_000 / line.len())].concat().into_bytes();
-    let wanted = line.repeat(190_000 / line.len()).replace("\r\n", "\n");
+    let expected = line.repeat(190_000 / line.len()).replace("\r\n", "\n");
     let reply = upload(&person.api, "Zo\u{eb}'s CV.md", "text/markdown", &bytes).send().await;
-    assert_eq!(reply.ok(200), json!({"characters": wanted.chars().count()}));
+    assert_eq!(reply.ok(200), json!({"characters": expected.chars().count()}));
     let context = person.api.get("/api/v1/me/context").await.ok(200);
-    assert_eq!(context["cv_text"], wanted);
+    assert_eq!(context["cv_text"], expected);
     assert_eq!(context["job_description"], "Bake.", "the rest stays");
     assert_eq!(context["assist_intensity"], 3);
 
@@ -53,8 +53,8 @@ async fn a_cv_comes_back_as_it_was_and_its_text_is_in_the_context() {
     assert_eq!((reply.status, &reply.body[..]), (200, &bytes[..]));
     assert_eq!(reply.header("content-type"), "text/markdown; charset=utf-8");
     assert_eq!(reply.header("x-content-type-options"), "nosniff");
-    let wanted = "attachment; filename=\"Zo__s CV.md\"; filename*=UTF-8''Zo%C3%AB%27s%20CV.md";
-    assert_eq!(reply.header("content-disposition"), wanted);
+    let expected = "attachment; filename=\"Zo__s CV.md\"; filename*=UTF-8''Zo%C3%AB%27s%20CV.md";
+    assert_eq!(reply.header("content-disposition"), expected);
 
     // A new upload replaces the old one completely.
     upload(&person_api, "cv.txt", "text/plain", b"Short.").send().await.ok(200);
@@ -70,7 +70,7 @@ async fn a_cv_comes_back_as_it_was_and_its_text_is_in_the_context() {
 }
 
 #[tokio::test]
-async fn a_cv_is_for_its_owner_alone() {
+async fn only_the_owner_can_access_a_cv() {
     let org = shared().await;
     let (owner, other) = (org.person("candidate").await, org.person("candidate").await);
     upload(&owner.api, "cv.txt", "text/plain", b"Mine.").send().await.ok(200);
@@ -100,7 +100,7 @@ async fn the_same_upload_under_the_same_key_happens_once_whatever_its_boundary()
 }
 
 #[tokio::test]
-async fn a_file_that_cannot_be_read_changes_nothing_and_says_why() {
+async fn unreadable_file_is_rejected_with_a_reason_and_changes_nothing() {
     let person = shared().await.person("candidate").await;
     upload(&person.api, "cv.txt", "text/plain", b"Good.").send().await.ok(200);
     let unsupported = [

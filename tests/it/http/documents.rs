@@ -89,14 +89,14 @@ fn pdf_of(font: &str, pages: &[String], fields: &[&str], trailer: &str) -> Vec<u
     objects.extend(pages.iter().map(stream));
     objects.extend(fields.iter().map(|field| format!("<</Type/Annot{field}>>")));
     let mut bytes = b"%PDF-1.4\n".to_vec();
-    let mut places = Vec::new();
+    let mut offsets = Vec::new();
     for (n, object) in (1..).zip(&objects) {
-        places.push(bytes.len());
+        offsets.push(bytes.len());
         bytes.extend(format!("{n} 0 obj\n{object}\nendobj\n").into_bytes());
     }
     let start = bytes.len();
     let mut tail = format!("xref\n0 {}\n0000000000 65535 f \n", objects.len() + 1);
-    places.iter().for_each(|place| tail.push_str(&format!("{place:010} 00000 n \n")));
+    offsets.iter().for_each(|offset| tail.push_str(&format!("{offset:010} 00000 n \n")));
     let size = objects.len() + 1;
     tail.push_str(&format!(
         "trailer\n<</Size {size}/Root 1 0 R{trailer}>>\nstartxref\n{start}\n%%EOF\n"
@@ -108,7 +108,7 @@ fn pdf_of(font: &str, pages: &[String], fields: &[&str], trailer: &str) -> Vec<u
 const WORDS: &str = "Baker in Lisbon since 2011, leads a team of five people";
 
 #[tokio::test]
-async fn documents_of_real_programs_are_read() {
+async fn documents_from_real_applications_are_parsed() {
     let person = shared().await.person("candidate").await;
     for (name, pages, all) in [
         ("one-column.pdf", Some(1), ["team of five", "2019", "900 ms to 240 ms", "PostgreSQL"]),
@@ -123,19 +123,19 @@ async fn documents_of_real_programs_are_read() {
         // The type is detected from the content.
         for sent in [name, "cv.txt"] {
             let reply = upload(&person.api, sent, "text/plain", &file(name)).send().await;
-            let told = reply.ok(200);
-            assert_eq!(told.get("pages").and_then(Value::as_u64), pages, "{name}");
+            let uploaded = reply.ok(200);
+            assert_eq!(uploaded.get("pages").and_then(Value::as_u64), pages, "{name}");
             let context = person.api.get("/api/v1/me/context").await.ok(200);
             let cv = text(&context["cv_text"]);
-            assert_eq!(told["characters"], cv.chars().count());
+            assert_eq!(uploaded["characters"], cv.chars().count());
             for words in all {
                 assert!(cv.contains(words), "{name} lacks {words}: {cv}");
             }
         }
         assert_eq!(&person.api.get("/api/v1/me/cv").await.body[..], file(name));
     }
-    let told = upload(&person.api, "cv.pdf", "", &pdf(3, WORDS, "")).send().await.ok(200);
-    assert_eq!(told["pages"], 3);
+    let uploaded = upload(&person.api, "cv.pdf", "", &pdf(3, WORDS, "")).send().await.ok(200);
+    assert_eq!(uploaded["pages"], 3);
     // A font with widths in 2048ths, so that each letter seems to overlap the next.
     let words = "Wound care and triage, Oak Ward";
     let font = format!(
@@ -148,7 +148,7 @@ async fn documents_of_real_programs_are_read() {
     assert_eq!(person.api.get("/api/v1/me/context").await.ok(200)["cv_text"], words);
     // A tab with a space on both sides, a letter-spaced heading, and an accent typed as an
     // apostrophe.
-    for (words, wanted) in [
+    for (words, expected) in [
         (
             "Nurse, Oak Ward) Tj 90 0 Td ( ) Tj 300 0 Td ( ) Tj 4 0 Td (2014 - 2018",
             "Nurse, Oak Ward\t2014 - 2018",
@@ -161,7 +161,7 @@ async fn documents_of_real_programs_are_read() {
         ("Bachelor\\264s degree, Oak College", "Bachelor´s degree, Oak College"),
     ] {
         upload(&person.api, "cv.pdf", "", &pdf(1, words, "")).send().await.ok(200);
-        assert_eq!(person.api.get("/api/v1/me/context").await.ok(200)["cv_text"], wanted);
+        assert_eq!(person.api.get("/api/v1/me/context").await.ok(200)["cv_text"], expected);
     }
     // Deleted rows and words do not merge paragraphs.
     let row = b"<w:document><w:tbl><w:tr><w:trPr><w:del/></w:trPr><w:tc>\
@@ -264,12 +264,12 @@ const LINES: &[(&str, &str)] = &[
 ];
 
 #[tokio::test]
-async fn lines_of_a_document_stay_lines() {
+async fn document_line_breaks_are_preserved() {
     let person = shared().await.person("candidate").await;
-    for (name, wanted) in LINES {
+    for (name, expected) in LINES {
         upload(&person.api, name, "", &file(name)).send().await.ok(200);
         let context = person.api.get("/api/v1/me/context").await.ok(200);
-        assert_eq!(context["cv_text"], *wanted, "{name}");
+        assert_eq!(context["cv_text"], *expected, "{name}");
     }
 }
 
@@ -311,8 +311,8 @@ async fn words_that_a_style_hides_are_not_read() {
 }
 
 #[tokio::test]
-async fn hostile_documents_are_refused_in_words_and_change_nothing() {
-    let org = Org::found().await;
+async fn malicious_documents_are_rejected_with_a_reason_and_change_nothing() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     upload(&person.api, "cv.txt", "text/plain", b"Good.").send().await.ok(200);
     let before = org.node.peak_kib();
@@ -342,13 +342,17 @@ async fn hostile_documents_are_refused_in_words_and_change_nothing() {
     }
     let bomb = bomb.finish().unwrap().into_inner();
     refused(api, "h.docx", &bomb, "too large").await;
-    let (said, small) = ((300_u32 << 20).to_le_bytes(), 1_000_u32.to_le_bytes());
-    let mut lying = bomb.clone();
-    let places: Vec<usize> =
-        lying.windows(4).enumerate().filter(|(_, w)| *w == said).map(|(n, _)| n).collect();
-    assert!(!places.is_empty());
-    places.iter().for_each(|place| lying[*place..place + 4].copy_from_slice(&small));
-    let reply = upload(api, "i.docx", "", &lying).send().await;
+    let (declared_size, small) = ((300_u32 << 20).to_le_bytes(), 1_000_u32.to_le_bytes());
+    let mut understated = bomb.clone();
+    let offsets: Vec<usize> = understated
+        .windows(4)
+        .enumerate()
+        .filter(|(_, w)| *w == declared_size)
+        .map(|(n, _)| n)
+        .collect();
+    assert!(!offsets.is_empty());
+    offsets.iter().for_each(|offset| understated[*offset..offset + 4].copy_from_slice(&small));
+    let reply = upload(api, "i.docx", "", &understated).send().await;
     reply.refused(422, "input.unreadable");
     let nested = [vec![b'<'; 0], "<a>".repeat(100_000).into_bytes()].concat();
     refused(api, "j.docx", &docx(&nested), "nested").await;
@@ -368,10 +372,10 @@ async fn hostile_documents_are_refused_in_words_and_change_nothing() {
     // A file with a flipped byte is either parsed or refused.
     for (name, bytes) in [("r.pdf", &file("one-column.pdf")), ("r.docx", &real)] {
         for n in 0..12 {
-            let mut bent = bytes.clone();
-            let at = (bent.len() / 13) * (n + 1);
-            bent[at] ^= 0x55;
-            let reply = upload(api, name, "", &bent).send().await;
+            let mut mutated = bytes.clone();
+            let at = (mutated.len() / 13) * (n + 1);
+            mutated[at] ^= 0x55;
+            let reply = upload(api, name, "", &mutated).send().await;
             assert!([200, 422].contains(&reply.status), "{name} {at}: {}", reply.text());
         }
     }

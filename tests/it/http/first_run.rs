@@ -9,7 +9,7 @@ use crate::node::Node;
 use crate::org::{ADMIN, Org, PASSWORD};
 
 #[tokio::test]
-async fn before_setup_only_the_open_routes_answer() {
+async fn only_public_routes_respond_before_setup() {
     let node = Node::start();
     let api = node.api();
     let document = api.get("/api/openapi.json").await.ok(200);
@@ -42,7 +42,7 @@ async fn before_setup_only_the_open_routes_answer() {
 }
 
 #[tokio::test]
-async fn setup_takes_the_token_once_and_then_never_again() {
+async fn setup_token_works_only_once() {
     let mut node = Node::start();
     let token = node.setup_token();
     let link = format!("/setup#{token}");
@@ -85,7 +85,7 @@ async fn setup_takes_the_token_once_and_then_never_again() {
 }
 
 #[tokio::test]
-async fn of_many_setups_at_once_one_wins() {
+async fn only_one_of_many_concurrent_setups_succeeds() {
     let node = Node::start();
     let setup = |n: usize| {
         let body = json!({"token": node.setup_token(), "organisation": "Lighthouse",
@@ -106,7 +106,7 @@ async fn of_many_setups_at_once_one_wins() {
 
 #[cfg(unix)]
 #[tokio::test]
-async fn the_data_directory_is_the_operators_alone() {
+async fn data_directory_is_accessible_only_to_its_owner() {
     use std::os::unix::fs::PermissionsExt;
     let node = Node::start();
     let mode =

@@ -5,8 +5,8 @@ use serde_json::json;
 
 use super::routes::routes;
 use crate::api::Reply;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 #[track_caller]
 fn check(reply: &Reply, what: &str) {
@@ -21,11 +21,11 @@ fn check(reply: &Reply, what: &str) {
 }
 
 #[tokio::test]
-async fn every_response_of_every_route_is_guarded() {
+async fn every_response_has_the_security_headers() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let id = scene::id(&practice);
+    let practice = fixtures::started(&person.api).await;
+    let id = fixtures::id(&practice);
     let document = org.node.api().get("/api/openapi.json").await.ok(200);
     for route in routes(&document) {
         // A body that no route accepts, so that nothing changes. Read routes ignore it.
@@ -48,21 +48,22 @@ async fn every_response_of_every_route_is_guarded() {
 }
 
 #[tokio::test]
-async fn a_request_keeps_its_id_or_gets_one() {
+async fn request_id_is_kept_or_generated() {
     let api = shared().await.node.api();
-    let asked = |id: &str| api.call(Method::GET, "/api/v1/me").header("x-request-id", id).send();
+    let get_with_id =
+        |id: &str| api.call(Method::GET, "/api/v1/me").header("x-request-id", id).send();
     let long = "x".repeat(128);
     for good in ["a", "A.b_c-9", &long] {
-        let reply = asked(good).await;
+        let reply = get_with_id(good).await;
         assert_eq!(reply.header("x-request-id"), good);
         assert_eq!(reply.refused(401, "auth.missing")["request_id"], good);
     }
     let too_long = "x".repeat(129);
     for bad in ["", "a b", "a/b", "caf\u{e9}", "a;b", &too_long] {
-        let reply = asked(bad).await;
-        let made = reply.header("x-request-id");
-        assert_ne!(made, bad);
-        assert_eq!(made.len(), 36, "{made}");
+        let reply = get_with_id(bad).await;
+        let generated = reply.header("x-request-id");
+        assert_ne!(generated, bad);
+        assert_eq!(generated.len(), 36, "{generated}");
     }
     let (one, two) = (api.get("/livez").await, api.get("/livez").await);
     assert_ne!(one.header("x-request-id"), two.header("x-request-id"));

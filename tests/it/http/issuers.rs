@@ -16,9 +16,9 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use crate::api::text;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::{Node, run};
 use crate::org::Org;
-use crate::scene;
 use crate::socket::Socket;
 
 const ISSUER: &str = "https://id.example.org";
@@ -85,13 +85,13 @@ fn file(keys: &[&Value]) -> (tempfile::TempDir, String) {
     (folder, path)
 }
 
-pub(super) fn within(variables: &[String]) -> Vec<String> {
+pub(super) fn env_wrapper(variables: &[String]) -> Vec<String> {
     [&["env".to_owned()], variables].concat()
 }
 
 async fn org(issuers: &Value) -> Org {
     let variable = format!("GREENROOM_AUTH_ISSUERS={issuers}");
-    Org::on(Node::start_in(&within(&[variable]), "127.0.0.1:0")).await
+    Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await
 }
 
 fn issuer(path: &str, algorithm: &str) -> Value {
@@ -101,50 +101,50 @@ fn issuer(path: &str, algorithm: &str) -> Value {
 }
 
 #[tokio::test]
-async fn an_unknown_subject_becomes_a_person_and_stays_the_same_on_every_node() {
+async fn unknown_subject_gets_one_account_across_all_nodes() {
     let key = Key::es256("one");
     let (_folder, path) = file(&[&key.public]);
     let org = org(&json!([issuer(&path, "ES256")])).await;
-    let as_said = |claims: &Value| org.node.api().bearer(&key.sign(claims));
+    let client_for = |claims: &Value| org.node.api().bearer(&key.sign(claims));
     let ada = claims("ada");
     // A public route creates no account.
-    as_said(&ada).get("/api/v1/setup").await.ok(200);
+    client_for(&ada).get("/api/v1/setup").await.ok(200);
     let people = org.admin.api.get("/api/v1/people").await.ok(200);
     assert_eq!(people["items"].as_array().unwrap().len(), 1);
-    let me = as_said(&ada).get("/api/v1/me").await.ok(200);
+    let me = client_for(&ada).get("/api/v1/me").await.ok(200);
     assert_eq!((&me["role"], &me["display_name"]), (&json!("candidate"), &json!("ada")));
-    assert_eq!(as_said(&ada).get("/api/v1/me").await.ok(200)["id"], me["id"]);
-    let other = as_said(&claims("eve")).get("/api/v1/me").await.ok(200);
+    assert_eq!(client_for(&ada).get("/api/v1/me").await.ok(200)["id"], me["id"]);
+    let other = client_for(&claims("eve")).get("/api/v1/me").await.ok(200);
     assert_ne!(other["id"], me["id"]);
     // The role is mapped from the claim, and follows the issuer's latest token.
     let hiring = with(ada.clone(), "groups", json!(["staff", "hiring"]));
-    assert_eq!(as_said(&hiring).get("/api/v1/me").await.ok(200)["role"], "interviewer");
+    assert_eq!(client_for(&hiring).get("/api/v1/me").await.ok(200)["role"], "interviewer");
     let old = with(with(ada.clone(), "groups", json!("bosses")), "iat", json!(now() - 200));
-    assert_eq!(as_said(&old).get("/api/v1/me").await.ok(200)["role"], "interviewer");
+    assert_eq!(client_for(&old).get("/api/v1/me").await.ok(200)["role"], "interviewer");
     let unmapped = with(claims("mallory"), "groups", json!(["admin"]));
-    assert_eq!(as_said(&unmapped).get("/api/v1/me").await.ok(200)["role"], "candidate");
+    assert_eq!(client_for(&unmapped).get("/api/v1/me").await.ok(200)["role"], "candidate");
     // A matching email address does not take over an existing account.
-    let taking = with(claims("taker"), "email", json!(org.admin.email));
-    let taker = as_said(&taking).get("/api/v1/me").await.ok(200);
+    let takeover = with(claims("taker"), "email", json!(org.admin.email));
+    let taker = client_for(&takeover).get("/api/v1/me").await.ok(200);
     assert_ne!(taker["id"], org.admin.id);
     assert_ne!(taker["email"], org.admin.email);
     assert_eq!(taker["role"], "candidate");
 
     let variable = format!("GREENROOM_AUTH_ISSUERS={}", json!([issuer(&path, "ES256")]));
-    let second = Node::join_in(&org.node, &within(&[variable]), "127.0.0.1:0");
-    let there = as_said(&hiring).at(second.address()).get("/api/v1/me").await.ok(200);
+    let second = Node::join_in(&org.node, &env_wrapper(&[variable]), "127.0.0.1:0");
+    let there = client_for(&hiring).at(second.address()).get("/api/v1/me").await.ok(200);
     assert_eq!(there["id"], me["id"]);
 }
 
 #[tokio::test]
-async fn somebody_from_outside_practises_like_everybody_and_is_refused_when_disabled() {
+async fn external_user_can_practise_and_is_rejected_when_disabled() {
     let key = Key::rs256("one");
     let (_folder, path) = file(&[&key.public]);
     let org = org(&json!([issuer(&path, "RS256")])).await;
     let api = org.node.api().bearer(&key.sign(&claims("ada")));
     let me = api.get("/api/v1/me").await.ok(200);
-    let practice = scene::begun(&api).await;
-    let ticket = api.post(&scene::path(&practice, "/ticket"), json!({})).await.ok(201);
+    let practice = fixtures::started(&api).await;
+    let ticket = api.post(&fixtures::path(&practice, "/ticket"), json!({})).await.ok(201);
     assert!(ticket["ticket"].is_string());
     let listed = org.admin.api.get(&format!("/api/v1/people/{}", text(&me["id"]))).await.ok(200);
     assert_eq!(listed["state"], "active", "nobody waits for a password");
@@ -159,7 +159,7 @@ async fn somebody_from_outside_practises_like_everybody_and_is_refused_when_disa
 }
 
 #[tokio::test]
-async fn a_removed_person_comes_back_by_a_new_token_only() {
+async fn deleted_user_is_recreated_only_by_a_new_token() {
     let key = Key::es256("one");
     let (_folder, path) = file(&[&key.public]);
     let mut org = org(&json!([issuer(&path, "ES256")])).await;
@@ -181,7 +181,7 @@ async fn a_removed_person_comes_back_by_a_new_token_only() {
 }
 
 #[tokio::test]
-async fn what_is_not_signed_for_us_opens_nothing() {
+async fn forged_or_foreign_tokens_are_rejected() {
     let (key, stranger) = (Key::rs256("one"), Key::rs256("one"));
     let (_folder, path) = file(&[&key.public]);
     let org = org(&json!([issuer(&path, "RS256")])).await;
@@ -237,19 +237,19 @@ async fn what_is_not_signed_for_us_opens_nothing() {
 }
 
 #[tokio::test]
-async fn a_socket_ends_with_the_token_that_opened_it() {
+async fn socket_closes_when_its_token_expires() {
     let key = Key::es256("one");
     let (_folder, path) = file(&[&key.public]);
     let org = org(&json!([issuer(&path, "ES256")])).await;
     let soon = with(claims("short"), "exp", json!(now() + 3));
     let api = org.node.api().bearer(&key.sign(&soon));
-    let practice = scene::begun(&api).await;
+    let practice = fixtures::started(&api).await;
     let mut socket = Socket::join(&api, &practice, Some(0)).await;
     socket.ends(Some("session_ended"), 1008).await;
 }
 
 #[tokio::test]
-async fn tokens_of_a_hosted_login_with_a_shared_secret_and_an_audience_are_taken() {
+async fn shared_secret_tokens_with_an_audience_are_accepted() {
     let oct = json!({"kty": "oct", "k": URL_SAFE_NO_PAD.encode(SECRET)});
     let (_folder, path) = file(&[&oct]);
     let mut hosted = issuer(&path, "HS256");
@@ -261,15 +261,15 @@ async fn tokens_of_a_hosted_login_with_a_shared_secret_and_an_audience_are_taken
         let token = jsonwebtoken::encode(&Header::new(algorithm), claims, &key).unwrap();
         org.node.api().bearer(&token)
     };
-    let mut said = with(claims("5f0c"), "aud", json!("authenticated"));
-    said["email"] = json!("Ngozi@example.org");
-    said["email_verified"] = json!(true);
-    said["app_metadata"] = json!({"role": "hiring"});
-    let me = sign(&said, SECRET, Algorithm::HS256).get("/api/v1/me").await.ok(200);
+    let mut hosted_claims = with(claims("5f0c"), "aud", json!("authenticated"));
+    hosted_claims["email"] = json!("Ngozi@example.org");
+    hosted_claims["email_verified"] = json!(true);
+    hosted_claims["app_metadata"] = json!({"role": "hiring"});
+    let me = sign(&hosted_claims, SECRET, Algorithm::HS256).get("/api/v1/me").await.ok(200);
     assert_eq!((&me["email"], &me["role"]), (&json!("ngozi@example.org"), &json!("interviewer")));
     for (claims, secret, algorithm) in [
-        (&said, &b"another secret of the same kind"[..], Algorithm::HS256),
-        (&said, SECRET, Algorithm::HS512),
+        (&hosted_claims, &b"another secret of the same kind"[..], Algorithm::HS256),
+        (&hosted_claims, SECRET, Algorithm::HS512),
         (&claims("5f0c"), SECRET, Algorithm::HS256),
     ] {
         let reply = sign(claims, secret, algorithm).get("/api/v1/me").await;
@@ -279,98 +279,98 @@ async fn tokens_of_a_hosted_login_with_a_shared_secret_and_an_audience_are_taken
 
 /// A mock issuer that sends a fixed response and counts requests.
 #[derive(Clone, Default)]
-struct Web {
-    answer: Arc<Mutex<String>>,
-    asked: Arc<Mutex<u32>>,
+struct MockIssuer {
+    response: Arc<Mutex<String>>,
+    requests: Arc<Mutex<u32>>,
 }
 
-impl Web {
+impl MockIssuer {
     async fn start(&self) -> String {
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}/keys", listener.local_addr().unwrap());
-        let web = self.clone();
+        let mock = self.clone();
         tokio::spawn(async move {
             while let Ok((mut stream, _)) = listener.accept().await {
-                let answer = web.answer.lock().unwrap().clone();
-                *web.asked.lock().unwrap() += 1;
+                let response = mock.response.lock().unwrap().clone();
+                *mock.requests.lock().unwrap() += 1;
                 let _ = stream.read(&mut [0; 4_096]).await;
-                let _ = stream.write_all(answer.as_bytes()).await;
+                let _ = stream.write_all(response.as_bytes()).await;
             }
         });
         url
     }
 
-    fn answers(&self, status: &str, body: &str) {
+    fn respond_with(&self, status: &str, body: &str) {
         let length = body.len();
-        *self.answer.lock().unwrap() = format!(
+        *self.response.lock().unwrap() = format!(
             "HTTP/1.1 {status}\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n{body}"
         );
     }
 
-    fn publishes(&self, keys: &[&Key]) {
+    fn publish(&self, keys: &[&Key]) {
         let keys: Vec<&Value> = keys.iter().map(|key| &key.public).collect();
-        self.answers("200 OK", &json!({"keys": keys}).to_string());
+        self.respond_with("200 OK", &json!({"keys": keys}).to_string());
     }
 
-    fn asked(&self) -> u32 {
-        *self.asked.lock().unwrap()
+    fn request_count(&self) -> u32 {
+        *self.requests.lock().unwrap()
     }
 }
 
 #[tokio::test]
-async fn keys_are_fetched_once_and_again_for_a_new_one_but_not_for_every_made_up_one() {
-    let (web, one, two) = (Web::default(), Key::es256("one"), Key::es256("two"));
-    web.publishes(&[&one]);
-    let url = web.start().await;
+async fn jwks_is_cached_and_refetched_for_a_new_key_at_a_limited_rate() {
+    let (mock, one, two) = (MockIssuer::default(), Key::es256("one"), Key::es256("two"));
+    mock.publish(&[&one]);
+    let url = mock.start().await;
     let issuers = json!([{"issuer": ISSUER, "audience": "greenroom", "jwks_url": url,
         "algorithms": ["ES256"]}]);
     let org = org(&issuers).await;
-    assert_eq!(web.asked(), 0, "nobody needed them yet");
+    assert_eq!(mock.request_count(), 0, "nobody needed them yet");
     let me =
         async |key: &Key| org.node.api().bearer(&key.sign(&claims("ada"))).get("/api/v1/me").await;
     for _ in 0..5 {
         me(&one).await.ok(200);
     }
-    assert_eq!(web.asked(), 1);
+    assert_eq!(mock.request_count(), 1);
     me(&two).await.refused(401, "auth.invalid");
-    web.publishes(&[&one, &two]);
+    mock.publish(&[&one, &two]);
     me(&two).await.ok(200);
     me(&one).await.ok(200);
-    assert_eq!(web.asked(), 3);
+    assert_eq!(mock.request_count(), 3);
     for n in 0..30 {
         me(&Key::es256(&format!("made-up-{n}"))).await.refused(401, "auth.invalid");
     }
-    assert!(web.asked() <= 12, "{} questions", web.asked());
+    assert!(mock.request_count() <= 12, "{} questions", mock.request_count());
     // Cached keys keep working while the issuer is down.
-    web.answers("503 Service Unavailable", "");
+    mock.respond_with("503 Service Unavailable", "");
     me(&one).await.ok(200);
 }
 
 #[tokio::test]
-async fn an_answer_that_leads_elsewhere_or_is_too_long_is_none() {
-    let (web, key) = (Web::default(), Key::es256("one"));
-    let elsewhere = Web::default();
-    elsewhere.publishes(&[&key]);
+async fn redirected_or_oversized_jwks_response_is_rejected() {
+    let (mock, key) = (MockIssuer::default(), Key::es256("one"));
+    let elsewhere = MockIssuer::default();
+    elsewhere.publish(&[&key]);
     let moved = format!("302 Found\r\nlocation: {}", elsewhere.start().await);
-    web.answers(&moved, "");
-    let url = web.start().await;
+    mock.respond_with(&moved, "");
+    let url = mock.start().await;
     let issuers = json!([{"issuer": ISSUER, "audience": "greenroom", "jwks_url": url,
         "algorithms": ["ES256"]}]);
     let org = org(&issuers).await;
     let api = org.node.api().bearer(&key.sign(&claims("ada")));
     api.get("/api/v1/me").await.refused(401, "auth.invalid");
-    assert_eq!((web.asked(), elsewhere.asked()), (1, 0));
+    assert_eq!((mock.request_count(), elsewhere.request_count()), (1, 0));
     let log = async || org.node.stderr().contains("status 302").then_some(());
     until("the log says why", log).await;
     let padding = "x".repeat(300_000);
     let long = json!({"keys": [&key.public], "padding": padding}).to_string();
-    web.answers("200 OK", &long);
+    mock.respond_with("200 OK", &long);
     until("the next look is over too", async || {
         api.get("/api/v1/me").await.refused(401, "auth.invalid");
-        (web.asked() >= 2).then_some(())
+        (mock.request_count() >= 2).then_some(())
     })
     .await;
-    web.publishes(&[&key]);
+    mock.publish(&[&key]);
     until("the keys come", async || (api.get("/api/v1/me").await.status == 200).then_some(()))
         .await;
 }
@@ -384,22 +384,22 @@ fn a_node_whose_issuers_cannot_be_read_does_not_start() {
         let mut serve = node.command();
         serve.env("GREENROOM_AUTH_ISSUERS", json!([issuer(path, "RS256")]).to_string());
         let output = run(serve.args(["serve", "--listen", "127.0.0.1:0"]), b"");
-        let said = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(2), "{said}");
-        assert!(said.contains(path) && said.contains(words), "{said}");
+        let stderr = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(2), "{stderr}");
+        assert!(stderr.contains(path) && stderr.contains(words), "{stderr}");
     }
 }
 
 #[tokio::test]
-async fn unsigned_tokens_are_believed_on_a_developers_machine_only() {
+async fn unsigned_tokens_are_accepted_only_in_local_development() {
     let serve = |variables: &[(&str, &str)], listen: &str| {
         let node = Node::on(|_| {});
         let mut serve = node.command();
         serve.envs(variables.iter().copied());
         let output = run(serve.args(["serve", "--listen", listen]), b"");
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
-        assert_eq!(output.status.code(), Some(2), "{said}");
-        assert!(said.contains("GREENROOM_ENV=development"), "{said}");
+        let stderr = String::from_utf8_lossy(&output.stderr).into_owned();
+        assert_eq!(output.status.code(), Some(2), "{stderr}");
+        assert!(stderr.contains("GREENROOM_ENV=development"), "{stderr}");
     };
     let on = ("ALLOW_UNVERIFIED_JWT_DEV", "true");
     let development = ("GREENROOM_ENV", "development");
@@ -410,7 +410,7 @@ async fn unsigned_tokens_are_believed_on_a_developers_machine_only() {
     let part = |value: Value| URL_SAFE_NO_PAD.encode(value.to_string());
     let unsigned = |claims: Value| format!("{}.{}.", part(json!({"alg": "none"})), part(claims));
     let variables = ["ALLOW_UNVERIFIED_JWT_DEV=true", "GREENROOM_ENV=development"];
-    let variables = within(&variables.map(str::to_owned));
+    let variables = env_wrapper(&variables.map(str::to_owned));
     let mut org = Org::on(Node::start_in(&variables, "127.0.0.1:0")).await;
     let api = |claims: Value| org.node.api().bearer(&unsigned(claims));
     let me = api(json!({"sub": "dev", "role": "manager"})).get("/api/v1/me").await.ok(200);
@@ -427,13 +427,13 @@ async fn unsigned_tokens_are_believed_on_a_developers_machine_only() {
     let forged = format!("{}.{payload}.", part(json!({"alg": "none"})));
     org.node.api().bearer(&forged).get("/api/v1/me").await.refused(401, "auth.invalid");
     for start in 0..2 {
-        let said = org.node.stderr();
-        assert!(said.contains("allow_unverified_jwt_dev is on"), "start {start}: {said}");
+        let stderr = org.node.stderr();
+        assert!(stderr.contains("allow_unverified_jwt_dev is on"), "start {start}: {stderr}");
         if start == 0 {
             org.crash();
         }
     }
-    let usual = Org::found().await;
+    let usual = Org::start().await;
     let reply = usual.node.api().bearer(&unsigned(json!({"sub": "dev"}))).get("/api/v1/me").await;
     reply.refused(401, "auth.invalid");
 }

@@ -7,16 +7,16 @@ use std::io::Read;
 use hyper::Method;
 use serde_json::{Value, json};
 
+use super::api_tokens::token;
 use super::cv::upload;
-use super::programs::token;
 use super::routes::{NOWHERE, Route, routes};
 use crate::api::{Api, Reply, text};
+use crate::fixtures;
 use crate::org::{Org, Person, fresh_email, token_of};
-use crate::scene;
 use crate::socket::Socket;
 
 /// Markers in the kit, which interviewers may read.
-const OF_KIT: [&str; 9] = [
+const KIT_MARKERS: [&str; 9] = [
     "vonktitle",
     "vonkabout",
     "vonkname",
@@ -29,14 +29,14 @@ const OF_KIT: [&str; 9] = [
 ];
 
 /// Markers in the interview, for its interviewers only.
-const OF_INTERVIEW: [&str; 2] = ["vonkplanned", "vonknote"];
+const INTERVIEW_MARKERS: [&str; 2] = ["vonkplanned", "vonknote"];
 
 /// Markers in another person's data.
-const OF_OTHERS: [&str; 7] =
+const OTHER_USER_MARKERS: [&str; 7] =
     ["vonkperson", "vonkcv", "vonkjob", "vonkfile", "vonkanswer", "vonkfeedback", "vonkmeeting"];
 
 /// Skipped routes, which return no data and would end the caller's session or account.
-const LEFT_OUT: [&str; 3] =
+const SKIPPED_ROUTES: [&str; 3] =
     ["DELETE /api/v1/me", "DELETE /api/v1/me/sessions", "POST /api/v1/auth/logout"];
 
 /// The ids of the hidden data.
@@ -70,30 +70,30 @@ async fn hide(org: &Org) -> Hidden {
     let live = owner.api.post("/api/v1/interviews", plan).await.ok(201);
     let mut socket = Socket::join(&owner.api, &live, None).await;
     socket.act(json!({"type": "note", "id": "n", "text": "vonknote"})).await;
-    owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let asked = json!({"text": "What brings you here?"});
-    owner.api.post(&scene::path(&live, "/questions"), asked).await.ok(201);
+    owner.api.post(&fixtures::path(&live, "/questions"), asked).await.ok(201);
 
     let api = &other.api;
     api.patch("/api/v1/me", json!({"display_name": "vonkperson"})).await.ok(200);
     upload(api, "vonkfile.txt", "text/plain", b"vonkcv").send().await.ok(200);
     let context = json!({"cv_text": "vonkcv", "job_description": "vonkjob", "mode": "general"});
     api.put("/api/v1/me/context", context).await.ok(200);
-    let practice = scene::begun(api).await;
-    let words = format!("{} vonkanswer", scene::ANSWER);
-    let answer = text(&scene::answer(api, &practice, 0, &words).await["answer_id"]);
-    api.post(&scene::path(&practice, "/finish"), json!({})).await.ok(200);
+    let practice = fixtures::started(api).await;
+    let words = format!("{} vonkanswer", fixtures::ANSWER);
+    let answer = text(&fixtures::answer(api, &practice, 0, &words).await["answer_id"]);
+    api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
     crate::deadline::until("the report", async || {
-        (api.get(&scene::path(&practice, "/report")).await.status == 200).then_some(())
+        (api.get(&fixtures::path(&practice, "/report")).await.status == 200).then_some(())
     })
     .await;
-    let felt = json!({"accurate": true, "note": "vonkfeedback"});
-    api.post(&scene::path(&practice, "/feedback"), felt).await.ok(201);
+    let feedback = json!({"accurate": true, "note": "vonkfeedback"});
+    api.post(&fixtures::path(&practice, "/feedback"), feedback).await.ok(201);
     let meeting = json!({"kind": "live", "title": "vonkmeeting"});
     let meeting = owner.api.post("/api/v1/interviews", meeting).await.ok(201);
     let body = json!({"person_id": other.id, "part": "candidate"});
-    owner.api.post(&scene::path(&meeting, "/members"), body).await.ok(201);
-    let planned = scene::question(&live, 1);
+    owner.api.post(&fixtures::path(&meeting, "/members"), body).await.ok(201);
+    let planned = fixtures::question(&live, 1);
     let elsewhere = [meeting, practice];
     Hidden { kit: id.to_owned(), live, elsewhere, planned, answer, owner, other }
 }
@@ -103,8 +103,8 @@ impl Hidden {
     fn ids(&self, route: &Route, own: &str) -> Vec<String> {
         match route.path.split('/').nth(3) {
             Some("interviews" | "rooms") => {
-                let mut ids = vec![scene::id(&self.live), own.to_owned()];
-                ids.extend(self.elsewhere.iter().map(scene::id));
+                let mut ids = vec![fixtures::id(&self.live), own.to_owned()];
+                ids.extend(self.elsewhere.iter().map(fixtures::id));
                 ids
             }
             Some("kits") => vec![self.kit.clone()],
@@ -134,7 +134,7 @@ impl Hidden {
         let mut found = BTreeSet::new();
         for route in all {
             let name = format!("{} {}", route.method, route.path);
-            if LEFT_OUT.contains(&name.as_str()) {
+            if SKIPPED_ROUTES.contains(&name.as_str()) {
                 continue;
             }
             for id in self.ids(route, own) {
@@ -161,27 +161,27 @@ impl Hidden {
 }
 
 fn all_words() -> impl Iterator<Item = &'static str> {
-    OF_KIT.into_iter().chain(OF_INTERVIEW).chain(OF_OTHERS)
+    KIT_MARKERS.into_iter().chain(INTERVIEW_MARKERS).chain(OTHER_USER_MARKERS)
 }
 
 fn words_in(reply: &Reply) -> Vec<&'static str> {
-    let mut said = reply.text();
+    let mut content = reply.text();
     if reply.header("content-type") == "application/zip" {
         let mut archive = zip::ZipArchive::new(std::io::Cursor::new(reply.body.clone())).unwrap();
         for n in 0..archive.len() {
             let mut file = archive.by_index(n).unwrap();
-            said.push_str(&file.name().unwrap());
+            content.push_str(&file.name().unwrap());
             let mut bytes = Vec::new();
             file.read_to_end(&mut bytes).unwrap();
-            said.push_str(&String::from_utf8_lossy(&bytes));
+            content.push_str(&String::from_utf8_lossy(&bytes));
         }
     }
-    all_words().filter(|word| said.contains(word)).collect()
+    all_words().filter(|word| content.contains(word)).collect()
 }
 
 #[tokio::test]
-async fn what_is_hidden_comes_back_on_no_route() {
-    let org = Org::found().await;
+async fn no_route_leaks_hidden_data() {
+    let org = Org::start().await;
     let hidden = hide(&org).await;
     let all = routes(&org.node.api().get("/api/openapi.json").await.ok(200));
     let live = &hidden.live;
@@ -189,19 +189,19 @@ async fn what_is_hidden_comes_back_on_no_route() {
     for part in ["candidate", "observer"] {
         let member = org.person(part).await;
         let body = json!({"person_id": member.id, "part": part});
-        hidden.owner.api.post(&scene::path(live, "/members"), body).await.ok(201);
+        hidden.owner.api.post(&fixtures::path(live, "/members"), body).await.ok(201);
         callers.push((part, member.api, false));
     }
     let body = json!({"email": fresh_email("guest"), "part": "candidate"});
-    let guest = hidden.owner.api.post(&scene::path(live, "/members"), body).await.ok(201);
+    let guest = hidden.owner.api.post(&fixtures::path(live, "/members"), body).await.ok(201);
     let body = json!({"token": token_of(&guest["invite_url"])});
     let guest = org.node.api().post("/api/v1/auth/accept", body).await.ok(200);
     callers.push(("guest", Person::of(&org.node.api(), guest).api, false));
     for (_, member, _) in &callers[1..] {
         let mut socket = Socket::join(member, live, Some(0)).await;
-        let told = [vec![socket.welcome.clone()], socket.events.clone(), socket.settle().await];
-        let told = json!(told).to_string();
-        assert!(all_words().all(|word| !told.contains(word)), "{told}");
+        let frames = [vec![socket.welcome.clone()], socket.events.clone(), socket.settle().await];
+        let frames = json!(frames).to_string();
+        assert!(all_words().all(|word| !frames.contains(word)), "{frames}");
     }
     let stranger = org.person("candidate").await.api;
     callers.push(("program", token(&stranger, "/api/v1/me/tokens", json!({})).await.0, false));
@@ -212,9 +212,10 @@ async fn what_is_hidden_comes_back_on_no_route() {
 
     for (who, api, reads_kits) in &callers {
         let own = api.post("/api/v1/interviews", json!({"kind": "practice"})).await;
-        let own = if own.status == 201 { scene::id(&own.json()) } else { NOWHERE.to_owned() };
+        let own = if own.status == 201 { fixtures::id(&own.json()) } else { NOWHERE.to_owned() };
         let found = hidden.walk(&all, api, &own).await;
-        let may = |line: &String| *reads_kits && OF_KIT.iter().any(|word| line.starts_with(word));
+        let may =
+            |line: &String| *reads_kits && KIT_MARKERS.iter().any(|word| line.starts_with(word));
         let leaks: Vec<&String> = found.iter().filter(|line| !may(line)).collect();
         assert!(leaks.is_empty(), "{who}: {leaks:#?}");
     }

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use crate::api::{items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 const CV: &str = "Senior nurse, St Mary Hospital, Mar 2015 – June 2021\n\
     Led a team of five nurses.\nSkills: wound care, Excel (6 years), Kubernetes\n";
@@ -14,20 +14,23 @@ const JOB: &str =
     "Nurse manager\n\nRequirements:\n- wound care\n- Kubernetes\n\nNice to have:\n- Polish\n";
 
 #[tokio::test]
-async fn what_does_not_fit_is_kept_in_a_ledger_until_it_is_cleared_up() {
+async fn contradictions_stay_in_the_ledger_until_resolved() {
     let person = shared().await.person("candidate").await;
     let ledger = async || person.api.get("/api/v1/me/ledger").await.ok(200);
     assert_eq!(items(&ledger().await), Vec::<Value>::new());
     let context = json!({"cv_text": CV, "job_description": JOB});
     person.api.put("/api/v1/me/context", context).await.ok(200);
-    let practice = scene::begun(&person.api).await;
-    let said = "I led a team of twelve nurses on that ward. I changed the way we do wound care and \
+    let practice = fixtures::started(&person.api).await;
+    let statement = "I led a team of twelve nurses on that ward. I changed the way we do wound care and \
         laid the dressings out the evening before. In the end it took 20 minutes instead of 35.";
-    let answer = scene::answer(&person.api, &practice, 0, said).await;
-    let told = &answer["analysis"]["conflicts"][0];
-    assert_eq!((&told["rule"], &told["state"]), (&json!("number.team_size"), &json!("open")));
-    assert_eq!(told["a"]["text"], "Led a team of five nurses");
-    let probe = text(&told["probe"]);
+    let answer = fixtures::answer(&person.api, &practice, 0, statement).await;
+    let conflict = &answer["analysis"]["conflicts"][0];
+    assert_eq!(
+        (&conflict["rule"], &conflict["state"]),
+        (&json!("number.team_size"), &json!("open"))
+    );
+    assert_eq!(conflict["a"]["text"], "Led a team of five nurses");
+    let probe = text(&conflict["probe"]);
     assert!(probe.contains("five nurses") && probe.contains("twelve nurses"), "{probe}");
     let entries = items(&ledger().await);
     assert_eq!(entries.len(), 1, "{entries:?}");
@@ -35,7 +38,7 @@ async fn what_does_not_fit_is_kept_in_a_ledger_until_it_is_cleared_up() {
 
     let later = "About my team of nurses: I led a team of five nurses first and of twelve nurses \
         after the wards were put together.";
-    scene::answer(&person.api, &practice, 1, later).await;
+    fixtures::answer(&person.api, &practice, 1, later).await;
     let entries = items(&ledger().await);
     let first = &entries[0];
     assert_eq!(
@@ -43,9 +46,9 @@ async fn what_does_not_fit_is_kept_in_a_ledger_until_it_is_cleared_up() {
         (&json!("number.team_size"), &json!("explained"))
     );
 
-    person.api.post(&scene::path(&practice, "/finish"), json!({})).await.ok(200);
+    person.api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
     let report = until("the report", async || {
-        let reply = person.api.get(&scene::path(&practice, "/report")).await;
+        let reply = person.api.get(&fixtures::path(&practice, "/report")).await;
         (reply.status == 200).then(|| reply.json())
     })
     .await;
@@ -64,8 +67,8 @@ async fn what_does_not_fit_is_kept_in_a_ledger_until_it_is_cleared_up() {
         [pair("wound care", "met"), pair("Kubernetes", "none"), pair("Polish", "none")]
     );
     assert_eq!(report["coverage"][2]["weight"], "nice");
-    let place = &report["coverage"][0]["evidence"][0];
-    assert_eq!(place["answer_id"], answer["answer_id"]);
+    let span = &report["coverage"][0]["evidence"][0];
+    assert_eq!(span["answer_id"], answer["answer_id"]);
 
     // Other people see none of it.
     let other = shared().await.person("candidate").await;
@@ -75,7 +78,7 @@ async fn what_does_not_fit_is_kept_in_a_ledger_until_it_is_cleared_up() {
 }
 
 #[tokio::test]
-async fn a_cv_and_a_job_description_are_told_in_parts_with_their_places() {
+async fn cv_and_job_description_are_parsed_into_parts_with_source_spans() {
     let person = shared().await.person("candidate").await;
     let context = json!({"cv_text": CV, "job_description": JOB});
     person.api.put("/api/v1/me/context", context).await.ok(200);

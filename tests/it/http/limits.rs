@@ -8,9 +8,9 @@ use crate::node::Node;
 use crate::org::{Org, PASSWORD, shared};
 
 fn node(variables: &[&str]) -> Node {
-    let mut within = vec!["env".to_owned()];
-    within.extend(variables.iter().map(|text| (*text).to_owned()));
-    Node::start_in(&within, "127.0.0.1:0")
+    let mut wrapper = vec!["env".to_owned()];
+    wrapper.extend(variables.iter().map(|text| (*text).to_owned()));
+    Node::start_in(&wrapper, "127.0.0.1:0")
 }
 
 /// The remaining quota in a `RateLimit` header.
@@ -32,7 +32,7 @@ fn limited(reply: &Reply, class: &str) {
 }
 
 #[tokio::test]
-async fn the_sixth_request_in_a_window_of_five_is_refused_for_each_caller_alone() {
+async fn rate_limit_rejects_the_sixth_of_five_requests_per_caller() {
     let org = Org::on(node(&["RATE_LIMIT_MAX_REQUESTS=5"])).await;
     let (ada, sam) = (org.person("candidate").await, org.person("candidate").await);
     for n in 0..5 {
@@ -78,7 +78,7 @@ async fn the_sixth_request_in_a_window_of_five_is_refused_for_each_caller_alone(
 }
 
 #[tokio::test]
-async fn a_trusted_proxy_says_for_whom_it_speaks() {
+async fn rate_limit_uses_the_client_address_from_a_trusted_proxy() {
     let node = node(&["RATE_LIMIT_MAX_REQUESTS=5", "GREENROOM_TRUSTED_PROXIES=127.0.0.0/8"]);
     let org = Org::on(node).await;
     let from = |line: &str| org.node.api().with("x-forwarded-for", line);
@@ -130,7 +130,7 @@ async fn wrong_passwords_are_counted_without_locking_the_owner_out() {
 }
 
 #[tokio::test]
-async fn share_links_that_open_nothing_are_counted() {
+async fn invalid_share_links_are_rate_limited() {
     let org = Org::on(node(&["GREENROOM_TRUSTED_PROXIES=127.0.0.1"])).await;
     let limits = org.admin.api.get("/api/v1/admin/limits").await.ok(200);
     assert_eq!(limits["attempts"][2]["name"], "share_link");
@@ -162,8 +162,8 @@ fn policy(limits: &Value, class: &str, tier: &str) -> (u64, String) {
 }
 
 #[tokio::test]
-async fn an_admin_changes_the_policies_of_every_node_while_they_run() {
-    let mut org = Org::found().await;
+async fn admin_changes_rate_limit_policies_on_all_nodes_at_runtime() {
+    let mut org = Org::start().await;
     let follower = Node::join(&org.node);
     let (path, candidate) = ("/api/v1/admin/limits", org.person("candidate").await);
     let before = org.admin.api.get(path).await.ok(200);
@@ -183,13 +183,13 @@ async fn an_admin_changes_the_policies_of_every_node_while_they_run() {
     limited(&there.get("/api/v1/me").await, "read");
     until("the follower counts its own reads by it", async || {
         let reply = there.get("/api/v1/me?stale=ok").await;
-        let told = reply.header("ratelimit-policy") == "\"read\";q=5;w=60";
-        (told && reply.status == 429).then_some(())
+        let is_applied = reply.header("ratelimit-policy") == "\"read\";q=5;w=60";
+        (is_applied && reply.status == 429).then_some(())
     })
     .await;
     drop(follower);
     // It survives a crash.
-    let mut alone = Org::found().await;
+    let mut alone = Org::start().await;
     let body = json!({"policies": [rule("upload", "admin", 7)]});
     alone.admin.api.put(path, body).await.ok(200);
     alone.crash();
@@ -201,7 +201,7 @@ async fn an_admin_changes_the_policies_of_every_node_while_they_run() {
 }
 
 #[tokio::test]
-async fn policies_are_for_admins_and_must_make_sense() {
+async fn rate_limit_policies_are_admin_only_and_validated() {
     let (org, path) = (shared().await, "/api/v1/admin/limits");
     let manager = org.person("manager").await.api;
     manager.get(path).await.refused(403, "access.denied");
@@ -222,7 +222,7 @@ async fn policies_are_for_admins_and_must_make_sense() {
 }
 
 #[tokio::test]
-async fn switched_off_nothing_is_counted_and_each_start_says_so() {
+async fn disabled_rate_limiting_counts_nothing_and_warns_at_startup() {
     let variables = ["RATE_LIMIT_ENABLED=false", "RATE_LIMIT_MAX_REQUESTS=1"];
     let org = Org::on(node(&variables)).await;
     for _ in 0..10 {

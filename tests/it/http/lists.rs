@@ -3,20 +3,20 @@
 use serde_json::{Value, json};
 
 use crate::api::items;
+use crate::fixtures;
 use crate::org::Org;
-use crate::scene;
 
 #[tokio::test]
-async fn a_list_page_by_page_is_the_whole_list() {
-    let org = Org::found().await;
+async fn paginated_list_equals_the_whole_list() {
+    let org = Org::start().await;
     let api = &org.admin.api;
-    let practice = scene::reported(api).await;
-    let shares = scene::path(&practice, "/shares");
+    let practice = fixtures::reported(api).await;
+    let shares = fixtures::path(&practice, "/shares");
     for n in 0..3 {
         api.post(&shares, json!({})).await.ok(201);
         api.post("/api/v1/me/tokens", json!({"name": format!("Program {n}")})).await.ok(201);
     }
-    let events = scene::path(&practice, "/events");
+    let events = fixtures::path(&practice, "/events");
     let own = ["/api/v1/me/tokens", "/api/v1/calibrations", "/api/v1/kits"];
     for path in [shares.as_str(), &events].into_iter().chain(own) {
         let whole = items(&api.get(path).await.ok(200));

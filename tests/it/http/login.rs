@@ -17,7 +17,7 @@ async fn refresh(api: &Api, login: &Value) -> crate::api::Reply {
 }
 
 #[tokio::test]
-async fn the_right_password_signs_in_and_every_other_answer_is_the_same() {
+async fn correct_password_signs_in_and_all_failures_look_the_same() {
     let org = shared().await;
     let api = org.node.api();
     let login = sign_in(&api, " ADA@example.org", PASSWORD).await.ok(200);
@@ -34,13 +34,13 @@ async fn the_right_password_signs_in_and_every_other_answer_is_the_same() {
         ("not an address", PASSWORD),
         (invited["email"].as_str().unwrap(), PASSWORD),
     ];
-    let mut answers = Vec::new();
+    let mut responses = Vec::new();
     for (email, password) in wrong {
         let mut problem = sign_in(&api, email, password).await.refused(401, "auth.invalid");
         problem["request_id"] = Value::Null;
-        answers.push(problem);
+        responses.push(problem);
     }
-    assert!(answers.windows(2).all(|two| two[0] == two[1]), "{answers:#?}");
+    assert!(responses.windows(2).all(|two| two[0] == two[1]), "{responses:#?}");
 }
 
 #[tokio::test]
@@ -80,7 +80,7 @@ async fn a_browser_gets_cookies_that_scripts_cannot_read_and_other_pages_cannot_
 }
 
 #[tokio::test]
-async fn whoever_is_signed_in_can_sign_in_as_somebody_else() {
+async fn signed_in_user_can_sign_in_to_another_account() {
     let org = shared().await;
     let (one, other) = (org.person("candidate").await, org.person("candidate").await);
     let cookies = sign_in(&org.node.api(), &one.email, PASSWORD).await.cookies();
@@ -110,7 +110,7 @@ async fn whoever_is_signed_in_can_sign_in_as_somebody_else() {
 }
 
 #[tokio::test]
-async fn cookies_ask_for_tls_where_the_browser_has_it() {
+async fn cookies_are_secure_when_the_browser_uses_tls() {
     let public = |url: &str| vec!["env".to_owned(), format!("GREENROOM_PUBLIC_URL={url}")];
     let https = ("x-forwarded-proto", "https");
     let page = ("origin", "https://rooms.example.org");
@@ -134,7 +134,7 @@ async fn cookies_ask_for_tls_where_the_browser_has_it() {
 }
 
 #[tokio::test]
-async fn a_refresh_token_holds_once_and_a_stolen_one_ends_the_login() {
+async fn refresh_token_is_single_use_and_reuse_revokes_the_session() {
     let person = shared().await.person("candidate").await;
     let api = shared().await.node.api();
     let second = refresh(&api, &person.login).await.ok(200);
@@ -157,7 +157,7 @@ async fn a_refresh_token_holds_once_and_a_stolen_one_ends_the_login() {
 }
 
 #[tokio::test]
-async fn signing_out_ends_the_token_and_the_cookie() {
+async fn signing_out_revokes_the_token_and_the_cookie() {
     let org = shared().await;
     let person = org.person("candidate").await;
     let reply = sign_in(&org.node.api(), &person.email, PASSWORD).await;
@@ -180,7 +180,7 @@ async fn signing_out_ends_the_token_and_the_cookie() {
 }
 
 #[tokio::test]
-async fn a_refresh_token_ends_its_own_login() {
+async fn refresh_token_can_revoke_its_own_session() {
     let org = shared().await;
     let (api, person) = (org.node.api(), org.person("candidate").await);
     let login = sign_in(&api, &person.email, PASSWORD).await.ok(200);
@@ -193,7 +193,7 @@ async fn a_refresh_token_ends_its_own_login() {
 }
 
 #[tokio::test]
-async fn an_invitation_is_for_one_person_once() {
+async fn invitation_works_once_for_one_person() {
     let org = shared().await;
     let api = org.node.api();
     let email = fresh_email("new");

@@ -12,7 +12,7 @@ use sha2::{Digest, Sha256};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-use super::issuers::{Key, now, with, within};
+use super::issuers::{Key, env_wrapper, now, with};
 use crate::api::{Cookies, Reply, text};
 use crate::node::{Node, run};
 use crate::org::Org;
@@ -21,8 +21,8 @@ use crate::org::Org;
 #[derive(Clone, Default)]
 struct Provider {
     issuer: String,
-    answers: Arc<Mutex<BTreeMap<String, Value>>>,
-    asked: Arc<Mutex<Vec<String>>>,
+    responses: Arc<Mutex<BTreeMap<String, Value>>>,
+    requests: Arc<Mutex<Vec<String>>>,
 }
 
 impl Provider {
@@ -31,13 +31,13 @@ impl Provider {
         let issuer = format!("http://{}", listener.local_addr().unwrap());
         let provider = Provider { issuer: issuer.clone(), ..Provider::default() };
         let address = |path: &str| format!("{issuer}{path}");
-        provider.answers(
+        provider.set_response(
             "/.well-known/openid-configuration",
             json!({"issuer": issuer, "authorization_endpoint": address("/auth?tenant=1"),
                 "token_endpoint": address("/token"), "userinfo_endpoint": address("/me"),
                 "jwks_uri": address("/keys")}),
         );
-        provider.answers("/keys", json!({"keys": [key.public]}));
+        provider.set_response("/keys", json!({"keys": [key.public]}));
         let serving = provider.clone();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
@@ -47,16 +47,16 @@ impl Provider {
         provider
     }
 
-    fn answers(&self, path: &str, answer: Value) {
-        self.answers.lock().unwrap().insert(path.to_owned(), answer);
+    fn set_response(&self, path: &str, response: Value) {
+        self.responses.lock().unwrap().insert(path.to_owned(), response);
     }
 
     async fn serve(&self, mut stream: TcpStream) {
-        let (mut asked, mut chunk) = (String::new(), [0; 4_096]);
+        let (mut request, mut chunk) = (String::new(), [0; 4_096]);
         loop {
             let n = stream.read(&mut chunk).await.unwrap_or(0);
-            asked.push_str(&String::from_utf8_lossy(&chunk[..n]));
-            let Some((head, body)) = asked.split_once("\r\n\r\n") else {
+            request.push_str(&String::from_utf8_lossy(&chunk[..n]));
+            let Some((head, body)) = request.split_once("\r\n\r\n") else {
                 assert!(n > 0, "half a request");
                 continue;
             };
@@ -67,27 +67,27 @@ impl Provider {
                 break;
             }
         }
-        let path = asked.split(' ').nth(1).unwrap_or_default().to_owned();
-        let answer = self.answers.lock().unwrap().get(&path).cloned();
-        let (status, body) = match answer {
-            Some(answer) => ("200 OK", answer.to_string()),
+        let path = request.split(' ').nth(1).unwrap_or_default().to_owned();
+        let response = self.responses.lock().unwrap().get(&path).cloned();
+        let (status, body) = match response {
+            Some(response) => ("200 OK", response.to_string()),
             None => ("400 Bad Request", String::new()),
         };
-        self.asked.lock().unwrap().push(asked);
+        self.requests.lock().unwrap().push(request);
         let length = body.len();
         let head = format!("HTTP/1.1 {status}\r\ncontent-length: {length}\r\nconnection: close");
         let _ = stream.write_all(format!("{head}\r\n\r\n{body}").as_bytes()).await;
     }
 
     /// The last request to a path.
-    fn asked(&self, path: &str) -> String {
-        let asked = self.asked.lock().unwrap();
-        let found = asked.iter().rev().find(|asked| asked.contains(&format!(" {path} ")));
-        found.cloned().unwrap_or_else(|| panic!("nobody asked {path}: {asked:?}"))
+    fn last_request(&self, path: &str) -> String {
+        let requests = self.requests.lock().unwrap();
+        let found = requests.iter().rev().find(|requests| requests.contains(&format!(" {path} ")));
+        found.cloned().unwrap_or_else(|| panic!("nobody asked {path}: {requests:?}"))
     }
 }
 
-struct Stage {
+struct Fixture {
     org: Org,
     key: Key,
     provider: Provider,
@@ -95,7 +95,7 @@ struct Stage {
 }
 
 /// A browser that has been redirected to the provider.
-struct Away {
+struct PendingSignIn {
     cookies: Cookies,
     query: BTreeMap<String, String>,
 }
@@ -105,8 +105,8 @@ fn query(url: &str) -> BTreeMap<String, String> {
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
-impl Stage {
-    async fn new() -> Stage {
+impl Fixture {
+    async fn new() -> Fixture {
         let key = Key::rs256("one");
         let provider = Provider::start(&key).await;
         let folder = tempfile::tempdir().unwrap();
@@ -117,31 +117,34 @@ impl Stage {
             "roles": {"hiring": "interviewer"}},
             {"name": "Other", "issuer": Provider::start(&key).await.issuer, "client_id": "x"}]);
         let variable = format!("GREENROOM_AUTH_OIDC={settings}");
-        let org = Org::on(Node::start_in(&within(&[variable]), "127.0.0.1:0")).await;
-        Stage { org, key, provider, _folder: folder }
+        let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
+        Fixture { org, key, provider, _folder: folder }
     }
 
-    async fn leave(&self) -> Away {
+    async fn start_sign_in(&self) -> PendingSignIn {
         let reply = self.org.node.api().get("/api/v1/auth/oidc/acme-id/start").await;
         assert_eq!(reply.status, 303, "{}", reply.text());
-        let place = reply.header("location");
-        assert!(place.starts_with(&format!("{}/auth?tenant=1&", self.provider.issuer)), "{place}");
-        Away { cookies: reply.cookies(), query: query(place) }
+        let location = reply.header("location");
+        assert!(
+            location.starts_with(&format!("{}/auth?tenant=1&", self.provider.issuer)),
+            "{location}"
+        );
+        PendingSignIn { cookies: reply.cookies(), query: query(location) }
     }
 
     /// Ada's ID token claims for this flow.
-    fn claims(&self, away: &Away) -> Value {
+    fn claims(&self, pending: &PendingSignIn) -> Value {
         json!({"iss": self.provider.issuer, "aud": "rooms", "sub": "ada", "exp": now() + 60,
-            "iat": now(), "nonce": away.query["nonce"], "email": "ada.l@example.org",
+            "iat": now(), "nonce": pending.query["nonce"], "email": "ada.l@example.org",
             "email_verified": true, "name": "Ada L.", "groups": ["hiring"]})
     }
 
-    fn gives(&self, id_token: &str) {
+    fn issue_id_token(&self, id_token: &str) {
         let tokens = json!({"token_type": "Bearer", "access_token": "a", "id_token": id_token});
-        self.provider.answers("/token", tokens);
+        self.provider.set_response("/token", tokens);
     }
 
-    async fn come_back(&self, cookies: &str, query: &str) -> Reply {
+    async fn send_callback(&self, cookies: &str, query: &str) -> Reply {
         let path = format!("/api/v1/auth/oidc/acme-id/callback?{query}");
         let call = self.org.node.api().call(Method::GET, &path);
         call.header("cookie", cookies).send().await
@@ -149,80 +152,85 @@ impl Stage {
 }
 
 #[track_caller]
-fn sent_away(reply: &Reply, trouble: &str) {
+fn assert_sign_in_failed(reply: &Reply, error_code: &str) {
     assert_eq!(reply.status, 303, "{}", reply.text());
-    assert_eq!(reply.header("location"), format!("/signin?trouble={trouble}"));
+    assert_eq!(reply.header("location"), format!("/signin?trouble={error_code}"));
     assert!(!reply.cookies().pair.contains("greenroom_session"), "{:?}", reply.cookies().lines);
 }
 
 #[tokio::test]
-async fn a_journey_there_and_back_signs_somebody_in() {
-    let stage = Stage::new().await;
-    let list = stage.org.node.api().get("/api/v1/auth/oidc").await.ok(200);
+async fn authorization_code_flow_signs_the_user_in() {
+    let fixture = Fixture::new().await;
+    let list = fixture.org.node.api().get("/api/v1/auth/oidc").await.ok(200);
     let start = "/api/v1/auth/oidc/acme-id/start";
     assert_eq!(list["items"][0], json!({"name": "Acme ID", "start": start}));
-    let away = stage.leave().await;
-    let line = &away.cookies.lines[0];
+    let pending = fixture.start_sign_in().await;
+    let line = &pending.cookies.lines[0];
     for attribute in ["HttpOnly", "SameSite=Lax", "Path=/api/v1/auth/oidc", "Max-Age=900"] {
         assert!(line.contains(attribute), "{line}");
     }
     assert_eq!(
-        (away.query["response_type"].as_str(), away.query["scope"].as_str()),
+        (pending.query["response_type"].as_str(), pending.query["scope"].as_str()),
         ("code", "openid%20email%20profile")
     );
-    assert_eq!(away.query["code_challenge_method"], "S256");
-    let address = stage.org.node.address().to_string().replace(':', "%3A");
+    assert_eq!(pending.query["code_challenge_method"], "S256");
+    let address = fixture.org.node.address().to_string().replace(':', "%3A");
     let redirect = format!("http%3A%2F%2F{address}%2Fapi%2Fv1%2Fauth%2Foidc%2Facme-id%2Fcallback");
-    assert_eq!(away.query["redirect_uri"], redirect);
+    assert_eq!(pending.query["redirect_uri"], redirect);
 
-    stage.gives(&stage.key.sign(&stage.claims(&away)));
-    let back = format!("code=c%2F1&state={}&session_state=x", away.query["state"]);
-    let reply = stage.come_back(&away.cookies.pair, &back).await;
-    assert_eq!((reply.status, reply.header("location")), (303, "/"), "{}", stage.org.node.stderr());
-    let asked = stage.provider.asked("/token");
+    fixture.issue_id_token(&fixture.key.sign(&fixture.claims(&pending)));
+    let back = format!("code=c%2F1&state={}&session_state=x", pending.query["state"]);
+    let reply = fixture.send_callback(&pending.cookies.pair, &back).await;
+    assert_eq!(
+        (reply.status, reply.header("location")),
+        (303, "/"),
+        "{}",
+        fixture.org.node.stderr()
+    );
+    let request = fixture.provider.last_request("/token");
     let basic = base64::engine::general_purpose::STANDARD.encode("rooms:s3cret%20%26more");
-    assert!(asked.contains(&format!("Basic {basic}")), "{asked}");
-    let sent = query(&format!("?{}", asked.split_once("\r\n\r\n").unwrap().1));
+    assert!(request.contains(&format!("Basic {basic}")), "{request}");
+    let sent = query(&format!("?{}", request.split_once("\r\n\r\n").unwrap().1));
     assert_eq!((sent["code"].as_str(), &sent["redirect_uri"]), ("c%2F1", &redirect));
     let challenge = URL_SAFE_NO_PAD.encode(Sha256::digest(sent["code_verifier"].as_bytes()));
-    assert_eq!(challenge, away.query["code_challenge"], "the verifier is the challenge's");
+    assert_eq!(challenge, pending.query["code_challenge"], "the verifier is the challenge's");
 
     let cookies = reply.cookies();
     assert!(cookies.lines.iter().any(|line| line.contains("greenroom_oidc=;")), "it is over");
-    let browser = stage.org.node.api().with("cookie", &cookies.pair);
+    let browser = fixture.org.node.api().with("cookie", &cookies.pair);
     let me = browser.get("/api/v1/me").await.ok(200);
     assert_eq!((&me["email"], &me["role"]), (&json!("ada.l@example.org"), &json!("interviewer")));
     let put = browser.clone().with("x-csrf-token", &cookies.csrf);
     put.patch("/api/v1/me", json!({"display_name": "Ada"})).await.ok(200);
     // The next sign-in finds the same person, with the current role from the UserInfo endpoint.
-    let away = stage.leave().await;
+    let pending = fixture.start_sign_in().await;
     let bare = ["groups", "email", "name"]
         .into_iter()
-        .fold(stage.claims(&away), |claims, name| with(claims, name, Value::Null));
-    stage.gives(&stage.key.sign(&bare));
-    stage.provider.answers("/me", json!({"sub": "ada", "groups": []}));
-    let back = format!("code=c&state={}", away.query["state"]);
-    let cookies = stage.come_back(&away.cookies.pair, &back).await.cookies();
-    let browser = stage.org.node.api().with("cookie", &cookies.pair);
+        .fold(fixture.claims(&pending), |claims, name| with(claims, name, Value::Null));
+    fixture.issue_id_token(&fixture.key.sign(&bare));
+    fixture.provider.set_response("/me", json!({"sub": "ada", "groups": []}));
+    let back = format!("code=c&state={}", pending.query["state"]);
+    let cookies = fixture.send_callback(&pending.cookies.pair, &back).await.cookies();
+    let browser = fixture.org.node.api().with("cookie", &cookies.pair);
     let again = browser.get("/api/v1/me").await.ok(200);
     assert_eq!((&again["id"], &again["role"]), (&me["id"], &json!("candidate")));
-    assert!(stage.provider.asked("/me").contains("Bearer a"));
+    assert!(fixture.provider.last_request("/me").contains("Bearer a"));
     // A disabled account cannot sign in.
     let path = format!("/api/v1/people/{}", text(&me["id"]));
-    stage.org.admin.api.patch(&path, json!({"disabled": true})).await.ok(200);
-    let away = stage.leave().await;
-    stage.gives(&stage.key.sign(&stage.claims(&away)));
-    let back = format!("code=c&state={}", away.query["state"]);
-    sent_away(&stage.come_back(&away.cookies.pair, &back).await, "refused");
+    fixture.org.admin.api.patch(&path, json!({"disabled": true})).await.ok(200);
+    let pending = fixture.start_sign_in().await;
+    fixture.issue_id_token(&fixture.key.sign(&fixture.claims(&pending)));
+    let back = format!("code=c&state={}", pending.query["state"]);
+    assert_sign_in_failed(&fixture.send_callback(&pending.cookies.pair, &back).await, "refused");
     browser.get("/api/v1/me").await.refused(401, "auth.expired");
 }
 
 #[tokio::test]
-async fn a_way_back_that_does_not_fit_signs_nobody_in() {
-    let stage = Stage::new().await;
-    let (away, other) = (stage.leave().await, stage.leave().await);
-    stage.gives(&stage.key.sign(&stage.claims(&away)));
-    let (state, cookie) = (away.query["state"].as_str(), away.cookies.pair.as_str());
+async fn mismatched_callback_is_rejected() {
+    let fixture = Fixture::new().await;
+    let (pending, other) = (fixture.start_sign_in().await, fixture.start_sign_in().await);
+    fixture.issue_id_token(&fixture.key.sign(&fixture.claims(&pending)));
+    let (state, cookie) = (pending.query["state"].as_str(), pending.cookies.pair.as_str());
     let good = format!("code=c&state={state}");
     for (what, cookies, query) in [
         ("no cookie", "", good.clone()),
@@ -237,28 +245,31 @@ async fn a_way_back_that_does_not_fit_signs_nobody_in() {
         ),
     ] {
         println!("{what}");
-        sent_away(&stage.come_back(cookies, &query).await, "stale");
+        assert_sign_in_failed(&fixture.send_callback(cookies, &query).await, "stale");
     }
-    sent_away(
-        &stage.come_back(cookie, &format!("error=access_denied&state={state}")).await,
+    assert_sign_in_failed(
+        &fixture.send_callback(cookie, &format!("error=access_denied&state={state}")).await,
         "denied",
     );
-    sent_away(&stage.come_back(cookie, &format!("state={state}")).await, "failed");
+    assert_sign_in_failed(
+        &fixture.send_callback(cookie, &format!("state={state}")).await,
+        "failed",
+    );
     let elsewhere = format!("{good}&iss=https%3A%2F%2Felsewhere.example.org");
-    sent_away(&stage.come_back(cookie, &elsewhere).await, "failed");
-    let unknown = stage.org.node.api().get("/api/v1/auth/oidc/nobody/start").await;
+    assert_sign_in_failed(&fixture.send_callback(cookie, &elsewhere).await, "failed");
+    let unknown = fixture.org.node.api().get("/api/v1/auth/oidc/nobody/start").await;
     unknown.refused(404, "not_found");
-    let people = stage.org.admin.api.get("/api/v1/people").await.ok(200);
+    let people = fixture.org.admin.api.get("/api/v1/people").await.ok(200);
     assert_eq!(people["items"].as_array().unwrap().len(), 1, "nobody came of it");
 }
 
 #[tokio::test]
-async fn a_provider_that_lies_signs_nobody_in() {
-    let stage = Stage::new().await;
-    let away = stage.leave().await;
-    let (good, stranger) = (stage.claims(&away), Key::rs256("one"));
-    let back = format!("code=c&state={}", away.query["state"]);
-    let sign = |name: &str, value: Value| stage.key.sign(&with(good.clone(), name, value));
+async fn invalid_id_token_is_rejected() {
+    let fixture = Fixture::new().await;
+    let pending = fixture.start_sign_in().await;
+    let (good, stranger) = (fixture.claims(&pending), Key::rs256("one"));
+    let back = format!("code=c&state={}", pending.query["state"]);
+    let sign = |name: &str, value: Value| fixture.key.sign(&with(good.clone(), name, value));
     let part = |value: &Value| URL_SAFE_NO_PAD.encode(value.to_string());
     for (what, id_token) in [
         ("another key", stranger.sign(&good)),
@@ -275,46 +286,46 @@ async fn a_provider_that_lies_signs_nobody_in() {
         ("no token", String::new()),
     ] {
         println!("{what}");
-        stage.gives(&id_token);
-        sent_away(&stage.come_back(&away.cookies.pair, &back).await, "failed");
+        fixture.issue_id_token(&id_token);
+        assert_sign_in_failed(&fixture.send_callback(&pending.cookies.pair, &back).await, "failed");
     }
-    stage.gives(&sign("groups", Value::Null));
-    stage.provider.answers("/me", json!({"sub": "eve", "groups": ["hiring"]}));
-    sent_away(&stage.come_back(&away.cookies.pair, &back).await, "failed");
-    stage.provider.answers("/token", json!({"access_token": "a"}));
-    sent_away(&stage.come_back(&away.cookies.pair, &back).await, "failed");
-    let people = stage.org.admin.api.get("/api/v1/people").await.ok(200);
+    fixture.issue_id_token(&sign("groups", Value::Null));
+    fixture.provider.set_response("/me", json!({"sub": "eve", "groups": ["hiring"]}));
+    assert_sign_in_failed(&fixture.send_callback(&pending.cookies.pair, &back).await, "failed");
+    fixture.provider.set_response("/token", json!({"access_token": "a"}));
+    assert_sign_in_failed(&fixture.send_callback(&pending.cookies.pair, &back).await, "failed");
+    let people = fixture.org.admin.api.get("/api/v1/people").await.ok(200);
     assert_eq!(people["items"].as_array().unwrap().len(), 1, "nobody came of it");
     // Control: a valid token works.
-    stage.gives(&stage.key.sign(&good));
-    let reply = stage.come_back(&away.cookies.pair, &back).await;
-    assert_eq!(reply.header("location"), "/", "{}", stage.org.node.stderr());
+    fixture.issue_id_token(&fixture.key.sign(&good));
+    let reply = fixture.send_callback(&pending.cookies.pair, &back).await;
+    assert_eq!(reply.header("location"), "/", "{}", fixture.org.node.stderr());
 }
 
 #[tokio::test]
-async fn a_provider_that_cannot_be_believed_is_not_gone_to() {
+async fn provider_with_invalid_discovery_gets_no_redirect() {
     let key = Key::rs256("one");
     let provider = Provider::start(&key).await;
     let settings = json!([{"name": "Acme", "issuer": provider.issuer, "client_id": "rooms"}]);
     let variable = format!("GREENROOM_AUTH_OIDC={settings}");
-    let org = Org::on(Node::start_in(&within(&[variable]), "127.0.0.1:0")).await;
+    let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
     let path = "/.well-known/openid-configuration";
-    let good = provider.answers.lock().unwrap()[path].clone();
+    let good = provider.responses.lock().unwrap()[path].clone();
     for (name, value) in [
         ("issuer", json!("https://elsewhere.example.org")),
         ("jwks_uri", json!("http://keys.example.org/keys")),
         ("token_endpoint", Value::Null),
         ("authorization_endpoint", json!("javascript:alert(1)")),
     ] {
-        provider.answers(path, with(good.clone(), name, value));
+        provider.set_response(path, with(good.clone(), name, value));
         let reply = org.node.api().get("/api/v1/auth/oidc/acme/start").await;
-        sent_away(&reply, "unreachable");
+        assert_sign_in_failed(&reply, "unreachable");
     }
-    provider.answers(path, good);
+    provider.set_response(path, good);
     let reply = org.node.api().get("/api/v1/auth/oidc/acme/start").await;
     assert!(reply.header("location").contains("client_id=rooms"), "{}", reply.header("location"));
     // Without a provider the list is empty.
-    let bare = Org::found().await;
+    let bare = Org::start().await;
     let list = bare.node.api().get("/api/v1/auth/oidc").await.ok(200);
     assert_eq!(list["items"], json!([]));
     let node = Node::on(|_| {});
@@ -328,18 +339,24 @@ async fn a_provider_that_cannot_be_believed_is_not_gone_to() {
 
 #[tokio::test]
 async fn a_state_works_once_and_only_at_its_own_provider() {
-    let stage = Stage::new().await;
-    let come_back = async |away: &Away| {
-        stage.gives(&stage.key.sign(&stage.claims(away)));
-        stage.come_back(&away.cookies.pair, &format!("code=c&state={}", away.query["state"])).await
+    let fixture = Fixture::new().await;
+    let send_callback = async |pending: &PendingSignIn| {
+        fixture.issue_id_token(&fixture.key.sign(&fixture.claims(pending)));
+        fixture
+            .send_callback(
+                &pending.cookies.pair,
+                &format!("code=c&state={}", pending.query["state"]),
+            )
+            .await
     };
-    let reply = stage.org.node.api().get("/api/v1/auth/oidc/other/start").await;
-    let at_other = Away { cookies: reply.cookies(), query: query(reply.header("location")) };
-    sent_away(&come_back(&at_other).await, "stale");
+    let reply = fixture.org.node.api().get("/api/v1/auth/oidc/other/start").await;
+    let at_other =
+        PendingSignIn { cookies: reply.cookies(), query: query(reply.header("location")) };
+    assert_sign_in_failed(&send_callback(&at_other).await, "stale");
 
-    let away = stage.leave().await;
-    let (first, second) = tokio::join!(come_back(&away), come_back(&away));
+    let pending = fixture.start_sign_in().await;
+    let (first, second) = tokio::join!(send_callback(&pending), send_callback(&pending));
     let signed_in = [first, second].into_iter().filter(|reply| reply.header("location") == "/");
     assert_eq!(signed_in.count(), 1);
-    sent_away(&come_back(&away).await, "stale");
+    assert_sign_in_failed(&send_callback(&pending).await, "stale");
 }

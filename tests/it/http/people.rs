@@ -4,12 +4,12 @@ use hyper::Method;
 use serde_json::{Value, json};
 
 use crate::api::{items, text};
+use crate::fixtures;
 use crate::node::run;
 use crate::org::{Org, PASSWORD, Person, fresh_email, shared, token_of};
-use crate::scene;
 
 #[tokio::test]
-async fn roles_allow_what_the_table_says() {
+async fn role_permissions_match_the_table() {
     let org = shared().await;
     let kit = |id: &str| {
         json!({
@@ -48,7 +48,7 @@ async fn roles_allow_what_the_table_says() {
 }
 
 #[tokio::test]
-async fn a_disabled_person_is_out_at_once_and_can_come_back() {
+async fn disabled_account_loses_access_immediately_and_can_be_enabled_again() {
     let org = shared().await;
     let person = org.person("candidate").await;
     let path = format!("/api/v1/people/{}", person.id);
@@ -67,8 +67,8 @@ async fn a_disabled_person_is_out_at_once_and_can_come_back() {
 }
 
 #[tokio::test]
-async fn the_last_admin_stays() {
-    let org = Org::found().await;
+async fn last_admin_cannot_be_disabled_demoted_or_erased() {
+    let org = Org::start().await;
     let admin = &org.admin;
     let path = format!("/api/v1/people/{}", admin.id);
     let changes = [json!({"disabled": true}), json!({"role": "candidate"})];
@@ -98,8 +98,8 @@ async fn the_last_admin_stays() {
 }
 
 #[tokio::test]
-async fn two_admins_cannot_close_each_other_at_once() {
-    let org = Org::found().await;
+async fn two_admins_cannot_disable_each_other_concurrently() {
+    let org = Org::start().await;
     let second = org.person("admin").await;
     let off = |by: &Person, whom: &Person| {
         let (api, path) = (by.api.clone(), format!("/api/v1/people/{}", whom.id));
@@ -111,7 +111,7 @@ async fn two_admins_cannot_close_each_other_at_once() {
 }
 
 #[tokio::test]
-async fn an_address_names_one_account() {
+async fn email_address_is_unique_across_accounts() {
     let org = shared().await;
     let email = fresh_email("twin");
     let body = |email: &str| json!({"email": email, "display_name": "T", "role": "candidate"});
@@ -136,7 +136,7 @@ async fn an_address_names_one_account() {
 }
 
 #[tokio::test]
-async fn a_password_that_an_admin_sets_works_and_a_reset_ends_older_logins() {
+async fn password_set_by_an_admin_works_and_a_reset_revokes_older_sessions() {
     let org = shared().await;
     let email = fresh_email("set");
     let body = json!({"email": email, "display_name": "S", "role": "observer",
@@ -157,12 +157,12 @@ async fn a_password_that_an_admin_sets_works_and_a_reset_ends_older_logins() {
 }
 
 #[tokio::test]
-async fn the_list_of_people_has_pages() {
-    let org = Org::found().await;
-    let mut wanted = vec![org.admin.id.clone()];
+async fn people_list_is_paginated() {
+    let org = Org::start().await;
+    let mut expected = vec![org.admin.id.clone()];
     for _ in 0..4 {
         let (account, _) = org.invited("candidate").await;
-        wanted.push(text(&account["id"]));
+        expected.push(text(&account["id"]));
     }
     let (mut found, mut path) = (Vec::new(), "/api/v1/people?limit=2".to_owned());
     for _ in 0..4 {
@@ -171,17 +171,17 @@ async fn the_list_of_people_has_pages() {
         let Some(next) = page["next"].as_str() else { break };
         path = format!("/api/v1/people?limit=2&cursor={next}");
     }
-    assert_eq!(found, wanted, "each once, oldest first");
+    assert_eq!(found, expected, "each once, oldest first");
     for bad in ["limit=0", "limit=x", "cursor=x"] {
         let reply = org.admin.api.get(&format!("/api/v1/people?{bad}")).await;
         reply.refused(400, "input.invalid");
     }
     org.admin.api.get("/api/v1/people?colour=red").await.ok(200);
-    assert_eq!(scene::practice(&org.admin.api, &[]).await["state"], "lobby");
+    assert_eq!(fixtures::practice(&org.admin.api, &[]).await["state"], "lobby");
 }
 
 #[tokio::test]
-async fn whoever_has_another_address_signs_in_with_that_one() {
+async fn sign_in_uses_the_new_address_after_an_email_change() {
     let org = shared().await;
     let person = org.person("candidate").await;
     let (path, email) = (format!("/api/v1/people/{}", person.id), fresh_email("married"));
@@ -190,8 +190,8 @@ async fn whoever_has_another_address_signs_in_with_that_one() {
     let patch = || org.admin.api.call(Method::PATCH, &path).key(&person.id).json(&change).send();
     let (first, again) = (patch().await, patch().await);
     let changed = first.ok(200);
-    let told = ["email", "display_name", "role"].map(|field| text(&changed[field]));
-    assert_eq!(told, [email.as_str(), "Sam Holm", "interviewer"]);
+    let fields = ["email", "display_name", "role"].map(|field| text(&changed[field]));
+    assert_eq!(fields, [email.as_str(), "Sam Holm", "interviewer"]);
     assert_eq!((again.is_replayed(), again.ok(200)), (true, changed));
 
     // The session continues, and the old email address can no longer sign in.
@@ -207,7 +207,7 @@ async fn whoever_has_another_address_signs_in_with_that_one() {
 }
 
 #[tokio::test]
-async fn an_address_that_is_taken_or_none_is_refused_at_its_field() {
+async fn taken_or_invalid_email_address_gets_a_field_error() {
     let org = shared().await;
     let (person, other) = (org.person("manager").await, org.person("candidate").await);
     let path = format!("/api/v1/people/{}", person.id);
@@ -226,7 +226,7 @@ async fn an_address_that_is_taken_or_none_is_refused_at_its_field() {
 }
 
 #[tokio::test]
-async fn a_link_that_went_to_the_former_address_holds_no_longer() {
+async fn email_change_invalidates_links_sent_to_the_old_address() {
     let org = shared().await;
     let (account, old) = org.invited("candidate").await;
     let path = format!("/api/v1/people/{}", text(&account["id"]));
@@ -254,6 +254,6 @@ async fn accounts_are_changed_on_the_command_line() {
     let output = change(&["--email", &email, "--role", "observer", "--json"]);
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let changed: Value = serde_json::from_slice(&output.stdout).unwrap();
-    let told = (&changed["email"], &changed["role"], &changed["display_name"]);
-    assert_eq!(told, (&json!(email), &json!("observer"), &json!("Sam")));
+    let fields = (&changed["email"], &changed["role"], &changed["display_name"]);
+    assert_eq!(fields, (&json!(email), &json!("observer"), &json!("Sam")));
 }

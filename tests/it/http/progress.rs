@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use crate::api::{items, text};
+use crate::fixtures;
 use crate::org::{Org, shared};
-use crate::scene;
 
 #[tokio::test]
 async fn progress_has_a_point_for_each_report_and_a_trend_from_three_on() {
@@ -12,21 +12,21 @@ async fn progress_has_a_point_for_each_report_and_a_trend_from_three_on() {
     let progress = async || person.api.get("/api/v1/me/progress").await.ok(200);
     let none = progress().await;
     assert_eq!((&none["points"], &none["trends"]), (&json!([]), &json!([])));
-    let first = scene::reported(&person.api).await;
-    let second = scene::reported(&person.api).await;
+    let first = fixtures::reported(&person.api).await;
+    let second = fixtures::reported(&person.api).await;
     // Another person's practice adds no point.
-    scene::reported(&shared().await.person("candidate").await.api).await;
+    fixtures::reported(&shared().await.person("candidate").await.api).await;
     let two = progress().await;
     let points = two["points"].as_array().unwrap();
     let ids: Vec<&Value> = points.iter().map(|point| &point["interview_id"]).collect();
     assert_eq!(ids, [&first["id"], &second["id"]], "oldest first");
-    let report = person.api.get(&scene::path(&second, "/report")).await.ok(200);
+    let report = person.api.get(&fixtures::path(&second, "/report")).await.ok(200);
     assert_eq!(points[1]["score"], report["score"]);
     assert_eq!(points[1]["summary"], report["summary"]);
     let score = &two["trends"][0];
     assert_eq!((&score["name"], &score["practices"]), (&json!("score"), &json!(2)));
     assert_eq!(score["direction"], Value::Null, "two practices have no direction");
-    scene::reported(&person.api).await;
+    fixtures::reported(&person.api).await;
     let three = progress().await;
     let score = &three["trends"][0];
     assert_eq!((&score["direction"], &score["latest"]), (&json!("stable"), &report["score"]));
@@ -38,20 +38,21 @@ async fn progress_has_a_point_for_each_report_and_a_trend_from_three_on() {
 }
 
 #[tokio::test]
-async fn feedback_is_kept_once_a_report_and_summed_up() {
+async fn feedback_is_stored_once_per_report_and_aggregated() {
     let person = shared().await.person("candidate").await;
-    let (first, second) = (scene::reported(&person.api).await, scene::reported(&person.api).await);
+    let (first, second) =
+        (fixtures::reported(&person.api).await, fixtures::reported(&person.api).await);
     let summary = async || person.api.get("/api/v1/me/feedback").await.ok(200);
     let none = summary().await;
     assert_eq!((&none["total"], &none["accurate_share"]), (&json!(0), &Value::Null));
-    let path = scene::path(&first, "/feedback");
+    let path = fixtures::path(&first, "/feedback");
     let thanks = person.api.post(&path, json!({"accurate": false, "note": " "})).await.ok(201);
     assert_eq!((thanks["accurate"].clone(), text(&thanks["id"]).len()), (json!(false), 36));
     let long = json!({"accurate": true, "note": "x".repeat(2_001)});
     let reply = person.api.post(&path, long).await;
     assert_eq!(reply.wrong_fields("input.invalid"), ["note"]);
     let body = json!({"accurate": true, "note": "It quoted the right words."});
-    person.api.post(&scene::path(&second, "/feedback"), body).await.ok(201);
+    person.api.post(&fixtures::path(&second, "/feedback"), body).await.ok(201);
     let both = summary().await;
     assert_eq!((&both["total"], &both["accurate"]), (&json!(2), &json!(1)));
     assert_eq!((&both["inaccurate"], &both["accurate_share"]), (&json!(1), &json!(0.5)));
@@ -64,12 +65,12 @@ async fn feedback_is_kept_once_a_report_and_summed_up() {
 }
 
 #[tokio::test]
-async fn the_index_of_the_replaced_system_can_be_asked_for() {
+async fn legacy_readiness_index_is_available_on_request() {
     let person = shared().await.person("candidate").await;
     let path = "/api/v1/me/readiness?calibration=seed-v1";
     let none = person.api.get(path).await.ok(200);
     assert_eq!((&none["index"], &none["practices"]), (&Value::Null, &json!(0)));
-    scene::reported(&person.api).await;
+    fixtures::reported(&person.api).await;
     let one = person.api.get(path).await.ok(200);
     let index = one["index"].as_f64().unwrap();
     assert!((35.0..=95.3).contains(&index), "{one}");
@@ -84,12 +85,12 @@ async fn the_index_of_the_replaced_system_can_be_asked_for() {
 }
 
 #[tokio::test]
-async fn an_admin_sees_how_much_there_is_and_nobodys_data() {
-    let org = Org::found().await;
+async fn admin_statistics_have_counts_and_no_personal_data() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
-    let practice = scene::reported(&person.api).await;
+    let practice = fixtures::reported(&person.api).await;
     let body = json!({"accurate": true});
-    person.api.post(&scene::path(&practice, "/feedback"), body).await.ok(201);
+    person.api.post(&fixtures::path(&practice, "/feedback"), body).await.ok(201);
     let stats = org.admin.api.get("/api/v1/admin/stats").await.ok(200);
     assert_eq!(stats["people"], json!({"admin": 1, "candidate": 1}));
     assert_eq!(stats["interviews"], json!({"practice.finished": 1}));

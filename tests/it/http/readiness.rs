@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 /// A weak answer without any verifiable detail.
 const WEAK: &str = "Well, there was some stuff that somehow went wrong and things were kind of \
@@ -15,11 +15,11 @@ const WEAK: &str = "Well, there was some stuff that somehow went wrong and thing
 
 /// A finished practice with this answer and its report.
 async fn practised(owner: &Api, words: &str) -> Value {
-    let interview = scene::begun(owner).await;
-    scene::answer(owner, &interview, 0, words).await;
-    owner.post(&scene::path(&interview, "/finish"), json!({})).await.ok(200);
+    let interview = fixtures::started(owner).await;
+    fixtures::answer(owner, &interview, 0, words).await;
+    owner.post(&fixtures::path(&interview, "/finish"), json!({})).await.ok(200);
     until("the report", async || {
-        let reply = owner.get(&scene::path(&interview, "/report")).await;
+        let reply = owner.get(&fixtures::path(&interview, "/report")).await;
         (reply.status == 200).then(|| reply.json())
     })
     .await
@@ -34,20 +34,20 @@ async fn index(api: &Api) -> Value {
 }
 
 #[tokio::test]
-async fn readiness_is_made_of_ones_own_practices_and_adds_up() {
+async fn readiness_uses_only_own_practices_and_its_drivers_add_up() {
     let org = shared().await;
     let (person, other) = (org.person("candidate").await, org.person("candidate").await);
     let none = index(&person.api).await;
     assert_eq!((&none["index"], &none["points"]), (&Value::Null, &json!([])));
     // Unfinished practices and other people's practices do not count.
-    scene::begun(&person.api).await;
-    practised(&other.api, scene::ANSWER).await;
+    fixtures::started(&person.api).await;
+    practised(&other.api, fixtures::ANSWER).await;
     assert_eq!(index(&person.api).await["index"], Value::Null);
     let weak = practised(&person.api, WEAK).await;
     let first = index(&person.api).await;
     assert_eq!(first["index"], weak["score"]);
     assert_eq!(first["change"], Value::Null);
-    let strong = practised(&person.api, scene::ANSWER).await;
+    let strong = practised(&person.api, fixtures::ANSWER).await;
     let second = index(&person.api).await;
     let (low, high) = (number(&weak["score"]), number(&strong["score"]));
     assert!(low < high, "{low} {high}");
@@ -55,11 +55,11 @@ async fn readiness_is_made_of_ones_own_practices_and_adds_up() {
     assert!((low + high) / 2.0 < now && now < high, "the newer one counts more: {now}");
     let change = number(&second["change"]);
     assert!((change - (high - low)).abs() < 1e-6, "{change}");
-    let told: f64 = items(&json!({"items": second["drivers"]}))
+    let driver_sum: f64 = items(&json!({"items": second["drivers"]}))
         .iter()
         .map(|driver| number(&driver["points"]))
         .sum();
-    assert!((number(&second["baseline"]) + told - now).abs() < 1e-6);
+    assert!((number(&second["baseline"]) + driver_sum - now).abs() < 1e-6);
     let interval = second["interval"].as_array().unwrap();
     assert!(number(&interval[0]) < now && now < number(&interval[1]));
     let points = second["points"].as_array().unwrap();

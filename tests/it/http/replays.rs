@@ -11,10 +11,10 @@ use super::cv::upload;
 use super::routes::{Route, routes};
 use crate::api::{Api, Call, Reply, items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::job_ads;
 use crate::node::Node;
 use crate::org::{ADMIN, Org, PASSWORD, Person, fresh_email};
-use crate::scene;
 
 /// Everyone uses the same key, because keys are scoped per person.
 const KEY: &str = "the same key for everybody";
@@ -47,7 +47,7 @@ const UNKEYED: [(&str, &str); 18] = [
 ];
 
 /// Routes that need their own node, and are tested separately.
-const ON_A_NODE_OF_ITS_OWN: [&str; 5] = [
+const NEEDS_OWN_NODE: [&str; 5] = [
     "/api/v1/setup",
     "/api/v1/interviews/{id}/recording/import",
     "/api/v1/admin/upgrade/undo",
@@ -110,12 +110,12 @@ impl Case {
     }
 }
 
-async fn of_a_transcript(org: &Org) -> Case {
+async fn transcript_case(org: &Org) -> Case {
     let owner = org.person("interviewer").await;
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-    let case = Case::new(&owner.api, &scene::path(&live, "/transcript"), json!({}));
+    let case = Case::new(&owner.api, &fixtures::path(&live, "/transcript"), json!({}));
     let body = Body::Transcript(json!({"Ada": owner.id}));
-    Case { body, ..case.watch(&scene::path(&live, "/events")) }
+    Case { body, ..case.watch(&fixtures::path(&live, "/events")) }
 }
 
 /// The case for a route, with its own people, or `None` if the route has no case yet.
@@ -127,14 +127,14 @@ async fn case(org: &Org, path: &str) -> Option<Case> {
         return Some(case);
     }
     if let Some(step @ ("retry" | "follow-up")) = path.rsplit('/').next() {
-        return Some(after_an_answer(org, step).await);
+        return Some(answered_case(org, step).await);
     }
     match path.strip_prefix("/api/v1/interviews/{id}") {
-        Some("/transcript") => return Some(of_a_transcript(org).await),
-        Some(rest) => return in_an_interview(org, rest).await,
+        Some("/transcript") => return Some(transcript_case(org).await),
+        Some(rest) => return interview_case(org, rest).await,
         None => {}
     }
-    if let Some(case) = of_somebody(org, path).await {
+    if let Some(case) = account_case(org, path).await {
         return Some(case);
     }
     let none = json!({});
@@ -182,8 +182,8 @@ async fn case(org: &Org, path: &str) -> Option<Case> {
             Case::new(&admin, path, body).other(calibration()).watch(path)
         }
         "/api/v1/calibrations/{version}/activate" => {
-            let made = admin.post("/api/v1/calibrations", calibration()).await.ok(201);
-            let path = path.replace("{version}", &text(&made["version"]));
+            let created = admin.post("/api/v1/calibrations", calibration()).await.ok(201);
+            let path = path.replace("{version}", &text(&created["version"]));
             Case::new(&admin, &path, none).watch("/api/v1/calibrations")
         }
         _ => return None,
@@ -191,7 +191,7 @@ async fn case(org: &Org, path: &str) -> Option<Case> {
 }
 
 /// Cases that need no permission: the caller's session and account, and a new practice.
-async fn of_somebody(org: &Org, path: &str) -> Option<Case> {
+async fn account_case(org: &Org, path: &str) -> Option<Case> {
     let nobody = org.node.api();
     let none = json!({});
     let someone = org.person("candidate").await;
@@ -241,60 +241,60 @@ async fn of_somebody(org: &Org, path: &str) -> Option<Case> {
 
 fn calibration() -> Value {
     let version = fresh_email("house").replace("@example.org", "");
-    json!({"version": version, "toml": scene::calibration(&version)})
+    json!({"version": version, "toml": fixtures::calibration(&version)})
 }
 
-async fn in_an_interview(org: &Org, rest: &str) -> Option<Case> {
+async fn interview_case(org: &Org, rest: &str) -> Option<Case> {
     let owner = org.person("interviewer").await.api;
     let make = async |body| owner.post("/api/v1/interviews", body).await.ok(201);
-    let made = match rest {
-        "/start" | "/cancel" => scene::practice(&owner, &scene::QUESTIONS).await,
-        "/shares" | "/feedback" => scene::reported(&owner).await,
+    let created = match rest {
+        "/start" | "/cancel" => fixtures::practice(&owner, &fixtures::QUESTIONS).await,
+        "/shares" | "/feedback" => fixtures::reported(&owner).await,
         "/members" | "/consent" => make(json!({"kind": "live", "questions": ["Why?"]})).await,
         "/questions/next" => {
             let plan = json!({"kind": "practice", "questions": ["Why?"], "auto_ask": false});
-            let made = make(plan).await;
-            owner.post(&scene::path(&made, "/start"), json!({})).await.ok(200)
+            let created = make(plan).await;
+            owner.post(&fixtures::path(&created, "/start"), json!({})).await.ok(200)
         }
-        _ => scene::begun(&owner).await,
+        _ => fixtures::started(&owner).await,
     };
-    let question = |n| scene::question(&made, n);
-    let path = scene::path(&made, rest);
-    let of_owner = |body| Case::new(&owner, &path, body).watch(&scene::path(&made, ""));
+    let question = |n| fixtures::question(&created, n);
+    let path = fixtures::path(&created, rest);
+    let owner_case = |body| Case::new(&owner, &path, body).watch(&fixtures::path(&created, ""));
     Some(match rest {
-        "/start" | "/cancel" | "/finish" | "/questions/next" | "/ticket" => of_owner(json!({})),
-        "/questions" => of_owner(json!({"text": "Why?"})).other(json!({"text": "How?"})),
+        "/start" | "/cancel" | "/finish" | "/questions/next" | "/ticket" => owner_case(json!({})),
+        "/questions" => owner_case(json!({"text": "Why?"})).other(json!({"text": "How?"})),
         "/answers" => {
             let body = |text| json!({"question_id": question(0), "text": text});
-            of_owner(body(scene::ANSWER)).other(body("Other words."))
+            owner_case(body(fixtures::ANSWER)).other(body("Other words."))
         }
         "/skip" => {
             let body = |n| json!({"question_id": question(n)});
-            of_owner(body(0)).other(body(1))
+            owner_case(body(0)).other(body(1))
         }
         "/members" => {
             let body = |email| json!({"email": email, "part": "candidate"});
-            of_owner(body(fresh_email("member"))).other(body(fresh_email("other")))
+            owner_case(body(fresh_email("member"))).other(body(fresh_email("other")))
         }
         "/consent" => {
             let candidate = org.person("candidate").await;
             let body = json!({"person_id": candidate.id, "part": "candidate"});
-            owner.post(&scene::path(&made, "/members"), body).await.ok(201);
+            owner.post(&fixtures::path(&created, "/members"), body).await.ok(201);
             let asked = candidate.api.get(&path).await.ok(200);
             let body = |given| json!({"given": given, "sha256": asked["sha256"]});
             Case::new(&candidate.api, &path, body(true)).other(body(false)).watch(&path)
         }
-        "/feedback" => of_owner(json!({"accurate": true})).other(json!({"accurate": false})),
+        "/feedback" => owner_case(json!({"accurate": true})).other(json!({"accurate": false})),
         "/shares" => {
             let body = |seconds| json!({"expires_in": seconds});
-            of_owner(body(600)).other(body(700)).watch(&scene::path(&made, "/shares"))
+            owner_case(body(600)).other(body(700)).watch(&fixtures::path(&created, "/shares"))
         }
         _ => return None,
     })
 }
 
 /// The counts and the newest audit row, which together reveal any write.
-async fn all_there_is(org: &Org, case: &Case) -> Vec<Value> {
+async fn write_footprint(org: &Org, case: &Case) -> Vec<Value> {
     let admin = &org.admin.api;
     let mut seen = vec![admin.get("/api/v1/admin/stats").await.ok(200)];
     // These reads are not audited, so they do not change the newest row.
@@ -333,24 +333,28 @@ async fn walk(org: &Org, route: &Route) {
     assert!((200..300).contains(&first.status), "{route:?} {}", first.text());
     assert!(!first.is_replayed(), "{route:?}");
     settled(&case).await;
-    let after_first = all_there_is(org, &case).await;
+    let after_first = write_footprint(org, &case).await;
     for _ in 0..2 {
         let again = case.call().key(KEY).send().await;
         assert_eq!(again.status, first.status, "{route:?} {}", again.text());
         assert!(again.is_replayed(), "{route:?}");
         assert_eq!(again.text(), first.text(), "{route:?}");
     }
-    assert_eq!(all_there_is(org, &case).await, after_first, "{route:?} was done twice");
+    assert_eq!(write_footprint(org, &case).await, after_first, "{route:?} was done twice");
 
     if let Some(other) = &case.other {
         case.with(other).key(KEY).send().await.refused(422, "idempotency.mismatch");
     }
     elsewhere(org, &case, &first).await.refused(422, "idempotency.mismatch");
-    assert_eq!(all_there_is(org, &case).await, after_first, "{route:?}: a mismatch did something");
+    assert_eq!(
+        write_footprint(org, &case).await,
+        after_first,
+        "{route:?}: a mismatch did something"
+    );
 
-    let of_somebody_else = case_of().await.call().key(KEY).send().await;
-    assert_eq!(of_somebody_else.status, first.status, "{route:?} {}", of_somebody_else.text());
-    assert!(!of_somebody_else.is_replayed(), "{route:?}: two people's keys met");
+    let other_users_reply = case_of().await.call().key(KEY).send().await;
+    assert_eq!(other_users_reply.status, first.status, "{route:?} {}", other_users_reply.text());
+    assert!(!other_users_reply.is_replayed(), "{route:?}: two people's keys met");
 }
 
 /// Sends the same person's key to another route.
@@ -370,16 +374,16 @@ async fn elsewhere(org: &Org, case: &Case, first: &Reply) -> Reply {
         None => org.node.api().bearer(&text(&first.json()["access_token"])),
     };
     let (path, body) = match case.path.as_str() {
-        "/api/v1/interviews" => (scene::path(&first.json(), "/start"), json!({})),
+        "/api/v1/interviews" => (fixtures::path(&first.json(), "/start"), json!({})),
         _ => ("/api/v1/interviews".to_owned(), json!({"kind": "practice"})),
     };
     person.call(Method::POST, &path).json(&body).key(KEY).send().await
 }
 
 #[tokio::test]
-async fn every_post_of_the_document_happens_once_under_a_key() {
-    let org = Org::found().await;
-    org.has_backup().await;
+async fn every_post_route_runs_once_per_idempotency_key() {
+    let org = Org::start().await;
+    org.wait_for_backup().await;
     let document = org.node.api().get("/api/openapi.json").await.ok(200);
     let (mut walked, mut unkeyed) = (BTreeSet::new(), BTreeSet::new());
     let posts = routes(&document).into_iter().filter(|route| route.method == Method::POST);
@@ -387,7 +391,7 @@ async fn every_post_of_the_document_happens_once_under_a_key() {
         let why = &document["paths"][&route.path]["post"]["x-unkeyed"];
         if let Some(why) = why.as_str() {
             unkeyed.insert((route.path.clone(), why.to_owned()));
-        } else if !ON_A_NODE_OF_ITS_OWN.contains(&route.path.as_str()) {
+        } else if !NEEDS_OWN_NODE.contains(&route.path.as_str()) {
             walk(&org, &route).await;
             walked.insert(route.path);
         }
@@ -398,7 +402,7 @@ async fn every_post_of_the_document_happens_once_under_a_key() {
 }
 
 #[tokio::test]
-async fn setup_is_told_again_to_who_knows_its_password() {
+async fn setup_is_replayed_only_with_the_same_password() {
     let node = Node::start();
     let body = |password: &str| {
         json!({"token": node.setup_token(), "organisation": "Lighthouse", "email": ADMIN,
@@ -421,8 +425,8 @@ async fn setup_is_told_again_to_who_knows_its_password() {
 }
 
 #[tokio::test]
-async fn an_undo_goes_back_once() {
-    let org = Org::found().await;
+async fn upgrade_undo_with_a_key_runs_once() {
+    let org = Org::start().await;
     let path = "/api/v1/admin/upgrade/undo";
     let body = json!({"accept_loss": true});
     let call = || org.admin.api.call(Method::POST, path).json(&body).key(KEY);
@@ -436,12 +440,12 @@ async fn an_undo_goes_back_once() {
     assert_eq!(newest().await, lowered, "nothing was done again");
 }
 
-async fn after_an_answer(org: &Org, step: &str) -> Case {
+async fn answered_case(org: &Org, step: &str) -> Case {
     let owner = org.person("candidate").await.api;
     let body = json!({"kind": "practice", "kit_id": "any-job"});
     let practice = owner.post("/api/v1/interviews", body).await.ok(201);
-    owner.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
-    let answer = text(&scene::answer(&owner, &practice, 0, scene::ANSWER).await["answer_id"]);
-    let path = scene::path(&practice, &format!("/answers/{answer}/{step}"));
-    Case::new(&owner, &path, json!({})).watch(&scene::path(&practice, ""))
+    owner.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+    let answer = text(&fixtures::answer(&owner, &practice, 0, fixtures::ANSWER).await["answer_id"]);
+    let path = fixtures::path(&practice, &format!("/answers/{answer}/{step}"));
+    Case::new(&owner, &path, json!({})).watch(&fixtures::path(&practice, ""))
 }

@@ -4,13 +4,13 @@ use serde_json::{Value, json};
 
 use super::replays::Case;
 use crate::api::text;
+use crate::fixtures;
 use crate::org::{Org, fresh_email};
-use crate::scene;
 
 /// The case for a hiring route, with its own people, or `None` for any other route.
 pub(super) async fn case(org: &Org, path: &str) -> Option<Case> {
     if let Some(rest) = path.strip_prefix("/api/v1/positions") {
-        return of_a_position(org, rest).await;
+        return position_case(org, rest).await;
     }
     if path == "/api/v1/me/calendar" {
         let someone = org.person("interviewer").await.api;
@@ -20,28 +20,28 @@ pub(super) async fn case(org: &Org, path: &str) -> Option<Case> {
         let owner = org.person("interviewer").await.api;
         let live = owner.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
         let guest = json!({"email": fresh_email("guest"), "part": "candidate"});
-        let guest = owner.post(&scene::path(&live, "/members"), guest).await.ok(201);
-        let path = scene::path(&live, &format!("/members/{}/link", text(&guest["person_id"])));
+        let guest = owner.post(&fixtures::path(&live, "/members"), guest).await.ok(201);
+        let path = fixtures::path(&live, &format!("/members/{}/link", text(&guest["person_id"])));
         return Some(Case::new(&owner, &path, json!({})));
     }
     if path == "/api/v1/interviews/{id}/observe" {
         let (owner, manager) = (org.person("interviewer").await, org.person("manager").await);
         let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-        let case = Case::new(&manager.api, &scene::path(&live, "/observe"), json!({}));
-        return Some(case.watch(&scene::path(&live, "")));
+        let case = Case::new(&manager.api, &fixtures::path(&live, "/observe"), json!({}));
+        return Some(case.watch(&fixtures::path(&live, "")));
     }
-    of_a_scorecard(org, path.strip_prefix("/api/v1/interviews/{id}")?).await
+    scorecard_case(org, path.strip_prefix("/api/v1/interviews/{id}")?).await
 }
 
-async fn of_a_position(org: &Org, rest: &str) -> Option<Case> {
+async fn position_case(org: &Org, rest: &str) -> Option<Case> {
     let (manager, host) = (org.person("manager").await.api, org.person("interviewer").await);
     let path = "/api/v1/positions";
     let body = |title| json!({"title": title});
     if rest.is_empty() {
         return Some(Case::new(&manager, path, body("Porter")).other(body("Baker")).watch(path));
     }
-    let made = manager.post(path, body("Porter")).await.ok(201);
-    let position = format!("{path}/{}", text(&made["id"]));
+    let created = manager.post(path, body("Porter")).await.ok(201);
+    let position = format!("{path}/{}", text(&created["id"]));
     let at = format!("{position}{}", rest.strip_prefix("/{id}")?);
     let case = |body| Case::new(&manager, &at, body).watch(&position);
     Some(match rest {
@@ -67,7 +67,7 @@ async fn of_a_position(org: &Org, rest: &str) -> Option<Case> {
     })
 }
 
-async fn of_a_scorecard(org: &Org, rest: &str) -> Option<Case> {
+async fn scorecard_case(org: &Org, rest: &str) -> Option<Case> {
     const OURS: [&str; 6] = [
         "/scorecards/me/submit",
         "/scorecards/me/decline",
@@ -84,13 +84,14 @@ async fn of_a_scorecard(org: &Org, rest: &str) -> Option<Case> {
     let body = json!({"kind": "live", "questions": ["Why?"]});
     let live = owner.post("/api/v1/interviews", body).await.ok(201);
     let member = json!({"person_id": candidate.id, "part": "candidate"});
-    owner.post(&scene::path(&live, "/members"), member).await.ok(201);
-    let path = scene::path(&live, rest);
-    let (card, cards) = (scene::path(&live, "/scorecards/me"), scene::path(&live, "/scorecards"));
+    owner.post(&fixtures::path(&live, "/members"), member).await.ok(201);
+    let path = fixtures::path(&live, rest);
+    let (card, cards) =
+        (fixtures::path(&live, "/scorecards/me"), fixtures::path(&live, "/scorecards"));
     owner.put(&card, json!({"recommendation": "yes"})).await.ok(200);
     let reason = |why| json!({"reason": why});
     if rest == "/scorecards/me/amendments" {
-        owner.post(&scene::path(&live, "/scorecards/me/submit"), json!({})).await.ok(200);
+        owner.post(&fixtures::path(&live, "/scorecards/me/submit"), json!({})).await.ok(200);
     }
     Some(match rest {
         "/scorecards/me/submit" => Case::new(&owner, &path, json!({})).watch(&card),
@@ -118,12 +119,13 @@ async fn contested(
     live: &Value,
     path: &str,
 ) -> Case {
-    owner.post(&scene::path(live, "/start"), json!({})).await.ok(200);
-    let asked = owner.post(&scene::path(live, "/questions"), json!({"text": "Why?"})).await.ok(201);
+    owner.post(&fixtures::path(live, "/start"), json!({})).await.ok(200);
+    let asked =
+        owner.post(&fixtures::path(live, "/questions"), json!({"text": "Why?"})).await.ok(201);
     let answer = json!({"question_id": asked["question_id"], "text": "I led forty people."});
-    let said = candidate.post(&scene::path(live, "/answers"), answer).await.ok(201);
-    let body = |text| json!({"seq": said["seq"], "passage": "forty", "text": text});
+    let answered = candidate.post(&fixtures::path(live, "/answers"), answer).await.ok(201);
+    let body = |text| json!({"seq": answered["seq"], "passage": "forty", "text": text});
     Case::new(candidate, path, body("Fourteen"))
         .other(body("Four"))
-        .watch(&scene::path(live, "/kept"))
+        .watch(&fixtures::path(live, "/kept"))
 }

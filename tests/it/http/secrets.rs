@@ -5,15 +5,15 @@ use serde_json::json;
 
 use super::cv::upload;
 use crate::api::{Api, text};
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{Org, PASSWORD, token_of};
-use crate::scene;
 use crate::socket::Socket;
 
 #[tokio::test]
 async fn no_secret_is_in_the_log_of_a_whole_run() {
-    let within = ["env".to_owned(), "GREENROOM_LOG_FILTER=trace".to_owned()];
-    let node = Node::start_in(&within, "127.0.0.1:0");
+    let wrapper = ["env".to_owned(), "GREENROOM_LOG_FILTER=trace".to_owned()];
+    let node = Node::start_in(&wrapper, "127.0.0.1:0");
     let setup_token = node.setup_token();
     let mut org = Org::with_token(node, &setup_token).await;
     let mut secrets = vec![PASSWORD.to_owned(), "Wrongpasswordzyn".to_owned(), setup_token];
@@ -24,7 +24,7 @@ async fn no_secret_is_in_the_log_of_a_whole_run() {
         word
     };
 
-    let person = doors(&org, &mut secrets).await;
+    let person = use_sign_in_methods(&org, &mut secrets).await;
     // Put personal text in the context, a file, answers, notes and refused bodies.
     let context = json!({"cv_text": plant("cv"), "job_description": plant("job"),
         "target_role": plant("role"), "mode": "general", "assist_intensity": 2});
@@ -36,27 +36,27 @@ async fn no_secret_is_in_the_log_of_a_whole_run() {
     call.send().await.refused(400, "input.invalid");
     let unknown = json!({"mode": plant("unknownmode"), "assist_intensity": 2});
     person.put("/api/v1/me/context", unknown).await.refused(400, "input.invalid");
-    let practice = scene::begun(&person).await;
+    let practice = fixtures::started(&person).await;
     let mut socket = Socket::join(&person, &practice, Some(0)).await;
     let partial = json!({"type": "partial", "text": plant("partial")});
     socket.send(partial).await;
     socket.wait("meters").await;
     socket.send(json!({"type": "say", "id": "x", "text": plant("frame"), "loud": true})).await;
     socket.wait("refused").await;
-    let answer = format!("{} {}", plant("answer"), scene::ANSWER);
-    scene::answer(&person, &practice, 0, &answer).await;
-    person.post(&scene::path(&practice, "/finish"), json!({})).await.ok(200);
+    let answer = format!("{} {}", plant("answer"), fixtures::ANSWER);
+    fixtures::answer(&person, &practice, 0, &answer).await;
+    person.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
     crate::deadline::until("the report", async || {
-        let reply = person.get(&scene::path(&practice, "/report")).await;
+        let reply = person.get(&fixtures::path(&practice, "/report")).await;
         (reply.status == 200).then_some(())
     })
     .await;
-    let share = person.post(&scene::path(&practice, "/shares"), json!({})).await.ok(201);
+    let share = person.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
     secrets.extend([text(&share["token"]), token_of(&share["url"])]);
     let api = org.node.api();
     api.get(&format!("/api/v1/shared/{}", text(&share["token"]))).await.ok(200);
     let body = json!({"accurate": true, "note": plant("feedback")});
-    person.post(&scene::path(&practice, "/feedback"), body).await.ok(201);
+    person.post(&fixtures::path(&practice, "/feedback"), body).await.ok(201);
     let token = org.admin.api.post("/api/v1/admin/cluster/tokens", json!({})).await.ok(201);
     secrets.push(text(&token["token"]));
     person.delete("/api/v1/me").await.ok(200);
@@ -75,7 +75,7 @@ async fn no_secret_is_in_the_log_of_a_whole_run() {
 
 /// Uses each sign-in method with valid, wrong and malformed credentials. Returns a signed-in
 /// client.
-async fn doors(org: &Org, secrets: &mut Vec<String>) -> Api {
+async fn use_sign_in_methods(org: &Org, secrets: &mut Vec<String>) -> Api {
     let (account, link) = org.invited("candidate").await;
     let api = org.node.api();
     let body = json!({"token": link, "password": "short"});

@@ -13,9 +13,9 @@ use tempfile::NamedTempFile;
 
 use crate::api::{Api, items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::{Node, run};
 use crate::org::Org;
-use crate::scene;
 
 /// Environment variables without the `GREENROOM_` prefix.
 type Settings = Vec<(&'static str, String)>;
@@ -32,8 +32,8 @@ fn path_of(file: &NamedTempFile) -> String {
 
 async fn start(settings: &Settings) -> Org {
     let variables = settings.iter().map(|(name, value)| format!("GREENROOM_{name}={value}"));
-    let within: Vec<String> = ["env".to_owned()].into_iter().chain(variables).collect();
-    Org::on(Node::start_in(&within, "127.0.0.1:0")).await
+    let wrapper: Vec<String> = ["env".to_owned()].into_iter().chain(variables).collect();
+    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
 }
 
 /// The status and text of one check of `greenroom doctor`.
@@ -98,7 +98,7 @@ async fn a_failed_webhook_shows_the_receivers_text_and_is_retried_once_per_key()
     let busy = format!("Cannot POST /in?token=s3cr3t-t0ken\n{}", "at handler ".repeat(500));
     receiver.respond(move |_| Response::new(503, &busy).retry_after(7_200));
     let live = admin.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-    let card = scene::path(&live, "/scorecards/me");
+    let card = fixtures::path(&live, "/scorecards/me");
     admin.put(&card, json!({"recommendation": "yes"})).await.ok(200);
     admin.post(&format!("{card}/submit"), json!({})).await.ok(200);
     let queued = delivery(admin, |one| one["attempts"] == 1).await;

@@ -4,16 +4,16 @@ use serde_json::json;
 
 use crate::api::{items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::{Org, shared, token_of};
-use crate::scene;
 
 #[tokio::test]
-async fn a_link_works_for_everybody_until_it_is_revoked() {
+async fn share_link_works_without_sign_in_until_revoked() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::reported(&person.api).await;
-    let report = person.api.get(&scene::path(&practice, "/report")).await.ok(200);
-    let path = scene::path(&practice, "/shares");
+    let practice = fixtures::reported(&person.api).await;
+    let report = person.api.get(&fixtures::path(&practice, "/report")).await.ok(200);
+    let path = fixtures::path(&practice, "/shares");
     let share = person.api.post(&path, json!({})).await.ok(201);
     assert_eq!(token_of(&share["url"]), text(&share["token"]));
     let shared = format!("/api/v1/shared/{}", text(&share["token"]));
@@ -34,11 +34,11 @@ async fn a_link_works_for_everybody_until_it_is_revoked() {
 }
 
 #[tokio::test]
-async fn an_unknown_or_changed_link_opens_nothing() {
+async fn unknown_or_tampered_share_link_is_rejected() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::reported(&person.api).await;
-    let share = person.api.post(&scene::path(&practice, "/shares"), json!({})).await.ok(201);
+    let practice = fixtures::reported(&person.api).await;
+    let share = person.api.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
     let token = text(&share["token"]);
     let (head, last) = token.split_at(token.len() - 1);
     let changed = format!("{head}{}", if last == "A" { "E" } else { "A" });
@@ -50,15 +50,15 @@ async fn an_unknown_or_changed_link_opens_nothing() {
 }
 
 #[tokio::test]
-async fn a_link_holds_as_long_as_it_was_made_for() {
+async fn share_link_expires_after_its_lifetime() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let running = scene::begun(&person.api).await;
-    let reply = person.api.post(&scene::path(&running, "/shares"), json!({})).await;
+    let running = fixtures::started(&person.api).await;
+    let reply = person.api.post(&fixtures::path(&running, "/shares"), json!({})).await;
     reply.refused(409, "conflict.state");
 
-    let practice = scene::reported(&person.api).await;
-    let path = scene::path(&practice, "/shares");
+    let practice = fixtures::reported(&person.api).await;
+    let path = fixtures::path(&practice, "/shares");
     for bad in [json!(0), json!(90 * 86_400 + 1), json!(-1), json!("60"), json!(1.5)] {
         let reply = person.api.post(&path, json!({"expires_in": bad})).await;
         assert_eq!(reply.wrong_fields("input.invalid"), ["expires_in"]);
@@ -74,10 +74,10 @@ async fn a_link_holds_as_long_as_it_was_made_for() {
 }
 
 #[tokio::test]
-async fn a_link_outlives_a_crash_of_the_node_and_an_expired_one_does_not_come_back() {
-    let mut org = Org::found().await;
-    let practice = scene::reported(&org.admin.api).await;
-    let path = scene::path(&practice, "/shares");
+async fn share_link_survives_a_crash_and_an_expired_one_stays_expired() {
+    let mut org = Org::start().await;
+    let practice = fixtures::reported(&org.admin.api).await;
+    let path = fixtures::path(&practice, "/shares");
     let share = org.admin.api.post(&path, json!({})).await.ok(201);
     let short = org.admin.api.post(&path, json!({"expires_in": 60})).await.ok(201);
     let shared = |share: &serde_json::Value| format!("/api/v1/shared/{}", text(&share["token"]));

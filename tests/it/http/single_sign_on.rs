@@ -8,7 +8,7 @@ use hyper::Method;
 use providers::{Providers, SECRET};
 use serde_json::{Value, json};
 
-use super::issuers::{with, within};
+use super::issuers::{env_wrapper, with};
 use crate::api::{items, text};
 use crate::deadline::until;
 use crate::node::Node;
@@ -42,7 +42,7 @@ impl Site {
             example["client_secret_file"] = json!(secret);
         }
         let variable = format!("GREENROOM_AUTH_OIDC={}", Value::from(examples));
-        let org = Org::on(Node::start_in(&within(&[variable]), "127.0.0.1:0")).await;
+        let org = Org::on(Node::start_in(&env_wrapper(&[variable]), "127.0.0.1:0")).await;
         Site { org, providers, _folder: folder }
     }
 
@@ -153,12 +153,12 @@ async fn the_providers_error_reaches_the_log_and_the_admin() {
         examples.push(json!({"name": "Expired", "issuer": "https://a", "client_id": "rooms"}));
     })
     .await;
-    for (name, trouble, words) in [
+    for (name, error_code, words) in [
         ("microsoft", "denied", "invalid_client: AADSTS650053: The application asked for scope"),
         ("expired", "failed", "invalid_client: AADSTS7000215: Invalid secret"),
     ] {
         let error = site.sign_in(name, json!({})).await.unwrap_err();
-        assert_eq!(error, format!("/signin?trouble={trouble}"));
+        assert_eq!(error, format!("/signin?trouble={error_code}"));
         site.logs(words).await;
         assert!(site.notice("sso.failed").await.contains(words));
     }

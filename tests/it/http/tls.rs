@@ -39,7 +39,7 @@ impl Files {
 
     /// Replaces the files with a new certificate.
     fn renew(&self) {
-        let CertifiedKey { cert, signing_key } = rooms(vec!["rooms.example.org".to_owned()]);
+        let CertifiedKey { cert, signing_key } = self_signed(vec!["rooms.example.org".to_owned()]);
         std::fs::write(self.key(), signing_key.serialize_pem()).unwrap();
         std::fs::write(self.certificate(), cert.pem()).unwrap();
     }
@@ -55,7 +55,7 @@ impl Files {
     }
 }
 
-fn rooms(names: Vec<String>) -> CertifiedKey<KeyPair> {
+fn self_signed(names: Vec<String>) -> CertifiedKey<KeyPair> {
     generate_simple_self_signed(names).unwrap()
 }
 
@@ -78,18 +78,18 @@ pub(super) async fn ask(
         .with_no_client_auth();
     let stream = TcpStream::connect(node).await.unwrap();
     let name = ServerName::try_from(name.to_owned()).unwrap();
-    let shaken = soon("a handshake", TlsConnector::from(Arc::new(config)).connect(name, stream));
-    Ok(exchange(shaken.await.map_err(|error| error.to_string())?, request).await)
+    let handshake = soon("a handshake", TlsConnector::from(Arc::new(config)).connect(name, stream));
+    Ok(exchange(handshake.await.map_err(|error| error.to_string())?, request).await)
 }
 
 async fn exchange(mut stream: impl AsyncRead + AsyncWrite + Unpin, request: &str) -> String {
     stream.write_all(request.as_bytes()).await.unwrap();
-    let mut answer = Vec::new();
-    let _ = soon("an answer", stream.read_to_end(&mut answer)).await;
-    String::from_utf8_lossy(&answer).into_owned()
+    let mut response = Vec::new();
+    let _ = soon("an answer", stream.read_to_end(&mut response)).await;
+    String::from_utf8_lossy(&response).into_owned()
 }
 
-pub(super) async fn in_clear(node: SocketAddr, request: &str) -> String {
+pub(super) async fn send_plain(node: SocketAddr, request: &str) -> String {
     exchange(TcpStream::connect(node).await.unwrap(), request).await
 }
 
@@ -106,19 +106,19 @@ fn plain_port(node: &Node) -> SocketAddr {
 }
 
 #[tokio::test]
-async fn the_operators_certificate_is_shown_and_plain_http_is_sent_on() {
+async fn operator_certificate_is_served_and_plain_http_is_redirected() {
     let files = Files::new();
     let node = Node::start_in(&files.settings(), "127.0.0.1:0");
     let (address, trusted) = (node.address(), files.certificate());
     let host = "rooms.example.org";
-    let answer = ask(address, &trusted, host, &get(host, "/livez")).await.unwrap();
-    assert!(answer.starts_with("HTTP/1.1 200 "), "{answer}");
-    assert!(answer.contains("strict-transport-security: max-age=31536000\r\n"), "{answer}");
+    let response = ask(address, &trusted, host, &get(host, "/livez")).await.unwrap();
+    assert!(response.starts_with("HTTP/1.1 200 "), "{response}");
+    assert!(response.contains("strict-transport-security: max-age=31536000\r\n"), "{response}");
     let local = ask(address, &trusted, host, &get("localhost:8443", "/livez")).await.unwrap();
     assert!(!local.contains("strict-transport-security"), "other programs are there: {local}");
 
-    for door in [address, plain_port(&node)] {
-        let moved = in_clear(door, &get(host, "/reports/7?a=b")).await;
+    for listener in [address, plain_port(&node)] {
+        let moved = send_plain(listener, &get(host, "/reports/7?a=b")).await;
         assert!(moved.starts_with("HTTP/1.1 308 "), "{moved}");
         let to = format!("location: https://{host}:{}/reports/7?a=b\r\n", address.port());
         assert!(moved.contains(&to), "{moved}");
@@ -129,7 +129,7 @@ async fn the_operators_certificate_is_shown_and_plain_http_is_sent_on() {
              Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
             body.len()
         );
-        let refused = in_clear(door, &write).await;
+        let refused = send_plain(listener, &write).await;
         assert!(refused.starts_with("HTTP/1.1 400 "), "{refused}");
         assert!(
             refused.contains("accepts only https") && refused.contains("x-request-id"),
@@ -147,15 +147,15 @@ async fn the_operators_certificate_is_shown_and_plain_http_is_sent_on() {
          Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}",
         body.len()
     );
-    let made = ask(address, &trusted, host, &setup).await.unwrap();
-    assert!(made.starts_with("HTTP/1.1 201 "), "{made}");
-    let cookies: Vec<&str> = made.lines().filter(|line| line.starts_with("set-cookie")).collect();
-    assert!(!cookies.is_empty(), "{made}");
-    assert!(cookies.iter().all(|cookie| cookie.contains("; Secure")), "on loopback too: {made}");
+    let result = ask(address, &trusted, host, &setup).await.unwrap();
+    assert!(result.starts_with("HTTP/1.1 201 "), "{result}");
+    let cookies: Vec<&str> = result.lines().filter(|line| line.starts_with("set-cookie")).collect();
+    assert!(!cookies.is_empty(), "{result}");
+    assert!(cookies.iter().all(|cookie| cookie.contains("; Secure")), "on loopback too: {result}");
 }
 
 #[tokio::test]
-async fn a_new_certificate_is_shown_without_a_restart_and_a_bad_one_never() {
+async fn new_certificate_is_reloaded_without_a_restart_and_an_invalid_one_ignored() {
     let files = Files::new();
     let node = Node::start_in(&files.settings(), "127.0.0.1:0");
     let host = "rooms.example.org";
@@ -169,12 +169,15 @@ async fn a_new_certificate_is_shown_without_a_restart_and_a_bad_one_never() {
     let good_key = std::fs::read(files.key()).unwrap();
     for (bad, why) in [
         (Vec::new(), "there is no private key in tls.key_file"),
-        (rooms(vec![host.to_owned()]).signing_key.serialize_pem().into_bytes(), "is not the key"),
+        (
+            self_signed(vec![host.to_owned()]).signing_key.serialize_pem().into_bytes(),
+            "is not the key",
+        ),
     ] {
         std::fs::write(files.key(), bad).unwrap();
         node.signal("HUP");
-        let told = until("the reason", async || node.stderr().contains(why).then_some(()));
-        told.await;
+        let logged = until("the reason", async || node.stderr().contains(why).then_some(()));
+        logged.await;
         assert!(shows(&first).await, "the former one stays");
     }
     std::fs::write(files.key(), good_key).unwrap();
@@ -185,10 +188,10 @@ async fn a_new_certificate_is_shown_without_a_restart_and_a_bad_one_never() {
 }
 
 #[tokio::test]
-async fn a_certificate_that_cannot_be_used_stops_the_start_with_a_reason() {
+async fn unusable_certificate_fails_startup_with_a_reason() {
     let files = Files::new();
     let other = files.dir.path().join("other.pem");
-    std::fs::write(&other, rooms(vec!["x".to_owned()]).signing_key.serialize_pem()).unwrap();
+    std::fs::write(&other, self_signed(vec!["x".to_owned()]).signing_key.serialize_pem()).unwrap();
     let certificate = format!("GREENROOM_TLS_CERTIFICATE_FILE={}", files.certificate().display());
     let key = |path: &Path| format!("GREENROOM_TLS_KEY_FILE={}", path.display());
     for (settings, why) in [
@@ -203,9 +206,9 @@ async fn a_certificate_that_cannot_be_used_stops_the_start_with_a_reason() {
         (vec!["GREENROOM_TLS_REDIRECT_LISTEN=127.0.0.1:0".to_owned()], "has no certificate"),
     ] {
         let mut node = Node::on(|_| {});
-        let within: Vec<&str> =
+        let wrapper: Vec<&str> =
             ["env"].into_iter().chain(settings.iter().map(String::as_str)).collect();
-        node.set_within(&within);
+        node.set_wrapper(&wrapper);
         let (code, words) = node.try_restart().unwrap_err();
         assert_eq!(code, 2, "{words}");
         assert!(words.contains(why), "{why}: {words}");
@@ -213,7 +216,7 @@ async fn a_certificate_that_cannot_be_used_stops_the_start_with_a_reason() {
 }
 
 #[tokio::test]
-async fn a_site_without_an_authority_has_its_own_and_it_is_good_for_this_site_only() {
+async fn local_ca_is_created_and_valid_only_for_this_site() {
     let settings =
         ["env", "GREENROOM_TLS_LOCAL_AUTHORITY=true", "GREENROOM_TLS_NAMES=rooms.example.org"];
     let settings = settings.map(str::to_owned);
@@ -221,8 +224,8 @@ async fn a_site_without_an_authority_has_its_own_and_it_is_good_for_this_site_on
     let authority = node.data_dir().join("local-authority.pem");
     let first = std::fs::read(&authority).unwrap();
     for name in ["rooms.example.org", "127.0.0.1", "localhost"] {
-        let answer = ask(node.address(), &authority, name, &get(name, "/livez")).await.unwrap();
-        assert!(answer.starts_with("HTTP/1.1 200 "), "{name}: {answer}");
+        let response = ask(node.address(), &authority, name, &get(name, "/livez")).await.unwrap();
+        assert!(response.starts_with("HTTP/1.1 200 "), "{name}: {response}");
     }
     let elsewhere = ask(node.address(), &authority, "evil.example.org", &get("x", "/livez")).await;
     assert!(elsewhere.unwrap_err().contains("not valid for name"), "another name");
@@ -235,9 +238,9 @@ async fn a_site_without_an_authority_has_its_own_and_it_is_good_for_this_site_on
     assert_eq!(blind.status.code(), Some(1), "nobody trusts it without being told");
     assert!(String::from_utf8_lossy(&blind.stderr).contains("--ca"), "it says what to do");
     let mut trusting = node.command();
-    let told = run(trusting.arg("--ca").arg(&authority).args(status), b"");
-    assert_eq!(told.status.code(), Some(3), "it was reached");
-    assert!(String::from_utf8_lossy(&told.stderr).contains("setup.needed"));
+    let output = run(trusting.arg("--ca").arg(&authority).args(status), b"");
+    assert_eq!(output.status.code(), Some(3), "it was reached");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("setup.needed"));
 
     // The CA that users installed stays the same after a restart.
     assert_eq!(node.terminate(), 0);
@@ -251,7 +254,7 @@ async fn a_site_without_an_authority_has_its_own_and_it_is_good_for_this_site_on
     let token = run(node.command().args(["cluster", "token"]), b"");
     let token = String::from_utf8(token.stdout).unwrap();
     let mut second = Node::on(|dir| std::fs::remove_dir(dir).unwrap());
-    second.set_within(&settings.each_ref().map(String::as_str));
+    second.set_wrapper(&settings.each_ref().map(String::as_str));
     let mut join = second.command();
     join.arg("--ca").arg(&authority).args(["cluster", "join", &url, "--token", token.trim()]);
     let joined = run(&mut join, b"");
@@ -265,19 +268,19 @@ async fn a_site_without_an_authority_has_its_own_and_it_is_good_for_this_site_on
 
 /// Made-up host names cannot permanently push the site's real names out of its certificate.
 #[tokio::test]
-async fn a_new_name_is_in_the_certificate_whatever_others_have_called_the_node() {
+async fn new_host_name_enters_the_certificate_despite_a_flood_of_other_names() {
     let settings = ["env", "GREENROOM_TLS_LOCAL_AUTHORITY=true"].map(str::to_owned);
     let node = Node::start_in(&settings, "127.0.0.1:0");
     let authority = node.data_dir().join("local-authority.pem");
-    let made_up = (0..=TLS_NAMES_LEARNED_MAX).map(|n| format!("x{n}.local"));
-    for name in made_up.chain(["greenroom.lan".to_owned(), "localhost".to_owned()]) {
-        let answer = ask(node.address(), &authority, &name, &get(&name, "/livez")).await;
-        assert!(answer.is_ok(), "{name}: {answer:?}");
+    let invented = (0..=TLS_NAMES_LEARNED_MAX).map(|n| format!("x{n}.local"));
+    for name in invented.chain(["greenroom.lan".to_owned(), "localhost".to_owned()]) {
+        let response = ask(node.address(), &authority, &name, &get(&name, "/livez")).await;
+        assert!(response.is_ok(), "{name}: {response:?}");
     }
 }
 
 #[tokio::test]
-async fn a_restored_site_keeps_the_authority_that_people_have_installed() {
+async fn restore_keeps_the_local_ca() {
     let settings = ["env", "GREENROOM_TLS_LOCAL_AUTHORITY=true"];
     let mut node = Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0");
     let authority = node.data_dir().join("local-authority.pem");
@@ -290,7 +293,7 @@ async fn a_restored_site_keeps_the_authority_that_people_have_installed() {
     setup.args(["setup", "--email", "a@example.org", "--name", "A", "--password-file"]);
     let done = run(setup.arg(&password), b"");
     assert!(done.status.success(), "{}", String::from_utf8_lossy(&done.stderr));
-    let said = |pem: &Path| {
+    let describe = |pem: &Path| {
         let root = CertificateDer::from_pem_slice(&std::fs::read(pem).unwrap()).unwrap();
         let (_, parsed) = x509_parser::parse_x509_certificate(&root).unwrap();
         parsed.tbs_certificate.as_ref().to_vec()
@@ -298,23 +301,23 @@ async fn a_restored_site_keeps_the_authority_that_people_have_installed() {
     // It also survives a backup of a restored backup.
     for n in 0..2 {
         let file = installed.path().join(format!("{n}.backup"));
-        let made = run(node.command().args(["backup", "create"]).arg(&file), b"");
-        assert!(made.status.success(), "{}", String::from_utf8_lossy(&made.stderr));
+        let result = run(node.command().args(["backup", "create"]).arg(&file), b"");
+        assert!(result.status.success(), "{}", String::from_utf8_lossy(&result.stderr));
         let mut next = Node::on(|_| {});
-        next.set_within(&settings);
+        next.set_wrapper(&settings);
         let restored = run(next.command().args(["backup", "restore"]).arg(&file), b"");
         assert!(restored.status.success(), "{}", String::from_utf8_lossy(&restored.stderr));
         next.restart();
-        let answer = ask(next.address(), &trusted, "localhost", &get("a", "/livez")).await;
-        assert!(answer.unwrap().starts_with("HTTP/1.1 200 "));
-        assert_eq!(said(&next.data_dir().join("local-authority.pem")), said(&trusted));
+        let response = ask(next.address(), &trusted, "localhost", &get("a", "/livez")).await;
+        assert!(response.unwrap().starts_with("HTTP/1.1 200 "));
+        assert_eq!(describe(&next.data_dir().join("local-authority.pem")), describe(&trusted));
         node = next;
     }
 }
 
 /// An independent verifier checks the name constraints.
 #[tokio::test]
-async fn whoever_steals_the_authority_cannot_pass_for_another_site() {
+async fn local_ca_cannot_issue_certificates_for_other_sites() {
     let settings = ["env", "GREENROOM_TLS_LOCAL_AUTHORITY=true"].map(str::to_owned);
     let node = Node::start_in(&settings, "127.0.0.1:0");
     let pem = std::fs::read(node.data_dir().join("local-authority.pem")).unwrap();
@@ -335,15 +338,15 @@ async fn whoever_steals_the_authority_cannot_pass_for_another_site() {
 }
 
 #[tokio::test]
-async fn whoever_does_not_finish_a_handshake_is_not_waited_for() {
+async fn unfinished_tls_handshake_times_out() {
     let files = Files::new();
     let node = Node::start_in(&files.settings(), "127.0.0.1:0");
     let mut silent = TcpStream::connect(node.address()).await.unwrap();
     let mut half = TcpStream::connect(node.address()).await.unwrap();
     half.write_all(&[22, 3, 1, 2, 0, 1]).await.unwrap();
     for stream in [&mut silent, &mut half] {
-        let mut answer = Vec::new();
-        let _ = soon("the node to close", stream.read_to_end(&mut answer)).await;
-        assert!(answer.is_empty() || answer[0] == 21, "at most an alert: {answer:?}");
+        let mut response = Vec::new();
+        let _ = soon("the node to close", stream.read_to_end(&mut response)).await;
+        assert!(response.is_empty() || response[0] == 21, "at most an alert: {response:?}");
     }
 }

@@ -11,8 +11,8 @@ const PREVIEW: &str = "/api/v1/lists/read";
 
 /// The route that adds candidates to a new position.
 async fn position(manager: &Api) -> String {
-    let made = manager.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
-    format!("/api/v1/positions/{}/candidates", text(&made["id"]))
+    let created = manager.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
+    format!("/api/v1/positions/{}/candidates", text(&created["id"]))
 }
 
 async fn names(manager: &Api, path: &str) -> Vec<String> {
@@ -60,7 +60,7 @@ async fn a_workbook_is_previewed_corrected_and_imported_once() {
 }
 
 #[tokio::test]
-async fn an_ambiguous_file_is_imported_only_with_the_answer() {
+async fn ambiguous_file_is_imported_only_with_an_explicit_option() {
     let manager = shared().await.person("manager").await.api;
     let path = position(&manager).await;
     let [a, b] = ["a", "b"].map(fresh_email);
@@ -109,7 +109,7 @@ async fn an_oversized_or_foreign_file_is_refused_with_its_cause() {
 
 #[tokio::test]
 async fn an_export_of_two_thousand_candidates_is_one_upload() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let path = position(&org.admin.api).await;
     let row = |n| format!("{n};Zoë;Berg {n};zoe{n}@example.org;Night porter\r\n");
     let table =

@@ -25,10 +25,10 @@ const RTF: &str = r"{\rtf1\ansi\ansicpg1252{\fonttbl{\f0 Arial;}{\f1\fcharset2 S
 #[tokio::test]
 async fn every_format_gives_the_visible_text_and_downloads_unchanged() {
     let person = shared().await.person("candidate").await.api;
-    let wanted = "Søren Brûlé\n2019–2022\tPorter, Bed & Board\n• Ran the desk";
+    let expected = "Søren Brûlé\n2019–2022\tPorter, Bed & Board\n• Ran the desk";
     let western =
         b"S\xf8ren Br\xfbl\xe9\r\n2019\x962022\tPorter, Bed & Board\r\n\x95 Ran the desk".to_vec();
-    let wide = format!("\u{feff}{wanted}").encode_utf16().flat_map(u16::to_be_bytes).collect();
+    let wide = format!("\u{feff}{expected}").encode_utf16().flat_map(u16::to_be_bytes).collect();
     for (name, bytes, media_type) in [
         ("cv.odt", open_document("text", HIDING, ODT), "application/vnd.oasis.opendocument.text"),
         ("cv.doc", RTF.as_bytes().to_vec(), "application/rtf"),
@@ -36,7 +36,7 @@ async fn every_format_gives_the_visible_text_and_downloads_unchanged() {
         ("cv.md", wide, "text/markdown"),
     ] {
         upload(&person, name, "", &bytes).send().await.ok(200);
-        assert_eq!(person.get("/api/v1/me/context").await.ok(200)["cv_text"], wanted, "{name}");
+        assert_eq!(person.get("/api/v1/me/context").await.ok(200)["cv_text"], expected, "{name}");
         let file = person.get("/api/v1/me/cv").await;
         assert_eq!((file.header("content-type"), &file.body[..]), (media_type, &bytes[..]));
     }

@@ -20,9 +20,9 @@ async fn a_kit_is_read_from_a_workbook_or_from_legacy_text() {
     let kit = &read["kit"];
     let found = json!([kit["title"], kit["questions"][0]["text"], read["sheets"]]);
     assert_eq!(found, json!(["Night porter", "Why nights, of all?", ["Kit", "Cover"]]));
-    let places: Value =
+    let fields: Value =
         read["warnings"].as_array().unwrap().iter().map(|one| one["field"].clone()).collect();
-    assert_eq!(places, json!(["row 1", "row 3, column “Owner”", "the file"]));
+    assert_eq!(fields, json!(["row 1", "row 3, column “Owner”", "the file"]));
     let again = author.post(READ, json!({"text": read["text"]})).await.ok(200);
     assert_eq!((&again["kit"], &again["wrong"]), (kit, &read["wrong"]));
 

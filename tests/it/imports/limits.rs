@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::form;
 use crate::api::text;
+use crate::fixtures;
 use crate::org::{Org, shared};
-use crate::scene;
 use crate::speech::transcript_import;
 
 /// What the node's peak memory may grow by. Parsing one of these files takes several times that.
@@ -14,7 +14,7 @@ const GROWTH_KIB_MAX: u64 = 100 << 10;
 
 #[tokio::test]
 async fn deeply_nested_files_are_refused_with_their_cause() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let key = format!("{}a", "a.".repeat(70));
     let toml = format!("{}1{}", format!("{key} = {{").repeat(70) + "a = ", "}".repeat(70));
     let author = org.person("interviewer").await.api;
@@ -47,7 +47,7 @@ async fn a_body_with_countless_errors_gets_the_first_thousand() {
 
 #[tokio::test]
 async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let list: String = (0..1_000_000).map(|n| format!("{n:x}@b.c\n")).collect();
     let cues = format!("WEBVTT\n\n{}", "00:01.000 --> 00:02.000\na\n\n".repeat(190_000));
     let mut managers = Vec::new();
@@ -61,7 +61,7 @@ async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() 
     for reply in join_all(sent).await {
         assert!(reply.refused(422, "input.unreadable").to_string().contains("5000"));
     }
-    let path = scene::path(&live, "/transcript");
+    let path = fixtures::path(&live, "/transcript");
     let reply = transcript_import::form(&managers[0], &path, cues.as_bytes(), &json!({})).send();
     reply.await.refused(413, "input.too_large");
     assert!(org.node.peak_kib() < before + GROWTH_KIB_MAX, "{}", org.node.peak_kib() - before);
@@ -69,11 +69,12 @@ async fn oversized_lists_and_transcripts_are_refused_without_filling_the_node() 
 
 #[tokio::test]
 async fn a_very_wide_list_is_imported_in_bounded_memory() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let header: String = (0..290).map(|n| format!(",Field {n}")).collect();
     let rows: String = (0..1_500).map(|n| format!("p{n}@wide.org{}\n", ",x".repeat(290))).collect();
-    let made = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
-    let (path, before) = (format!("/api/v1/positions/{}", text(&made["id"])), org.node.peak_kib());
+    let created = org.admin.api.post("/api/v1/positions", json!({"title": "Porter"})).await.ok(201);
+    let (path, before) =
+        (format!("/api/v1/positions/{}", text(&created["id"])), org.node.peak_kib());
     let file = format!("Email{header}\n{rows}");
     let candidates = format!("{path}/candidates");
     let import = form(&org.admin.api, &candidates, ("wide.csv", file.as_bytes()), Value::Null);

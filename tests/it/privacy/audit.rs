@@ -10,8 +10,8 @@ use crate::org::{Org, PASSWORD};
 const LOG: &str = "/api/v1/admin/audit";
 
 #[tokio::test]
-async fn acts_are_in_the_log_with_who_where_and_which_request() {
-    let org = Org::found().await;
+async fn audit_log_records_actor_address_and_request_id() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     let login = json!({"email": person.email, "password": PASSWORD});
     let signed_in = org.node.api().post("/api/v1/auth/login", login).await;
@@ -48,8 +48,8 @@ async fn acts_are_in_the_log_with_who_where_and_which_request() {
 }
 
 #[tokio::test]
-async fn sign_ins_that_fail_are_in_the_log_and_do_not_fill_it() {
-    let org = Org::found().await;
+async fn failed_sign_ins_are_audited_without_flooding_the_log() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     let rows = async || {
         let reply = org.admin.api.get(&format!("{LOG}?action=session.fail")).await;
@@ -79,8 +79,8 @@ async fn sign_ins_that_fail_are_in_the_log_and_do_not_fill_it() {
 }
 
 #[tokio::test]
-async fn a_row_that_was_changed_or_taken_out_is_found() {
-    let org = Org::found().await;
+async fn changed_or_deleted_audit_row_is_detected() {
+    let org = Org::start().await;
     for _ in 0..3 {
         org.person("observer").await;
     }
@@ -109,10 +109,10 @@ async fn a_row_that_was_changed_or_taken_out_is_found() {
         let ended = call(command(&["verify", "--json"], Some(&file))).await;
         (ended.status.code(), serde_json::from_slice::<Value>(&ended.stdout).unwrap_or_default())
     };
-    let (code, sound) = verify(kept.clone()).await;
-    assert_eq!((code, &sound["rows"]), (Some(0), &json!(lines.len())));
+    let (code, intact) = verify(kept.clone()).await;
+    assert_eq!((code, &intact["rows"]), (Some(0), &json!(lines.len())));
     assert_eq!(
-        sound["head"],
+        intact["head"],
         serde_json::from_str::<Value>(lines[lines.len() - 1]).unwrap()["hash"]
     );
     let (code, without) = verify([&lines[..2], &lines[3..]].concat().join("\n")).await;

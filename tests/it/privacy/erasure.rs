@@ -9,9 +9,9 @@ use super::{Marks, files_with};
 use crate::api::{items, text};
 use crate::cluster::Cluster;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::{Node, greenroom, run};
 use crate::org::{Org, PASSWORD, Person, token_of};
-use crate::scene;
 use crate::socket::Socket;
 
 /// This person's unique data, in every encoding in which it is stored.
@@ -43,13 +43,13 @@ async fn erased(person: &Person) -> Value {
 }
 
 #[tokio::test]
-async fn whoever_erases_themselves_is_gone_at_once_and_soon_from_every_file() {
-    let mut org = Org::found().await;
+async fn self_erasure_is_immediate_in_the_api_and_soon_reaches_every_file() {
+    let mut org = Org::start().await;
     let (person, other) = (org.person("candidate").await, org.person("candidate").await);
     let (marks, theirs) = (Marks::of("Gone"), Marks::of("Stays"));
     let practice = marks.leave(&person).await;
     let kept = theirs.leave(&other).await;
-    let share = person.api.post(&scene::path(&practice, "/shares"), json!({})).await.ok(201);
+    let share = person.api.post(&fixtures::path(&practice, "/shares"), json!({})).await.ok(201);
     org.admin.api.post("/api/v1/admin/backups", json!({})).await.ok(201);
     let traces = traces(&marks, &person);
     let held = files_with(&org.node.data_dir(), &traces);
@@ -57,7 +57,7 @@ async fn whoever_erases_themselves_is_gone_at_once_and_soon_from_every_file() {
         assert!(held.iter().any(|line| line.starts_with(mark)), "{mark} is not in any file");
     }
     let mut socket = {
-        let open = scene::begun(&person.api).await;
+        let open = fixtures::started(&person.api).await;
         Socket::join(&person.api, &open, Some(0)).await
     };
     let receipt = erased(&person).await;
@@ -85,7 +85,7 @@ async fn whoever_erases_themselves_is_gone_at_once_and_soon_from_every_file() {
     assert!(!files_with(&org.node.data_dir(), &theirs.all).is_empty());
     org.crash();
     let other_api = other.api.at(org.node.address());
-    let report = other_api.get(&scene::path(&kept, "/report")).await.ok(200);
+    let report = other_api.get(&fixtures::path(&kept, "/report")).await.ok(200);
     assert!(report.to_string().contains(&theirs.all[3]));
     assert_eq!(files_with(&org.node.data_dir(), &traces), Vec::<String>::new());
 
@@ -107,8 +107,8 @@ async fn whoever_erases_themselves_is_gone_at_once_and_soon_from_every_file() {
 }
 
 #[tokio::test]
-async fn a_node_that_is_killed_while_it_cleans_begins_again() {
-    let mut org = Org::found().await;
+async fn file_cleanup_resumes_after_a_crash() {
+    let mut org = Org::start().await;
     let marks = Marks::of("Killed");
     let person = org.person("candidate").await;
     marks.leave(&person).await;
@@ -121,8 +121,8 @@ async fn a_node_that_is_killed_while_it_cleans_begins_again() {
 }
 
 #[tokio::test]
-async fn a_live_interview_goes_with_its_only_candidate_and_stays_for_another() {
-    let org = Org::found().await;
+async fn live_interview_is_erased_with_its_only_candidate_and_kept_for_another() {
+    let org = Org::start().await;
     let interviewer = org.person("interviewer").await;
     let (gone, stays) = (org.person("candidate").await, org.person("candidate").await);
     let mut rooms = Vec::new();
@@ -131,39 +131,39 @@ async fn a_live_interview_goes_with_its_only_candidate_and_stays_for_another() {
         let live = interviewer.api.post("/api/v1/interviews", body).await.ok(201);
         for candidate in candidates {
             let body = json!({"person_id": candidate.id, "part": "candidate"});
-            interviewer.api.post(&scene::path(&live, "/members"), body).await.ok(201);
+            interviewer.api.post(&fixtures::path(&live, "/members"), body).await.ok(201);
         }
-        interviewer.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+        interviewer.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
         let mut socket = Socket::join(&gone.api, &live, Some(0)).await;
-        let said = json!({"type": "say", "id": "s", "text": "Vorpalword at night"});
-        let seq = socket.act(said).await["seq"].clone();
+        let frame = json!({"type": "say", "id": "s", "text": "Vorpalword at night"});
+        let seq = socket.act(frame).await["seq"].clone();
         let better = json!({"type": "correct", "id": "c", "seq": seq, "text": "Vorpalword by day"});
         socket.act(better).await;
         rooms.push((live, socket));
     }
     let (alone, together) = (rooms[0].0.clone(), rooms[1].0.clone());
-    let mut hears = Socket::join(&stays.api, &together, Some(0)).await;
-    hears.act(json!({"type": "say", "id": "s", "text": "I stay"})).await;
-    let before = scene::events(&stays.api, &together).await;
+    let mut listener = Socket::join(&stays.api, &together, Some(0)).await;
+    listener.act(json!({"type": "say", "id": "s", "text": "I stay"})).await;
+    let before = fixtures::events(&stays.api, &together).await;
     erased(&gone).await;
-    interviewer.api.get(&scene::path(&alone, "")).await.refused(404, "not_found");
-    let after = scene::events(&stays.api, &together).await;
+    interviewer.api.get(&fixtures::path(&alone, "")).await.refused(404, "not_found");
+    let after = fixtures::events(&stays.api, &together).await;
     assert_eq!(after.len(), before.len(), "no event goes, so that no seq is missing");
-    let said: Vec<&Value> =
+    let frame: Vec<&Value> =
         after.iter().filter(|event| event["kind"] == "transcript.final").collect();
-    assert_eq!(said[0]["data"]["text"], "[erased]");
+    assert_eq!(frame[0]["data"]["text"], "[erased]");
     assert!(!json!(after).to_string().contains("Vorpalword"), "{after:?}");
-    assert_eq!(said[1]["data"]["text"], "I stay");
-    hears.ends(Some("leader_changed"), 1012).await;
+    assert_eq!(frame[1]["data"]["text"], "I stay");
+    listener.ends(Some("leader_changed"), 1012).await;
     let again = Socket::join(&stays.api, &together, Some(0)).await;
     assert!(!again.welcome.to_string().contains(&gone.id), "{}", again.welcome);
-    interviewer.api.post(&scene::path(&together, "/finish"), json!({})).await.ok(200);
+    interviewer.api.post(&fixtures::path(&together, "/finish"), json!({})).await.ok(200);
     gone_from_files(&org.node, &["Vorpalword".to_owned()]).await;
 }
 
 #[tokio::test]
-async fn what_must_not_go_does_not_go() {
-    let org = Org::found().await;
+async fn erasure_is_refused_for_the_last_admin_and_under_a_legal_hold() {
+    let org = Org::start().await;
     let admin = &org.admin.api;
     admin.delete("/api/v1/me").await.refused(409, "conflict.state");
     let person = org.person("candidate").await;
@@ -186,7 +186,7 @@ async fn what_must_not_go_does_not_go() {
     admin.post("/api/v1/admin/holds", held).await.ok(201);
     let refused = admin.delete(&format!("/api/v1/people/{}", leads.id)).await;
     refused.refused(409, "conflict.state");
-    let after = leads.api.get(&scene::path(&live, "")).await.ok(200);
+    let after = leads.api.get(&fixtures::path(&live, "")).await.ok(200);
     assert_eq!(after["state"], live["state"]);
     let release = format!("/api/v1/admin/holds/{}", text(&hold["id"]));
     admin.delete(&release).await.ok(204);
@@ -205,24 +205,24 @@ async fn what_must_not_go_does_not_go() {
 }
 
 #[tokio::test]
-async fn an_interviewer_who_goes_leaves_what_is_about_others() {
-    let org = Org::found().await;
+async fn erasing_an_interviewer_keeps_data_about_others() {
+    let org = Org::start().await;
     let (first, second) = (org.person("interviewer").await, org.person("interviewer").await);
     let candidate = org.person("candidate").await;
     let live = |title: &str| json!({"kind": "live", "title": title, "questions": ["Why?"]});
-    let handed = first.api.post("/api/v1/interviews", live("Handed on")).await.ok(201);
+    let handed_over = first.api.post("/api/v1/interviews", live("Handed on")).await.ok(201);
     let ended = first.api.post("/api/v1/interviews", live("Ended")).await.ok(201);
-    for interview in [&handed, &ended] {
+    for interview in [&handed_over, &ended] {
         let body = json!({"person_id": candidate.id, "part": "candidate"});
-        first.api.post(&scene::path(interview, "/members"), body).await.ok(201);
+        first.api.post(&fixtures::path(interview, "/members"), body).await.ok(201);
     }
     let body = json!({"person_id": second.id, "part": "interviewer"});
-    first.api.post(&scene::path(&handed, "/members"), body).await.ok(201);
+    first.api.post(&fixtures::path(&handed_over, "/members"), body).await.ok(201);
     erased(&first).await;
-    let seen = second.api.get(&scene::path(&handed, "")).await.ok(200);
+    let seen = second.api.get(&fixtures::path(&handed_over, "")).await.ok(200);
     assert_eq!((&seen["owner"], &seen["state"]), (&json!(second.id), &json!("lobby")));
-    second.api.post(&scene::path(&handed, "/start"), json!({})).await.ok(200);
-    let seen = candidate.api.get(&scene::path(&ended, "")).await.ok(200);
+    second.api.post(&fixtures::path(&handed_over, "/start"), json!({})).await.ok(200);
+    let seen = candidate.api.get(&fixtures::path(&ended, "")).await.ok(200);
     assert_eq!(seen["state"], "cancelled", "nobody could have ended it");
 }
 
@@ -244,14 +244,14 @@ async fn every_node_cleans_its_own_files() {
 }
 
 #[tokio::test]
-async fn an_old_backup_comes_back_without_whoever_was_erased_since() {
-    let org = Org::found().await;
+async fn restoring_an_old_backup_reapplies_later_erasures() {
+    let org = Org::start().await;
     let (person, other) = (org.person("candidate").await, org.person("candidate").await);
     let (marks, theirs) = (Marks::of("Old"), Marks::of("Kept"));
     marks.leave(&person).await;
     theirs.leave(&other).await;
-    let place = tempfile::tempdir().unwrap();
-    let (old, receipts) = (place.path().join("old.backup"), place.path().join("receipts.json"));
+    let folder = tempfile::tempdir().unwrap();
+    let (old, receipts) = (folder.path().join("old.backup"), folder.path().join("receipts.json"));
     let mut create = org.node.command();
     create.args(["backup", "create"]).arg(&old);
     let ended = tokio::task::spawn_blocking(move || run(&mut create, b"")).await.unwrap();
@@ -271,7 +271,7 @@ async fn an_old_backup_comes_back_without_whoever_was_erased_since() {
     .unwrap();
     std::fs::write(&receipts, printed).unwrap();
 
-    let data = place.path().join("data");
+    let data = folder.path().join("data");
     let restore = |receipts: &std::path::Path| {
         let mut command = greenroom();
         command.arg("--data-dir").arg(&data).args(["backup", "restore"]).arg(&old);

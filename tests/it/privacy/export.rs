@@ -5,11 +5,11 @@ use std::io::Read;
 use serde_json::Value;
 
 use super::Marks;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 
 #[tokio::test]
-async fn the_file_has_everything_that_somebody_left_and_nothing_of_others() {
+async fn export_contains_all_own_data_and_none_of_other_users() {
     let org = shared().await;
     let (person, other) = (org.person("candidate").await, org.person("candidate").await);
     let (marks, theirs) = (Marks::of("Mine"), Marks::of("Theirs"));
@@ -38,7 +38,7 @@ async fn the_file_has_everything_that_somebody_left_and_nothing_of_others() {
         assert!(!all.contains(mark), "{mark} is somebody else's");
     }
     assert!(!all.contains("$argon2"), "no hash of the password");
-    let folder = format!("interviews/{}", scene::id(&practice));
+    let folder = format!("interviews/{}", fixtures::id(&practice));
     for name in ["README.txt", "account.json", "cv/cv.md", &format!("{folder}/report.html")] {
         assert!(names.iter().any(|known| known == name), "{name} in {names:?}");
     }

@@ -11,9 +11,9 @@ use std::path::Path;
 use serde_json::json;
 
 use crate::api::Api;
+use crate::fixtures;
 use crate::http::cv::upload;
 use crate::org::Person;
-use crate::scene;
 
 /// Unique marker words, one for each place that stores a person's text.
 pub(crate) struct Marks {
@@ -22,8 +22,8 @@ pub(crate) struct Marks {
 
 impl Marks {
     pub(crate) fn of(name: &str) -> Marks {
-        let places = ["cv", "job", "role", "answer", "file", "feedback", "title", "question"];
-        Marks { all: places.map(|place| format!("Quxolatl{name}{place}zyn")).to_vec() }
+        let fields = ["cv", "job", "role", "answer", "file", "feedback", "title", "question"];
+        Marks { all: fields.map(|field| format!("Quxolatl{name}{field}zyn")).to_vec() }
     }
 
     fn at(&self, n: usize) -> &str {
@@ -39,23 +39,23 @@ impl Marks {
         person.api.put("/api/v1/me/context", context).await.ok(200);
         let body = json!({"kind": "practice", "title": self.at(6), "questions": [self.at(7)]});
         let practice = person.api.post("/api/v1/interviews", body).await.ok(201);
-        person.api.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
-        let words = format!("{} {}", self.at(3), scene::ANSWER);
-        let body = json!({"question_id": scene::question(&practice, 0), "text": words});
-        let path = scene::path(&practice, "/answers");
+        person.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+        let words = format!("{} {}", self.at(3), fixtures::ANSWER);
+        let body = json!({"question_id": fixtures::question(&practice, 0), "text": words});
+        let path = fixtures::path(&practice, "/answers");
         let post = person.api.call(hyper::Method::POST, &path).key("my-key").json(&body);
         post.send().await.ok(201);
-        person.api.post(&scene::path(&practice, "/finish"), json!({})).await.ok(200);
+        person.api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);
         reported(&person.api, &practice).await;
         let body = json!({"accurate": true, "note": self.at(5)});
-        person.api.post(&scene::path(&practice, "/feedback"), body).await.ok(201);
+        person.api.post(&fixtures::path(&practice, "/feedback"), body).await.ok(201);
         practice
     }
 }
 
 async fn reported(api: &Api, interview: &serde_json::Value) {
     crate::deadline::until("the report", async || {
-        let reply = api.get(&scene::path(interview, "/report")).await;
+        let reply = api.get(&fixtures::path(interview, "/report")).await;
         (reply.status == 200).then_some(())
     })
     .await;

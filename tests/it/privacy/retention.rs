@@ -8,8 +8,8 @@ use crate::org::Org;
 const RULES: &str = "/api/v1/admin/retention";
 
 #[tokio::test]
-async fn rules_are_checked_kept_and_obeyed_over_a_crash() {
-    let mut org = Org::found().await;
+async fn retention_rules_are_validated_stored_and_applied_across_a_crash() {
+    let mut org = Org::start().await;
     let wrong = json!({"rules": [{"kind": "live", "days": 0}, {"kind": "live", "days": 3}]});
     let fields = org.admin.api.put(RULES, wrong).await.wrong_fields("input.invalid");
     assert_eq!(fields, ["rules[0].days", "rules[1].kind"]);

@@ -111,8 +111,8 @@ impl Schemas<'_> {
     fn operation(&mut self, operation: &Value) {
         self.facts.add(self.subject, ".id", operation["operationId"].as_str().unwrap());
         for parameter in list(&operation["parameters"]) {
-            let [place, name] = ["in", "name"].map(|key| parameter[key].as_str().unwrap());
-            let path = format!(".{place}:{name}");
+            let [location, name] = ["in", "name"].map(|key| parameter[key].as_str().unwrap());
+            let path = format!(".{location}:{name}");
             self.schema(&path, &parameter["schema"], 0);
             if parameter["required"] == true {
                 self.facts.add(self.subject, &path, REQUIRED);

@@ -12,7 +12,7 @@ use greenroom::insight::{AnswerInput, Calibration, Engine, interviewer};
 use greenroom::room::hub::Hub;
 use greenroom::{auth, cli, config, http, store};
 
-use crate::scene;
+use crate::fixtures;
 
 const _: fn(&Hub) -> usize = Hub::rooms;
 const _: fn(&Replica, u64) -> bool = Replica::is_member;
@@ -28,7 +28,7 @@ fn the_engine_functions_of_the_first_release_work() {
     assert!(Engine::built_in().coverage(&[], &[]).is_empty());
 
     let default = Engine::new(Calibration::parse(built_in::DEFAULT).unwrap());
-    let input = AnswerInput { answer: scene::ANSWER.to_owned(), ..AnswerInput::default() };
+    let input = AnswerInput { answer: fixtures::ANSWER.to_owned(), ..AnswerInput::default() };
     let stored = [drift::Stored { then: Some(default.analyse(&input)), input }];
     let drift = drift::compare(&default, &Engine::built_in(), &stored, false);
     assert_eq!((drift.answers, drift.from.version.as_str()), (1, "core-2"));

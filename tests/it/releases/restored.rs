@@ -8,9 +8,9 @@ use hyper::Method;
 use serde_json::{Value, json};
 
 use crate::api::{Api, items, text};
+use crate::fixtures;
 use crate::node::{Node, greenroom, run};
 use crate::org::{Org, PASSWORD, fresh_email, shared, token_of};
-use crate::scene;
 
 fn kit(anchors: [&str; 5]) -> Value {
     json!({
@@ -96,12 +96,12 @@ async fn a_kit_with_an_empty_level_or_a_repeated_id_is_stored_with_warnings() {
 }
 
 #[tokio::test]
-async fn a_new_member_is_told_until_when_the_link_works() {
+async fn new_member_response_includes_the_link_expiry() {
     let org = shared().await;
     let owner = org.person("interviewer").await;
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let body = json!({"email": fresh_email("guest"), "part": "candidate"});
-    let members = scene::path(&live, "/members");
+    let members = fixtures::path(&live, "/members");
     let add = || owner.api.call(Method::POST, &members).key("guest").json(&body).send();
     let added = add().await.ok(201);
     assert_eq!(add().await.ok(201), added, "a replay has the same time");
@@ -140,7 +140,7 @@ async fn a_replaced_calibration_is_reported_until_an_admin_activates_one() {
 
 #[tokio::test]
 async fn a_new_organisation_has_no_calibration_warning() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (warning, check) = calibration_warning(&org.node, &org.admin.api).await;
     assert_eq!((warning, &check["status"]), (None, &json!("ok")));
 }

@@ -15,7 +15,7 @@ use super::{declared, response};
 use crate::api::{Api, Reply};
 use crate::calls::client::Offer;
 use crate::deadline::until;
-use crate::http::post::office::Office;
+use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::{Node, greenroom, run};
 use crate::openapi;
 use crate::socket::Socket;
@@ -50,7 +50,7 @@ pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String
     scenario.variables.set("mock", json!(scenario.mock.url));
     let next_week = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24);
     scenario.variables.set("next_week", json!(format!("{next_week:.0}")));
-    scenario.variables.set("smtp_port", json!(Office::open().await.port));
+    scenario.variables.set("smtp_port", json!(SmtpServer::open().await.port));
     scenario.variables.set("offer", json!(json!(Offer::new().sdp).to_string()));
     scenario.variables.set("voice_bytes", json!(recording().len()));
     std::fs::write(scenario.file("voice.wav"), recording()).unwrap();
@@ -106,7 +106,7 @@ impl Scenario<'_> {
         // `Node` appends the path of this build, which the shell drops in favour of the binary.
         let swap = ["sh", "-c", r#"shift; exec "$0" "$@""#, self.binary.to_str().unwrap()];
         let settings = self.environment.iter().map(String::as_str);
-        self.node.set_within(&["env"].into_iter().chain(settings).chain(swap).collect::<Vec<_>>());
+        self.node.set_wrapper(&["env"].into_iter().chain(settings).chain(swap).collect::<Vec<_>>());
         self.node.restart();
         let token = std::fs::read_to_string(self.node.data_dir().join("setup-token")).ok();
         let url = format!("http://{}", self.node.address());
@@ -183,12 +183,12 @@ impl Scenario<'_> {
                 }
             }
             _ => {
-                let (kind, wanted) = rest.split_once(':').unwrap_or((rest, ""));
+                let (kind, expected) = rest.split_once(':').unwrap_or((rest, ""));
                 let has =
-                    |frame: &Value, key: &str| frame[key].to_string().trim_matches('"') == wanted;
+                    |frame: &Value, key: &str| frame[key].to_string().trim_matches('"') == expected;
                 let fits = |frame: &Value| {
                     let named = ["id", "kind", "code", "final"].iter().any(|key| has(frame, key));
-                    frame["type"] == kind && (wanted.is_empty() || named)
+                    frame["type"] == kind && (expected.is_empty() || named)
                 };
                 let frame = socket.find(format!("{subject}, line {}", step.line), fits).await;
                 self.facts.add_shape(subject, ".frame", &frame);

@@ -6,7 +6,7 @@ use std::ops::Range;
 use serde_json::Value;
 
 use super::RELEASES;
-use crate::http::factors::code;
+use crate::http::account_security::code;
 
 /// One line of the scenario, with its continuation lines.
 #[derive(Clone, Debug)]
@@ -59,11 +59,13 @@ impl Step {
         }
         let mut words = self.rest.split(' ');
         let path = words.next().unwrap().split('?').next().unwrap();
-        let (parts, wanted) = (path.split('/'), template.split('/'));
+        let (parts, expected) = (path.split('/'), template.split('/'));
         self.method() == method
             && words.next().is_some_and(|status| status.starts_with(['2', '3']))
-            && parts.clone().count() == wanted.clone().count()
-            && parts.zip(wanted).all(|(part, wanted)| part == wanted || wanted.starts_with('{'))
+            && parts.clone().count() == expected.clone().count()
+            && parts
+                .zip(expected)
+                .all(|(part, expected)| part == expected || expected.starts_with('{'))
     }
 }
 

@@ -3,18 +3,18 @@
 use serde_json::json;
 
 use crate::api::text;
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{Org, shared};
-use crate::scene;
-use crate::socket::{Door, PLAIN, Socket, ticket};
+use crate::socket::{PLAIN, Socket, UpgradeHeaders, ticket};
 
 #[tokio::test]
 async fn a_ticket_opens_one_socket_of_one_room() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &[]).await;
-    let other = scene::practice(&person.api, &[]).await;
-    let id = scene::id(&practice);
-    let given = person.api.post(&scene::path(&practice, "/ticket"), json!({})).await.ok(201);
+    let practice = fixtures::practice(&person.api, &[]).await;
+    let other = fixtures::practice(&person.api, &[]).await;
+    let id = fixtures::id(&practice);
+    let given = person.api.post(&fixtures::path(&practice, "/ticket"), json!({})).await.ok(201);
     assert_eq!(given["expires_in"], 30);
     assert_eq!(given["socket"], format!("/api/v1/rooms/{id}/socket"));
     let good = text(&given["ticket"]);
@@ -29,17 +29,17 @@ async fn a_ticket_opens_one_socket_of_one_room() {
         socket.ends(Some("ticket_invalid"), 1008).await;
     }
     // A ticket that was presented for the wrong room is used up.
-    let mut socket = Socket::open(&person.api, &scene::id(&other), &PLAIN).await.unwrap();
+    let mut socket = Socket::open(&person.api, &fixtures::id(&other), &PLAIN).await.unwrap();
     socket.say_hello(&elsewhere, None).await;
     socket.ends(Some("ticket_invalid"), 1008).await;
 }
 
 #[tokio::test]
-async fn the_upgrade_asks_for_the_protocol_and_a_known_origin() {
+async fn upgrade_requires_the_subprotocol_and_a_known_origin() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    let practice = scene::practice(&person.api, &[]).await;
-    let id = scene::id(&practice);
+    let practice = fixtures::practice(&person.api, &[]).await;
+    let id = fixtures::id(&practice);
     let own = format!("http://{}", org.node.address());
     let cases = [
         (None, None, Some(400)),
@@ -51,8 +51,8 @@ async fn the_upgrade_asks_for_the_protocol_and_a_known_origin() {
         (Some("http://127.0.0.1:1"), Some("greenroom.v1"), Some(403)),
     ];
     for (origin, subprotocol, refused) in cases {
-        let door = Door { origin, subprotocol };
-        let opened = Socket::open(&person.api, &id, &door).await;
+        let headers = UpgradeHeaders { origin, subprotocol };
+        let opened = Socket::open(&person.api, &id, &headers).await;
         assert_eq!(opened.err(), refused, "{origin:?} {subprotocol:?}");
     }
     let path = format!("/api/v1/rooms/{id}/socket");
@@ -69,15 +69,15 @@ async fn origins_that_an_admin_allows_may_open_sockets() {
     let org =
         Org::on(Node::start_with(&["--listen", "127.0.0.1:0", "--config", file.to_str().unwrap()]))
             .await;
-    let practice = scene::practice(&org.admin.api, &[]).await;
+    let practice = fixtures::practice(&org.admin.api, &[]).await;
     for (origin, refused) in [
         ("https://rooms.example.org", None),
         ("https://portal.example.org", None),
         ("https://other.example.org", Some(403)),
         ("https://rooms.example.org.evil.example", Some(403)),
     ] {
-        let door = Door { origin: Some(origin), ..PLAIN };
-        let opened = Socket::open(&org.admin.api, &scene::id(&practice), &door).await;
+        let headers = UpgradeHeaders { origin: Some(origin), ..PLAIN };
+        let opened = Socket::open(&org.admin.api, &fixtures::id(&practice), &headers).await;
         assert_eq!(opened.err(), refused, "{origin}");
     }
     let (account, _) = org.invited("candidate").await;
@@ -88,8 +88,8 @@ async fn origins_that_an_admin_allows_may_open_sockets() {
 #[tokio::test]
 async fn the_first_frame_is_hello() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &[]).await;
-    let id = scene::id(&practice);
+    let practice = fixtures::practice(&person.api, &[]).await;
+    let id = fixtures::id(&practice);
     let token = ticket(&person.api, &practice).await;
     let others = [
         json!({"type": "ping", "at": 1}),
@@ -115,28 +115,28 @@ async fn the_first_frame_is_hello() {
 }
 
 #[tokio::test]
-async fn who_says_nothing_is_sent_away() {
+async fn socket_without_hello_times_out() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &[]).await;
-    let mut socket = Socket::open(&person.api, &scene::id(&practice), &PLAIN).await.unwrap();
+    let practice = fixtures::practice(&person.api, &[]).await;
+    let mut socket = Socket::open(&person.api, &fixtures::id(&practice), &PLAIN).await.unwrap();
     socket.ends(None, 4408).await;
 }
 
 #[tokio::test]
 async fn a_person_has_at_most_32_sockets_in_a_room() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &[]).await;
+    let practice = fixtures::practice(&person.api, &[]).await;
     let mut sockets = Vec::new();
     for _ in 0..32 {
         sockets.push(Socket::join(&person.api, &practice, None).await);
     }
-    let mut extra = Socket::open(&person.api, &scene::id(&practice), &PLAIN).await.unwrap();
+    let mut extra = Socket::open(&person.api, &fixtures::id(&practice), &PLAIN).await.unwrap();
     extra.say_hello(&ticket(&person.api, &practice).await, None).await;
     extra.ends(Some("too_many_sockets"), 1013).await;
     // The existing sockets are unaffected, and the person can still join another room.
     sockets[31].act(json!({"type": "start", "id": "s"})).await;
     sockets[0].wait_event("interview.started").await;
-    Socket::join(&person.api, &scene::practice(&person.api, &[]).await, None).await;
+    Socket::join(&person.api, &fixtures::practice(&person.api, &[]).await, None).await;
     drop(sockets.pop());
     sockets[0]
         .find("one fewer".to_owned(), |frame| {

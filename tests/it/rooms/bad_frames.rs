@@ -6,8 +6,8 @@ use tokio_tungstenite::tungstenite::protocol::frame::Frame;
 use tokio_tungstenite::tungstenite::protocol::frame::coding::{Data, OpCode};
 
 use super::{answer, bare, say};
+use crate::fixtures;
 use crate::org::{Person, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 /// Malformed frames, each with the id that the refusal echoes if it can be parsed.
@@ -55,7 +55,7 @@ const INVALID: [&str; 12] = [
 ];
 
 /// Frames with malformed ids.
-const NOBODY: [&str; 4] = [
+const BAD_IDS: [&str; 4] = [
     r#"{"type":"say","id":"b","text":"x","question_id":"none"}"#,
     r#"{"type":"answer","id":"b","text":"x","question_id":""}"#,
     r#"{"type":"partial","text":"x","question_id":"none"}"#,
@@ -65,14 +65,14 @@ const NOBODY: [&str; 4] = [
 /// A person, their practice, and a second socket that observes the room.
 async fn room() -> (Person, Value, Socket) {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let witness = Socket::join(&person.api, &practice, None).await;
-    (person, practice, witness)
+    let practice = fixtures::started(&person.api).await;
+    let observer = Socket::join(&person.api, &practice, None).await;
+    (person, practice, observer)
 }
 
 #[tokio::test]
-async fn every_bad_frame_is_refused_and_harms_nobody() {
-    let (person, practice, mut witness) = room().await;
+async fn every_invalid_frame_is_rejected_without_affecting_others() {
+    let (person, practice, mut observer) = room().await;
     // Two per connection, because a third would close it.
     for (n, pair) in BAD.chunks(2).enumerate() {
         let mut socket = Socket::join(&person.api, &practice, None).await;
@@ -84,37 +84,37 @@ async fn every_bad_frame_is_refused_and_harms_nobody() {
             assert!(!refused["detail"].as_str().unwrap().is_empty(), "{frame}");
         }
         socket.act(say(&format!("good {n}"), "As ever.")).await;
-        witness.wait_event("transcript.final").await;
+        observer.wait_event("transcript.final").await;
     }
     let count = BAD.chunks(2).count();
-    assert_eq!(scene::events(&person.api, &practice).await.len(), 2 + count);
+    assert_eq!(fixtures::events(&person.api, &practice).await.len(), 2 + count);
 }
 
 #[tokio::test]
 async fn values_out_of_range_are_refused_and_do_not_count() {
-    let (person, practice, mut witness) = room().await;
+    let (person, practice, mut observer) = room().await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let long = say("b", &"x".repeat(32_769)).to_string();
     let long_id = say(&"i".repeat(65), "x").to_string();
-    let mut back_in_time = answer("b", &scene::question(&practice, 0), "x");
+    let mut back_in_time = answer("b", &fixtures::question(&practice, 0), "x");
     back_in_time["duration_s"] = json!(-1);
-    let mut for_ever = back_in_time.clone();
-    for_ever["duration_s"] = json!(1e30);
-    let (back_in_time, for_ever) = (back_in_time.to_string(), for_ever.to_string());
-    let more = [long.as_str(), &long_id, &back_in_time, &for_ever];
+    let mut endless = back_in_time.clone();
+    endless["duration_s"] = json!(1e30);
+    let (back_in_time, endless) = (back_in_time.to_string(), endless.to_string());
+    let more = [long.as_str(), &long_id, &back_in_time, &endless];
     let invalid = INVALID.iter().copied().chain(more).map(|frame| (frame, "input.invalid"));
-    for (frame, code) in invalid.chain(NOBODY.map(|frame| (frame, "not_found"))) {
+    for (frame, code) in invalid.chain(BAD_IDS.map(|frame| (frame, "not_found"))) {
         socket.send_message(Message::text(frame)).await;
         let refused = socket.wait("refused").await;
         assert_eq!(refused["code"], code, "{frame:.80}");
     }
     socket.act(say("good", "As ever.")).await;
-    witness.wait_event("transcript.final").await;
+    observer.wait_event("transcript.final").await;
 }
 
 #[tokio::test]
 async fn the_third_bad_frame_closes_the_socket() {
-    let (person, practice, mut witness) = room().await;
+    let (person, practice, mut observer) = room().await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let kinds = [Message::text("[]"), Message::binary(vec![1, 2, 3]), Message::text("nonsense")];
     for message in kinds {
@@ -122,28 +122,28 @@ async fn the_third_bad_frame_closes_the_socket() {
         assert_eq!(socket.wait("refused").await["code"], "frame.bad");
     }
     socket.ends(None, 4400).await;
-    witness.act(say("on", "We go on.")).await;
+    observer.act(say("on", "We go on.")).await;
 }
 
 #[tokio::test]
-async fn bytes_that_are_no_text_close_the_socket() {
-    let (person, practice, mut witness) = room().await;
+async fn non_text_frames_close_the_socket() {
+    let (person, practice, mut observer) = room().await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let bytes = b"{\"type\":\"say\",\"id\":\"b\",\"text\":\"caf\xe9\"}".to_vec();
     let frame = Frame::message(bytes, OpCode::Data(Data::Text), true);
     socket.send_message(Message::Frame(frame)).await;
     socket.ends(None, 1007).await;
-    witness.act(say("on", "We go on.")).await;
+    observer.act(say("on", "We go on.")).await;
 }
 
 #[tokio::test]
 async fn an_oversized_frame_closes_only_its_own_socket() {
-    let (person, practice, mut witness) = room().await;
+    let (person, practice, mut observer) = room().await;
     for bytes in [65_537, 131_073, 1 << 20] {
         let mut socket = Socket::join(&person.api, &practice, None).await;
         socket.send_message(Message::text("x".repeat(bytes))).await;
         socket.ends(None, 1009).await;
-        witness.act(say(&format!("on {bytes}"), "We go on.")).await;
+        observer.act(say(&format!("on {bytes}"), "We go on.")).await;
     }
     // The largest allowed frame is accepted.
     let mut socket = Socket::join(&person.api, &practice, None).await;
@@ -155,7 +155,7 @@ async fn an_oversized_frame_closes_only_its_own_socket() {
 
 #[tokio::test]
 async fn a_flood_is_refused_and_slows_nobody_else() {
-    let (person, practice, mut witness) = room().await;
+    let (person, practice, mut observer) = room().await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let frames = (0..250).map(|n| say(&format!("f{n}"), "Flood."));
     socket.send_all(frames).await;
@@ -171,21 +171,21 @@ async fn a_flood_is_refused_and_slows_nobody_else() {
         }
     }
     assert!(acks >= 100 && refused > 0, "{acks} {refused}");
-    witness.act(say("on", "We go on.")).await;
-    let events = scene::events(&person.api, &practice).await;
+    observer.act(say("on", "We go on.")).await;
+    let events = fixtures::events(&person.api, &practice).await;
     assert_eq!(events.len(), 2 + acks + 1, "what was refused did not happen");
     socket.act(bare("finish", "end")).await;
 }
 
 #[tokio::test]
 async fn signals_reach_one_member_and_only_members() {
-    let (person, practice, mut witness) = room().await;
+    let (person, practice, mut observer) = room().await;
     let data = json!({"sdp": "v=0", "n": [1, 2.50]});
-    witness.send(json!({"type": "signal", "to": person.id, "data": data})).await;
-    let signal = witness.wait("signal").await;
+    observer.send(json!({"type": "signal", "to": person.id, "data": data})).await;
+    let signal = observer.wait("signal").await;
     assert_eq!((&signal["from"], &signal["data"]), (&json!(person.id), &data));
     let nobody = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a1b";
-    witness.send(json!({"type": "signal", "to": nobody, "data": 1})).await;
-    assert_eq!(witness.wait("refused").await["code"], "not_found");
-    assert_eq!(scene::events(&person.api, &practice).await.len(), 2, "signals leave no trace");
+    observer.send(json!({"type": "signal", "to": nobody, "data": 1})).await;
+    assert_eq!(observer.wait("refused").await["code"], "not_found");
+    assert_eq!(fixtures::events(&person.api, &practice).await.len(), 2, "signals leave no trace");
 }

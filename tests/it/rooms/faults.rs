@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 
 use super::{bare, say};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::{Org, Person, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 /// Longer than the idle timeout. Only a failing test waits this long.
@@ -22,35 +22,35 @@ async fn panel(org: &Org) -> (Person, Person, Person, Value) {
     for part in ["candidate", "observer"] {
         let person = org.person("candidate").await;
         let body = json!({"person_id": person.id, "part": part});
-        owner.api.post(&scene::path(&live, "/members"), body).await.ok(201);
+        owner.api.post(&fixtures::path(&live, "/members"), body).await.ok(201);
         others.push(person);
     }
-    owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let [candidate, observer] = others.try_into().ok().unwrap();
     (owner, candidate, observer, live)
 }
 
 /// "One member who stops reading freezes the whole room for 77 s."
 #[tokio::test]
-async fn a_member_who_stops_reading_freezes_nobody_and_loses_nothing() {
-    let org = Org::found().await;
+async fn stalled_reader_blocks_no_other_member_and_loses_no_events() {
+    let org = Org::start().await;
     let (owner, candidate, observer, live) = panel(&org).await;
-    let mut stalled = Socket::join_narrow(&observer.api, &live, Some(0)).await;
+    let mut stalled = Socket::join_with_small_buffer(&observer.api, &live, Some(0)).await;
     let mut speaks = Socket::join(&owner.api, &live, None).await;
-    let mut hears = Socket::join(&candidate.api, &live, None).await;
+    let mut listener = Socket::join(&candidate.api, &live, None).await;
     let text = "word ".repeat(6_000);
     // Send about 7 MB while one member does not read. Its queue may hold a tenth of that
     // (`room/send_queue/tests.rs` tests the bound).
     for n in 0..120 {
         speaks.send(json!({"type": "partial", "text": text})).await;
         speaks.act(say(&format!("s{n}"), &text)).await;
-        hears.wait_event("transcript.final").await;
+        listener.wait_event("transcript.final").await;
     }
-    let head = hears.events.last().unwrap()["seq"].as_u64().unwrap();
+    let head = listener.events.last().unwrap()["seq"].as_u64().unwrap();
     // It resumes reading and gets every event in order, on this connection or the next.
     let mut seen = 0;
     while seen < head {
-        if stalled.reads_on(head).await {
+        if stalled.try_wait_seq(head).await {
             seen = head;
         } else {
             let last = stalled.events.last().map_or(0, |event| event["seq"].as_u64().unwrap());
@@ -64,7 +64,7 @@ async fn a_member_who_stops_reading_freezes_nobody_and_loses_nothing() {
 
 /// "A silent candidate is dropped after 48 s with the socket left open."
 #[tokio::test]
-async fn a_silent_candidate_keeps_the_seat_and_a_dead_one_is_gone() {
+async fn idle_candidate_stays_connected_and_a_dead_connection_is_dropped() {
     let org = shared().await;
     let (owner, candidate, observer, live) = panel(org).await;
     let mut watches = Socket::join(&owner.api, &live, None).await;
@@ -101,7 +101,7 @@ async fn a_silent_candidate_keeps_the_seat_and_a_dead_one_is_gone() {
 /// "`stop` and an oversized frame leave zombie sockets."
 #[tokio::test]
 async fn neither_a_finish_nor_an_oversized_frame_leaves_a_zombie_socket() {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let (owner, candidate, observer, live) = panel(&org).await;
     let sockets = async || {
         let metrics = org.node.api().get("/metrics").await;
@@ -124,7 +124,7 @@ async fn neither_a_finish_nor_an_oversized_frame_leaves_a_zombie_socket() {
 /// "A role of one lone surrogate makes every later write of everybody a 500 until restart."
 #[tokio::test]
 async fn a_lone_surrogate_is_refused_and_spoils_nothing() {
-    let mut org = Org::found().await;
+    let mut org = Org::start().await;
     let person = org.person("candidate").await;
     let other = org.person("candidate").await;
     for (path, body) in [
@@ -138,13 +138,13 @@ async fn a_lone_surrogate_is_refused_and_spoils_nothing() {
     let call = person.api.call(axum::http::Method::PUT, "/api/v1/me/context");
     let reply = call.text("application/json", r#"{"target_role": "\ud800"}"#).send().await;
     assert_eq!(reply.status, 400, "{}", reply.text());
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let bad = r#"{"type":"say","id":"s","text":"\ud800"}"#;
     socket.send_message(tokio_tungstenite::tungstenite::Message::text(bad)).await;
     assert_eq!(socket.wait("refused").await["code"], "frame.bad");
     socket.act(say("on", "We go on.")).await;
-    scene::reported(&other.api).await;
+    fixtures::reported(&other.api).await;
     org.crash();
-    scene::reported(&other.api.at(org.node.address())).await;
+    fixtures::reported(&other.api.at(org.node.address())).await;
 }

@@ -3,16 +3,16 @@
 mod admission;
 mod bad_frames;
 mod corrections;
-mod endings;
+mod deduplication;
+mod disconnects;
 mod faults;
-mod hostile;
+mod fuzzed_frames;
 mod lifecycle;
 mod live;
 mod model;
+mod permissions;
 mod practice;
-mod repeats;
 mod resume;
-mod rights;
 mod stress;
 
 use serde_json::{Value, json};

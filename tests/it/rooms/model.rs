@@ -48,7 +48,7 @@ struct Model {
 
 /// A move in the model's terms.
 #[derive(Clone, Copy, Debug)]
-struct Try {
+struct Move {
     by: Option<u8>,
     verb: &'static str,
     question: Option<u8>,
@@ -81,14 +81,14 @@ impl Model {
     }
 
     /// Which role may do which action. Non-members get `not_found`.
-    fn allowed(&self, made: &Try) -> Result<(), RefusalCode> {
-        let Some(by) = made.by else {
-            let own = matches!(made.verb, "report" | "lapse");
+    fn allowed(&self, action: &Move) -> Result<(), RefusalCode> {
+        let Some(by) = action.by else {
+            let own = matches!(action.verb, "report" | "lapse");
             return if own { Ok(()) } else { Err(RefusalCode::AccessDenied) };
         };
         let part = *self.members.get(&by).ok_or(RefusalCode::NotFound)?;
         let owner = by == 0;
-        let allowed = match made.verb {
+        let allowed = match action.verb {
             "ask" | "skip" => part == MemberRole::Interviewer || (owner && self.practice),
             "say" | "correct" => part != MemberRole::Observer,
             "answer" => part == MemberRole::Candidate,
@@ -105,13 +105,13 @@ impl Model {
     }
 
     /// The kinds of the events that the move produces, or its refusal code.
-    fn expect(&self, made: &Try) -> Result<Vec<&'static str>, RefusalCode> {
-        self.allowed(made)?;
+    fn expect(&self, action: &Move) -> Result<Vec<&'static str>, RefusalCode> {
+        self.allowed(action)?;
         let need = |holds: bool, code: RefusalCode| if holds { Ok(()) } else { Err(code) };
         let conflict = RefusalCode::ConflictState;
-        let question = made.question.unwrap_or_default();
+        let question = action.question.unwrap_or_default();
         let mut kinds = Vec::new();
-        match made.verb {
+        match action.verb {
             "start" => {
                 self.while_open()?;
                 need(self.state != "live", conflict)?;
@@ -129,7 +129,7 @@ impl Model {
             }
             "lapse" => {
                 self.while_open()?;
-                need(made.part != MemberRole::Observer, conflict)?;
+                need(action.part != MemberRole::Observer, conflict)?;
                 let live = self.state == "live";
                 kinds.push(if live { "interview.finished" } else { "interview.cancelled" });
             }
@@ -138,20 +138,20 @@ impl Model {
                 need(!self.known(question) || self.may_take(question), conflict)?;
                 kinds.push("question.asked");
             }
-            "say" | "answer" | "skip" => kinds.extend(self.reply(made)?),
+            "say" | "answer" | "skip" => kinds.extend(self.reply(action)?),
             "correct" => self.while_live().map(|()| kinds.push("transcript.corrected"))?,
             // Notes are not events, and can still be written after the end.
-            "note" => need(made.question.is_none_or(|q| self.known(q)), RefusalCode::NotFound)?,
+            "note" => need(action.question.is_none_or(|q| self.known(q)), RefusalCode::NotFound)?,
             "add" => {
                 need(!self.practice, conflict)?;
                 self.while_open()?;
-                need(self.members.get(&made.person) != Some(&made.part), conflict)?;
+                need(self.members.get(&action.person) != Some(&action.part), conflict)?;
                 kinds.push("member.added");
             }
             // Allowed after the end too, to revoke access to the report.
             "remove" => {
-                need(self.members.contains_key(&made.person), RefusalCode::NotFound)?;
-                need(made.person != 0, conflict)?;
+                need(self.members.contains_key(&action.person), RefusalCode::NotFound)?;
+                need(action.person != 0, conflict)?;
                 kinds.push("member.removed");
             }
             _ => {
@@ -163,20 +163,20 @@ impl Model {
     }
 
     /// The same for moves that respond to or skip a question.
-    fn reply(&self, made: &Try) -> Result<Vec<&'static str>, RefusalCode> {
+    fn reply(&self, action: &Move) -> Result<Vec<&'static str>, RefusalCode> {
         let need = |holds: bool, code: RefusalCode| if holds { Ok(()) } else { Err(code) };
-        let question = made.question.unwrap_or_default();
+        let question = action.question.unwrap_or_default();
         self.while_live()?;
-        if let Some(question) = made.question {
+        if let Some(question) = action.question {
             need(self.known(question), RefusalCode::NotFound)?;
             need(self.asked.contains(&question), RefusalCode::ConflictState)?;
         }
-        if made.verb == "say" {
+        if action.verb == "say" {
             return Ok(vec!["transcript.final"]);
         }
         let mut closed = self.answered.iter().chain(&self.skipped);
         need(!closed.any(|other| *other == question), RefusalCode::ConflictState)?;
-        let kind = if made.verb == "skip" { "question.skipped" } else { "answer.analysed" };
+        let kind = if action.verb == "skip" { "question.skipped" } else { "answer.analysed" };
         Ok([kind].into_iter().chain(self.next().map(|_| "question.asked")).collect())
     }
 
@@ -187,24 +187,24 @@ impl Model {
     }
 
     /// Applies an accepted move.
-    fn take(&mut self, made: &Try, events: usize) {
+    fn take(&mut self, action: &Move, events: usize) {
         self.seq += events as u64;
         let next = self.next();
-        match made.verb {
+        match action.verb {
             "start" => self.state = "live",
             "finish" => self.state = "finished",
             "cancel" => self.state = "cancelled",
-            "ask" => self.asked.extend(made.question),
-            "answer" => self.answered.extend(made.question),
-            "skip" => self.skipped.extend(made.question),
+            "ask" => self.asked.extend(action.question),
+            "answer" => self.answered.extend(action.question),
+            "skip" => self.skipped.extend(action.question),
             "lapse" if self.state == "live" => self.state = "finished",
             "lapse" => self.state = "cancelled",
-            "add" => drop(self.members.insert(made.person, made.part)),
-            "remove" => drop(self.members.remove(&made.person)),
+            "add" => drop(self.members.insert(action.person, action.part)),
+            "remove" => drop(self.members.remove(&action.person)),
             "report" => self.reported = true,
             _ => {}
         }
-        if matches!(made.verb, "start" | "answer" | "skip") {
+        if matches!(action.verb, "start" | "answer" | "skip") {
             self.asked.extend(next);
         }
     }
@@ -220,7 +220,7 @@ fn part(n: u8) -> MemberRole {
 }
 
 /// Builds a room and its model in one of the possible configurations.
-fn made(shape: u8, planned: u8) -> (Room, Model) {
+fn build_room(shape: u8, planned: u8) -> (Room, Model) {
     let practice = shape & 1 == 0;
     let (auto_ask, scheduled) = (shape & 2 == 0, shape & 4 == 0);
     let own = if practice { MemberRole::Candidate } else { part(shape >> 3) };
@@ -271,23 +271,23 @@ fn made(shape: u8, planned: u8) -> (Room, Model) {
     (Room::new(plan, people, questions.collect()), model)
 }
 
-fn attempt((who, what, on, other): Draw) -> Try {
+fn attempt((who, what, on, other): Draw) -> Move {
     let verb = MOVES[usize::from(what) % MOVES.len()];
     // The owner makes half of the moves, so that interviews progress. Most reports come from the
     // server.
     let itself = if matches!(verb, "report" | "lapse") { who % 4 != 0 } else { who % 32 == 31 };
     let person = if who % 2 == 0 { 0 } else { (who / 2) % PEOPLE };
     let question = (verb != "say" && verb != "note" || other % 2 == 0).then_some(on % QUESTIONS);
-    Try { by: (!itself).then_some(person), verb, question, person: on % PEOPLE, part: part(other) }
+    Move { by: (!itself).then_some(person), verb, question, person: on % PEOPLE, part: part(other) }
 }
 
-fn act(made: &Try, n: u64, seen: u64) -> RoomCommand {
+fn room_command(action: &Move, n: u64, seen: u64) -> RoomCommand {
     let text = "Words.".to_owned();
-    let question_id = made.question.map(|n| id(u64::from(n)));
-    let asked = id(u64::from(made.question.unwrap_or_default()));
-    let (person, part) = (id(u64::from(made.person)), made.part);
+    let question_id = action.question.map(|n| id(u64::from(n)));
+    let asked = id(u64::from(action.question.unwrap_or_default()));
+    let (person, part) = (id(u64::from(action.person)), action.part);
     let (words, duration_s, analysis) = (None, None, None);
-    match made.verb {
+    match action.verb {
         "start" => RoomCommand::Start {},
         "finish" => RoomCommand::Finish {},
         "cancel" => RoomCommand::Cancel {},
@@ -300,7 +300,7 @@ fn act(made: &Try, n: u64, seen: u64) -> RoomCommand {
         }
         "skip" => RoomCommand::Skip { question_id: asked },
         // The observer value selects a stale `seen`.
-        "lapse" if made.part == MemberRole::Observer => RoomCommand::Lapse { seen: u64::MAX },
+        "lapse" if action.part == MemberRole::Observer => RoomCommand::Lapse { seen: u64::MAX },
         "lapse" => RoomCommand::Lapse { seen },
         "note" => RoomCommand::Note { note_id: id(2_000 + n), text, question_id },
         "add" => RoomCommand::AddMember { person, part },
@@ -310,9 +310,9 @@ fn act(made: &Try, n: u64, seen: u64) -> RoomCommand {
 }
 
 /// Folds the decided events as the store does, and returns them.
-fn happen(room: &mut Room, by: Option<PersonId>, happenings: Vec<EventKind>) -> Vec<Event> {
+fn apply_events(room: &mut Room, by: Option<PersonId>, new_events: Vec<EventKind>) -> Vec<Event> {
     let first = room.last_seq + 1;
-    let events = (first..).zip(happenings);
+    let events = (first..).zip(new_events);
     let events: Vec<Event> =
         events.map(|(seq, what)| Event { seq, at: Time(seq as i64), by, what }).collect();
     events.iter().for_each(|event| fold(room, event));
@@ -320,9 +320,9 @@ fn happen(room: &mut Room, by: Option<PersonId>, happenings: Vec<EventKind>) -> 
 }
 
 /// A refusal for the wrong state must name the move and the state.
-fn check_words(refusal: &Refusal, made: &Try, model: &Model) {
-    assert!(!refusal.detail.trim().is_empty(), "{made:?}");
-    let by_state = match made.verb {
+fn check_refusal_message(refusal: &Refusal, action: &Move, model: &Model) {
+    assert!(!refusal.detail.trim().is_empty(), "{action:?}");
+    let by_state = match action.verb {
         "start" | "finish" | "cancel" => refusal.code != RefusalCode::AccessDenied,
         "lapse" => refusal.code == RefusalCode::RoomClosed,
         "report" => refusal.code == RefusalCode::ConflictState && model.state != "finished",
@@ -334,42 +334,42 @@ fn check_words(refusal: &Refusal, made: &Try, model: &Model) {
     };
     if by_state && refusal.code != RefusalCode::NotFound {
         let words = &refusal.detail;
-        assert!(words.contains(made.verb), "the move of {made:?}: {words}");
+        assert!(words.contains(action.verb), "the move of {action:?}: {words}");
         assert!(words.contains(model.state), "the state {}: {words}", model.state);
     }
 }
 
 /// Checks the room against the model for all draws, and returns the outcomes for statistics.
 fn follow(shape: u8, planned: u8, draws: &[Draw]) -> Vec<String> {
-    let (mut room, mut model) = made(shape, planned);
+    let (mut room, mut model) = build_room(shape, planned);
     let fresh = room.clone();
     let (mut events, mut outcomes) = (Vec::new(), Vec::new());
     for (n, draw) in (0..).zip(draws) {
-        let made = attempt(*draw);
-        let by = made.by.map(|n| id(u64::from(n)));
-        let expected = model.expect(&made);
-        let decided = decide(&room, by, &act(&made, n, room.last_seq));
+        let action = attempt(*draw);
+        let by = action.by.map(|n| id(u64::from(n)));
+        let expected = model.expect(&action);
+        let decided = decide(&room, by, &room_command(&action, n, room.last_seq));
         let kinds = decided.as_ref().map(|h| h.iter().map(EventKind::kind).collect());
-        assert_eq!(kinds.map_err(|refusal| refusal.code), expected, "{made:?} in {model:?}");
+        assert_eq!(kinds.map_err(|refusal| refusal.code), expected, "{action:?} in {model:?}");
         match decided {
-            Ok(happenings) => {
-                outcomes.push(format!("{} {} done", model.state, made.verb));
-                model.take(&made, happenings.len());
-                events.extend(happen(&mut room, by, happenings));
+            Ok(new_events) => {
+                outcomes.push(format!("{} {} done", model.state, action.verb));
+                model.take(&action, new_events.len());
+                events.extend(apply_events(&mut room, by, new_events));
             }
             Err(refusal) => {
                 let code = refusal.code.as_str();
-                outcomes.push(format!("{} {} {code}", model.state, made.verb));
-                check_words(&refusal, &made, &model);
+                outcomes.push(format!("{} {} {code}", model.state, action.verb));
+                check_refusal_message(&refusal, &action, &model);
             }
         }
-        same(&room, &model);
+        assert_same(&room, &model);
     }
     check_history(&fresh, &room, &events);
     outcomes
 }
 
-fn same(room: &Room, model: &Model) {
+fn assert_same(room: &Room, model: &Model) {
     assert_eq!(room.state.as_str(), model.state);
     assert_eq!(room.last_seq, model.seq);
     assert_eq!(room.report_ready, model.reported);
@@ -399,9 +399,9 @@ fn check_history(fresh: &Room, room: &Room, events: &[Event]) {
     for once in ["interview.started", "interview.finished", "report.ready"] {
         assert!(kinds.iter().filter(|kind| **kind == once).count() <= 1, "{once} twice");
     }
-    let told = serde_json::to_string(events).unwrap();
-    let told: Vec<Event> = serde_json::from_str(&told).unwrap();
-    for history in [events, &told] {
+    let serialised = serde_json::to_string(events).unwrap();
+    let serialised: Vec<Event> = serde_json::from_str(&serialised).unwrap();
+    for history in [events, &serialised] {
         let mut copy = fresh.clone();
         history.iter().for_each(|event| fold(&mut copy, event));
         assert_eq!(&copy, room);
@@ -426,7 +426,7 @@ proptest! {
 }
 
 #[test]
-fn the_rooms_of_the_property_are_worth_it() {
+fn generated_rooms_cover_the_relevant_outcomes() {
     let draws: Vec<Draw> = (0_u32..20_000)
         .map(|n| n.wrapping_mul(2_654_435_761).to_be_bytes())
         .map(|[a, b, c, d]| (a ^ d, b, c, d))
@@ -469,10 +469,10 @@ fn the_rooms_of_the_property_are_worth_it() {
 
 #[test]
 fn a_room_that_is_full_can_still_end() {
-    let (mut room, _) = made(1, 0);
+    let (mut room, _) = build_room(1, 0);
     let owner = Some(id(0));
     let decided = decide(&room, owner, &RoomCommand::Start {}).unwrap();
-    happen(&mut room, owner, decided);
+    apply_events(&mut room, owner, decided);
     room.last_seq = limit::EVENTS_PER_INTERVIEW_MAX;
     let candidate = Some(id(1));
     let text = "More.".to_owned();
@@ -484,7 +484,7 @@ fn a_room_that_is_full_can_still_end() {
     let remove = RoomCommand::RemoveMember { person: id(3) };
     assert!(decide(&room, owner, &remove).is_ok(), "somebody can be let out");
     let finish = decide(&room, owner, &RoomCommand::Finish {}).expect("the advice can be followed");
-    happen(&mut room, owner, finish);
+    apply_events(&mut room, owner, finish);
     let report = RoomCommand::ReportReady { report: "{}".to_owned(), score: None };
     assert!(decide(&room, None, &report).is_ok(), "and it gets its report");
 }

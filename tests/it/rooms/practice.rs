@@ -6,14 +6,14 @@ use serde_json::{Value, json};
 use super::{answer, bare, say};
 use crate::api::text;
 use crate::deadline::soon;
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 use crate::socket::Socket;
 
 #[tokio::test]
-async fn the_welcome_says_who_where_and_how_much() {
+async fn welcome_frame_has_the_member_room_and_limits() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &scene::QUESTIONS).await;
+    let practice = fixtures::practice(&person.api, &fixtures::QUESTIONS).await;
     let socket = Socket::join(&person.api, &practice, None).await;
     let welcome = &socket.welcome;
     assert_eq!(welcome["you"], json!({"person_id": person.id, "part": "candidate"}));
@@ -33,7 +33,7 @@ async fn the_welcome_says_who_where_and_how_much() {
 #[tokio::test]
 async fn a_whole_practice_goes_through_one_socket() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &scene::QUESTIONS[..2]).await;
+    let practice = fixtures::practice(&person.api, &fixtures::QUESTIONS[..2]).await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let ack = socket.act(bare("start", "1")).await;
     assert_eq!(ack["seq"], 1);
@@ -43,8 +43,8 @@ async fn a_whole_practice_goes_through_one_socket() {
         let asked = socket.wait_event("question.asked").await;
         assert_eq!(
             asked["data"],
-            json!({"question_id": scene::question(&practice, n),
-            "text": scene::QUESTIONS[n], "auto": true})
+            json!({"question_id": fixtures::question(&practice, n),
+            "text": fixtures::QUESTIONS[n], "auto": true})
         );
         let question = text(&asked["data"]["question_id"]);
         let typed = json!({"type": "partial", "text": "I measured", "question_id": question});
@@ -59,15 +59,15 @@ async fn a_whole_practice_goes_through_one_socket() {
             assert!(value.is_null() || value.is_number(), "{name}: {value}");
         }
         let id = format!("a{n}");
-        let ack = socket.act(answer(&id, &question, scene::ANSWER)).await;
+        let ack = socket.act(answer(&id, &question, fixtures::ANSWER)).await;
         let analysed = socket.wait_event("answer.analysed").await;
         assert_eq!(
             (&ack["seq"], &ack["answer_id"]),
             (&analysed["seq"], &analysed["data"]["answer_id"])
         );
-        assert_eq!(analysed["data"]["text"], scene::ANSWER);
+        assert_eq!(analysed["data"]["text"], fixtures::ANSWER);
         let analysis = &analysed["data"]["analysis"];
-        scene::check_analysis(analysis);
+        fixtures::check_analysis(analysis);
         let shown: Vec<_> = signals.iter().filter(|(_, value)| !value.is_null()).collect();
         assert!((1..=5).contains(&shown.len()), "as many as one can watch: {meters}");
     }
@@ -77,37 +77,38 @@ async fn a_whole_practice_goes_through_one_socket() {
     assert_eq!((&ready["by"], &ready["data"]), (&Value::Null, &json!({})));
     socket.ends(Some("room_finished"), 1000).await;
     assert_eq!(socket.events.len(), 7);
-    person.api.get(&scene::path(&practice, "/report")).await.ok(200);
+    person.api.get(&fixtures::path(&practice, "/report")).await.ok(200);
 }
 
 #[tokio::test]
 async fn an_answer_is_the_same_over_http_and_over_a_socket() {
     let org = shared().await;
     let (one, two) = (org.person("candidate").await, org.person("candidate").await);
-    let (by_http, by_socket) = (scene::begun(&one.api).await, scene::begun(&two.api).await);
-    let said = scene::answer(&one.api, &by_http, 0, scene::ANSWER).await;
+    let (by_http, by_socket) =
+        (fixtures::started(&one.api).await, fixtures::started(&two.api).await);
+    let http_answer = fixtures::answer(&one.api, &by_http, 0, fixtures::ANSWER).await;
     let mut socket = Socket::join(&two.api, &by_socket, None).await;
-    let ack = socket.act(answer("a", &scene::question(&by_socket, 0), scene::ANSWER)).await;
-    let told = socket.wait_event("answer.analysed").await;
-    let mut analyses = [said["analysis"].clone(), told["data"]["analysis"].clone()];
+    let ack = socket.act(answer("a", &fixtures::question(&by_socket, 0), fixtures::ANSWER)).await;
+    let received = socket.wait_event("answer.analysed").await;
+    let mut analyses = [http_answer["analysis"].clone(), received["data"]["analysis"].clone()];
     let ids = analyses.each_mut().map(|one| one["id"].take());
-    assert_eq!(ids, [said["answer_id"].clone(), told["data"]["answer_id"].clone()]);
+    assert_eq!(ids, [http_answer["answer_id"].clone(), received["data"]["answer_id"].clone()]);
     assert_eq!(analyses[0], analyses[1]);
-    assert_eq!(said["seq"], ack["seq"]);
+    assert_eq!(http_answer["seq"], ack["seq"]);
     let kinds = |events: Vec<Value>| -> Vec<Value> {
         events.into_iter().map(|event| event["kind"].clone()).collect()
     };
     let (here, there) =
-        (scene::events(&one.api, &by_http).await, scene::events(&two.api, &by_socket).await);
+        (fixtures::events(&one.api, &by_http).await, fixtures::events(&two.api, &by_socket).await);
     assert_eq!(kinds(here), kinds(there));
 }
 
 #[tokio::test]
 async fn an_answer_without_text_is_what_was_said_since_the_question() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
-    let question = scene::question(&practice, 0);
+    let question = fixtures::question(&practice, 0);
     let closing =
         |id: &str, question: &str| json!({"type": "answer", "id": id, "question_id": question});
     socket.refused(closing("early", &question), "input.invalid").await;
@@ -116,9 +117,9 @@ async fn an_answer_without_text_is_what_was_said_since_the_question() {
     first["words"] = words.clone();
     first["question_id"] = json!(question);
     socket.act(first).await;
-    let told = socket.wait_event("transcript.final").await;
+    let received = socket.wait_event("transcript.final").await;
     assert_eq!(
-        (&told["data"]["words"], &told["data"]["question_id"]),
+        (&received["data"]["words"], &received["data"]["question_id"]),
         (&json!([["I", 0, 0.2], ["measured.", 0.2, 0.9]]), &json!(question))
     );
     socket.act(say("s2", "Then I chose.")).await;
@@ -128,7 +129,7 @@ async fn an_answer_without_text_is_what_was_said_since_the_question() {
     assert_eq!(analysed["data"]["text"], "I measured. Then I chose.");
 
     // Speech for the first question does not count for the second.
-    let second = scene::question(&practice, 1);
+    let second = fixtures::question(&practice, 1);
     socket.refused(closing("a2", &second), "input.invalid").await;
     socket.act(say("s3", "Once.")).await;
     socket.act(closing("a2", &second)).await;
@@ -136,10 +137,10 @@ async fn an_answer_without_text_is_what_was_said_since_the_question() {
 }
 
 #[tokio::test]
-async fn acts_have_their_time() {
+async fn commands_are_rejected_in_the_wrong_interview_state() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::practice(&person.api, &scene::QUESTIONS).await;
-    let question = scene::question(&practice, 0);
+    let practice = fixtures::practice(&person.api, &fixtures::QUESTIONS).await;
+    let question = fixtures::question(&practice, 0);
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let ask = |id: &str| json!({"type": "ask", "id": id, "text": "And then?"});
     let early = [ask("1"), say("2", "x"), answer("3", &question, "x"), bare("finish", "4")];
@@ -155,7 +156,7 @@ async fn acts_have_their_time() {
     let mut lost = say("8", "x");
     lost["question_id"] = json!(nobody);
     socket.refused(lost, "not_found").await;
-    let unasked = scene::question(&practice, 1);
+    let unasked = fixtures::question(&practice, 1);
     socket.refused(answer("9", &unasked, "x"), "conflict.state").await;
     socket.act(answer("10", &question, "x")).await;
     socket.refused(answer("11", &question, "y"), "conflict.state").await;
@@ -178,8 +179,8 @@ async fn acts_have_their_time() {
 #[tokio::test]
 async fn two_tabs_of_one_person_see_the_same_room() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let question = scene::question(&practice, 0);
+    let practice = fixtures::started(&person.api).await;
+    let question = fixtures::question(&practice, 0);
     let mut left = Socket::join(&person.api, &practice, None).await;
     let mut right = Socket::join(&person.api, &practice, None).await;
     left.send(json!({"type": "partial", "text": "I think", "question_id": question})).await;
@@ -193,9 +194,9 @@ async fn two_tabs_of_one_person_see_the_same_room() {
     assert_eq!(left.wait("meters").await, meters);
     assert!(left.settle().await.iter().all(|frame| frame["type"] != "partial"));
 
-    left.act(answer("a", &question, scene::ANSWER)).await;
-    let told = right.wait_event("answer.analysed").await;
-    assert_eq!(left.wait_event("answer.analysed").await, told);
+    left.act(answer("a", &question, fixtures::ANSWER)).await;
+    let received = right.wait_event("answer.analysed").await;
+    assert_eq!(left.wait_event("answer.analysed").await, received);
     assert!(right.settle().await.iter().all(|frame| frame["type"] != "ack"));
     // A third tab sees the presence list, and the others get an update.
     let third = Socket::join(&person.api, &practice, None).await;
@@ -209,16 +210,16 @@ async fn two_tabs_of_one_person_see_the_same_room() {
 }
 
 #[tokio::test]
-async fn hints_come_while_typing_and_only_as_many_as_wanted() {
+async fn hints_arrive_while_typing_up_to_the_chosen_intensity() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let vague = "We had a desk that was slow in the evening. We moved it to another room and we \
         changed the order and we watched it for some days, and then we told the others how it \
         went and what we had changed";
     let typed = |question: usize| {
         json!({"type": "partial", "text": vague,
-            "question_id": scene::question(&practice, question)})
+            "question_id": fixtures::question(&practice, question)})
     };
     // The lowest assist level gives no hint for an answer that is merely thin.
     socket.send(json!({"type": "set", "assist_intensity": 1})).await;
@@ -227,7 +228,7 @@ async fn hints_come_while_typing_and_only_as_many_as_wanted() {
     socket.send(json!({"type": "set", "assist_intensity": 3})).await;
     socket.send(typed(0)).await;
     let hint = socket.wait("hint").await;
-    assert_eq!(hint["question_id"], scene::question(&practice, 0));
+    assert_eq!(hint["question_id"], fixtures::question(&practice, 0));
     assert_eq!(
         (&hint["rule"], &hint["code"], &hint["severity"], &hint["priority"]),
         (&json!("coach.no_own_action"), &json!("ownership.own_part"), &json!("medium"), &json!(3)),
@@ -240,11 +241,11 @@ async fn hints_come_while_typing_and_only_as_many_as_wanted() {
 }
 
 #[tokio::test]
-async fn the_help_that_a_person_wants_is_the_contexts_and_changes_in_an_open_room() {
+async fn assist_intensity_comes_from_the_context_and_updates_in_an_open_room() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let wants = |intensity: u8| json!({"assist_intensity": intensity});
-    let typed = json!({"type": "partial", "question_id": scene::question(&practice, 0), "text":
+    let typed = json!({"type": "partial", "question_id": fixtures::question(&practice, 0), "text":
         "We did some things and it was kind of good in the end and everybody was more or less \
          happy with how things went because we all worked hard on it together"});
     person.api.put("/api/v1/me/context", wants(1)).await.ok(200);

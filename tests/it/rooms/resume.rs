@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 
 use super::{bare, say};
+use crate::fixtures;
 use crate::org::{Org, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 /// More events than fit one store page or the ring buffer's byte limit.
-const SAID: usize = 300;
+const EVENT_COUNT: usize = 300;
 
 /// The number of frames to send in one burst.
 const AT_ONCE: usize = 75;
@@ -18,14 +18,15 @@ fn seqs(events: &[Value]) -> Vec<u64> {
 }
 
 #[tokio::test]
-async fn after_gives_what_came_later_and_nothing_else() {
+async fn resume_returns_only_events_after_the_given_seq() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut writer = Socket::join(&person.api, &practice, None).await;
     for n in 0..6 {
         writer.act(say(&format!("s{n}"), "Word.")).await;
     }
-    for (after, wanted) in [(Some(0), 1..=9), (Some(1), 2..=9), (Some(5), 6..=9), (Some(8), 9..=9)]
+    for (after, expected) in
+        [(Some(0), 1..=9), (Some(1), 2..=9), (Some(5), 6..=9), (Some(8), 9..=9)]
     {
         let mut reader = Socket::join(&person.api, &practice, after).await;
         assert_eq!(reader.welcome["missed"], false);
@@ -35,7 +36,7 @@ async fn after_gives_what_came_later_and_nothing_else() {
         }
         reader.wait_seq(9).await;
         reader.settle().await;
-        assert_eq!(seqs(&reader.events), wanted.collect::<Vec<_>>(), "{id}");
+        assert_eq!(seqs(&reader.events), expected.collect::<Vec<_>>(), "{id}");
     }
     let mut fresh = Socket::join(&person.api, &practice, None).await;
     assert_eq!(fresh.welcome["seq"], 9);
@@ -50,11 +51,11 @@ async fn after_gives_what_came_later_and_nothing_else() {
 }
 
 #[tokio::test]
-async fn a_slow_reader_gets_everything_and_holds_up_nobody() {
+async fn slow_reader_receives_every_event_and_blocks_no_other_member() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let long = "word ".repeat(4_000);
-    for batch in 0..SAID / AT_ONCE {
+    for batch in 0..EVENT_COUNT / AT_ONCE {
         let mut writer = Socket::join(&person.api, &practice, None).await;
         let ids: Vec<String> = (0..AT_ONCE).map(|n| format!("{batch}-{n}")).collect();
         writer.send_all(ids.iter().map(|id| say(id, &long))).await;
@@ -62,8 +63,8 @@ async fn a_slow_reader_gets_everything_and_holds_up_nobody() {
             writer.wait_id("ack", id).await;
         }
     }
-    let head = SAID as u64 + 2;
-    let mut slow = Socket::join_narrow(&person.api, &practice, Some(0)).await;
+    let head = EVENT_COUNT as u64 + 2;
+    let mut slow = Socket::join_with_small_buffer(&person.api, &practice, Some(0)).await;
     assert_eq!(slow.welcome["seq"], head);
     // The slow client stops reading. The others write and receive as usual.
     let mut writer = Socket::join(&person.api, &practice, None).await;
@@ -75,17 +76,17 @@ async fn a_slow_reader_gets_everything_and_holds_up_nobody() {
     quick.wait_seq(head).await;
     slow.wait_seq(head).await;
     assert_eq!(seqs(&slow.events), (1..=head).collect::<Vec<_>>());
-    let mut told = slow.events.clone();
-    for event in &mut told {
+    let mut received = slow.events.clone();
+    for event in &mut received {
         event.as_object_mut().unwrap().remove("type");
     }
-    assert_eq!(told, scene::events(&person.api, &practice).await);
+    assert_eq!(received, fixtures::events(&person.api, &practice).await);
 }
 
 #[tokio::test]
-async fn a_crash_of_the_node_is_a_pause() {
-    let mut org = Org::found().await;
-    let practice = scene::begun(&org.admin.api).await;
+async fn client_resumes_after_a_node_crash_without_losing_events() {
+    let mut org = Org::start().await;
+    let practice = fixtures::started(&org.admin.api).await;
     let mut socket = Socket::join(&org.admin.api, &practice, Some(0)).await;
     socket.act(say("one", "One.")).await;
     socket.wait_seq(3).await;

@@ -9,10 +9,10 @@ use serde_json::{Value, json};
 use super::say;
 use crate::api::{Api, items, text};
 use crate::cluster::Cluster;
-use crate::deadline::{PATIENCE, until};
-use crate::durability::Chance;
+use crate::deadline::{TIMEOUT, until};
+use crate::durability::Rng;
+use crate::fixtures;
 use crate::org::{Org, Person};
-use crate::scene;
 use crate::socket::Socket;
 
 /// One person's client in one room.
@@ -32,8 +32,8 @@ struct Client {
 
 /// The test size: `STRESS=rooms,steps`, or a small default.
 fn size() -> (usize, usize) {
-    let Ok(asked) = std::env::var("STRESS") else { return (12, 25) };
-    let (rooms, steps) = asked.split_once(',').expect("STRESS is rooms,steps");
+    let Ok(setting) = std::env::var("STRESS") else { return (12, 25) };
+    let (rooms, steps) = setting.split_once(',').expect("STRESS is rooms,steps");
     (rooms.parse().expect("a number of rooms"), steps.parse().expect("a number of steps"))
 }
 
@@ -84,7 +84,7 @@ impl Client {
                 3 => socket = self.acknowledge_all(socket).await,
                 _ => {
                     let id = format!("{} {step}", self.name);
-                    let words = format!("{} {id}", scene::id(&self.live));
+                    let words = format!("{} {id}", fixtures::id(&self.live));
                     socket.send(say(&id, &words)).await;
                     self.open.push((id, words));
                 }
@@ -99,7 +99,7 @@ async fn room(
     people: &[Person],
     nodes: &[SocketAddr],
     n: usize,
-    chance: &mut Chance,
+    rng: &mut Rng,
     steps: usize,
 ) -> Vec<Client> {
     let owner = &people[0];
@@ -109,9 +109,9 @@ async fn room(
     for (nth, person) in people.iter().enumerate().skip(1) {
         let part = if nth == 1 { "candidate" } else { "interviewer" };
         let body = json!({"person_id": person.id, "part": part});
-        owner.api.post(&scene::path(&live, "/members"), body).await.ok(201);
+        owner.api.post(&fixtures::path(&live, "/members"), body).await.ok(201);
     }
-    owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     people
         .iter()
         .enumerate()
@@ -123,15 +123,15 @@ async fn room(
             open: Vec::new(),
             acknowledged: Vec::new(),
             seen: Vec::new(),
-            steps: (0..steps).map(|_| chance.below(8)).collect(),
+            steps: (0..steps).map(|_| rng.below(8)).collect(),
         })
         .collect()
 }
 
 #[tokio::test]
-async fn many_rooms_whose_people_come_and_go_lose_and_mix_nothing() {
+async fn many_rooms_with_reconnecting_clients_lose_and_misroute_no_events() {
     let (rooms, steps) = size();
-    let org = Org::found().await;
+    let org = Org::start().await;
     let nodes = [org.node.address()];
     let mut clients = fill(&org, &nodes, rooms, steps).await;
     run(&mut clients).await;
@@ -139,15 +139,15 @@ async fn many_rooms_whose_people_come_and_go_lose_and_mix_nothing() {
 }
 
 #[tokio::test]
-async fn many_rooms_lose_and_mix_nothing_while_their_leader_is_killed() {
+async fn many_rooms_lose_and_misroute_no_events_when_the_leader_is_killed() {
     let (rooms, steps) = size();
     let mut cluster = Cluster::start(3).await;
     let leader = cluster.leader().await;
     let nodes: Vec<SocketAddr> = (0..3).map(|n| cluster.node(n).address()).collect();
     let mut clients = fill(&cluster.org, &nodes, rooms.div_ceil(2), steps).await;
-    let watched = scene::path(&clients[0][0].live, "/events?after=8&limit=1");
+    let watched = fixtures::path(&clients[0][0].live, "/events?after=8&limit=1");
     let owner = clients[0][0].apis[(leader + 1) % 3].clone();
-    let killing = async {
+    let killer = async {
         // Kill the leader midway, once the first room has some events.
         until("some events", async || {
             let reply = owner.get(&watched).await;
@@ -156,7 +156,7 @@ async fn many_rooms_lose_and_mix_nothing_while_their_leader_is_killed() {
         .await;
         cluster.kill(leader);
     };
-    join(run(&mut clients), killing).await;
+    join(run(&mut clients), killer).await;
     check(&mut clients).await;
 }
 
@@ -165,31 +165,31 @@ async fn fill(org: &Org, nodes: &[SocketAddr], rooms: usize, steps: usize) -> Ve
     for _ in 0..3 {
         people.push(org.person("interviewer").await);
     }
-    let mut chance = Chance::new();
+    let mut rng = Rng::new();
     let mut clients = Vec::new();
     for n in 0..rooms {
-        clients.push(room(&people, nodes, n, &mut chance, steps).await);
+        clients.push(room(&people, nodes, n, &mut rng, steps).await);
     }
     clients
 }
 
 async fn run(clients: &mut [Vec<Client>]) {
     let running = join_all(clients.iter_mut().flatten().map(|client| client.run()));
-    tokio::time::timeout(10 * PATIENCE, running).await.expect("everything to be acknowledged");
+    tokio::time::timeout(10 * TIMEOUT, running).await.expect("everything to be acknowledged");
 }
 
 /// Checks that each acknowledged message is stored once, and that everyone received the same events
 /// once.
 async fn check(clients: &mut [Vec<Client>]) {
     for room in clients {
-        let id = scene::id(&room[0].live);
+        let id = fixtures::id(&room[0].live);
         let mut reader = room[0].join().await;
         let head = reader.welcome["seq"].as_u64().unwrap();
         if (room[0].seen.len() as u64) < head {
             reader.wait_seq(head).await;
         }
         room[0].leave(reader);
-        let stored = said(&room[0].seen);
+        let stored = transcript_texts(&room[0].seen);
         assert!(stored.iter().all(|words| words.starts_with(&id)), "{id} heard of another room");
         let mut acknowledged: Vec<String> =
             room.iter().flat_map(|client| client.acknowledged.clone()).collect();
@@ -198,25 +198,25 @@ async fn check(clients: &mut [Vec<Client>]) {
         once.sort();
         assert_eq!(once, acknowledged, "each is there, and once");
         let api = room[0].apis[room[0].at % room[0].apis.len()].clone();
-        assert_eq!(scene::events(&api, &room[0].live).await, told(&room[0].seen));
+        assert_eq!(fixtures::events(&api, &room[0].live).await, as_http_events(&room[0].seen));
         for client in room {
             let mut socket = client.join().await;
             if (client.seen.len() as u64) < head {
                 socket.wait_seq(head).await;
             }
             client.leave(socket);
-            assert_eq!(said(&client.seen), stored, "{} in {id}", client.name);
+            assert_eq!(transcript_texts(&client.seen), stored, "{} in {id}", client.name);
         }
     }
 }
 
-fn said(events: &[Value]) -> Vec<String> {
-    let said = events.iter().filter(|event| event["kind"] == "transcript.final");
-    said.map(|event| text(&event["data"]["text"])).collect()
+fn transcript_texts(events: &[Value]) -> Vec<String> {
+    let transcripts = events.iter().filter(|event| event["kind"] == "transcript.final");
+    transcripts.map(|event| text(&event["data"]["text"])).collect()
 }
 
 /// The events as HTTP returns them, without the frame fields.
-fn told(events: &[Value]) -> Vec<Value> {
+fn as_http_events(events: &[Value]) -> Vec<Value> {
     let mut events = events.to_vec();
     events.iter_mut().for_each(|event| drop(event.as_object_mut().unwrap().remove("type")));
     events

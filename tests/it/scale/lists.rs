@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 use super::all_pages;
 use super::seed::{Team, edit, multiply, organisation};
 use crate::api::{items, text};
+use crate::fixtures;
 use crate::org::{Person, token_of};
-use crate::scene;
 use crate::socket::Socket;
 
 fn id_of(path: &str) -> &str {
@@ -52,9 +52,9 @@ async fn tomorrows_interview_is_in_the_tasks_and_the_feed_however_long_the_histo
 #[tokio::test]
 async fn a_long_history_of_practice_is_counted_whole_or_marked_incomplete() {
     let mut org = organisation(&[]).await;
-    let practice = scene::reported(&org.admin.api).await;
+    let practice = fixtures::reported(&org.admin.api).await;
     let feedback = json!({"accurate": true});
-    org.admin.api.post(&scene::path(&practice, "/feedback"), feedback).await.ok(201);
+    org.admin.api.post(&fixtures::path(&practice, "/feedback"), feedback).await.ok(201);
     let get = async |org: &crate::org::Org, rest: &str| {
         org.admin.api.get(&format!("/api/v1/me/{rest}")).await.ok(200)
     };
@@ -63,7 +63,7 @@ async fn a_long_history_of_practice_is_counted_whole_or_marked_incomplete() {
     }
     multiply(&mut org, limit::PAGE_ITEMS_MAX, &[]).await;
     // A newer interview without a report does not displace a practice.
-    scene::practice(&org.admin.api, &scene::QUESTIONS).await;
+    fixtures::practice(&org.admin.api, &fixtures::QUESTIONS).await;
     let progress = get(&org, "progress").await;
     assert_eq!(progress["points"].as_array().unwrap().len(), limit::PAGE_ITEMS_MAX);
     assert_eq!(progress["complete"], false);
@@ -78,8 +78,8 @@ async fn a_long_history_of_practice_is_counted_whole_or_marked_incomplete() {
 #[tokio::test]
 async fn an_old_share_link_and_an_old_session_can_still_be_found_and_revoked() {
     let mut org = organisation(&[]).await;
-    let practice = scene::reported(&org.admin.api).await;
-    let (shares, api) = (scene::path(&practice, "/shares"), &org.admin.api);
+    let practice = fixtures::reported(&org.admin.api).await;
+    let (shares, api) = (fixtures::path(&practice, "/shares"), &org.admin.api);
     let oldest = api.post(&shares, json!({})).await.ok(201);
     for _ in 0..limit::PAGE_ITEMS_MAX {
         let share = text(&api.post(&shares, json!({})).await.ok(201)["id"]);
@@ -101,7 +101,7 @@ async fn an_old_share_link_and_an_old_session_can_still_be_found_and_revoked() {
 }
 
 #[tokio::test]
-async fn words_beyond_the_first_thousand_passages_are_kept_contested_and_answered() {
+async fn passages_beyond_the_first_thousand_are_stored_disputed_and_answered() {
     let org = organisation(&["GREENROOM_ROOMS_FRAMES_PER_SECOND=50000"]).await;
     let (team, candidate) = (Team::new(&org).await, org.person("candidate").await);
     let interview = team.schedule(&team.enter(&candidate.email).await, "first", 1).await;
@@ -131,19 +131,19 @@ async fn a_guest_finds_their_interview_behind_newer_ones() {
     let mut invited = Vec::new();
     for _ in 0..3 {
         let live = host.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-        let member = host.post(&scene::path(&live, "/members"), guest.clone()).await.ok(201);
-        invited.push((scene::id(&live), token_of(&member["invite_url"])));
+        let member = host.post(&fixtures::path(&live, "/members"), guest.clone()).await.ok(201);
+        invited.push((fixtures::id(&live), token_of(&member["invite_url"])));
     }
     let (oldest, token) = &invited[0];
     let login = org.node.api().post("/api/v1/auth/accept", json!({"token": token})).await.ok(200);
     let found = all_pages(&Person::of(&org.node.api(), login).api, "/api/v1/interviews", 2).await;
-    assert_eq!(found.iter().map(scene::id).collect::<Vec<_>>(), [oldest.as_str()]);
+    assert_eq!(found.iter().map(fixtures::id).collect::<Vec<_>>(), [oldest.as_str()]);
 }
 
 #[tokio::test]
 async fn the_delivery_log_pages_to_its_oldest_row() {
     let mut org = organisation(&[]).await;
-    let practice = scene::id(&scene::practice(&org.admin.api, &scene::QUESTIONS).await);
+    let practice = fixtures::id(&fixtures::practice(&org.admin.api, &fixtures::QUESTIONS).await);
     let count = limit::PAGE_ITEMS_MAX + 1;
     edit(&mut org, |db| {
         let sql = "INSERT INTO delivery (id, interview, event, hook, at, attempts)
@@ -191,6 +191,6 @@ fn every_backup_in_the_directory_is_listed_and_so_pruned_and_erased_from() {
         let at = Time(1_795_000_000_000 + n * 1_001).to_string().replace(':', "-");
         std::fs::write(dir.path().join(format!("greenroom-{at}.backup")), "").unwrap();
     }
-    let shelf = BackupDir::new(dir.path().to_owned(), dir.path().join("work"));
-    assert_eq!(shelf.list().unwrap().len(), 1_001);
+    let backups = BackupDir::new(dir.path().to_owned(), dir.path().join("work"));
+    assert_eq!(backups.list().unwrap().len(), 1_001);
 }

@@ -12,7 +12,7 @@ const HASH_KIB: u64 = 19 * 1_024;
 #[tokio::test]
 async fn thirty_sign_ins_leave_less_than_the_memory_of_one_hash_behind() {
     let org = organisation(&[]).await;
-    org.has_backup().await;
+    org.wait_for_backup().await;
     let (api, before) = (org.node.api(), org.node.resident_kib());
     for _ in 0..6 {
         let body = json!({"email": ADMIN, "password": PASSWORD});

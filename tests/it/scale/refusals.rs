@@ -49,11 +49,11 @@ fn add_accounts(db: &rusqlite::Connection, role: &str, count: usize) -> Vec<Stri
 async fn a_refused_request_leaves_no_account_at_this_schema_version_and_the_one_without_batches() {
     let org = organisation(&[]).await;
     for undo in [false, true] {
-        let mut level = greenroom_store::schema::NEWEST;
-        while undo && level >= BATCHES {
+        let mut version = greenroom_store::schema::NEWEST;
+        while undo && version >= BATCHES {
             let body = json!({"accept_loss": true});
             let undone = org.admin.api.post("/api/v1/admin/upgrade/undo", body).await.ok(200);
-            level = undone["level"].as_u64().unwrap() as u32;
+            version = undone["level"].as_u64().unwrap() as u32;
         }
         let team = Team::new(&org).await;
         let members = format!("{}/members", team.finished(&team.candidate().await, "first").await);
@@ -111,9 +111,9 @@ async fn a_round_has_at_most_twenty_interviewers_however_they_are_added() {
     for size in [limit::INTERVIEWERS_MAX + 1, staff.len()] {
         refused_without_trace(&org, &api, &path, with_panel(size), 400).await;
     }
-    let made = api.post(&path, with_panel(limit::INTERVIEWERS_MAX)).await.ok(201);
-    assert_eq!(made["people"].as_array().unwrap().len(), limit::INTERVIEWERS_MAX + 1);
-    let members = format!("/api/v1/interviews/{}/members", text(&made["interview_id"]));
+    let created = api.post(&path, with_panel(limit::INTERVIEWERS_MAX)).await.ok(201);
+    assert_eq!(created["people"].as_array().unwrap().len(), limit::INTERVIEWERS_MAX + 1);
+    let members = format!("/api/v1/interviews/{}/members", text(&created["interview_id"]));
     let one_more = |part: &str| json!({"person_id": staff[limit::INTERVIEWERS_MAX], "part": part});
     assert_eq!(api.post(&members, one_more("interviewer")).await.json()["code"], "room.full");
     api.post(&members, one_more("observer")).await.ok(201);

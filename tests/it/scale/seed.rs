@@ -32,8 +32,8 @@ pub(crate) struct Team {
 /// An organisation on its own node, without rate limits and with these environment variables.
 pub(crate) async fn organisation(variables: &[&str]) -> Org {
     let words = ["env", "RATE_LIMIT_ENABLED=false"].iter().chain(variables);
-    let within: Vec<String> = words.map(|word| (*word).to_owned()).collect();
-    Org::on(Node::start_in(&within, "127.0.0.1:0")).await
+    let wrapper: Vec<String> = words.map(|word| (*word).to_owned()).collect();
+    Org::on(Node::start_in(&wrapper, "127.0.0.1:0")).await
 }
 
 /// The time this many hours from now.
@@ -182,8 +182,8 @@ impl Team {
     /// Schedules an interview, and returns its path.
     pub(crate) async fn schedule(&self, candidate: &str, round: &str, hours: i64) -> String {
         let body = Team::appointment(candidate, round, hours);
-        let made = self.manager.api.post(&self.path("/interviews"), body).await.ok(201);
-        format!("/api/v1/interviews/{}", text(&made["interview_id"]))
+        let created = self.manager.api.post(&self.path("/interviews"), body).await.ok(201);
+        format!("/api/v1/interviews/{}", text(&created["interview_id"]))
     }
 
     /// The path of a new interview that has taken place.

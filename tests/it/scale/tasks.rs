@@ -7,9 +7,9 @@ use serde_json::json;
 
 use super::seed::Team;
 use crate::api::{Api, items, text};
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{fresh_email, shared};
-use crate::scene;
 
 const NONE: [&str; 0] = [];
 
@@ -85,7 +85,7 @@ async fn a_candidate_who_replaces_another_as_a_member_keeps_the_tasks_alive() {
 }
 
 #[tokio::test]
-async fn a_contest_is_a_task_until_the_position_closes_and_again_if_it_comes_later() {
+async fn dispute_is_a_task_until_the_position_closes_and_again_if_filed_later() {
     let org = shared().await;
     let (team, candidate) = (Team::new(org).await, org.person("candidate").await);
     let interview = team.schedule(&team.enter(&candidate.email).await, "first", -48).await;
@@ -95,7 +95,7 @@ async fn a_contest_is_a_task_until_the_position_closes_and_again_if_it_comes_lat
     let host = &team.interviewer.api;
     post(host, "start", json!({}), 200).await;
     let asked = post(host, "questions", json!({"text": "What did you change?"}), 201).await;
-    let answer = json!({"question_id": asked["question_id"], "text": scene::ANSWER});
+    let answer = json!({"question_id": asked["question_id"], "text": fixtures::ANSWER});
     let seq = post(&candidate.api, "answers", answer, 201).await["seq"].clone();
     post(host, "finish", json!({}), 200).await;
     team.rate(&interview).await;
@@ -132,9 +132,9 @@ async fn an_interview_from_before_scorecards_is_no_task_after_the_upgrade() {
     let hold_interview = async || {
         let live = admin.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
         for step in ["/start", "/finish"] {
-            admin.post(&scene::path(&live, step), json!({})).await.ok(200);
+            admin.post(&fixtures::path(&live, step), json!({})).await.ok(200);
         }
-        scene::id(&live)
+        fixtures::id(&live)
     };
     let undone = admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await;
     assert_eq!(undone.ok(200)["level"], 9);

@@ -10,7 +10,7 @@ use hyper::Method;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::made_up::{SAYS, german, model};
+use super::synthetic::{SAYS, german, model};
 use super::voice;
 use crate::api::{Api, Reply, text};
 use crate::node::{greenroom, run};
@@ -26,13 +26,13 @@ pub(super) fn sample(name: &str) -> PathBuf {
 }
 
 /// An unused data directory, with files beside it.
-struct Place {
+struct Sandbox {
     dir: tempfile::TempDir,
 }
 
-impl Place {
-    fn new() -> Place {
-        Place { dir: tempfile::tempdir().unwrap() }
+impl Sandbox {
+    fn new() -> Sandbox {
+        Sandbox { dir: tempfile::tempdir().unwrap() }
     }
 
     fn file(&self, name: &str, bytes: &[u8]) -> PathBuf {
@@ -48,7 +48,7 @@ impl Place {
     }
 
     fn status(&self) -> Value {
-        let output = ends(&mut self.speech(&["status", "--json"]), 0);
+        let output = assert_exit(&mut self.speech(&["status", "--json"]), 0);
         serde_json::from_slice(&output.stdout).unwrap()
     }
 }
@@ -59,13 +59,13 @@ fn err(output: &Output) -> String {
 
 /// Runs a command and asserts its exit code.
 #[track_caller]
-fn ends(command: &mut Command, code: i32) -> Output {
+fn assert_exit(command: &mut Command, code: i32) -> Output {
     let output = run(command, b"");
     assert_eq!(output.status.code(), Some(code), "{}", err(&output));
     output
 }
 
-fn sum(bytes: &[u8]) -> String {
+fn checksum(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
@@ -77,20 +77,20 @@ fn recording(seconds: f64) -> Vec<u8> {
 }
 
 #[test]
-fn a_model_is_installed_before_the_first_start_and_named() {
-    let place = Place::new();
-    let none = ends(&mut place.speech(&["status"]), 0);
+fn model_can_be_installed_before_the_first_start_and_is_listed() {
+    let sandbox = Sandbox::new();
+    let none = assert_exit(&mut sandbox.speech(&["status"]), 0);
     assert!(String::from_utf8_lossy(&none.stdout).contains("greenroom speech install"));
-    assert_eq!(place.status()["available"], false);
-    let wav = place.file("a.wav", &recording(1.0));
-    let unread = ends(&mut place.speech(&["read", wav.to_str().unwrap()]), 3);
+    assert_eq!(sandbox.status()["available"], false);
+    let wav = sandbox.file("a.wav", &recording(1.0));
+    let unread = assert_exit(&mut sandbox.speech(&["read", wav.to_str().unwrap()]), 3);
     assert!(err(&unread).contains("greenroom speech install"), "{}", err(&unread));
 
     let (good, page) = (model(), b"<!doctype html><title>A model</title>");
-    let good_file = place.file("ggml-made-up.bin", &good);
+    let good_file = sandbox.file("ggml-made-up.bin", &good);
     let file = good_file.to_str().unwrap();
-    let page = place.file("page.bin", page);
-    let other = sum(b"another file");
+    let page = sandbox.file("page.bin", page);
+    let other = checksum(b"another file");
     for (args, code, why) in [
         (&["install", "none.bin"][..], 1, "none.bin"),
         (&["install", page.to_str().unwrap()], 1, "ggml-"),
@@ -98,68 +98,80 @@ fn a_model_is_installed_before_the_first_start_and_named() {
         (&["install", file, "--sha256", "12ab"], 2, "12ab"),
         (&["install"], 2, "FILE|URL"),
     ] {
-        let output = ends(&mut place.speech(args), code);
+        let output = assert_exit(&mut sandbox.speech(args), code);
         assert!(err(&output).contains(why), "{args:?}: {}", err(&output));
-        assert_eq!(place.status()["installed"], Value::Null, "{args:?}");
+        assert_eq!(sandbox.status()["installed"], Value::Null, "{args:?}");
     }
 
-    let installed = ends(&mut place.speech(&["install", file, "--sha256", &sum(&good)]), 0);
-    assert!(String::from_utf8_lossy(&installed.stdout).contains(&sum(&good)));
-    let status = place.status();
+    let installed =
+        assert_exit(&mut sandbox.speech(&["install", file, "--sha256", &checksum(&good)]), 0);
+    assert!(String::from_utf8_lossy(&installed.stdout).contains(&checksum(&good)));
+    let status = sandbox.status();
     assert_eq!((&status["available"], &status["detail"]), (&json!(true), &json!("")));
-    assert_eq!(status["installed"]["sha256"], sum(&good));
+    assert_eq!(status["installed"]["sha256"], checksum(&good));
     assert_eq!(status["installed"]["from"], file);
     assert_eq!(status["installed"]["name"], status["reader"]);
 }
 
 #[test]
-fn a_recording_is_read_without_a_node() {
-    let place = Place::new();
-    let model = place.file("ggml-made-up.bin", &model());
+fn recording_is_transcribed_without_a_node() {
+    let sandbox = Sandbox::new();
+    let model = sandbox.file("ggml-made-up.bin", &model());
     let read = |file: &Path| {
-        let mut command = place.speech(&["read", file.to_str().unwrap(), "--model"]);
+        let mut command = sandbox.speech(&["read", file.to_str().unwrap(), "--model"]);
         command.arg(&model);
         command
     };
-    let output = ends(&mut read(&place.file("a.wav", &recording(2.0))), 0);
-    let told: Value = serde_json::from_slice(&output.stdout).unwrap();
-    assert_eq!(told["text"], SAYS);
-    assert_eq!(told["audio_s"], 3.0);
-    assert_eq!(told["segments"][0]["text"], SAYS);
-    let words = told["words"].as_array().unwrap();
+    let output = assert_exit(&mut read(&sandbox.file("a.wav", &recording(2.0))), 0);
+    let transcript: Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(transcript["text"], SAYS);
+    assert_eq!(transcript["audio_s"], 3.0);
+    assert_eq!(transcript["segments"][0]["text"], SAYS);
+    let words = transcript["words"].as_array().unwrap();
     assert_eq!(words.len(), SAYS.split_whitespace().count());
     for word in words {
         let (from, to) = (word[1].as_f64().unwrap(), word[2].as_f64().unwrap());
-        assert!(0.0 <= from && from <= to && to <= 3.0, "{told}");
+        assert!(0.0 <= from && from <= to && to <= 3.0, "{transcript}");
     }
     for name in COMPRESSED {
-        let output = ends(&mut read(&sample(name)), 0);
-        let told: Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!((&told["text"], &told["gaps"]), (&json!(SAYS), &json!([])), "{name}");
-        assert!((1.0..1.3).contains(&told["audio_s"].as_f64().unwrap()), "{name}: {told}");
+        let output = assert_exit(&mut read(&sample(name)), 0);
+        let transcript: Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!(
+            (&transcript["text"], &transcript["gaps"]),
+            (&json!(SAYS), &json!([])),
+            "{name}"
+        );
+        assert!(
+            (1.0..1.3).contains(&transcript["audio_s"].as_f64().unwrap()),
+            "{name}: {transcript}"
+        );
     }
-    assert!(err(&ends(&mut read(&sample("voice.opus")), 1)).contains("Opus"));
+    assert!(err(&assert_exit(&mut read(&sample("voice.opus")), 1)).contains("Opus"));
     // Silence produces no text.
-    let silence = place.file("silence.wav", &to_wav(&[0.0; 48_000]));
-    let output = ends(&mut read(&silence), 0);
-    let told: Value = serde_json::from_slice(&output.stdout).unwrap();
-    assert_eq!((&told["text"], &told["segments"]), (&json!(""), &json!([])));
-    let output = ends(&mut read(&place.file("a.mp3", b"ID3\x04 no sound")), 1);
+    let silence = sandbox.file("silence.wav", &to_wav(&[0.0; 48_000]));
+    let output = assert_exit(&mut read(&silence), 0);
+    let transcript: Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!((&transcript["text"], &transcript["segments"]), (&json!(""), &json!([])));
+    let output = assert_exit(&mut read(&sandbox.file("a.mp3", b"ID3\x04 no sound")), 1);
     assert!(err(&output).contains("a.mp3") && err(&output).contains("WAV"), "{}", err(&output));
 }
 
 #[test]
-fn another_language_than_the_one_that_is_due_is_named_and_not_written_down() {
-    let place = Place::new();
-    let model = place.file("ggml-made-up.bin", &german());
-    let wav = place.file("a.wav", &recording(3.0));
+fn unexpected_language_is_reported_and_not_transcribed() {
+    let sandbox = Sandbox::new();
+    let model = sandbox.file("ggml-made-up.bin", &german());
+    let wav = sandbox.file("a.wav", &recording(3.0));
     for (due, text) in [("en", ""), ("de", SAYS), ("auto", SAYS)] {
-        let mut command = place.speech(&["read", wav.to_str().unwrap(), "--model"]);
-        let output = ends(command.arg(&model).env("GREENROOM_SPEECH_LANGUAGE", due), 0);
-        let told: Value = serde_json::from_slice(&output.stdout).unwrap();
-        assert_eq!((&told["language"], &told["text"]), (&json!("de"), &json!(text)), "{due}");
-        let gap = told["gaps"].get(0).map(|gap| gap["to_s"].as_f64().unwrap().round());
-        assert_eq!(gap, text.is_empty().then_some(3.0), "{due}: {told}");
+        let mut command = sandbox.speech(&["read", wav.to_str().unwrap(), "--model"]);
+        let output = assert_exit(command.arg(&model).env("GREENROOM_SPEECH_LANGUAGE", due), 0);
+        let transcript: Value = serde_json::from_slice(&output.stdout).unwrap();
+        assert_eq!(
+            (&transcript["language"], &transcript["text"]),
+            (&json!("de"), &json!(text)),
+            "{due}"
+        );
+        let gap = transcript["gaps"].get(0).map(|gap| gap["to_s"].as_f64().unwrap().round());
+        assert_eq!(gap, text.is_empty().then_some(3.0), "{due}: {transcript}");
     }
 }
 
@@ -194,8 +206,8 @@ fn hub(model: Vec<u8>) -> String {
 }
 
 #[test]
-fn a_model_is_fetched_from_where_its_address_leads() {
-    let (place, bytes) = (Place::new(), model());
+fn model_download_follows_redirects() {
+    let (sandbox, bytes) = (Sandbox::new(), model());
     let url = hub(bytes.clone());
     for (path, code, why) in [
         ("/blob/ggml-made-up.bin", 1, "resolve"),
@@ -203,16 +215,17 @@ fn a_model_is_fetched_from_where_its_address_leads() {
         ("/circle", 1, "redirects too many times"),
         ("/short", 3, "the download is incomplete"),
     ] {
-        let output = ends(&mut place.speech(&["install", &format!("{url}{path}")]), code);
+        let output = assert_exit(&mut sandbox.speech(&["install", &format!("{url}{path}")]), code);
         assert!(err(&output).contains(why), "{path}: {}", err(&output));
-        assert_eq!(place.status()["available"], false, "{path}");
+        assert_eq!(sandbox.status()["available"], false, "{path}");
     }
     let address = format!("{url}/resolve/ggml-made-up.bin");
-    let output = ends(&mut place.speech(&["install", &address, "--sha256", &sum(&bytes)]), 0);
+    let output =
+        assert_exit(&mut sandbox.speech(&["install", &address, "--sha256", &checksum(&bytes)]), 0);
     assert!(err(&output).contains("fetching"), "{}", err(&output));
-    assert_eq!(place.status()["installed"]["from"], address);
-    ends(&mut place.speech(&["install", "http://127.0.0.1:1/x.bin"]), 3);
-    ends(&mut place.speech(&["install", "ftp://127.0.0.1/x.bin"]), 2);
+    assert_eq!(sandbox.status()["installed"]["from"], address);
+    assert_exit(&mut sandbox.speech(&["install", "http://127.0.0.1:1/x.bin"]), 3);
+    assert_exit(&mut sandbox.speech(&["install", "ftp://127.0.0.1/x.bin"]), 2);
 }
 
 async fn send(api: &Api, file: &[u8]) -> Reply {
@@ -227,8 +240,8 @@ async fn send(api: &Api, file: &[u8]) -> Reply {
 }
 
 #[tokio::test]
-async fn a_node_reads_recordings_as_soon_as_it_has_a_model() {
-    let org = Org::found().await;
+async fn node_transcribes_recordings_as_soon_as_a_model_is_installed() {
+    let org = Org::start().await;
     let person = org.person("candidate").await;
     let missing = person.api.get(PATH).await.ok(200);
     assert_eq!((&missing["available"], &missing["reader"]), (&json!(false), &Value::Null));
@@ -238,12 +251,12 @@ async fn a_node_reads_recordings_as_soon_as_it_has_a_model() {
 
     let file = org.node.data_dir().with_file_name("ggml-made-up.bin");
     std::fs::write(&file, model()).unwrap();
-    ends(org.node.command().args(["speech", "install"]).arg(&file), 0);
+    assert_exit(org.node.command().args(["speech", "install"]).arg(&file), 0);
     let ready = person.api.get(PATH).await.ok(200);
     assert_eq!((&ready["available"], &ready["detail"]), (&json!(true), &json!("")));
-    let told = send(&person.api, &wav).await.ok(200);
-    assert_eq!((&told["text"], &told["audio_s"]), (&json!(SAYS), &json!(3.0)));
-    assert!(told["took_s"].as_f64().unwrap() > 0.0);
+    let transcript = send(&person.api, &wav).await.ok(200);
+    assert_eq!((&transcript["text"], &transcript["audio_s"]), (&json!(SAYS), &json!(3.0)));
+    assert!(transcript["took_s"].as_f64().unwrap() > 0.0);
 
     for (file, status, code) in [
         (&b"ID3\x04 no sound"[..], 415, "input.unsupported_type"),

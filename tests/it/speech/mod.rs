@@ -1,7 +1,7 @@
 //! Speech tests for models, recordings and rooms, with a tiny synthetic model and a synthetic
 //! voice.
 
-mod made_up;
+mod synthetic;
 
 mod cli;
 mod recording_import;

@@ -9,9 +9,9 @@ use super::room::transcriber;
 use super::voice;
 use crate::api::{Api, Reply, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::node::Node;
 use crate::org::{Org, shared};
-use crate::scene;
 
 async fn send_file(api: &Api, method: Method, path: &str, file: &[u8]) -> Reply {
     let head =
@@ -25,9 +25,9 @@ async fn send_part(api: &Api, path: &str, offset: usize, part: &[u8]) -> Reply {
 }
 
 async fn finished(api: &Api, path: &str) -> Value {
-    let look =
+    let poll =
         async || Some(api.get(path).await.ok(200)).filter(|it| it["state"] != "transcribing");
-    until("the transcription", look).await
+    until("the transcription", poll).await
 }
 
 async fn transcribe(api: &Api, path: &str, file: &[u8]) -> Value {
@@ -48,12 +48,12 @@ fn conversation() -> Vec<u8> {
 async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
     let (url, requests) = transcriber(&["Why Kafka?", "For replay.", "", "Hello."]);
     let setting = |_: &_| vec!["env".to_owned(), format!("GREENROOM_SPEECH_URL={url}")];
-    let org = Org::on(Node::start_within(setting)).await;
+    let org = Org::on(Node::start_wrapped(setting)).await;
     let (owner, candidate) = (org.person("manager").await, org.person("candidate").await);
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let member = json!({"person_id": candidate.id, "part": "candidate"});
-    owner.api.post(&scene::path(&live, "/members"), member).await.ok(201);
-    let (api, path, file) = (&owner.api, &scene::path(&live, "/recording"), conversation());
+    owner.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
+    let (api, path, file) = (&owner.api, &fixtures::path(&live, "/recording"), conversation());
     let cv = format!("/api/v1/candidates/{}/cv", candidate.id);
     send_file(api, Method::PUT, &cv, b"Skills: Kafka, ClickHouse").await.ok(200);
 
@@ -90,7 +90,7 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
         assert_eq!((reply.status, reply.is_replayed()), (204, is_repeated));
     }
     assert_eq!(api.get(path).await.ok(200)["state"], "none");
-    let events = scene::events(api, &live).await;
+    let events = fixtures::events(api, &live).await;
     let lines = events.iter().filter(|event| event["kind"] == "transcript.final");
     let lines: Value = lines.map(|line| json!([line["by"], line["data"]["text"]])).collect();
     assert_eq!(lines, json!([[owner.id, "Why Kafka?"], [candidate.id, "For replay."]]));
@@ -99,7 +99,7 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
     // Declining also discards a transcript that is waiting.
     let video = transcribe(api, path, &std::fs::read(sample("voice.mp4")).unwrap()).await;
     assert_eq!(guessed(&video), json!([[0, "Hello."]]));
-    let consent = scene::path(&live, "/consent");
+    let consent = fixtures::path(&live, "/consent");
     let sha256 = candidate.api.get(&consent).await.ok(200)["sha256"].clone();
     candidate.api.post(&consent, json!({"given": false, "sha256": sha256})).await.ok(200);
     api.put(path, json!({"bytes": 1})).await.refused(403, "access.denied");
@@ -113,6 +113,6 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
 async fn without_a_model_a_recording_is_refused_before_its_upload() {
     let owner = shared().await.person("interviewer").await;
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
-    let start = owner.api.put(&scene::path(&live, "/recording"), json!({"bytes": 1})).await;
+    let start = owner.api.put(&fixtures::path(&live, "/recording"), json!({"bytes": 1})).await;
     assert_eq!(start.json()["code"], "speech.unavailable");
 }

@@ -8,12 +8,12 @@ use serde_json::{Value, json};
 use tokio::sync::OnceCell;
 use tokio_tungstenite::tungstenite::Message;
 
-use super::made_up::{SAYS, german, model};
+use super::synthetic::{SAYS, german, model};
 use super::voice;
 use crate::api::text;
+use crate::fixtures;
 use crate::node::{Node, run};
 use crate::org::{Org, Person, shared};
-use crate::scene;
 use crate::socket::Socket;
 
 /// The sample rate of [`voice`].
@@ -22,15 +22,15 @@ const RATE: usize = 16_000;
 /// Long enough for a passage to end.
 const PAUSE_S: usize = 3;
 
-static HEARS: OnceCell<Org> = OnceCell::const_new();
+static SHARED_ORG: OnceCell<Org> = OnceCell::const_new();
 
 /// A node with the synthetic model.
-async fn hears() -> &'static Org {
-    HEARS.get_or_init(|| with(model())).await
+async fn org_with_model() -> &'static Org {
+    SHARED_ORG.get_or_init(|| with(model())).await
 }
 
 async fn with(model: Vec<u8>) -> Org {
-    let org = Org::found().await;
+    let org = Org::start().await;
     let file = org.node.data_dir().with_file_name("made-up.bin");
     std::fs::write(&file, model).unwrap();
     let installed = run(org.node.command().args(["speech", "install"]).arg(file), b"");
@@ -61,7 +61,7 @@ async fn speak(socket: &mut Socket, sound: &[i16]) {
 }
 
 /// The next durable transcript.
-async fn heard(socket: &mut Socket, id: &str) -> Value {
+async fn next_transcript(socket: &mut Socket, id: &str) -> Value {
     let fits = |frame: &Value| {
         frame["type"] == "heard"
             && frame["id"] == id
@@ -71,26 +71,26 @@ async fn heard(socket: &mut Socket, id: &str) -> Value {
     socket.find(format!("words of {id}"), fits).await
 }
 
-fn said(events: &[Value]) -> Vec<&Value> {
+fn transcripts(events: &[Value]) -> Vec<&Value> {
     events.iter().filter(|event| event["kind"] == "transcript.final").collect()
 }
 
 #[tokio::test]
-async fn an_answer_is_spoken() {
-    let person = hears().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
-    let question = scene::question(&practice, 0);
+async fn speech_is_transcribed_and_used_as_an_answer() {
+    let person = org_with_model().await.person("candidate").await;
+    let practice = fixtures::started(&person.api).await;
+    let question = fixtures::question(&practice, 0);
     let mut socket = Socket::join(&person.api, &practice, Some(0)).await;
     assert_eq!(socket.act(listen("v", Some(&question))).await["seq"], Value::Null);
     speak(&mut socket, &sentence()).await;
     speak(&mut socket, &voice(2.0)).await;
     // The answer waits for the pending transcription, and later commands wait for the answer.
     let answer = json!({"type": "answer", "id": "a", "question_id": question});
-    let next = scene::question(&practice, 1);
+    let next = fixtures::question(&practice, 1);
     let skip = json!({"type": "skip", "id": "s", "question_id": next});
     socket.send_all([hush("v"), answer, skip]).await;
     for _ in 0..2 {
-        let words = heard(&mut socket, "v").await;
+        let words = next_transcript(&mut socket, "v").await;
         assert_eq!((&words["text"], &words["question_id"]), (&json!(SAYS), &json!(question)));
         let event = socket.wait_event("transcript.final").await;
         let spoken = &event["data"]["spoken"];
@@ -105,8 +105,8 @@ async fn an_answer_is_spoken() {
     assert_eq!(answered["data"]["analysis"]["signals"]["filler_rate"]["value"], Value::Null);
     socket.wait_id("ack", "s").await;
     // Fillers are still measured in a typed answer.
-    let typed = scene::begun(&person.api).await;
-    let typed = scene::answer(&person.api, &typed, 0, SAYS).await;
+    let typed = fixtures::started(&person.api).await;
+    let typed = fixtures::answer(&person.api, &typed, 0, SAYS).await;
     assert!(typed.to_string().contains("No fillers."), "{typed}");
     assert!(!answered.to_string().contains("No fillers."), "{answered}");
 }
@@ -132,13 +132,15 @@ pub(super) fn transcriber(texts: &'static [&'static str]) -> (String, Receiver<S
             let body = String::from_utf8_lossy(&body).into_owned();
             // Only final passages have the terms.
             let text = if body.contains("Kafka") { texts.next() } else { None };
-            let answer = json!({"text": text.unwrap_or(&"")}).to_string();
-            let head =
-                format!("HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {}", answer.len());
+            let response = json!({"text": text.unwrap_or(&"")}).to_string();
+            let head = format!(
+                "HTTP/1.1 200 OK\r\nconnection: close\r\ncontent-length: {}",
+                response.len()
+            );
             if text.is_some() {
                 report.send(body).unwrap();
             }
-            let _ = write!(stream.get_mut(), "{head}\r\n\r\n{answer}");
+            let _ = write!(stream.get_mut(), "{head}\r\n\r\n{response}");
         }
     });
     (url, requests)
@@ -148,15 +150,15 @@ pub(super) fn transcriber(texts: &'static [&'static str]) -> (String, Receiver<S
 async fn the_model_gets_terms_and_speech_without_text_becomes_a_gap_to_fill() {
     let texts = &["", "Hello.", "What did you build?", "Sorry, go on.", "He was.", "Many was."];
     let (url, requests) = transcriber(texts);
-    let org = Org::on(Node::start_within(|_| {
+    let org = Org::on(Node::start_wrapped(|_| {
         vec!["env".to_owned(), format!("GREENROOM_SPEECH_URL={url}")]
     }))
     .await;
     let (owner, candidate) = (org.person("interviewer").await, org.person("candidate").await);
     let cv = json!({"cv_text": "I moved our billing to PostgreSQL."});
     candidate.api.put("/api/v1/me/context", cv).await.ok(200);
-    let practice = scene::practice(&candidate.api, &["Why did you use Kafka?"]).await;
-    candidate.api.post(&scene::path(&practice, "/start"), json!({})).await.ok(200);
+    let practice = fixtures::practice(&candidate.api, &["Why did you use Kafka?"]).await;
+    candidate.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
     let mut socket = Socket::join(&candidate.api, &practice, Some(0)).await;
     socket.act(listen("v", None)).await;
     speak(&mut socket, &sentence()).await;
@@ -169,31 +171,31 @@ async fn the_model_gets_terms_and_speech_without_text_becomes_a_gap_to_fill() {
         let body = json!({"kind": "live", "role": "Developer for Kafka"});
         let live = owner.api.post("/api/v1/interviews", body).await.ok(201);
         let member = json!({"person_id": candidate.id, "part": "candidate"});
-        owner.api.post(&scene::path(&live, "/members"), member).await.ok(201);
-        owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+        owner.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
+        owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
         live
     };
     let live = started().await;
     let mut socket = Socket::join(&candidate.api, &live, None).await;
     socket.act(listen("v", None)).await;
     speak(&mut socket, &sentence()).await;
-    heard(&mut socket, "v").await;
+    next_transcript(&mut socket, "v").await;
     assert!(!requests.recv().unwrap().contains("PostgreSQL"), "the practice CV is private");
 
     // People who talk at once both keep their words.
-    let events = at_once([&owner, &candidate], &live, [1, 8]).await;
-    assert_eq!(said(&events).len(), 3, "{events:?}");
+    let events = speak_into_both([&owner, &candidate], &live, [1, 8]).await;
+    assert_eq!(transcripts(&events).len(), 3, "{events:?}");
 
     // A faint echo is removed even if half of it was misheard.
-    let events = at_once([&owner, &candidate], &started().await, [1, 4]).await;
+    let events = speak_into_both([&owner, &candidate], &started().await, [1, 4]).await;
     assert_eq!(
-        said(&events).iter().map(|event| text(&event["by"])).collect::<Vec<_>>(),
+        transcripts(&events).iter().map(|event| text(&event["by"])).collect::<Vec<_>>(),
         [owner.id.as_str()]
     );
 }
 
 /// Sends one sentence through two microphones, each attenuated by its divisor. Returns all events.
-async fn at_once(people: [&Person; 2], live: &Value, divisors: [i16; 2]) -> Vec<Value> {
+async fn speak_into_both(people: [&Person; 2], live: &Value, divisors: [i16; 2]) -> Vec<Value> {
     let mut sockets = Vec::new();
     for person in people {
         let mut socket = Socket::join(&person.api, live, None).await;
@@ -212,46 +214,47 @@ async fn at_once(people: [&Person; 2], live: &Value, divisors: [i16; 2]) -> Vec<
     for socket in &mut sockets {
         socket.wait_id("hushed", "both").await;
     }
-    scene::events(&people[0].api, live).await
+    fixtures::events(&people[0].api, live).await
 }
 
 #[tokio::test]
 async fn the_same_words_in_two_microphones_belong_to_the_louder_one() {
     for (divisors, is_owner) in [([1, 6], true), ([6, 1], false)] {
         let (owner, candidate, live) = live().await;
-        owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
-        let events = at_once([&owner, &candidate], &live, divisors).await;
-        let speakers: Vec<String> = said(&events).iter().map(|event| text(&event["by"])).collect();
+        owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
+        let events = speak_into_both([&owner, &candidate], &live, divisors).await;
+        let speakers: Vec<String> =
+            transcripts(&events).iter().map(|event| text(&event["by"])).collect();
         assert_eq!(speakers, [if is_owner { owner.id } else { candidate.id }]);
     }
 }
 
 #[tokio::test]
-async fn what_was_written_down_is_not_written_again_after_a_lost_connection() {
-    let person = hears().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+async fn audio_resent_after_a_reconnect_is_not_transcribed_twice() {
+    let person = org_with_model().await.person("candidate").await;
+    let practice = fixtures::started(&person.api).await;
     let mut first = Socket::join(&person.api, &practice, Some(0)).await;
     first.act(listen("v", None)).await;
     speak(&mut first, &sentence()).await;
-    let before = heard(&mut first, "v").await;
+    let before = next_transcript(&mut first, "v").await;
     drop(first);
     // Resend everything and more, as if the acknowledgement had been lost.
     let mut second = Socket::join(&person.api, &practice, Some(0)).await;
     second.act(listen("v", None)).await;
     speak(&mut second, &sentence()).await;
-    assert_eq!(heard(&mut second, "v").await, before);
+    assert_eq!(next_transcript(&mut second, "v").await, before);
     speak(&mut second, &sentence()).await;
     second.send(hush("v")).await;
-    assert!(heard(&mut second, "v").await["from_s"].as_f64() >= before["to_s"].as_f64());
+    assert!(next_transcript(&mut second, "v").await["from_s"].as_f64() >= before["to_s"].as_f64());
     second.wait_id("hushed", "v").await;
-    assert_eq!(said(&scene::events(&person.api, &practice).await).len(), 2);
+    assert_eq!(transcripts(&fixtures::events(&person.api, &practice).await).len(), 2);
 }
 
 #[tokio::test]
-async fn who_speaks_another_language_hears_of_it_before_the_end() {
+async fn wrong_language_is_reported_to_the_speaker() {
     let org = with(german()).await;
     let person = org.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut socket = Socket::join(&person.api, &practice, Some(0)).await;
     // The problem is reported for each stream, even a repeated one with a single sentence.
     for id in ["v", "w"] {
@@ -259,17 +262,17 @@ async fn who_speaks_another_language_hears_of_it_before_the_end() {
         speak(&mut socket, &voice(3.0)).await;
         socket.send(hush(id)).await;
         let fits = |frame: &Value| frame["id"] == id && frame["trouble"] == "language";
-        let told = socket.find(format!("the trouble with {id}"), fits).await;
-        assert!(text(&told["advice"]).contains("Type what you want to say"), "{told}");
+        let problem = socket.find(format!("the trouble with {id}"), fits).await;
+        assert!(text(&problem["advice"]).contains("Type what you want to say"), "{problem}");
         socket.wait_id("hushed", id).await;
     }
-    assert!(said(&scene::events(&person.api, &practice).await).is_empty());
+    assert!(transcripts(&fixtures::events(&person.api, &practice).await).is_empty());
 }
 
 #[tokio::test]
-async fn without_a_model_nobody_listens_and_everything_else_goes_on() {
+async fn without_a_model_audio_is_refused_and_the_room_still_works() {
     let person = shared().await.person("candidate").await;
-    let practice = scene::begun(&person.api).await;
+    let practice = fixtures::started(&person.api).await;
     let mut socket = Socket::join(&person.api, &practice, None).await;
     let refused = socket.refused(listen("v", None), "speech.unavailable").await;
     assert!(text(&refused["detail"]).contains("speech install"), "{refused}");
@@ -285,20 +288,20 @@ async fn without_a_model_nobody_listens_and_everything_else_goes_on() {
 
 /// A started live interview with its interviewer and candidate.
 async fn live() -> (Person, Person, Value) {
-    let org = hears().await;
+    let org = org_with_model().await;
     let (owner, candidate) = (org.person("interviewer").await, org.person("candidate").await);
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let body = json!({"person_id": candidate.id, "part": "candidate"});
-    owner.api.post(&scene::path(&live, "/members"), body).await.ok(201);
+    owner.api.post(&fixtures::path(&live, "/members"), body).await.ok(201);
     (owner, candidate, live)
 }
 
 #[tokio::test]
-async fn who_may_not_speak_is_not_listened_to() {
+async fn audio_from_a_member_who_may_not_speak_is_refused() {
     let (owner, candidate, live) = live().await;
     let mut socket = Socket::join(&candidate.api, &live, None).await;
     socket.refused(listen("early", None), "conflict.state").await;
-    owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
+    owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let mut bad = listen("fast", None);
     bad["sample_rate"] = json!(1_000_000);
     socket.refused(bad, "input.invalid").await;
@@ -306,43 +309,43 @@ async fn who_may_not_speak_is_not_listened_to() {
     // Withdrawing consent stops transcription, even in the middle of a sentence.
     socket.act(listen("v", None)).await;
     speak(&mut socket, &voice(1.0)).await;
-    let path = scene::path(&live, "/consent");
+    let path = fixtures::path(&live, "/consent");
     let asked = candidate.api.get(&path).await.ok(200);
     let consent = |given: bool| json!({"given": given, "sha256": asked["sha256"]});
     candidate.api.post(&path, consent(false)).await.ok(200);
     assert_eq!(socket.wait_id("refused", "v").await["code"], "access.denied");
     speak(&mut socket, &sentence()).await;
     socket.refused(listen("again", None), "access.denied").await;
-    assert!(said(&scene::events(&owner.api, &live).await).is_empty());
+    assert!(transcripts(&fixtures::events(&owner.api, &live).await).is_empty());
 
     candidate.api.post(&path, consent(true)).await.ok(200);
-    let mut hears = Socket::join(&owner.api, &live, None).await;
+    let mut listener = Socket::join(&owner.api, &live, None).await;
     socket.act(listen("w", None)).await;
     speak(&mut socket, &sentence()).await;
-    let words = hears.wait_event("transcript.final").await;
+    let words = listener.wait_event("transcript.final").await;
     assert_eq!((&words["by"], &words["data"]["text"]), (&json!(candidate.id), &json!(SAYS)));
-    owner.api.post(&scene::path(&live, "/finish"), json!({})).await.ok(200);
+    owner.api.post(&fixtures::path(&live, "/finish"), json!({})).await.ok(200);
     assert_eq!(socket.wait_id("refused", "w").await["code"], "room.closed");
 }
 
 #[tokio::test]
-async fn no_microphone_is_heard_beside_somebody_who_has_declined() {
+async fn no_audio_is_transcribed_while_a_member_has_declined_consent() {
     let (owner, candidate, live) = live().await;
-    owner.api.post(&scene::path(&live, "/start"), json!({})).await.ok(200);
-    let path = scene::path(&live, "/consent");
+    owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
+    let path = fixtures::path(&live, "/consent");
     let asked = candidate.api.get(&path).await.ok(200);
     let consent = |given: bool| json!({"given": given, "sha256": asked["sha256"]});
     let mut socket = Socket::join(&owner.api, &live, None).await;
     socket.act(listen("v", None)).await;
     candidate.api.post(&path, consent(false)).await.ok(200);
-    let told = socket.wait_id("refused", "v").await;
-    assert_eq!(told["code"], "access.denied");
-    assert!(text(&told["detail"]).contains("write notes"), "{told}");
+    let refusal = socket.wait_id("refused", "v").await;
+    assert_eq!(refusal["code"], "access.denied");
+    assert!(text(&refusal["detail"]).contains("write notes"), "{refusal}");
     socket.refused(listen("again", None), "access.denied").await;
     socket.act(json!({"type": "say", "id": "s", "text": "I type instead."})).await;
 
     // A removed member's speech is not transcribed, and they can be added again.
-    let members = scene::path(&live, "/members");
+    let members = fixtures::path(&live, "/members");
     owner.api.delete(&format!("{members}/{}", candidate.id)).await.ok(204);
     socket.act(listen("w", None)).await;
     let back = json!({"person_id": candidate.id, "part": "candidate"});

@@ -8,8 +8,8 @@ use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 use crate::api::{Api, Call, text};
+use crate::fixtures;
 use crate::org::shared;
-use crate::scene;
 use crate::socket::Socket;
 
 const TEAMS: &str = "WEBVTT\r\n\r\na/2-0\r\n00:00:06.000 --> 00:00:09.500\r\n\
@@ -44,8 +44,8 @@ async fn a_transcript_is_imported_once_under_its_speakers_and_with_consent() {
     let stranger = org.person("interviewer").await;
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let member = json!({"person_id": candidate.id, "part": "candidate"});
-    owner.api.post(&scene::path(&live, "/members"), member).await.ok(201);
-    let (path, file) = (scene::path(&live, "/transcript"), TEAMS.as_bytes());
+    owner.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
+    let (path, file) = (fixtures::path(&live, "/transcript"), TEAMS.as_bytes());
     let send = |file: &[u8], speakers: &Value| form(&owner.api, &path, file, speakers).send();
     let all = json!({"Okafor, Sam": owner.id, "Renée Roy": candidate.id, "Room 4": null});
 
@@ -62,7 +62,7 @@ async fn a_transcript_is_imported_once_under_its_speakers_and_with_consent() {
     form(&candidate.api, &path, file, &all).send().await.refused(403, "access.denied");
     form(&stranger.api, &path, file, &all).send().await.refused(404, "not_found");
 
-    let consent = scene::path(&live, "/consent");
+    let consent = fixtures::path(&live, "/consent");
     let asked = candidate.api.get(&consent).await.ok(200);
     let answer = |given: bool| json!({"given": given, "sha256": asked["sha256"]});
     candidate.api.post(&consent, answer(false)).await.ok(200);
@@ -76,19 +76,19 @@ async fn a_transcript_is_imported_once_under_its_speakers_and_with_consent() {
     send(file, &all).await.refused(409, "conflict.state");
     // After the end, as a document and as SRT in Windows-1252.
     for step in ["/start", "/finish"] {
-        owner.api.post(&scene::path(&live, step), json!({})).await.ok(200);
+        owner.api.post(&fixtures::path(&live, step), json!({})).await.ok(200);
     }
     send(&document(), &all).await.ok(201);
     send(b"1\r\n00:02:00,000 --> 00:02:01,000\r\nRen\xe9e Roy: Merci.\r\n", &all).await.ok(201);
 
-    let events = scene::events(&owner.api, &live).await;
+    let events = fixtures::events(&owner.api, &live).await;
     let lines = events.iter().filter(|event| event["kind"] == "transcript.final");
     let lines: Vec<Value> = lines.map(|line| json!([line["by"], line["data"]["text"]])).collect();
-    let wanted = json!([
+    let expected = json!([
         [owner.id, "What did you do?"],
         [candidate.id, "I led the night shift."],
         [candidate.id, "We baked at four."],
         [candidate.id, "Merci."],
     ]);
-    assert_eq!(json!(lines), wanted);
+    assert_eq!(json!(lines), expected);
 }

@@ -36,7 +36,7 @@ pub(super) struct LegacyParser<'a> {
 pub(super) struct LegacyIssuer {
     pub(super) name: String,
     /// Whether the request named the issuer. Otherwise it was taken from the settings.
-    pub(super) is_said: bool,
+    pub(super) is_explicit: bool,
 }
 
 /// Converted rows, each an item or the reason why it is invalid, and their owners.
@@ -46,7 +46,7 @@ pub(super) struct ImportBatch {
 }
 
 /// The context fields that map to fields of `CandidateContext`.
-const PLACED: [&str; 4] = ["resume_text", "job_description", "company_mode", "assist"];
+const MAPPED_FIELDS: [&str; 4] = ["resume_text", "job_description", "company_mode", "assist"];
 
 impl LegacyParser<'_> {
     /// Converts rows and collects their owners.
@@ -57,11 +57,11 @@ impl LegacyParser<'_> {
         issuer: Option<&LegacyIssuer>,
     ) -> Result<ImportBatch, Refusal> {
         let mut addresses: BTreeMap<&str, (Email, Option<String>)> = BTreeMap::new();
-        for one in known {
-            let email = Email::parse("people", &one.email).map_err(refused)?;
-            let name =
-                text_validation::optional_name("people", one.name.as_deref()).map_err(refused)?;
-            addresses.insert(&one.user_id, (email, name));
+        for user in known {
+            let email = Email::parse("people", &user.email).map_err(field_refusal)?;
+            let name = text_validation::optional_name("people", user.name.as_deref())
+                .map_err(field_refusal)?;
+            addresses.insert(&user.user_id, (email, name));
         }
         let mut people: BTreeMap<String, ImportedPerson> = BTreeMap::new();
         let mut read = Vec::with_capacity(rows.len());
@@ -76,7 +76,7 @@ impl LegacyParser<'_> {
                 && !people.contains_key(subject)
             {
                 let known = addresses.get(subject.as_str()).cloned();
-                people.insert(subject.clone(), newcomer(subject, issuer, known)?);
+                people.insert(subject.clone(), imported_person(subject, issuer, known)?);
             }
             read.push(item);
         }
@@ -84,9 +84,10 @@ impl LegacyParser<'_> {
     }
 
     /// Converts a stored unowned record that now has an owner.
-    pub(super) fn ready(&self, one: &UnownedRecord) -> Result<ImportItem, String> {
-        let record: Value = serde_json::from_str(&one.body).map_err(|error| error.to_string())?;
-        self.item(&one.kind, &one.name, true, &record)
+    pub(super) fn ready(&self, stored: &UnownedRecord) -> Result<ImportItem, String> {
+        let record: Value =
+            serde_json::from_str(&stored.body).map_err(|error| error.to_string())?;
+        self.item(&stored.kind, &stored.name, true, &record)
     }
 
     fn item(
@@ -96,10 +97,10 @@ impl LegacyParser<'_> {
         owned: bool,
         record: &Value,
     ) -> Result<ImportItem, String> {
-        let name = text_validation::key("id", name, bounds::NAME_BYTES_MAX).map_err(said)?;
+        let name = text_validation::key("id", name, bounds::NAME_BYTES_MAX).map_err(error_text)?;
         let object = record.as_object().ok_or("it is not a JSON object")?;
         let item = ImportItem {
-            id: trace(kind, &name),
+            id: derived_id(kind, &name),
             kind: kind.to_owned(),
             name,
             at: self.now,
@@ -119,7 +120,7 @@ impl LegacyParser<'_> {
         match owned {
             true => Ok(item),
             // The legacy system left an empty context for every socket.
-            false if kind == "context" && !object.iter().any(says_something) => {
+            false if kind == "context" && !object.iter().any(has_content) => {
                 Err("it is empty and has no owner".to_owned())
             }
             // Keep the raw record, which is converted again once it has an owner.
@@ -139,19 +140,20 @@ impl LegacyParser<'_> {
             .map(|mode| mode.to_lowercase())
             .filter(|mode| self.calibration.check_mode(mode).is_ok());
         let blank = CandidateContext::blank();
-        let help = object.get("assist").and_then(|assist| assist.get("intensity"));
-        let help = help.and_then(|help| Milli::deserialize(help).ok());
-        let help = help.and_then(|help| u8::try_from((help.0 / 1_000).clamp(1, 3)).ok());
+        let intensity = object.get("assist").and_then(|assist| assist.get("intensity"));
+        let intensity = intensity.and_then(|intensity| Milli::deserialize(intensity).ok());
+        let intensity =
+            intensity.and_then(|intensity| u8::try_from((intensity.0 / 1_000).clamp(1, 3)).ok());
         let context = CandidateContext {
             cv_text: cv.unwrap_or_default(),
             job_description: job.unwrap_or_default(),
             mode: mode.unwrap_or(blank.mode),
-            assist_intensity: help.unwrap_or(blank.assist_intensity),
+            assist_intensity: intensity.unwrap_or(blank.assist_intensity),
             target_role: blank.target_role,
         };
         let rest = object
             .iter()
-            .filter(|(name, value)| !PLACED.contains(&name.as_str()) && !is_blank(value));
+            .filter(|(name, value)| !MAPPED_FIELDS.contains(&name.as_str()) && !is_blank(value));
         let rest: Map<String, Value> = rest.map(|(k, v)| (k.clone(), v.clone())).collect();
         let kept = (!rest.is_empty()).then(|| Value::Object(rest).to_string());
         Ok(ImportItem { context: Some(Box::new(context)), kept, ..item })
@@ -163,22 +165,23 @@ impl LegacyParser<'_> {
         object: &Map<String, Value>,
         record: &Value,
     ) -> Result<ImportItem, String> {
-        let past = LegacySession::read(record)?;
-        self.check_time("generated_at", past.at)?;
+        let legacy = LegacySession::read(record)?;
+        self.check_time("generated_at", legacy.at)?;
         let own = record::text(object, "session_id", bounds::NAME_BYTES_MAX)?;
         if own.is_some_and(|own| own != item.name) {
             return Err("its session_id does not match its key in the store".to_owned());
         }
-        let role = text_validation::optional_name("role", past.role.as_deref()).map_err(said)?;
-        let id = InterviewId(at_time(past.at, item.id));
-        let report = serde_json::to_string(&past.report(&id.to_string()));
+        let role =
+            text_validation::optional_name("role", legacy.role.as_deref()).map_err(error_text)?;
+        let id = InterviewId(time_ordered_id(legacy.at, item.id));
+        let report = serde_json::to_string(&legacy.report(&id.to_string()));
         let title = match &role {
-            Some(role) => shortened(&format!("Earlier practice: {role}")),
+            Some(role) => truncate_name(&format!("Earlier practice: {role}")),
             None => "Earlier practice".to_owned(),
         };
-        let (score, report) = (past.score, report.map_err(|error| error.to_string())?);
+        let (score, report) = (legacy.score, report.map_err(|error| error.to_string())?);
         let practice = Some(Box::new(ImportedPractice { id, title, role, score, report }));
-        Ok(ImportItem { at: past.at, practice, ..item })
+        Ok(ImportItem { at: legacy.at, practice, ..item })
     }
 
     fn feedback(
@@ -193,8 +196,8 @@ impl LegacyParser<'_> {
         self.check_time("created_at", at)?;
         let accurate = object.get("felt_accuracy").and_then(Value::as_bool);
         let judgement = ImportedFeedback {
-            id: FeedbackId(at_time(at, item.id)),
-            session: trace("session", &session),
+            id: FeedbackId(time_ordered_id(at, item.id)),
+            session: derived_id("session", &session),
             accurate: accurate.ok_or("felt_accuracy is neither true nor false")?,
             note: record::text(object, "note", limit::FEEDBACK_BYTES_MAX)?,
         };
@@ -210,29 +213,29 @@ impl LegacyParser<'_> {
     }
 }
 
-fn said(error: FieldError) -> String {
+fn error_text(error: FieldError) -> String {
     format!("{} {}", error.field, error.detail)
 }
 
-fn refused(error: FieldError) -> Refusal {
+fn field_refusal(error: FieldError) -> Refusal {
     Refusal::fields(vec![error])
 }
 
 fn subject(name: &str) -> Result<String, String> {
-    text_validation::key("user_id", name, limit::NAME_BYTES_MAX).map_err(said)
+    text_validation::key("user_id", name, limit::NAME_BYTES_MAX).map_err(error_text)
 }
 
 /// Whether a context field contains text worth keeping.
-fn says_something((name, value): (&String, &Value)) -> bool {
-    fn has_words(value: &Value) -> bool {
+fn has_content((name, value): (&String, &Value)) -> bool {
+    fn has_text(value: &Value) -> bool {
         match value {
             Value::String(text) => !text.trim().is_empty(),
-            Value::Array(items) => items.iter().any(has_words),
-            Value::Object(fields) => fields.values().any(has_words),
+            Value::Array(items) => items.iter().any(has_text),
+            Value::Object(fields) => fields.values().any(has_text),
             Value::Null | Value::Bool(_) | Value::Number(_) => false,
         }
     }
-    name != "company_mode" && has_words(value)
+    name != "company_mode" && has_text(value)
 }
 
 fn is_blank(value: &Value) -> bool {
@@ -246,37 +249,37 @@ fn is_blank(value: &Value) -> bool {
 }
 
 /// Truncates a title, because a role with a prefix can exceed the name limit.
-fn shortened(title: &str) -> String {
-    let ends = title.char_indices().map(|(at, letter)| at + letter.len_utf8());
+fn truncate_name(title: &str) -> String {
+    let ends = title.char_indices().map(|(at, character)| at + character.len_utf8());
     let end = ends.take_while(|end| *end <= limit::NAME_BYTES_MAX).last().unwrap_or_default();
     title[..end].trim_end().to_owned()
 }
 
 /// Builds the account for a legacy user id.
-fn newcomer(
+fn imported_person(
     subject: &str,
     issuer: Option<&LegacyIssuer>,
     known: Option<(Email, Option<String>)>,
 ) -> Result<ImportedPerson, Refusal> {
-    let id = trace("person", subject);
+    let id = derived_id("person", subject);
     // An issuer that was only assumed may use `7` or `ada` for another person. UUIDs are unique.
-    let issuer = issuer.filter(|issuer| issuer.is_said || Uuid::try_parse(subject).is_ok());
+    let issuer = issuer.filter(|issuer| issuer.is_explicit || Uuid::try_parse(subject).is_ok());
     let (email, name) = match known {
         Some((email, name)) => (email, name),
         None => {
-            let stand_in = format!("{}{NO_ADDRESS}", id.simple());
-            (Email::parse("user_id", &stand_in).map_err(refused)?, None)
+            let placeholder = format!("{}{NO_ADDRESS}", id.simple());
+            (Email::parse("user_id", &placeholder).map_err(field_refusal)?, None)
         }
     };
     // A prefix is enough to recognise a UUID, but a name or an email address is needed whole.
-    let called: String = match Uuid::try_parse(subject) {
+    let label: String = match Uuid::try_parse(subject) {
         Ok(_) => subject.chars().take(8).collect(),
         Err(_) => text_validation::in_one_line(subject),
     };
     let person = NewPerson {
         id: PersonId(fresh()),
         email,
-        display_name: name.unwrap_or_else(|| shortened(&format!("{NO_NAME} ({called})"))),
+        display_name: name.unwrap_or_else(|| truncate_name(&format!("{NO_NAME} ({label})"))),
         role: Role::Candidate,
         password_hash: None,
         // People with an issuer need no invitation. The others have not been invited yet.
@@ -287,22 +290,22 @@ fn newcomer(
 }
 
 /// Derives a deterministic id, so that every import gives a record the same one.
-fn trace(kind: &str, name: &str) -> Uuid {
+fn derived_id(kind: &str, name: &str) -> Uuid {
     let hash = Sha256::digest(format!("greenroom import\0{kind}\0{name}"));
     let mut bytes = [0; 16];
     bytes.copy_from_slice(&hash[..16]);
-    marked(bytes, 8)
+    uuid_with_version(bytes, 8)
 }
 
 /// Derives a deterministic id that sorts by `at`.
-fn at_time(at: Time, trace: Uuid) -> Uuid {
-    let mut bytes = *trace.as_bytes();
+fn time_ordered_id(at: Time, base_id: Uuid) -> Uuid {
+    let mut bytes = *base_id.as_bytes();
     bytes[..6].copy_from_slice(&at.0.to_be_bytes()[2..]);
-    marked(bytes, 7)
+    uuid_with_version(bytes, 7)
 }
 
 /// Sets the version and variant bits (RFC 9562).
-fn marked(mut bytes: [u8; 16], version: u8) -> Uuid {
+fn uuid_with_version(mut bytes: [u8; 16], version: u8) -> Uuid {
     bytes[6] = bytes[6] & 0x0f | version << 4;
     bytes[8] = bytes[8] & 0x3f | 0x80;
     Uuid::from_bytes(bytes)
@@ -313,15 +316,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_id_that_others_may_have_opens_an_account_only_if_somebody_has_said_so() {
+    fn non_uuid_user_id_links_an_account_only_with_an_explicit_issuer() {
         const RANDOM: &str = "7a1b2c3d-4e5f-4a6b-9c8d-0e1f2a3b4c5d";
-        for (subject, is_said, opens) in
+        for (subject, is_explicit, can_sign_in) in
             [(RANDOM, false, true), ("7", false, false), ("7", true, true)]
         {
-            let issuer = LegacyIssuer { name: "https://id.example.org".to_owned(), is_said };
-            let made = newcomer(subject, Some(&issuer), None).unwrap();
-            let needs_link = made.person.invite_expires_at.is_some();
-            assert_eq!((made.issuer.is_some(), needs_link), (opens, !opens), "{subject} {is_said}");
+            let issuer = LegacyIssuer { name: "https://id.example.org".to_owned(), is_explicit };
+            let imported = imported_person(subject, Some(&issuer), None).unwrap();
+            let needs_link = imported.person.invite_expires_at.is_some();
+            assert_eq!(
+                (imported.issuer.is_some(), needs_link),
+                (can_sign_in, !can_sign_in),
+                "{subject} {is_explicit}"
+            );
         }
     }
 }

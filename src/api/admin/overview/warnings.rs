@@ -53,7 +53,7 @@ pub(super) struct OverviewFacts {
     /// The HTTPS certificate's expiry and source.
     pub(super) certificate: Option<(Time, &'static str)>,
     /// The URL at which other machines reach this node over plain HTTP.
-    pub(super) plain_at: Option<String>,
+    pub(super) insecure_url: Option<String>,
     /// The number of open files, and the limit.
     pub(super) open_files: (u64, u64),
     /// The transcription backlog.
@@ -91,13 +91,13 @@ const FIRST_BACKUP_MS: i64 = 10 * 60 * 1_000;
 /// Returns all warnings, most severe first.
 pub(super) fn warnings(facts: &OverviewFacts) -> Vec<AdminWarning> {
     let mut found = WarningList::default();
-    found.in_cluster(facts);
-    found.in_level(facts);
-    found.in_calibration(facts);
-    found.in_backups(facts);
-    found.on_disk(facts.disk);
-    found.at_door(facts);
-    found.in_load(facts);
+    found.check_cluster(facts);
+    found.check_schema_version(facts);
+    found.check_calibration(facts);
+    found.check_backups(facts);
+    found.check_disk(facts.disk);
+    found.check_https(facts);
+    found.check_load(facts);
     found.0.sort_by_key(|warning| warning.level);
     found.0
 }
@@ -109,13 +109,13 @@ impl WarningList {
     }
 
     /// Attaches the command that fixes the last warning.
-    fn by(&mut self, command: &str) {
+    fn suggest_command(&mut self, command: &str) {
         if let Some(last) = self.0.last_mut() {
             last.command = Some(command.to_owned());
         }
     }
 
-    fn in_cluster(&mut self, facts: &OverviewFacts) {
+    fn check_cluster(&mut self, facts: &OverviewFacts) {
         let nodes = &facts.cluster.nodes;
         let voters =
             nodes.iter().filter(|node| matches!(node.role, NodeRole::Leader | NodeRole::Voter));
@@ -128,11 +128,11 @@ impl WarningList {
             let fix = "Start the nodes that are down, or fix the network between them. Writes \
                  fail until then.";
             self.add(WarningLevel::Fail, "cluster.no_leader", what, fix);
-            self.by("greenroom cluster status");
+            self.suggest_command("greenroom cluster status");
         }
         // Only the leader knows the other nodes' status.
         if facts.cluster.leader == Some(facts.node) {
-            self.silent(nodes, voters);
+            self.check_unresponsive_nodes(nodes, voters);
         }
         for node in nodes.iter().filter(|node| node.role == NodeRole::Outside) {
             let what = format!("Node {} was admitted but has not joined yet.", node.id);
@@ -143,7 +143,7 @@ impl WarningList {
             let what = "With two nodes, writes stop as soon as one of them fails.";
             let fix = "Add a third node, so that one can fail.";
             self.add(WarningLevel::Warn, "cluster.two_nodes", what, fix);
-            self.by("greenroom cluster token");
+            self.suggest_command("greenroom cluster token");
         } else if voters > 2 && voters.is_multiple_of(2) {
             let what = format!("{voters} nodes tolerate no more failures than {}.", voters - 1);
             let fix = "Add or remove one node: an even number only makes writes slower.";
@@ -151,33 +151,33 @@ impl WarningList {
         }
     }
 
-    fn silent(&mut self, nodes: &[NodeView], voters: usize) {
-        let is_silent = |node: &&NodeView| {
-            let heard = node.last_contact_ms;
+    fn check_unresponsive_nodes(&mut self, nodes: &[NodeView], voters: usize) {
+        let is_unresponsive = |node: &&NodeView| {
+            let last_contact = node.last_contact_ms;
             matches!(node.role, NodeRole::Voter | NodeRole::Learner)
-                && heard.is_none_or(|ms| ms >= admin::NODE_SILENT_MS)
+                && last_contact.is_none_or(|ms| ms >= admin::NODE_SILENT_MS)
         };
-        let silent: Vec<&NodeView> = nodes.iter().filter(is_silent).collect();
-        let lost = silent.iter().filter(|node| node.role == NodeRole::Voter).count();
+        let unresponsive: Vec<&NodeView> = nodes.iter().filter(is_unresponsive).collect();
+        let lost = unresponsive.iter().filter(|node| node.role == NodeRole::Voter).count();
         // The number of responding voters beyond the quorum.
         let spare = (voters - lost).saturating_sub(voters / 2 + 1);
-        for node in silent {
+        for node in unresponsive {
             let since = match node.last_contact_ms {
-                Some(ms) => format!("for {}", length(ms / 1_000)),
+                Some(ms) => format!("for {}", format_duration(ms / 1_000)),
                 None => "since this node became leader".to_owned(),
             };
-            let (level, then) = match spare {
+            let (level, consequence) = match spare {
                 0 if lost > 0 => (WarningLevel::Fail, " One more failure will stop all writes."),
                 _ => (WarningLevel::Warn, ""),
             };
-            let what = format!("Node {} has not responded {since}.{then}", node.id);
+            let what = format!("Node {} has not responded {since}.{consequence}", node.id);
             let fix = "Start it, and check that the other nodes can reach its cluster port. If it \
                  is permanently lost, remove it and add a new node.";
             self.add(level, "node.silent", what, fix);
         }
     }
 
-    fn in_level(&mut self, facts: &OverviewFacts) {
+    fn check_schema_version(&mut self, facts: &OverviewFacts) {
         if facts.level >= NEWEST {
             return;
         }
@@ -191,14 +191,14 @@ impl WarningList {
         if behind.is_empty() {
             let fix = "Finalize the upgrade when you are satisfied with this release.";
             self.add(WarningLevel::Warn, "upgrade.waits", what, fix);
-            self.by("greenroom upgrade finalize");
+            self.suggest_command("greenroom upgrade finalize");
         } else {
             let fix = format!("Install this release on these nodes first: {}.", behind.join(", "));
             self.add(WarningLevel::Warn, "upgrade.waits", what, &fix);
         }
     }
 
-    fn in_calibration(&mut self, facts: &OverviewFacts) {
+    fn check_calibration(&mut self, facts: &OverviewFacts) {
         let Some(CalibrationChange { before, now }) = &facts.calibration else { return };
         let what = format!(
             "The upgrade changed the active calibration from {before} to {now}: new scores are \
@@ -210,10 +210,10 @@ impl WarningList {
             now, and this command activates the newest."
         );
         self.add(WarningLevel::Warn, "calibration.replaced", what, &fix);
-        self.by(&calibrations::activate_newest());
+        self.suggest_command(&calibrations::activate_newest());
     }
 
-    fn in_backups(&mut self, facts: &OverviewFacts) {
+    fn check_backups(&mut self, facts: &OverviewFacts) {
         let BackupStatus { newest_at, verified_at, every_hours, failure, .. } = &facts.backup;
         let age = |at: &Time| facts.now.0 - at.0;
         let late = admin::BACKUP_LATE_FACTOR * (*every_hours).min(i32::MAX as u64) as i64;
@@ -236,13 +236,14 @@ impl WarningList {
             let fix = "Make another backup. If that fails too, the backup disk is faulty.";
             self.add(WarningLevel::Warn, "backup.unverified", what, fix);
         } else if let Some(at) = verified_at.filter(|at| age(at) >= late * HOUR_MS) {
-            let what = format!("The newest backup is {} old.", length(age(&at) as u64 / 1_000));
+            let what =
+                format!("The newest backup is {} old.", format_duration(age(&at) as u64 / 1_000));
             let fix = "Make a backup now. The log says why the scheduled one did not run.";
             self.add(WarningLevel::Warn, "backup.late", what, fix);
         }
     }
 
-    fn on_disk(&mut self, disk: DiskFacts) {
+    fn check_disk(&mut self, disk: DiskFacts) {
         let free = megabytes(disk.free);
         if disk.is_full {
             let what = format!(
@@ -260,8 +261,8 @@ impl WarningList {
         }
     }
 
-    fn at_door(&mut self, facts: &OverviewFacts) {
-        if let Some(url) = &facts.plain_at {
+    fn check_https(&mut self, facts: &OverviewFacts) {
+        if let Some(url) = &facts.insecure_url {
             let what = format!(
                 "{url} is served without HTTPS: passwords can be intercepted, and browsers block \
                  the microphone."
@@ -287,25 +288,27 @@ impl WarningList {
         }
     }
 
-    fn in_load(&mut self, facts: &OverviewFacts) {
-        if let Some(odd) = &facts.clock {
-            let mut letters = odd.chars();
-            let first = letters.next().map(|letter| letter.to_ascii_uppercase());
-            let what: String = first.into_iter().chain(letters).chain(['.']).collect();
+    fn check_load(&mut self, facts: &OverviewFacts) {
+        if let Some(anomaly) = &facts.clock {
+            let mut chars = anomaly.chars();
+            let first = chars.next().map(|character| character.to_ascii_uppercase());
+            let what: String = first.into_iter().chain(chars).chain(['.']).collect();
             let fix = "Synchronise the machines' clocks with NTP.";
             self.add(WarningLevel::Warn, "clock.odd", what, fix);
         }
-        let (open, most) = facts.open_files;
-        if open * 100 >= most.saturating_mul(admin::OPEN_FILES_PERCENT) && most > 0 {
+        let (open, max_open) = facts.open_files;
+        if open * 100 >= max_open.saturating_mul(admin::OPEN_FILES_PERCENT) && max_open > 0 {
             let what =
-                format!("The node has {open} files and sockets open, and its limit is {most}.");
+                format!("The node has {open} files and sockets open, and its limit is {max_open}.");
             let fix =
                 "Raise the limit (LimitNOFILE= in the service unit), or new connections will fail.";
             self.add(WarningLevel::Warn, "files.many", what, fix);
         }
         if facts.speech_seconds >= admin::SPEECH_WAITING_SECONDS {
-            let what =
-                format!("{} of speech is waiting to be transcribed.", length(facts.speech_seconds));
+            let what = format!(
+                "{} of speech is waiting to be transcribed.",
+                format_duration(facts.speech_seconds)
+            );
             let fix = "Nothing is lost, but transcripts are delayed. Install a smaller model, or \
                  give the node more cores.";
             self.add(WarningLevel::Warn, "speech.behind", what, fix);
@@ -318,7 +321,7 @@ fn megabytes(bytes: u64) -> String {
 }
 
 /// Formats a duration in a readable unit.
-fn length(seconds: u64) -> String {
+fn format_duration(seconds: u64) -> String {
     match seconds {
         0..120 => format!("{seconds} s"),
         120..7_200 => format!("{} min", seconds / 60),

@@ -62,13 +62,13 @@ pub(crate) async fn remove(
     let caller = write.caller.person()?;
     let Visible { person, viewer, .. } =
         managed(&app, caller, &id, ApplicationQuery::default()).await?;
-    let absent = || Refusal::not_found("comment");
-    let comment = Uuid::try_parse(&comment).map_err(|_| absent())?;
+    let not_found = || Refusal::not_found("comment");
+    let comment = Uuid::try_parse(&comment).map_err(|_| not_found())?;
     let delete = async || {
         let all = app.replica.read(move |db| viewer.comments(db, person)).await?;
-        let found = all.iter().find(|one| one.id == comment);
+        let found = all.iter().find(|item| item.id == comment);
         let is_admin = may(caller, AccessRequest::In(Permission::ManagePeople)).is_ok();
-        if found.ok_or_else(absent)?.by != caller.id && !is_admin {
+        if found.ok_or_else(not_found)?.by != caller.id && !is_admin {
             return Err(Refusal::denied("only its author or an admin can delete a comment").into());
         }
         Ok(ProfileCommand::DeleteComment { comment, person }.into())
@@ -77,18 +77,19 @@ pub(crate) async fn remove(
 }
 
 /// The positions that a comment may be about, the newest application first.
-fn positions(found: &Visible, wanted: Option<PositionId>) -> Result<Vec<PositionId>, Refusal> {
+fn positions(found: &Visible, requested: Option<PositionId>) -> Result<Vec<PositionId>, Refusal> {
     let Visible { access, viewer, .. } = found;
-    let mut known: Vec<PositionId> = access.applications.iter().map(|one| one.position).collect();
-    for position in access.interviews.iter().filter_map(|one| one.position) {
-        if !known.contains(&position) && !viewer.hides(Some(position)) {
-            known.push(position);
+    let mut position_ids: Vec<PositionId> =
+        access.applications.iter().map(|item| item.position).collect();
+    for position in access.interviews.iter().filter_map(|item| item.position) {
+        if !position_ids.contains(&position) && !viewer.hides(Some(position)) {
+            position_ids.push(position);
         }
     }
-    match wanted {
-        None if known.is_empty() && access.interviews.is_empty() => Err(removed()),
-        None => Ok(known),
-        Some(wanted) if known.contains(&wanted) => Ok(vec![wanted]),
+    match requested {
+        None if position_ids.is_empty() && access.interviews.is_empty() => Err(removed()),
+        None => Ok(position_ids),
+        Some(requested) if position_ids.contains(&requested) => Ok(vec![requested]),
         Some(_) => Err(Refusal::field("position_id", "is not one of this candidate's positions")),
     }
 }

@@ -43,15 +43,15 @@ pub(crate) async fn download(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<ApplicationQuery>,
+    Query(params): Query<ApplicationQuery>,
     Query(room): Query<InterviewQuery>,
 ) -> Result<Response, ApiError> {
     let caller = caller.person()?.clone();
-    let found = visible(&app, &caller, &id, wanted).await?;
+    let found = visible(&app, &caller, &id, params).await?;
     let read = move |db: &Connection| {
         let cv = match room.interview_id {
             None => found.cv(db)?,
-            Some(id) if found.access.interviews.iter().any(|one| one.interview == id) => {
+            Some(id) if found.access.interviews.iter().any(|item| item.interview == id) => {
                 cv_in_room(db, &caller, found.person, id)?
             }
             Some(_) => None,
@@ -72,26 +72,26 @@ pub(crate) async fn download(
 pub(crate) async fn upload(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    Query(wanted): Query<ApplicationQuery>,
+    Query(requested): Query<ApplicationQuery>,
     write: WriteRequest<Upload>,
 ) -> Result<Reply<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
-    let Visible { person, scopes, .. } = managed(&app, caller, &id, wanted).await?;
+    let Visible { person, scopes, .. } = managed(&app, caller, &id, requested).await?;
     // Anyone can add a person to an interview, and must not get what a manager uploads later.
     let read = move |db: &Connection| {
-        let mut wanted = Vec::new();
+        let mut requested = Vec::new();
         for scope in scopes {
             let is_wanted = match scope {
                 ProfileScope::Interview(id) => is_led_by_manager(db, id)?,
                 ProfileScope::Position(_) | ProfileScope::General => true,
             };
-            wanted.extend(is_wanted.then_some(scope));
+            requested.extend(is_wanted.then_some(scope));
         }
-        Ok(wanted)
+        Ok(requested)
     };
     let scopes = Some(app.replica.read(read).await?).filter(|all| !all.is_empty());
     let done = store(&app, &write, (person, scopes.ok_or_else(removed)?), None).await?;
-    Ok(done.reply(view(&app, caller, &id, wanted).await?))
+    Ok(done.reply(view(&app, caller, &id, requested).await?))
 }
 
 fn is_led_by_manager(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
@@ -102,10 +102,10 @@ fn is_led_by_manager(db: &Connection, interview: InterviewId) -> Result<bool, Fa
 pub(crate) async fn remove(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
-    Query(wanted): Query<ApplicationQuery>,
+    Query(params): Query<ApplicationQuery>,
     write: WriteRequest<EmptyBody>,
 ) -> Result<NoContent, ApiError> {
-    let Visible { person, scopes, .. } = managed(&app, write.caller.person()?, &id, wanted).await?;
+    let Visible { person, scopes, .. } = managed(&app, write.caller.person()?, &id, params).await?;
     if scopes.is_empty() {
         return Err(removed().into());
     }
@@ -145,10 +145,10 @@ pub(crate) async fn upload_own(
     }
     let (person, interview) = (caller.id, room.plan.id);
     let read = move |db: &Connection| {
-        let Some(here) = candidacy(db, person, interview)? else { return Ok(None) };
+        let Some(current) = candidacy(db, person, interview)? else { return Ok(None) };
         // Staff can copy a guest's link, so an interview that cannot show a CV cannot replace it.
-        let replaced = candidate_profile::cv_in(db, person, Some(here.scope()))?;
-        Ok((replaced.is_none() || here.cv(db, person)?.is_some()).then_some(here.scope()))
+        let replaced = candidate_profile::cv_in(db, person, Some(current.scope()))?;
+        Ok((replaced.is_none() || current.cv(db, person)?.is_some()).then_some(current.scope()))
     };
     let detail = "your CV cannot be replaced here; send it to the person who invited you";
     let scope = app.replica.read(read).await?.ok_or_else(|| Refusal::denied(detail))?;
@@ -184,12 +184,12 @@ fn cv_in_room(
     person: PersonId,
     interview: InterviewId,
 ) -> Result<Option<StoredCv>, Fault> {
-    let Some(here) = candidacy(db, person, interview)? else { return Ok(None) };
-    if person != caller.id && !here.opens_cv(db, caller.id)? {
+    let Some(current) = candidacy(db, person, interview)? else { return Ok(None) };
+    if person != caller.id && !current.opens_cv(db, caller.id)? {
         return Ok(None);
     }
-    let cv = here.cv(db, person)?;
-    if cv.is_some() || here.is_approved {
+    let cv = current.cv(db, person)?;
+    if cv.is_some() || current.is_approved {
         return Ok(cv);
     }
     let page = Visible::of(db, caller, person, ApplicationQuery::default())?;
@@ -202,7 +202,7 @@ fn candidacy(
     interview: InterviewId,
 ) -> Result<Option<Candidacy>, Fault> {
     let all = candidate_access::candidacies(db, person, person)?;
-    Ok(all.into_iter().find(|one| one.interview == interview))
+    Ok(all.into_iter().find(|item| item.interview == interview))
 }
 
 /// Refuses now what the last step would refuse, so that no part of the file is stored in vain.

@@ -39,19 +39,19 @@ pub(super) fn read(
     id: InterviewId,
 ) -> Result<Option<InterviewEntry>, Fault> {
     let Some(room) = query::room::load(db, id)? else { return Ok(None) };
-    let (standing, kit) = (query::scorecard::standing(db, id)?, kit_of(app, db, &room)?);
+    let (progress, kit) = (query::scorecard::standing(db, id)?, kit_of(app, db, &room)?);
     let viewer = &query::position_access::acting_in(db, id, viewer.clone())?;
-    let sheet = CardAccess { room, standing, kit, viewer: viewer.clone() };
-    if sheet.may(CardPermission::SeeStates).is_err() {
+    let access = CardAccess { room, progress, kit, viewer: viewer.clone() };
+    if access.may(CardPermission::SeeStates).is_err() {
         return Ok(None);
     }
-    let (room, open) = (&sheet.room, sheet.may(CardPermission::Read).is_ok());
+    let (room, open) = (&access.room, access.may(CardPermission::Read).is_ok());
     let cards = query::scorecard::all(db, id)?;
-    let decisions = decided(db, viewer, room, &sheet.standing)?;
+    let decisions = decided(db, viewer, room, &access.progress)?;
     let panel = room.members.iter().filter(|(_, part)| **part == MemberRole::Interviewer);
     let raters: BTreeSet<PersonId> =
         panel.map(|(person, _)| *person).chain(cards.iter().map(|card| card.person)).collect();
-    let names = names(db, raters.iter().copied().chain(decisions.iter().map(|one| one.by)))?;
+    let names = names(db, raters.iter().copied().chain(decisions.iter().map(|item| item.by)))?;
     let name = |person| names.get(&person).cloned().unwrap_or_default();
     let (title, position) = titles(db, room)?;
     let event = |at, kind, by| CandidateEvent::new(at, kind, by, Some(title.clone()));
@@ -67,16 +67,16 @@ pub(super) fn read(
             person_id: person,
             display_name: name(person),
             state: scorecards::card(card).state,
-            content: readable.map(|card| content(card, sheet.competencies())),
+            content: readable.map(|card| content(card, access.competencies())),
         });
     }
-    let made = CandidateEventKind::DecisionMade;
-    events.extend(decisions.iter().map(|one| event(one.at, made, Some(name(one.by)))));
-    let decisions = decisions.into_iter().map(|one| ProfileDecision {
-        outcome: one.outcome,
-        reason: one.reason,
-        display_name: name(one.by),
-        at: one.at,
+    let decision_kind = CandidateEventKind::DecisionMade;
+    events.extend(decisions.iter().map(|item| event(item.at, decision_kind, Some(name(item.by)))));
+    let decisions = decisions.into_iter().map(|item| ProfileDecision {
+        outcome: item.outcome,
+        reason: item.reason,
+        display_name: name(item.by),
+        at: item.at,
     });
     let interview = ProfileInterview {
         interview_id: id,
@@ -88,13 +88,13 @@ pub(super) fn read(
         scorecards,
         decisions: decisions.collect(),
     };
-    Ok(Some(InterviewEntry { interview, events, blind_since: blind_since(&sheet, &cards) }))
+    Ok(Some(InterviewEntry { interview, events, blind_since: blind_since(&access, &cards) }))
 }
 
 /// The title of the round or else of the interview, and the title of its position.
 fn titles(db: &Connection, room: &Room) -> Result<(String, Option<String>), Fault> {
-    let appointment = query::appointment::of(db, room.plan.id)?.map(|one| one.appointment);
-    let (position, round) = appointment.map_or((None, None), |one| (one.position, one.round));
+    let appointment = query::appointment::of(db, room.plan.id)?.map(|item| item.appointment);
+    let (position, round) = appointment.map_or((None, None), |item| (item.position, item.round));
     let position = position.map(|id| query::position::by_id(db, id)).transpose()?.flatten();
     let position = position.map(|stored| stored.position);
     let round = position.as_ref().and_then(|position| position.round(round.as_deref()?));
@@ -115,23 +115,27 @@ fn stages(room: &Room) -> impl Iterator<Item = (Time, CandidateEventKind)> {
     stages.into_iter().filter_map(|(at, kind)| Some((at?, kind)))
 }
 
-fn blind_since(sheet: &CardAccess, cards: &[StoredCard]) -> Option<Time> {
-    let room = &sheet.room;
-    let owes = room.state != InterviewState::Cancelled
-        && sheet.standing.missing(room).contains(&sheet.viewer.id);
+fn blind_since(access: &CardAccess, cards: &[StoredCard]) -> Option<Time> {
+    let room = &access.room;
+    let owes_scorecard = room.state != InterviewState::Cancelled
+        && access.progress.missing(room).contains(&access.viewer.id);
     let submitted = cards.iter().filter(|card| card.state == CardState::Submitted);
-    submitted.filter_map(|card| card.submitted_at).chain(room.started_at).min().filter(|_| owes)
+    submitted
+        .filter_map(|card| card.submitted_at)
+        .chain(room.started_at)
+        .min()
+        .filter(|_| owes_scorecard)
 }
 
 fn content(stored: &StoredCard, competencies: &[Competency]) -> ProfileScorecardContent {
     let newest_first = || stored.amendments.iter().rev();
     let rating = |competency: &Competency| {
-        let mut all = newest_first().flat_map(|one| &one.ratings).chain(&stored.card.ratings);
-        let rating = all.find(|one| one.competency == competency.id).and_then(|one| one.rating);
+        let mut all = newest_first().flat_map(|item| &item.ratings).chain(&stored.card.ratings);
+        let rating = all.find(|item| item.competency == competency.id).and_then(|item| item.rating);
         ProfileRating { competency: competency.name.clone(), rating }
     };
-    let summary = newest_first().find_map(|one| one.summary.as_ref());
-    let recommendation = newest_first().find_map(|one| one.recommendation);
+    let summary = newest_first().find_map(|item| item.summary.as_ref());
+    let recommendation = newest_first().find_map(|item| item.recommendation);
     ProfileScorecardContent {
         recommendation: recommendation.or(stored.card.recommendation),
         summary: summary.unwrap_or(&stored.card.summary).clone(),

@@ -27,10 +27,10 @@ pub(super) fn read(
     let (id, viewer, access) = (found.person, &found.viewer, &found.access);
     let Some(person) = query::person::by_id(db, id)? else { return Ok(None) };
     let (mut applications, mut timeline) = (Vec::new(), history(db, viewer, id)?);
-    for one in &access.applications {
-        applications.extend(application(db, viewer.id, id, one)?);
-        let (kind, subject) = (CandidateEventKind::PositionClosed, Some(one.title.clone()));
-        timeline.extend(one.closed_at.map(|at| CandidateEvent::new(at, kind, None, subject)));
+    for stored in &access.applications {
+        applications.extend(application(db, viewer.id, id, stored)?);
+        let (kind, subject) = (CandidateEventKind::PositionClosed, Some(stored.title.clone()));
+        timeline.extend(stored.closed_at.map(|at| CandidateEvent::new(at, kind, None, subject)));
     }
     let (mut shown, mut blind_since) = (Vec::new(), None);
     for candidacy in access.interviews.iter().take(INTERVIEWS_SHOWN_MAX) {
@@ -140,15 +140,17 @@ fn comments(
     blind_since: Option<Time>,
 ) -> Result<Vec<CandidateComment>, Fault> {
     let mut comments = viewer.comments(db, person)?;
-    comments.retain(|one| one.by == viewer.id || blind_since.is_none_or(|since| one.at < since));
-    let names = names(db, comments.iter().map(|one| one.by))?;
-    let comments = comments.into_iter().map(|one| CandidateComment {
-        id: one.id,
-        position_id: one.position,
-        by: one.by,
-        display_name: names.get(&one.by).cloned().unwrap_or_default(),
-        at: one.at,
-        text: one.text,
+    comments.retain(|comment| {
+        comment.by == viewer.id || blind_since.is_none_or(|since| comment.at < since)
+    });
+    let names = names(db, comments.iter().map(|comment| comment.by))?;
+    let comments = comments.into_iter().map(|comment| CandidateComment {
+        id: comment.id,
+        position_id: comment.position,
+        by: comment.by,
+        display_name: names.get(&comment.by).cloned().unwrap_or_default(),
+        at: comment.at,
+        text: comment.text,
     });
     Ok(comments.collect())
 }

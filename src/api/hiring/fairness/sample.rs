@@ -50,7 +50,7 @@ pub(super) fn of(
         if !position_access::manages(db, viewer, Some(position))? {
             continue;
         }
-        let newest = decisions.iter().map(|one| one.since).max().unwrap_or(Time(0));
+        let newest = decisions.iter().map(|item| item.since).max().unwrap_or(Time(0));
         let cutoff = fairness::cutoff(db, viewer, position)?;
         let shown = cutoff.map(|at| outcomes(&decisions, at)).unwrap_or_default();
         let current = outcomes(&decisions, newest);
@@ -76,11 +76,12 @@ pub(super) fn of(
 }
 
 fn outcomes(decisions: &[OpenDecision], until: Time) -> Outcomes {
-    let outcome = |one: &OpenDecision| {
-        let is_selected = matches!(one.outcome, HiringDecision::Advance | HiringDecision::Offer);
-        (one.person, (one.answers, is_selected))
+    let outcome = |decision: &OpenDecision| {
+        let is_selected =
+            matches!(decision.outcome, HiringDecision::Advance | HiringDecision::Offer);
+        (decision.person, (decision.answers, is_selected))
     };
-    decisions.iter().filter(|one| one.since <= until).map(outcome).collect()
+    decisions.iter().filter(|decision| decision.since <= until).map(outcome).collect()
 }
 
 impl Sample {

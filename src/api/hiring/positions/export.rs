@@ -49,7 +49,7 @@ pub(crate) async fn download(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<PipelineQuery>,
+    Query(params): Query<PipelineQuery>,
     Query(file): Query<FormatQuery>,
 ) -> Result<Response, ApiError> {
     let viewer = caller.person()?.clone();
@@ -59,7 +59,7 @@ pub(crate) async fn download(
         "csv" => ("text/csv; charset=utf-8; header=present", "csv"),
         _ => return Err(Refusal::field("format", "must be xlsx or csv").into()),
     };
-    let filter = wanted.filter()?;
+    let filter = params.filter()?;
     let name = format!("attachment; filename=\"{}.{extension}\"", file_stem(&position.title));
     let read = move |db: &Connection| {
         let mut sheet = Sheet { header: titles(&position), rows: Vec::new() };
@@ -119,20 +119,20 @@ fn row(
         SheetCell::Text(details.phone.unwrap_or_default()),
         SheetCell::Text(details.source.unwrap_or_default()),
     ];
-    let mut held: Vec<&ApplicationInterview> = application.interviews.iter().collect();
-    held.retain(|one| one.sitting.state != InterviewState::Cancelled);
+    let mut interviews: Vec<&ApplicationInterview> = application.interviews.iter().collect();
+    interviews.retain(|item| item.sitting.state != InterviewState::Cancelled);
     for round in &position.rounds {
-        match held.iter().rposition(|one| one.sitting.round.as_ref() == Some(&round.id)) {
-            Some(n) => cells.extend(interview_cells(db, viewer, held.remove(n))?),
+        match interviews.iter().rposition(|item| item.sitting.round.as_ref() == Some(&round.id)) {
+            Some(n) => cells.extend(interview_cells(db, viewer, interviews.remove(n))?),
             None => cells.extend(ROUND_COLUMNS.map(|_| text(""))),
         }
     }
     let mut others = Vec::new();
-    for one in held {
+    for item in interviews {
         let mut parts: Vec<_> =
-            interview_cells(db, viewer, one)?.iter().map(SheetCell::text).collect();
+            interview_cells(db, viewer, item)?.iter().map(SheetCell::text).collect();
         parts.retain(|part| !part.is_empty());
-        others.push(format!("{}: {}", title(one.sitting.round.as_deref()), parts.join(", ")));
+        others.push(format!("{}: {}", title(item.sitting.round.as_deref()), parts.join(", ")));
     }
     cells.push(text(&others.join("\n")));
     Ok(cells)
@@ -142,9 +142,9 @@ fn row(
 fn interview_cells(
     db: &Connection,
     viewer: &Person,
-    one: &ApplicationInterview,
+    item: &ApplicationInterview,
 ) -> Result<[SheetCell; ROUND_COLUMNS.len()], Fault> {
-    let sitting = &one.sitting;
+    let sitting = &item.sitting;
     let (mut panel, mut votes) = (Vec::new(), Vec::new());
     if let Some(room) = query::room::load(db, sitting.interview)? {
         let members = room.members.iter().filter(|(_, part)| **part == MemberRole::Interviewer);
@@ -162,14 +162,14 @@ fn interview_cells(
     votes.sort();
     let has_cards = sitting.state == InterviewState::Finished;
     let cards = has_cards.then(|| format!("{} of {}", sitting.submitted, sitting.due));
-    let decision = one.decision_for(viewer.id);
+    let decision = item.decision_for(viewer.id);
     Ok([
         sitting.starts_at.map_or(SheetCell::Text(String::new()), SheetCell::Time),
         SheetCell::Text(panel.join(", ")),
         SheetCell::Text(cards.unwrap_or_default()),
         SheetCell::Text(votes.join(", ")),
-        SheetCell::Text(decision.map_or("", |one| decision_label(one.outcome)).to_owned()),
-        SheetCell::Text(decision.map(|one| one.reason.clone()).unwrap_or_default()),
+        SheetCell::Text(decision.map_or("", |item| decision_label(item.outcome)).to_owned()),
+        SheetCell::Text(decision.map(|item| item.reason.clone()).unwrap_or_default()),
     ])
 }
 

@@ -107,7 +107,7 @@ impl PipelineQuery {
         let text = self.q.unwrap_or_default();
         // As in "Roux, Émile" or an address that was copied from an email.
         let words = text.split(|c: char| c.is_whitespace() || ",;\"<>()".contains(c));
-        let words: Vec<String> = words.filter(|one| !one.is_empty()).map(str::to_owned).collect();
+        let words: Vec<String> = words.filter(|item| !item.is_empty()).map(str::to_owned).collect();
         if words.len() > SEARCH_WORDS_MAX || text.len() > limit::EMAIL_BYTES_MAX {
             let detail = "is too long; search for part of a name or an email address";
             return Err(Refusal::field("q", detail));
@@ -134,12 +134,12 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
     Path(id): Path<String>,
-    Query(wanted): Query<PipelineQuery>,
+    Query(params): Query<PipelineQuery>,
     Query(paging): Query<Paging>,
 ) -> Result<Json<PipelineResponse>, ApiError> {
     let viewer = caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position;
-    let (viewer, filter) = (viewer.id, wanted.filter()?);
+    let (viewer, filter) = (viewer.id, params.filter()?);
     let (limit, offset) = (paging.limit()?, paging.cursor::<usize>()?.unwrap_or(0));
     let read = move |db: &Connection| {
         let pipeline = PipelineView::of(db, &position, viewer)?;
@@ -186,12 +186,12 @@ pub(super) fn candidate(
     Ok(Some(PipelineCandidate {
         stage: placement.stage,
         round: placement.round,
-        interview_id: current.map(|one| one.sitting.interview),
+        interview_id: current.map(|item| item.sitting.interview),
         added_at: found.added_at,
         status,
         candidate: PositionCandidate {
             person_id: person,
-            interviews: found.interviews.iter().map(|one| view::interview(one, viewer)).collect(),
+            interviews: found.interviews.iter().map(|item| view::interview(item, viewer)).collect(),
             display_name: found.display_name,
             email: found.email,
         },

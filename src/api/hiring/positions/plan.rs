@@ -83,15 +83,15 @@ pub(super) async fn save(
 ) -> Result<Command, ApiError> {
     let (viewer, body) = (write.caller.person()?, &write.body);
     let kit = match &body.kit_id {
-        Some(wanted) => Some(find_kit(app, viewer, before, "kit_id", wanted).await?),
+        Some(requested) => Some(find_kit(app, viewer, before, "kit_id", requested).await?),
         None => None,
     };
     let mut rounds = body.rounds.clone().unwrap_or_else(|| vec![only_round(kit.as_ref())]);
     rounds.iter_mut().for_each(|round| round.title = without_direction_marks(&round.title));
     let PositionBody { restricted, deciders_only, .. } = *body;
     let (team, deciders) = (body.team.clone(), body.deciders.clone());
-    let wanted = AccessChange { restricted, team, deciders, deciders_only };
-    let (deciders, set_access) = wanted.check(app, &write.caller, id, before).await?;
+    let requested = AccessChange { restricted, team, deciders, deciders_only };
+    let (deciders, set_access) = requested.check(app, &write.caller, id, before).await?;
     access::check_retention(&write.caller, before, body.retention_days)?;
     let position = Position {
         id,
@@ -106,26 +106,27 @@ pub(super) async fn save(
     position
         .check_by_round(|round| kit_of(round).map_or(&[][..], |kit| kit.competencies.as_slice()))
         .map_err(Refusal::fields)?;
-    let asked = position.clone();
+    let candidate_position = position.clone();
     let read = move |db: &Connection| {
         let level = query::schema_version::current(db)?;
-        Ok((unfit(db, &asked)?, query::position::description(db, id)?, level))
+        Ok((role_errors(db, &candidate_position)?, query::position::description(db, id)?, level))
     };
-    let (unfit, described, level) = app.replica.read(read).await?;
-    if !unfit.is_empty() {
-        return Err(Refusal::fields(unfit).into());
+    let (errors, stored_description, level) = app.replica.read(read).await?;
+    if !errors.is_empty() {
+        return Err(Refusal::fields(errors).into());
     }
-    let mut more: Vec<Command> = set_round_kits(id, kits, before).into_iter().collect();
-    if let Some(text) = body.description.as_deref().filter(|text| text.trim() != described) {
-        let most = limit::JOB_DESCRIPTION_BYTES_MAX;
-        let description = optional_prose("description", text.trim(), most)?;
-        more.push(PipelineCommand::Describe { position: id, description }.into());
+    let mut extra: Vec<Command> = set_round_kits(id, kits, before).into_iter().collect();
+    if let Some(text) = body.description.as_deref().filter(|text| text.trim() != stored_description)
+    {
+        let bytes_max = limit::JOB_DESCRIPTION_BYTES_MAX;
+        let description = optional_prose("description", text.trim(), bytes_max)?;
+        extra.push(PipelineCommand::Describe { position: id, description }.into());
     }
     // Checked here, because an older schema version may apply a batch in parts.
-    if !more.is_empty() && level < RECRUITING {
+    if !extra.is_empty() && level < RECRUITING {
         return Err(Refusal::conflict(too_low(RECRUITING, level)).into());
     }
-    write.staged.after(more.into_iter().chain(set_access));
+    write.staged.after(extra.into_iter().chain(set_access));
     Ok(Command::Hire(Box::new(HiringCommand::Keep { position, kit: kit.map(pinned) })))
 }
 
@@ -136,10 +137,10 @@ pub(super) async fn adopt(
     stored: &StoredPosition,
     kit_id: &str,
 ) -> Result<Command, ApiError> {
-    let absent = || Refusal::not_found("kit");
-    let old = stored.kits().into_iter().find(|kit| kit.id == kit_id).ok_or_else(absent)?;
+    let not_found = || Refusal::not_found("kit");
+    let old = stored.kits().into_iter().find(|kit| kit.id == kit_id).ok_or_else(not_found)?;
     let role = write.caller.person()?.role;
-    let new = catalog::find_storable(app, kit_id, role).await?.ok_or_else(absent)?;
+    let new = catalog::find_storable(app, kit_id, role).await?.ok_or_else(not_found)?;
     if new.version != write.body.version {
         let detail = format!("the newest version of this kit is {}; review it first", new.version);
         return Err(Refusal::conflict(detail).about("version").into());
@@ -178,10 +179,10 @@ pub(super) async fn kit_updates(
 /// A round's competencies in a new kit version: those that still exist. A round that assessed the
 /// whole kit, or has none left, assesses the whole new version.
 fn carried_over(assessed: &[String], old: &Kit, new: &Kit) -> Vec<String> {
-    let all = || new.competencies.iter().map(|one| one.id.clone());
+    let all = || new.competencies.iter().map(|item| item.id.clone());
     let kept: Vec<String> = all().filter(|id| assessed.contains(id)).collect();
-    let was_whole = old.competencies.iter().all(|one| assessed.contains(&one.id));
-    if !assessed.is_empty() && (was_whole || kept.is_empty()) { all().collect() } else { kept }
+    let covered_all = old.competencies.iter().all(|item| assessed.contains(&item.id));
+    if !assessed.is_empty() && (covered_all || kept.is_empty()) { all().collect() } else { kept }
 }
 
 /// The version of a kit that the position uses already, or else the newest.
@@ -208,16 +209,16 @@ async fn round_kits(
     position: &Position,
     before: Option<&StoredPosition>,
 ) -> Result<BTreeMap<String, Kit>, ApiError> {
-    let Some(wanted) = &body.round_kits else {
+    let Some(requested) = &body.round_kits else {
         let mut kits = before.map(|stored| stored.round_kits.clone()).unwrap_or_default();
         kits.retain(|round, _| position.round(round).is_some());
         return Ok(kits);
     };
-    if wanted.len() > limit::ROUNDS_MAX {
+    if requested.len() > limit::ROUNDS_MAX {
         return Err(wrong("round_kits", format!("at most {}", limit::ROUNDS_MAX)).into());
     }
     let mut kits = BTreeMap::new();
-    for (round, id) in wanted {
+    for (round, id) in requested {
         let field = format!("round_kits.{round}");
         if position.round(round).is_none() {
             return Err(wrong(&field, "is not a round of this position").into());
@@ -245,22 +246,27 @@ fn set_round_kits(
 /// The default round, which covers the whole kit.
 fn only_round(kit: Option<&Kit>) -> Round {
     let questions = kit.iter().flat_map(|kit| &kit.questions);
-    let minutes: u32 = questions.filter_map(|one| one.minutes).sum();
+    let minutes: u32 = questions.filter_map(|item| item.minutes).sum();
     Round {
         id: "interview".to_owned(),
         title: "Interview".to_owned(),
         minutes: if minutes == 0 { 60 } else { minutes.div_ceil(5) * 5 },
-        competencies: kit.iter().flat_map(|k| &k.competencies).map(|one| one.id.clone()).collect(),
+        competencies: kit
+            .iter()
+            .flat_map(|k| &k.competencies)
+            .map(|item| item.id.clone())
+            .collect(),
         interviewers: Vec::new(),
     }
 }
 
 /// Returns an error for each interviewer or decider who lacks the required role.
-fn unfit(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault> {
+fn role_errors(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault> {
     let mut found = Vec::new();
-    let mut look = |field: String, people: &[PersonId], roles: &[Role], what: &str| {
+    let mut check_roles = |field: String, people: &[PersonId], roles: &[Role], what: &str| {
         for id in people {
-            let fits = query::person::by_id(db, *id)?.is_some_and(|one| roles.contains(&one.role));
+            let fits =
+                query::person::by_id(db, *id)?.is_some_and(|item| roles.contains(&item.role));
             if !fits {
                 found.push(wrong(&field, format!("{id} {what}")));
             }
@@ -270,9 +276,9 @@ fn unfit(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault>
     for (n, round) in position.rounds.iter().enumerate() {
         let roles = [Role::Interviewer, Role::Manager, Role::Admin];
         let what = "is not an interviewer";
-        look(format!("rounds[{n}].interviewers"), &round.interviewers, &roles, what)?;
+        check_roles(format!("rounds[{n}].interviewers"), &round.interviewers, &roles, what)?;
     }
     let what = "is not a manager or admin, and so cannot decide";
-    look("deciders".to_owned(), &position.deciders, &[Role::Manager, Role::Admin], what)?;
+    check_roles("deciders".to_owned(), &position.deciders, &[Role::Manager, Role::Admin], what)?;
     Ok(found)
 }

@@ -79,8 +79,8 @@ pub(crate) async fn set(
     let status = body.status;
     let step = PipelineCommand::SetStatus { position: id, people: people.clone(), status, reason };
     let done = write.run(&app, async || Ok(step.into())).await?;
-    let of = people.clone();
-    let (due, waiting) = app.replica.read(move |db| to_cancel(db, id, viewer, &of)).await?;
+    let selected = people.clone();
+    let (due, waiting) = app.replica.read(move |db| to_cancel(db, id, viewer, &selected)).await?;
     for interview in due {
         cancel(&app, &write, interview).await?;
     }
@@ -103,8 +103,9 @@ fn to_cancel(
     for &person_id in people {
         let Some(found) = query::pipeline::application(db, position, person_id)? else { continue };
         let Some(stored) = found.status_for(viewer) else { continue };
-        for one in found.interviews.iter().filter(|one| stored.status.cancels(one.sitting.state)) {
-            let interview_id = one.sitting.interview;
+        for item in found.interviews.iter().filter(|item| stored.status.cancels(item.sitting.state))
+        {
+            let interview_id = item.sitting.interview;
             let raters = blind_witnesses(db, (position, person_id), interview_id)?;
             if raters.is_empty() {
                 due.push(interview_id);
@@ -128,7 +129,7 @@ async fn cancel(
         Err(ApiError::Refused(refusal)) if refusal.code == RefusalCode::ConflictState => {}
         done => drop(done?),
     }
-    let deliveries = templates::called_off(app, interview).await?;
+    let deliveries = templates::cancellation_deliveries(app, interview).await?;
     if !deliveries.is_empty() {
         write.prepare(app, Command::Hire(Box::new(HiringCommand::Send { deliveries }))).await?;
     }

@@ -51,9 +51,9 @@ pub(super) fn whole(
     with_people: bool,
 ) -> Result<PositionResponse, Fault> {
     let position = &stored.position;
-    let named = position.rounds.iter().flat_map(|round| &round.interviewers);
+    let person_ids = position.rounds.iter().flat_map(|round| &round.interviewers);
     let summary = summary(db, stored)?;
-    let named: BTreeSet<PersonId> = named
+    let person_ids: BTreeSet<PersonId> = person_ids
         .chain(&position.deciders)
         .chain(&summary.team)
         .chain([&stored.owner])
@@ -67,7 +67,7 @@ pub(super) fn whole(
         summary,
         may_decide: position_access::may_decide(db, viewer, Some(position.id))?,
         people: people.unwrap_or_default(),
-        names: names(db, named)?,
+        names: names(db, person_ids)?,
         coverage,
         warnings,
         totals: totals.map(|body| serde_json::from_str(&body)).transpose()?,
@@ -78,16 +78,16 @@ pub(super) fn whole(
 }
 
 /// One of a candidate's interviews, with the decision that the viewer may see.
-pub(super) fn interview(one: &ApplicationInterview, viewer: PersonId) -> CandidateInterview {
-    let sitting = &one.sitting;
+pub(super) fn interview(item: &ApplicationInterview, viewer: PersonId) -> CandidateInterview {
+    let round_interview = &item.sitting;
     CandidateInterview {
-        interview_id: sitting.interview,
-        round: sitting.round.clone(),
-        state: sitting.state,
-        starts_at: sitting.starts_at,
-        cards: ScorecardCount { submitted: sitting.submitted, due: sitting.due },
-        decision: one.decision_for(viewer).map(|decision| decision.outcome),
-        contested: sitting.contested,
+        interview_id: round_interview.interview,
+        round: round_interview.round.clone(),
+        state: round_interview.state,
+        starts_at: round_interview.starts_at,
+        cards: ScorecardCount { submitted: round_interview.submitted, due: round_interview.due },
+        decision: item.decision_for(viewer).map(|decision| decision.outcome),
+        contested: round_interview.contested,
     }
 }
 
@@ -106,12 +106,12 @@ fn coverage(stored: &StoredPosition) -> (Vec<CompetencyRounds>, Vec<String>) {
             continue;
         }
         let competencies = kit.map(|kit| kit.competencies.as_slice()).unwrap_or_default();
-        for one in competencies {
-            let assessing = rounds.iter().filter(|round| round.competencies.contains(&one.id));
+        for item in competencies {
+            let assessing = rounds.iter().filter(|round| round.competencies.contains(&item.id));
             coverage.push(CompetencyRounds {
                 kit_id: id.cloned().unwrap_or_default(),
-                competency: one.id.clone(),
-                name: one.name.clone(),
+                competency: item.id.clone(),
+                name: item.name.clone(),
                 rounds: assessing.map(|round| round.id.clone()).collect(),
             });
         }
@@ -126,17 +126,18 @@ fn people(
     viewer: PersonId,
     position: PositionId,
 ) -> Result<Vec<PositionCandidate>, Fault> {
-    let mut sittings = query::position::sittings(db, position)?;
+    let mut by_person = query::position::round_interviews(db, position)?;
     let mut people = Vec::new();
-    for one in query::position::applicants(db, position)? {
+    for item in query::position::applicants(db, position)? {
         let mut interviews = Vec::new();
-        for sitting in sittings.remove(&one.person).unwrap_or_default() {
-            interviews.push(interview(&ApplicationInterview::load(db, sitting, false)?, viewer));
+        for round_interview in by_person.remove(&item.person).unwrap_or_default() {
+            interviews
+                .push(interview(&ApplicationInterview::load(db, round_interview, false)?, viewer));
         }
         people.push(PositionCandidate {
-            person_id: one.person,
-            display_name: one.display_name,
-            email: one.email,
+            person_id: item.person,
+            display_name: item.display_name,
+            email: item.email,
             interviews,
         });
     }

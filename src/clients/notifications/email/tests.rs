@@ -9,29 +9,29 @@ fn plain() -> OutgoingEmail<'static> {
         id: Uuid::from_u128(1),
         by: "Lighthouse",
         to: ("Sam", "sam@example.net"),
-        answers: Some(("Ada", "ada@example.org")),
+        reply_to: Some(("Ada", "ada@example.org")),
         subject: "Interview with Lighthouse: Depot lead",
         text: "Hello Sam,\n\n.\nhttps://hire.example.org/invite#sesame\n",
         calendar: CALENDAR,
     }
 }
 
-fn written(mail: &OutgoingEmail<'_>) -> String {
+fn formatted(mail: &OutgoingEmail<'_>) -> String {
     let from = "interviews@example.org".parse().unwrap();
     String::from_utf8(message(&from, mail).unwrap().formatted()).unwrap()
 }
 
 /// The unfolded header lines, except `Date`.
-fn head(letter: &str) -> Vec<String> {
-    let head = letter.split_once("\r\n\r\n").unwrap().0.replace("\r\n ", " ");
+fn head(raw: &str) -> Vec<String> {
+    let head = raw.split_once("\r\n\r\n").unwrap().0.replace("\r\n ", " ");
     let lines = head.split("\r\n").filter(|line| !line.starts_with("Date: "));
     lines.map(str::to_owned).collect()
 }
 
 #[test]
-fn a_letter_has_words_and_an_invitation_that_can_be_answered() {
-    let letter = written(&plain());
-    let head = head(&letter);
+fn email_has_headers_a_text_part_and_a_calendar_part() {
+    let raw = formatted(&plain());
+    let head = head(&raw);
     for line in [
         "From: Lighthouse <interviews@example.org>",
         "To: Sam <sam@example.net>",
@@ -43,22 +43,22 @@ fn a_letter_has_words_and_an_invitation_that_can_be_answered() {
     ] {
         assert!(head.iter().any(|found| found == line), "{line}: {head:#?}");
     }
-    assert!(letter.contains("Content-Type: multipart/alternative;"), "{letter}");
-    assert!(letter.contains("Content-Type: text/plain; charset=utf-8\r\n"), "{letter}");
+    assert!(raw.contains("Content-Type: multipart/alternative;"), "{raw}");
+    assert!(raw.contains("Content-Type: text/plain; charset=utf-8\r\n"), "{raw}");
     let invitation = "Content-Type: text/calendar; charset=utf-8; method=REQUEST\r\n";
-    assert!(letter.contains(invitation), "{letter}");
-    assert!(letter.contains("\r\nhttps://hire.example.org/invite#sesame\r\n"), "{letter}");
-    let off = OutgoingEmail { calendar: "METHOD:CANCEL\r\n", ..plain() };
-    assert!(written(&off).contains("; method=CANCEL\r\n"));
+    assert!(raw.contains(invitation), "{raw}");
+    assert!(raw.contains("\r\nhttps://hire.example.org/invite#sesame\r\n"), "{raw}");
+    let cancellation = OutgoingEmail { calendar: "METHOD:CANCEL\r\n", ..plain() };
+    assert!(formatted(&cancellation).contains("; method=CANCEL\r\n"));
 }
 
 #[test]
-fn nothing_that_people_typed_becomes_a_header() {
-    let names = |letter: &str| -> Vec<String> {
-        let lines = head(letter).into_iter();
+fn user_input_cannot_inject_headers() {
+    let names = |raw: &str| -> Vec<String> {
+        let lines = head(raw).into_iter();
         lines.map(|line| line.split(':').next().unwrap().to_owned()).collect()
     };
-    let usual = names(&written(&plain()));
+    let usual = names(&formatted(&plain()));
     for hostile in [
         "Sam\r\nBcc: eve@example.com",
         "Sam\nBcc: eve@example.com\n\nBuy this",
@@ -72,11 +72,11 @@ fn nothing_that_people_typed_becomes_a_header() {
         let mail = OutgoingEmail {
             by: hostile,
             to: (hostile, "sam@example.net"),
-            answers: Some((hostile, "ada@example.org")),
+            reply_to: Some((hostile, "ada@example.org")),
             subject: hostile,
             ..plain()
         };
-        assert_eq!(names(&written(&mail)), usual, "{hostile:?}");
+        assert_eq!(names(&formatted(&mail)), usual, "{hostile:?}");
         let from = "interviews@example.org".parse().unwrap();
         let message = message(&from, &mail).unwrap();
         let to: Vec<String> = message.envelope().to().iter().map(ToString::to_string).collect();
@@ -85,18 +85,17 @@ fn nothing_that_people_typed_becomes_a_header() {
 }
 
 #[test]
-fn a_letter_ends_where_it_ends() {
+fn email_body_contains_no_bare_cr_or_lf() {
     let hostile = "Sam\r.\rMAIL FROM:<eve@example.com>\n.\nRCPT TO:<sam@example.net>\r\n.\r\nDATA";
-    let letter = written(&OutgoingEmail { text: hostile, calendar: hostile, ..plain() });
-    assert!(!letter.replace("\r\n", "").contains(['\r', '\n']), "{letter:?}");
+    let raw = formatted(&OutgoingEmail { text: hostile, calendar: hostile, ..plain() });
+    assert!(!raw.replace("\r\n", "").contains(['\r', '\n']), "{raw:?}");
 }
 
 #[test]
-fn an_address_that_no_server_takes_is_told_without_it() {
+fn invalid_address_fails_permanently_and_is_not_quoted_in_the_error() {
     for address in ["sam", "sam@exa mple.net", "sam@example.net\r\nRCPT TO:<eve@example.com>"] {
         let from = "interviews@example.org".parse().unwrap();
-        let trouble =
-            message(&from, &OutgoingEmail { to: ("Sam", address), ..plain() }).unwrap_err();
-        assert!(!trouble.passes && !trouble.why.contains("sam"), "{trouble:?}");
+        let error = message(&from, &OutgoingEmail { to: ("Sam", address), ..plain() }).unwrap_err();
+        assert!(!error.is_transient && !error.why.contains("sam"), "{error:?}");
     }
 }

@@ -3,10 +3,10 @@
 
 use super::reading_order::TextRow;
 
-/// Up to `LINES` lines at each end of a page are a margin, if they are `APART` font sizes from the
+/// Up to `LINES` lines at each end of a page are a margin, if they are `GAP_MIN` font sizes from the
 /// next line.
 const LINES: usize = 2;
-const APART: f32 = 2.2;
+const GAP_MIN: f32 = 2.2;
 
 /// Removes page numbers and repeated margin lines. A repeated footer moves to the end.
 pub(super) fn once(mut pages: Vec<Vec<TextRow>>) -> Vec<Vec<TextRow>> {
@@ -21,10 +21,10 @@ pub(super) fn once(mut pages: Vec<Vec<TextRow>>) -> Vec<Vec<TextRow>> {
                 return true;
             }
             let same = |(y, words): &(f32, String)| (y - row.y).abs() < 1.0 && *words == own.1;
-            let stands = |pages: &[Vec<(f32, String)>]| pages.iter().flatten().any(same);
+            let occurs_in = |pages: &[Vec<(f32, String)>]| pages.iter().flatten().any(same);
             match () {
-                () if is_number(&own.1) || stands(&margins[..at]) => false,
-                () if row.y < middle && stands(&margins[at + 1..]) => {
+                () if is_number(&own.1) || occurs_in(&margins[..at]) => false,
+                () if row.y < middle && occurs_in(&margins[at + 1..]) => {
                     feet.push(row.clone());
                     false
                 }
@@ -43,8 +43,8 @@ fn margin(rows: &[TextRow], number: usize) -> Vec<(f32, String)> {
     let up: Vec<&TextRow> = down.iter().rev().copied().collect();
     let mut found = Vec::new();
     for rows in [down, up] {
-        let apart = |two: &[&TextRow]| (two[0].y - two[1].y).abs() > APART * two[0].size;
-        let count = rows.windows(2).take(LINES).rposition(apart).map_or(0, |at| at + 1);
+        let is_separated = |two: &[&TextRow]| (two[0].y - two[1].y).abs() > GAP_MIN * two[0].size;
+        let count = rows.windows(2).take(LINES).rposition(is_separated).map_or(0, |at| at + 1);
         found.extend(rows[..count].iter().map(|row| (row.y, words(row, number))));
     }
     found

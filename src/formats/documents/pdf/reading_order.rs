@@ -63,7 +63,7 @@ impl TextRow {
     }
 
     /// The horizontal gap to another row; negative if they overlap horizontally.
-    fn aside(&self, other: &TextRow) -> f32 {
+    fn horizontal_gap(&self, other: &TextRow) -> f32 {
         (self.from() - other.to()).max(other.from() - self.to())
     }
 
@@ -149,10 +149,11 @@ fn gutter(rows: &[TextRow]) -> Option<Gutter> {
                 band.iter().copied().filter(|at| is(&rows[*at])).collect()
             };
             let sides = [side(&|row| row.from() < x), side(&|row| row.to() > x)];
-            let goes_on = |two: &&[usize]| {
+            let continues = |two: &&[usize]| {
                 rows[two[0]].is_above(&rows[two[1]]) && !dates[two[0]] && !dates[two[1]]
             };
-            let [left, right] = sides.each_ref().map(|all| all.windows(2).filter(goes_on).count());
+            let [left, right] =
+                sides.each_ref().map(|all| all.windows(2).filter(continues).count());
             let fewer = sides[0].len().min(sides[1].len());
             if left.min(right) > best.0 && drawn_together(rows, band, x) * TABLE < fewer {
                 let (top, foot) = (rows[band[0]].y, rows[band[band.len() - 1]].y);
@@ -173,19 +174,20 @@ fn reaches(row: &TextRow, rows: &[TextRow]) -> Vec<(f32, f32)> {
         return row.cells.iter().map(|cell| (cell.from, cell.to)).collect();
     }
     let is_text = |other: &TextRow| {
-        let near = row.aside(other) < 0.0 && (row.y - other.y).abs() < NEAR * row.size;
+        let near = row.horizontal_gap(other) < 0.0 && (row.y - other.y).abs() < NEAR * row.size;
         near && other.text().len() >= TEXT_MIN && !other.is_date()
     };
     let alone = row.cells.len() == 1 && !rows.iter().any(is_text);
-    let level = rows.iter().filter(|other| alone && row.is_level(other) && row.aside(other) > 0.0);
+    let level =
+        rows.iter().filter(|other| alone && row.is_level(other) && row.horizontal_gap(other) > 0.0);
     // Prefer a title on its left to a column on its right.
-    let beside = level.min_by(|a, b| {
+    let neighbour = level.min_by(|a, b| {
         (a.from() > row.from())
             .cmp(&(b.from() > row.from()))
-            .then(row.aside(a).total_cmp(&row.aside(b)))
+            .then(row.horizontal_gap(a).total_cmp(&row.horizontal_gap(b)))
     });
-    let beside = beside.unwrap_or(row);
-    vec![(row.from().min(beside.from()), row.to().max(beside.to()))]
+    let neighbour = neighbour.unwrap_or(row);
+    vec![(row.from().min(neighbour.from()), row.to().max(neighbour.to()))]
 }
 
 /// How often the drawing order goes from the left of a gutter to the same line on the right.
@@ -206,8 +208,8 @@ fn drawn_together(rows: &[TextRow], band: &[usize], x: f32) -> usize {
 
 /// Orders the rows of one column, and attaches dates to the line beside them.
 fn column(rows: Vec<TextRow>) -> Vec<TextRow> {
-    let goes_on = |one: &TextRow, next: &TextRow| {
-        one.is_above(next) && one.aside(next) < 0.0 && !one.filled && !next.filled
+    let continues = |one: &TextRow, next: &TextRow| {
+        one.is_above(next) && one.horizontal_gap(next) < 0.0 && !one.filled && !next.filled
     };
     let is_note = |rows: &[TextRow]| {
         let short = |row: &TextRow| row.text().chars().count() <= NOTE_LETTERS_MAX;
@@ -216,10 +218,10 @@ fn column(rows: Vec<TextRow>) -> Vec<TextRow> {
     };
     let (mut down, mut notes): (Vec<&[TextRow]>, Vec<&[TextRow]>) = Default::default();
     let mut last: Option<&TextRow> = None;
-    for own in rows.chunk_by(goes_on) {
+    for own in rows.chunk_by(continues) {
         // An entry below its heading in a sidebar is not a note on the text beside it.
         let follows =
-            last.take().is_some_and(|last| last.y > own[0].y && last.aside(&own[0]) < 0.0);
+            last.take().is_some_and(|last| last.y > own[0].y && last.horizontal_gap(&own[0]) < 0.0);
         if own[0].filled || is_note(own) && !(follows && own.len() > 1) {
             notes.push(own);
             continue;
@@ -227,7 +229,7 @@ fn column(rows: Vec<TextRow>) -> Vec<TextRow> {
         last = own.last();
         // Keep the drawing order, but never put a paragraph after one that is below it.
         let is_below = |other: &&[TextRow]| {
-            let under = |row: &TextRow| own.iter().any(|own| own.aside(row) < 0.0);
+            let under = |row: &TextRow| own.iter().any(|own| own.horizontal_gap(row) < 0.0);
             other[0].y < own[0].y && !other[0].is_level(&own[0]) && other.iter().any(under)
         };
         down.insert(down.iter().position(is_below).unwrap_or(down.len()), own);
@@ -262,8 +264,9 @@ fn unwrapped(rows: &[TextRow]) -> Vec<TextRow> {
 fn place(note: &[TextRow], read: &mut Vec<TextRow>) {
     let first = &note[0];
     let level = (0..read.len()).filter(|at| read[*at].is_level(first));
-    let beside = level.min_by(|a, b| first.aside(&read[*a]).total_cmp(&first.aside(&read[*b])));
-    let at = match beside {
+    let neighbour = level
+        .min_by(|a, b| first.horizontal_gap(&read[*a]).total_cmp(&first.horizontal_gap(&read[*b])));
+    let at = match neighbour {
         Some(at) if note.len() == 1 => {
             let cells = &mut read[at].cells;
             let place = cells.iter().take_while(|cell| cell.from < first.from()).count();

@@ -3,7 +3,7 @@
 use icu_normalizer::ComposingNormalizerBorrowed;
 
 /// Whether the text has Hebrew or Arabic letters.
-pub(super) fn is_from_right(text: &str) -> bool {
+pub(super) fn is_right_to_left(text: &str) -> bool {
     text.chars().any(turns)
 }
 

@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn text_is_decoded_and_has_one_kind_of_line_end() {
+    fn text_is_decoded_and_line_endings_are_normalised() {
         for (bytes, wanted) in [
             (b"one\r\ntwo\rthree\n".as_slice(), "one\ntwo\nthree\n"),
             (b"\xef\xbb\xbfZo\xc3\xab", "Zo\u{eb}"),

@@ -31,43 +31,43 @@ const QUESTION: [&str; 12] = [
 ];
 
 /// The length limit of a generated id, leaving space for a numeric suffix.
-const MADE_ID_CHARS: usize = 56;
+const GENERATED_ID_CHARS: usize = 56;
 
 pub(super) fn kit(root: TreeNode) -> (Kit, Vec<KitFileError>) {
-    let mut told = KitBuilder::default();
+    let mut builder = KitBuilder::default();
     let [title, id, version, role, description, practice, competencies, questions] =
-        told.fields("", root, KIT);
+        builder.fields("", root, KIT);
     let most = limit::KIT_COMPETENCIES_MAX;
-    let competencies = told.items("competencies", competencies, most);
-    let questions = told.items("questions", questions, limit::QUESTIONS_AT_START_MAX);
+    let competencies = builder.items("competencies", competencies, most);
+    let questions = builder.items("questions", questions, limit::QUESTIONS_AT_START_MAX);
     let mut kit = Kit {
-        id: told.text("id", id),
-        version: told.parsed("version", version, "a whole number").unwrap_or_default(),
-        title: told.text("title", title),
-        role: told.text("role", role),
-        description: told.text("description", description),
-        practice: told.yes("practice", practice),
+        id: builder.text("id", id),
+        version: builder.parsed("version", version, "a whole number").unwrap_or_default(),
+        title: builder.text("title", title),
+        role: builder.text("role", role),
+        description: builder.text("description", description),
+        practice: builder.boolean("practice", practice),
         competencies: Vec::new(),
         questions: Vec::new(),
     };
     for (n, node) in competencies.into_iter().enumerate() {
-        kit.competencies.push(told.competency(&format!("competencies[{n}]"), node));
+        kit.competencies.push(builder.competency(&format!("competencies[{n}]"), node));
     }
     for (n, node) in questions.into_iter().enumerate() {
-        kit.questions.push(told.question(&format!("questions[{n}]"), node));
+        kit.questions.push(builder.question(&format!("questions[{n}]"), node));
     }
     if kit.id.is_empty() {
-        kit.id = made_id(&kit.title);
+        kit.id = generate_id(&kit.title);
     }
     if kit.competencies.is_empty() {
-        told.competencies_of_questions(&mut kit);
+        builder.competencies_of_questions(&mut kit);
     }
-    told.ids("competencies", kit.competencies.iter_mut().map(|one| (&mut one.id, &*one.name)));
-    told.ids("questions", kit.questions.iter_mut().map(|one| (&mut one.id, &*one.text)));
-    told.link(&mut kit);
-    told.levels(&kit);
-    told.rules(&kit);
-    (kit, told.wrong)
+    builder.ids("competencies", kit.competencies.iter_mut().map(|one| (&mut one.id, &*one.name)));
+    builder.ids("questions", kit.questions.iter_mut().map(|one| (&mut one.id, &*one.text)));
+    builder.link(&mut kit);
+    builder.levels(&kit);
+    builder.rules(&kit);
+    (kit, builder.wrong)
 }
 
 /// Tracks the location of each field and the errors. Paths are those of [`Kit::check`].
@@ -195,7 +195,7 @@ impl KitBuilder {
         parsed
     }
 
-    fn yes(&mut self, path: &str, value: TreeValue) -> bool {
+    fn boolean(&mut self, path: &str, value: TreeValue) -> bool {
         let text = self.text(path, value).to_lowercase();
         if !["", "yes", "no", "true", "false"].contains(&text.as_str()) {
             self.wrong(path, format!("must be yes or no, not “{text}”"));
@@ -237,12 +237,12 @@ impl KitBuilder {
 
     fn asks(&mut self, path: &str, value: TreeValue) -> Option<QuestionType> {
         let text = self.text(path, value);
-        let said = QuestionType::ALL.into_iter().find(|asks| asks.name() == plain(&text));
-        if said.is_none() && !text.is_empty() {
+        let parsed = QuestionType::ALL.into_iter().find(|asks| asks.name() == plain(&text));
+        if parsed.is_none() && !text.is_empty() {
             let names = QuestionType::ALL.map(QuestionType::name).join(", ");
             self.wrong(path, format!("must be one of {names}, not “{text}”"));
         }
-        said
+        parsed
     }
 
     /// If the file defines no competencies, creates them from the names used in questions.
@@ -277,15 +277,15 @@ impl KitBuilder {
             }
         }
         for (id, text) in without {
-            let made = match made_id(text) {
-                made if made.is_empty() => "unnamed".to_owned(),
-                made => made,
+            let generated = match generate_id(text) {
+                generated if generated.is_empty() => "unnamed".to_owned(),
+                generated => generated,
             };
-            *id = made.clone();
+            *id = generated.clone();
             let mut times = 1;
             while !taken.insert(id.clone()) {
                 times += 1;
-                *id = format!("{made}-{times}");
+                *id = format!("{generated}-{times}");
             }
         }
     }
@@ -294,16 +294,16 @@ impl KitBuilder {
     fn link(&mut self, kit: &mut Kit) {
         let competencies = &kit.competencies;
         for (n, question) in kit.questions.iter_mut().enumerate() {
-            let said = plain(&question.competency);
+            let normalised = plain(&question.competency);
             let exact = competencies.iter().find(|one| one.id == question.competency);
-            let named = || competencies.iter().find(|one| plain(&one.name) == said);
-            let alike = || competencies.iter().find(|one| plain(&one.id) == said);
+            let named = || competencies.iter().find(|one| plain(&one.name) == normalised);
+            let alike = || competencies.iter().find(|one| plain(&one.id) == normalised);
             let path = format!("questions[{n}].competency");
             match exact.or_else(named).or_else(alike) {
                 Some(found) => question.competency.clone_from(&found.id),
                 // Already reported once for the whole kit.
                 None if competencies.is_empty() => drop(self.paths.insert(path)),
-                None if said.is_empty() => {
+                None if normalised.is_empty() => {
                     self.wrong(&path, "enter the competency that this question assesses")
                 }
                 None => {
@@ -354,11 +354,11 @@ impl KitBuilder {
 }
 
 /// A lower-case, hyphenated id from the start of a text.
-fn made_id(text: &str) -> String {
+fn generate_id(text: &str) -> String {
     let letters = text.chars().flat_map(char::to_lowercase);
     let letters = letters.filter(|c| c.is_alphanumeric() || !matches!(c, '\'' | '’'));
     let letters: String = letters.map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
     let words: Vec<&str> = letters.split('-').filter(|word| !word.is_empty()).collect();
-    let id: String = words.join("-").chars().take(MADE_ID_CHARS).collect();
+    let id: String = words.join("-").chars().take(GENERATED_ID_CHARS).collect();
     id.trim_end_matches('-').to_owned()
 }

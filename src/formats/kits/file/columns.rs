@@ -39,7 +39,7 @@ pub(super) const HEADINGS: [&str; 19] = [
 pub(super) const KIT: [&str; 6] = ["title", "role", "description", "id", "version", "practice"];
 
 /// Alternative headings for the same columns.
-const ALSO: [(&str, &[&str]); 8] = [
+const ALIASES: [(&str, &[&str]); 8] = [
     (NAME, &["name", "text", "title", "question", "questions", "question text"]),
     (NAME, &["interview question", "interview questions", "frage", "fragen", "pregunta", "vraag"]),
     ("kind", &["type"]),
@@ -56,7 +56,7 @@ const COLUMNS_MAX: usize = 100;
 pub(super) struct SheetColumn {
     pub(super) heading: String,
     /// The standard heading that it matches, if any.
-    pub(super) ours: Option<&'static str>,
+    pub(super) standard: Option<&'static str>,
 }
 
 /// The parts of a kit's table.
@@ -72,7 +72,7 @@ pub(super) fn find_header(rows: &[Row]) -> Option<(usize, usize)> {
     let rated = rows.iter().take(HEADER_ROWS_MAX).enumerate().filter_map(|(index, row)| {
         // Bare numbers head the level columns, but also occur in other rows.
         let words = row.filled().take(COLUMNS_MAX).filter(|cell| cell.len() > 1);
-        let known: Vec<&str> = words.filter_map(ours).collect();
+        let known: Vec<&str> = words.filter_map(standard_heading).collect();
         // A title row such as `Title,Night porter` is followed by the real header.
         let is_property = KIT.contains(&plain(row.cell(0)).as_str());
         (!known.is_empty()).then_some((Reverse(known.len()), is_property, index))
@@ -112,14 +112,16 @@ pub(super) fn layout<'a>(
         let is_filled = values.clone().next().is_some();
         // In other people's sheets, "Type" classifies the questions.
         let is_foreign = plain(&heading) == "type" && is_filled && !values.any(is_row_kind);
-        let ours = ours(&heading).filter(|_| !is_foreign);
-        if let Some(same) = columns.iter().find(|column| ours.is_some() && column.ours == ours) {
+        let standard = standard_heading(&heading).filter(|_| !is_foreign);
+        if let Some(same) =
+            columns.iter().find(|column| standard.is_some() && column.standard == standard)
+        {
             let detail = format!("means the same as “{}”; keep one of them", same.heading);
             wrong.push(KitFileError::new(place.column(&heading), detail));
-        } else if ours.is_none() && is_filled {
+        } else if standard.is_none() && is_filled {
             wrong.push(unknown(&place, n, &heading));
         }
-        columns.push(SheetColumn { heading, ours });
+        columns.push(SheetColumn { heading, standard });
     }
     Ok(SheetLayout { titles: &rows[..index], columns, rows: below })
 }
@@ -148,7 +150,7 @@ fn question_list(rows: &[Row]) -> Result<SheetLayout<'_>, KitFileError> {
         return Err(KitFileError::new(FileLocation::row(first.number), detail));
     }
     let (titles, rows) = rows.split_at(usize::from(is_title));
-    let columns = vec![SheetColumn { heading: "question".to_owned(), ours: Some(NAME) }];
+    let columns = vec![SheetColumn { heading: "question".to_owned(), standard: Some(NAME) }];
     Ok(SheetLayout { titles, columns, rows })
 }
 
@@ -159,7 +161,7 @@ fn unknown(header: &FileLocation, n: usize, heading: &str) -> KitFileError {
         return KitFileError::warning(header.clone(), detail);
     }
     let name = plain(heading);
-    let known = HEADINGS.into_iter().chain(ALSO.into_iter().flat_map(|(_, all)| all).copied());
+    let known = HEADINGS.into_iter().chain(ALIASES.into_iter().flat_map(|(_, all)| all).copied());
     match did_you_mean::nearest(&name, known).filter(|meant| *meant != name) {
         Some(meant) => {
             let detail = format!("is not a kit column; did you mean “{meant}”?");
@@ -169,10 +171,10 @@ fn unknown(header: &FileLocation, n: usize, heading: &str) -> KitFileError {
     }
 }
 
-fn ours(heading: &str) -> Option<&'static str> {
+fn standard_heading(heading: &str) -> Option<&'static str> {
     let heading = plain(heading.trim().trim_end_matches([':', '*']));
     let level = heading.strip_prefix("level").unwrap_or(&heading).trim();
     let is = |known: &&str| *known == heading || known.strip_prefix("level ") == Some(level);
-    let also = ALSO.iter().find(|(_, all)| all.contains(&heading.as_str()));
+    let also = ALIASES.iter().find(|(_, all)| all.contains(&heading.as_str()));
     also.map(|(column, _)| *column).or_else(|| HEADINGS.into_iter().find(is))
 }

@@ -7,7 +7,7 @@ use greenroom_domain::analysis::QuestionType;
 use greenroom_domain::csv::CsvWriter;
 use greenroom_domain::kit::Kit;
 
-use super::cells::{exact, meant};
+use super::cells::{cell_text, exact};
 use super::columns::{self, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
 use crate::tables::{Row, delimited};
@@ -49,7 +49,8 @@ pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileE
     for row in rows {
         let place = FileLocation::row(row.number);
         let (kind, mut cells) = cells(row, &columns, &mut wrong);
-        let has = |wanted: &str| cells.iter().any(|(name, node)| *name == wanted && is_there(node));
+        let has =
+            |wanted: &str| cells.iter().any(|(name, node)| *name == wanted && is_present(node));
         let asks = has(NAME) && (has("competency") || !LEVELS.iter().any(|level| has(level)));
         match plain(&kind).as_str() {
             "" | "question" if asks || !kind.is_empty() => {
@@ -100,7 +101,7 @@ fn use_titles(titles: &[Row], root: &mut Vec<(String, TreeNode)>, wrong: &mut Ve
         };
         if KIT.contains(&name.as_str()) && root.iter().all(|(known, _)| *known != name) {
             wrong.push(KitFileError::warning(place.clone(), format!("is read as the {name}")));
-            root.push((name, TreeNode { place, value: TreeValue::Text(meant(text)) }));
+            root.push((name, TreeNode { place, value: TreeValue::Text(cell_text(text)) }));
         } else {
             wrong.push(KitFileError::warning(place, "is above the header and is not imported"));
         }
@@ -117,13 +118,13 @@ fn cells(row: &Row, columns: &[SheetColumn], wrong: &mut Vec<KitFileError>) -> (
     let mut kind = String::new();
     let mut cells = RowCells::new();
     for (column, cell) in columns.iter().zip(&row.cells) {
-        let text = meant(cell);
+        let text = cell_text(cell);
         let value =
             if text.is_empty() { TreeValue::Nothing } else { TreeValue::Text(text.clone()) };
-        match column.ours {
+        match column.standard {
             Some("kind") => kind = text,
-            Some(ours) => {
-                cells.push((ours, TreeNode { place: place.column(&column.heading), value }))
+            Some(standard) => {
+                cells.push((standard, TreeNode { place: place.column(&column.heading), value }))
             }
             None => {}
         }
@@ -131,7 +132,7 @@ fn cells(row: &Row, columns: &[SheetColumn], wrong: &mut Vec<KitFileError>) -> (
     (kind, cells)
 }
 
-fn is_there(node: &TreeNode) -> bool {
+fn is_present(node: &TreeNode) -> bool {
     !matches!(node.value, TreeValue::Nothing)
 }
 

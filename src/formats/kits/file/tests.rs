@@ -44,7 +44,7 @@ fn wrong(format: KitFormat, text: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_same_kit_can_stand_in_each_format() {
+fn all_formats_parse_to_the_same_kit() {
     let kit = read(KitFormat::Toml, TOML).unwrap();
     assert_eq!((kit.id.as_str(), kit.questions[0].id.as_str()), ("baker", "how-hot-is-it"));
     assert_eq!(kit.questions[0].competency, "oven");
@@ -53,7 +53,7 @@ fn the_same_kit_can_stand_in_each_format() {
 }
 
 #[test]
-fn every_built_in_kit_is_read_back_as_it_was() {
+fn every_built_in_kit_round_trips() {
     for kit in kits::built_in() {
         for format in KitFormat::ALL {
             let text = write(&kit, format);
@@ -90,7 +90,7 @@ fn a_sheet_is_read_however_it_was_saved() {
 }
 
 #[test]
-fn a_list_of_questions_is_a_beginning() {
+fn plain_question_list_parses_as_a_draft() {
     for text in ["What, if any, burns?\nWho bakes?", "Questions\nWhat, if any, burns?\nWho bakes?"]
     {
         let text = text.replace("What, if any, burns?", "\"What, if any, burns?\"");
@@ -159,7 +159,7 @@ fn the_format_is_detected_by_extension_or_first_line() {
 }
 
 #[test]
-fn mistakes_are_told_where_they_are() {
+fn errors_are_reported_with_their_location() {
     let rows = [
         (
             TOML,
@@ -219,7 +219,7 @@ fn mistakes_are_told_where_they_are() {
 }
 
 #[test]
-fn no_file_makes_more_work_than_it_is_long() {
+fn parsing_work_is_bounded_by_file_size() {
     let deep = format!("title: {}{}", "[".repeat(200), "]".repeat(200));
     let (mut steps, mut many) = (String::from("a0: &a0 [x]\n"), String::from("a0: &a0 [x]\n"));
     for n in 1..100 {
@@ -247,7 +247,7 @@ fn no_file_makes_more_work_than_it_is_long() {
 }
 
 #[test]
-fn ids_are_made_from_texts_and_differ() {
+fn generated_ids_derive_from_the_text_and_are_unique() {
     let text =
         "question,id\nWhat's “new” – today?,\nWhat's new today,\nOther,whats-new-today-2\n!,\n";
     let (kit, _) = draft(KitFormat::Csv, text);
@@ -382,7 +382,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(100))]
 
     #[test]
-    fn what_was_written_is_read_as_the_same_kit(kit in kit()) {
+    fn any_kit_round_trips_in_every_format(kit in kit()) {
         for format in KitFormat::ALL {
             let text = write(&kit, format);
             let (read, _) = draft(format, &text);

@@ -39,12 +39,12 @@ pub(super) fn before_https(request: &Request, on: &str, certificate: &CaCertific
 }
 
 /// The page shown to a visitor who did not use `public_url`.
-pub(super) fn elsewhere(public_url: &str, on: &str) -> Response {
+pub(super) fn elsewhere(public_url: &str, https_url: &str) -> Response {
     let lead = format!(
         "<p>This Greenroom is available at <b>{}</b>. You can only sign in at that \
          address.</p><p><a class=\"button\" id=\"on\" href=\"{}\">Go there</a></p>",
         escaped(public_url),
-        escaped(on),
+        escaped(https_url),
     );
     page("Please use a different address", &lead, "")
 }

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 
 use greenroom_domain::limit;
 use greenroom_room::protocol::tunnel_frames::{
-    LeaderFrame, RehelloFrame, ReplayPolicy, SeatedFrame, frame, keeping,
+    LeaderFrame, RehelloFrame, ReplayPolicy, SeatedFrame, frame, replay_policy,
 };
 
 /// The resume state of one tunnel.
@@ -23,8 +23,8 @@ pub(super) struct ResumeState {
     overflowed: bool,
     setting: Option<String>,
     /// The id of the active `listen` frame, while the client streams audio.
-    voice: Option<String>,
-    greeted: bool,
+    audio_stream: Option<String>,
+    welcomed: bool,
 }
 
 /// What to do with a frame from the leader.
@@ -53,21 +53,21 @@ impl ResumeState {
             waiting_bytes: 0,
             overflowed: false,
             setting: None,
-            voice: None,
-            greeted: false,
+            audio_stream: None,
+            welcomed: false,
         }
     }
 
     /// Whether the tunnel can connect or resume. It cannot during audio streaming, because only the
     /// client has a copy of the audio that is not yet transcribed.
-    pub(super) fn can_go_on(&self) -> bool {
+    pub(super) fn can_resume(&self) -> bool {
         let known = self.hello.is_some() || (self.seated.is_some() && self.epoch.is_some());
-        known && !self.overflowed && self.voice.is_none()
+        known && !self.overflowed && self.audio_stream.is_none()
     }
 
     /// The first frames to send to a leader.
     pub(super) fn opening(&mut self) -> Vec<String> {
-        self.greeted = false;
+        self.welcomed = false;
         if let Some(hello) = self.hello.take() {
             return vec![hello];
         }
@@ -81,13 +81,13 @@ impl ResumeState {
     }
 
     /// Whether the current leader has sent `welcome`.
-    pub(super) fn is_greeted(&self) -> bool {
-        self.greeted
+    pub(super) fn is_welcomed(&self) -> bool {
+        self.welcomed
     }
 
     /// Records a client frame before it is sent.
-    pub(super) fn note_sent(&mut self, text: &str) {
-        match keeping(text) {
+    pub(super) fn record_sent(&mut self, text: &str) {
+        match replay_policy(text) {
             ReplayPolicy::Act(id) => {
                 // Copy the text, or it would keep the socket's buffer alive.
                 self.waiting.push_back((id, text.to_owned()));
@@ -100,21 +100,21 @@ impl ResumeState {
                 }
             }
             ReplayPolicy::Setting => self.setting = Some(text.to_owned()),
-            ReplayPolicy::Voice(id) => self.voice = Some(id),
+            ReplayPolicy::Voice(id) => self.audio_stream = Some(id),
             ReplayPolicy::Nothing => {}
         }
     }
 
     /// Decides what to do with a frame from the leader.
-    pub(super) fn judge(&mut self, passing: &LeaderFrame) -> FrameAction {
-        match passing {
+    pub(super) fn action_for(&mut self, leader_frame: &LeaderFrame) -> FrameAction {
+        match leader_frame {
             LeaderFrame::Moved => FrameAction::Move,
             LeaderFrame::Seated(seated) => {
                 self.seated = Some(*seated);
                 FrameAction::Swallow
             }
             LeaderFrame::Welcome { seq, epoch, missed } => {
-                self.greeted = true;
+                self.welcomed = true;
                 match &self.epoch {
                     Some(known) if known == epoch && !missed => FrameAction::Swallow,
                     Some(_) => FrameAction::Reset,
@@ -134,13 +134,13 @@ impl ResumeState {
     }
 
     /// Records a frame that was forwarded to the client.
-    pub(super) fn note_passed(&mut self, passing: &LeaderFrame) {
-        if let LeaderFrame::Refused(id) | LeaderFrame::Hushed(id) = passing
-            && self.voice.as_ref() == Some(id)
+    pub(super) fn record_relayed(&mut self, leader_frame: &LeaderFrame) {
+        if let LeaderFrame::Refused(id) | LeaderFrame::Hushed(id) = leader_frame
+            && self.audio_stream.as_ref() == Some(id)
         {
-            self.voice = None;
+            self.audio_stream = None;
         }
-        match passing {
+        match leader_frame {
             LeaderFrame::Event(seq) => self.cursor = *seq,
             LeaderFrame::Answer(id) | LeaderFrame::Refused(id) => {
                 let at = self.waiting.iter().position(|(waiting, _)| waiting == id);
@@ -156,7 +156,7 @@ impl ResumeState {
 #[cfg(test)]
 mod tests {
     use greenroom_domain::id::PersonId;
-    use greenroom_room::protocol::tunnel_frames::passing;
+    use greenroom_room::protocol::tunnel_frames::leader_frame_of;
     use uuid::Uuid;
 
     use super::*;
@@ -164,14 +164,14 @@ mod tests {
     const SEATED: SeatedFrame =
         SeatedFrame { person_id: PersonId(Uuid::from_u128(1)), session_id: None, until: None };
 
-    fn greeted(after: Option<u64>, seq: u64) -> ResumeState {
-        let mut trail = ResumeState::new("hello".to_owned(), after);
-        assert_eq!(trail.opening(), ["hello"]);
-        assert!(!trail.can_go_on(), "the ticket is used up and nobody has said who has it");
-        assert_eq!(trail.judge(&LeaderFrame::Seated(SEATED)), FrameAction::Swallow);
-        assert_eq!(trail.judge(&welcome(seq, "one", false)), FrameAction::Pass);
-        assert!(trail.can_go_on() && trail.is_greeted());
-        trail
+    fn welcomed_state(after: Option<u64>, seq: u64) -> ResumeState {
+        let mut resume = ResumeState::new("hello".to_owned(), after);
+        assert_eq!(resume.opening(), ["hello"]);
+        assert!(!resume.can_resume(), "the ticket is used up and nobody has said who has it");
+        assert_eq!(resume.action_for(&LeaderFrame::Seated(SEATED)), FrameAction::Swallow);
+        assert_eq!(resume.action_for(&welcome(seq, "one", false)), FrameAction::Pass);
+        assert!(resume.can_resume() && resume.is_welcomed());
+        resume
     }
 
     fn welcome(seq: u64, epoch: &str, missed: bool) -> LeaderFrame {
@@ -183,15 +183,15 @@ mod tests {
     }
 
     #[test]
-    fn the_next_leader_hears_what_was_not_answered_and_from_where() {
-        let mut trail = greeted(Some(2), 9);
+    fn resume_sends_the_cursor_and_unacknowledged_frames_to_the_new_leader() {
+        let mut resume = welcomed_state(Some(2), 9);
         let set = |n: u8| format!(r#"{{"type":"set","assist_intensity":{n}}}"#);
         let sent = [say("a"), set(1), say("b"), set(3), say("c")];
         for text in sent.iter().map(String::as_str).chain([r#"{"type":"partial","text":"I"}"#]) {
-            trail.note_sent(text);
+            resume.record_sent(text);
         }
         for text in [r#"{"type":"event","seq":3}"#, r#"{"type":"ack","id":"b","seq":3}"#] {
-            trail.note_passed(&passing(text));
+            resume.record_relayed(&leader_frame_of(text));
         }
         let rehello = frame(&RehelloFrame {
             person_id: SEATED.person_id,
@@ -199,62 +199,64 @@ mod tests {
             until: None,
             after: 3,
         });
-        assert_eq!(trail.opening(), [rehello, set(3), say("a"), say("c")]);
-        assert!(!trail.is_greeted(), "not yet by this one");
-        assert_eq!(trail.judge(&welcome(12, "one", false)), FrameAction::Swallow);
-        assert!(trail.is_greeted());
+        assert_eq!(resume.opening(), [rehello, set(3), say("a"), say("c")]);
+        assert!(!resume.is_welcomed(), "not yet by this one");
+        assert_eq!(resume.action_for(&welcome(12, "one", false)), FrameAction::Swallow);
+        assert!(resume.is_welcomed());
     }
 
     #[test]
-    fn it_goes_on_after_what_the_client_asked_for() {
+    fn cursor_starts_at_the_requested_seq_capped_at_the_latest() {
         for (after, seq, from) in [(Some(2), 9, 2), (None, 9, 9), (Some(0), 9, 0), (Some(12), 9, 9)]
         {
-            assert_eq!(greeted(after, seq).cursor, from, "after {after:?} of {seq}");
+            assert_eq!(welcomed_state(after, seq).cursor, from, "after {after:?} of {seq}");
         }
     }
 
     #[test]
-    fn another_history_is_not_passed_off_as_the_same() {
-        let mut trail = greeted(None, 9);
-        trail.opening();
-        assert_eq!(trail.judge(&welcome(9, "two", false)), FrameAction::Reset);
-        assert_eq!(trail.judge(&welcome(1, "one", true)), FrameAction::Reset);
-        assert_eq!(trail.judge(&LeaderFrame::Moved), FrameAction::Move);
+    fn changed_epoch_or_missed_events_reset_the_connection() {
+        let mut resume = welcomed_state(None, 9);
+        resume.opening();
+        assert_eq!(resume.action_for(&welcome(9, "two", false)), FrameAction::Reset);
+        assert_eq!(resume.action_for(&welcome(1, "one", true)), FrameAction::Reset);
+        assert_eq!(resume.action_for(&LeaderFrame::Moved), FrameAction::Move);
     }
 
     #[test]
-    fn whoever_speaks_comes_back_by_themselves() {
-        let mut trail = greeted(None, 9);
+    fn tunnel_cannot_resume_while_an_audio_stream_is_open() {
+        let mut resume = welcomed_state(None, 9);
         let listen = |id: &str| format!(r#"{{"type":"listen","id":"{id}","sample_rate":16000}}"#);
-        trail.note_sent(&listen("a"));
-        trail.note_passed(&passing(r#"{"type":"ack","id":"a","seq":null}"#));
-        assert!(!trail.can_go_on(), "the sound since then would be lost");
-        trail.note_sent(&listen("b"));
-        trail.note_passed(&passing(r#"{"type":"hushed","id":"a","to_s":2.5}"#));
-        assert!(!trail.can_go_on(), "the next one has begun");
-        trail.note_passed(&passing(r#"{"type":"hushed","id":"b","to_s":1}"#));
-        assert!(trail.can_go_on());
-        trail.note_sent(&listen("c"));
-        trail.note_passed(&passing(r#"{"type":"refused","id":"c","code":"room.closed"}"#));
-        assert!(trail.can_go_on(), "nobody listens");
+        resume.record_sent(&listen("a"));
+        resume.record_relayed(&leader_frame_of(r#"{"type":"ack","id":"a","seq":null}"#));
+        assert!(!resume.can_resume(), "the sound since then would be lost");
+        resume.record_sent(&listen("b"));
+        resume.record_relayed(&leader_frame_of(r#"{"type":"hushed","id":"a","to_s":2.5}"#));
+        assert!(!resume.can_resume(), "the next one has begun");
+        resume.record_relayed(&leader_frame_of(r#"{"type":"hushed","id":"b","to_s":1}"#));
+        assert!(resume.can_resume());
+        resume.record_sent(&listen("c"));
+        resume.record_relayed(&leader_frame_of(
+            r#"{"type":"refused","id":"c","code":"room.closed"}"#,
+        ));
+        assert!(resume.can_resume(), "nobody listens");
     }
 
     #[test]
-    fn a_client_with_more_on_its_way_than_is_kept_comes_back_by_itself() {
-        let mut trail = greeted(None, 9);
+    fn tunnel_cannot_resume_after_its_replay_buffer_overflows() {
+        let mut resume = welcomed_state(None, 9);
         for n in 0..limit::TUNNEL_KEPT_FRAMES_MAX {
-            trail.note_sent(&say(&n.to_string()));
+            resume.record_sent(&say(&n.to_string()));
         }
-        trail.note_passed(&LeaderFrame::Answer("0".to_owned()));
-        trail.note_sent(&say("last"));
-        assert!(trail.can_go_on());
-        trail.note_sent(&say("one too many"));
-        assert!(!trail.can_go_on());
+        resume.record_relayed(&LeaderFrame::Answer("0".to_owned()));
+        resume.record_sent(&say("last"));
+        assert!(resume.can_resume());
+        resume.record_sent(&say("one too many"));
+        assert!(!resume.can_resume());
         let long = "x".repeat(limit::TUNNEL_KEPT_BYTES_MAX);
-        let mut trail = greeted(None, 9);
-        trail.note_sent(&say(&"x".repeat(65)));
-        assert_eq!(trail.waiting.len(), 0, "what has no good id is not answered under it");
-        trail.note_sent(&format!(r#"{{"type":"note","id":"1","text":"{long}"}}"#));
-        assert!(!trail.can_go_on());
+        let mut resume = welcomed_state(None, 9);
+        resume.record_sent(&say(&"x".repeat(65)));
+        assert_eq!(resume.waiting.len(), 0, "what has no good id is not answered under it");
+        resume.record_sent(&format!(r#"{{"type":"note","id":"1","text":"{long}"}}"#));
+        assert!(!resume.can_resume());
     }
 }

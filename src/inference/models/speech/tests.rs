@@ -8,13 +8,13 @@ use sha2::{Digest, Sha256};
 use super::*;
 use crate::models::disk::lock_file;
 
-#[path = "../../../../tests/it/speech/made_up.rs"]
+#[path = "../../../../tests/it/speech/synthetic.rs"]
 #[allow(dead_code, reason = "all speech tests share this model, and each uses only a part")]
-pub(crate) mod made_up;
+pub(crate) mod synthetic;
 
 /// The same model with one bit of a weight flipped.
 pub(crate) fn another() -> Vec<u8> {
-    let mut bytes = made_up::model();
+    let mut bytes = synthetic::model();
     let last = bytes.len() - 2;
     bytes[last] ^= 1;
     bytes
@@ -33,9 +33,9 @@ fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
     assert_eq!(current(&folder).unwrap(), None);
-    let first = install(&folder, &made_up::model()[..], None, "first.bin").unwrap();
+    let first = install(&folder, &synthetic::model()[..], None, "first.bin").unwrap();
     assert_eq!(current(&folder).unwrap().as_ref(), Some(&first));
-    assert_eq!((first.from.as_str(), first.bytes), ("first.bin", made_up::model().len() as u64));
+    assert_eq!((first.from.as_str(), first.bytes), ("first.bin", synthetic::model().len() as u64));
 
     let sum = Sha256::digest(another());
     let sum: String = sum.iter().map(|byte| format!("{byte:02X}")).collect();
@@ -55,7 +55,7 @@ fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
 fn whatever_is_no_whole_model_changes_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
-    let used = install(&folder, &made_up::model()[..], None, "used").unwrap();
+    let used = install(&folder, &synthetic::model()[..], None, "used").unwrap();
     let before = names(&folder);
     let (good, page) = (another(), b"<!DOCTYPE html><title>Sign in</title>".to_vec());
     let cut = good[..good.len() / 2].to_vec();
@@ -90,7 +90,7 @@ fn a_source_that_breaks_off_and_a_second_installation_are_told() {
     }
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
-    let model = made_up::model();
+    let model = synthetic::model();
     let why = install(&folder, model[..1_000].chain(Broken), None, "a line").unwrap_err();
     assert!(why.to_string().contains("the line is dead"), "{why}");
 
@@ -105,7 +105,7 @@ fn a_source_that_breaks_off_and_a_second_installation_are_told() {
 fn what_somebody_has_changed_by_hand_is_named() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
-    let installed = install(&folder, &made_up::model()[..], None, "x").unwrap();
+    let installed = install(&folder, &synthetic::model()[..], None, "x").unwrap();
     let file = OpenOptions::new().write(true).open(installed.path(&folder)).unwrap();
     file.set_len(installed.bytes - 1).unwrap();
     assert!(matches!(current(&folder), Err(InstalledModelError::Lost(_))));

@@ -23,9 +23,9 @@ pub(crate) struct Resampler {
     /// Input that does not yet fill a block.
     waiting: Vec<f32>,
     /// Output samples still to discard for the filter's delay.
-    early: usize,
-    taken: u64,
-    given: u64,
+    delay_left: usize,
+    input_samples: u64,
+    output_samples: u64,
 }
 
 impl Resampler {
@@ -38,54 +38,61 @@ impl Resampler {
         // The filter's centre reaches the first sample after half its length, minus the step that
         // it takes before each sample.
         let middle = reach(rate) as f64 / 2.0 * f64::from(RATE) / f64::from(rate);
-        let early = filter.as_ref().map_or(0, |_| middle.round() as usize - 1);
-        Ok(Resampler { filter, rate, waiting: Vec::new(), early, taken: 0, given: 0 })
+        let delay_left = filter.as_ref().map_or(0, |_| middle.round() as usize - 1);
+        Ok(Resampler {
+            filter,
+            rate,
+            waiting: Vec::new(),
+            delay_left,
+            input_samples: 0,
+            output_samples: 0,
+        })
     }
 
     /// Adds input and appends the available output to `out`. The filter lags by a few milliseconds.
-    pub(crate) fn push(&mut self, sound: &[f32], out: &mut Vec<f32>) {
-        self.taken += sound.len() as u64;
+    pub(crate) fn push(&mut self, samples: &[f32], out: &mut Vec<f32>) {
+        self.input_samples += samples.len() as u64;
         let before = out.len();
         let Some(filter) = &mut self.filter else {
-            out.extend_from_slice(sound);
-            self.given += sound.len() as u64;
+            out.extend_from_slice(samples);
+            self.output_samples += samples.len() as u64;
             return;
         };
-        self.waiting.extend_from_slice(sound);
+        self.waiting.extend_from_slice(samples);
         let mut used = 0;
         let mut block = [0.0; BLOCK_SAMPLES];
         while let Some(next) = self.waiting.get(used..used + filter.input_frames_next()) {
             used += next.len();
-            make(filter, next, &mut block);
-            let early = self.early.min(block.len());
-            self.early -= early;
+            process_block(filter, next, &mut block);
+            let delay_left = self.delay_left.min(block.len());
+            self.delay_left -= delay_left;
             // The filter overshoots after a step.
-            out.extend(block[early..].iter().map(|sample| sample.clamp(-1.0, 1.0)));
+            out.extend(block[delay_left..].iter().map(|sample| sample.clamp(-1.0, 1.0)));
         }
         self.waiting.drain(..used);
-        self.given += (out.len() - before) as u64;
+        self.output_samples += (out.len() - before) as u64;
     }
 
     /// Seconds of input received.
-    pub(crate) fn taken_s(&self) -> f64 {
-        self.taken as f64 / f64::from(self.rate)
+    pub(crate) fn input_s(&self) -> f64 {
+        self.input_samples as f64 / f64::from(self.rate)
     }
 
     /// Samples of output produced.
-    pub(crate) fn given(&self) -> u64 {
-        self.given
+    pub(crate) fn output_samples(&self) -> u64 {
+        self.output_samples
     }
 
     /// Flushes the filter at the end of the stream.
     pub(crate) fn end(&mut self, out: &mut Vec<f32>) {
-        let due = (self.taken * u64::from(RATE)).div_ceil(self.rate.into());
-        let (silence, taken) = (vec![0.0; self.rate as usize / 100], self.taken);
-        while self.given < due {
+        let expected = (self.input_samples * u64::from(RATE)).div_ceil(self.rate.into());
+        let (silence, taken) = (vec![0.0; self.rate as usize / 100], self.input_samples);
+        while self.output_samples < expected {
             self.push(&silence, out);
         }
-        self.taken = taken;
-        out.truncate(out.len() - (self.given - due) as usize);
-        self.given = due;
+        self.input_samples = taken;
+        out.truncate(out.len() - (self.output_samples - expected) as usize);
+        self.output_samples = expected;
     }
 }
 
@@ -102,12 +109,13 @@ fn filter(rate: u32) -> Async<f32> {
         .expect("invariant: the rate is bounded, and the sizes are constants")
 }
 
-fn make(filter: &mut Async<f32>, from: &[f32], to: &mut [f32; BLOCK_SAMPLES]) {
+fn process_block(filter: &mut Async<f32>, from: &[f32], to: &mut [f32; BLOCK_SAMPLES]) {
     let frames = from.len();
-    let made = InterleavedSlice::new(from, 1, frames).and_then(|from| {
+    let processed = InterleavedSlice::new(from, 1, frames).and_then(|from| {
         let mut to = InterleavedSlice::new_mut(&mut to[..], 1, BLOCK_SAMPLES)?;
         Ok(filter.process_into_buffer(&from, &mut to, None))
     });
-    made.expect("invariant: one channel is as long as its slice")
+    processed
+        .expect("invariant: one channel is as long as its slice")
         .expect("invariant: the input has the length that the filter requested");
 }

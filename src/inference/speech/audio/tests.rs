@@ -43,9 +43,9 @@ fn distance(samples: &[f32]) -> f32 {
     both.map(|(is, wanted)| (is - wanted).abs()).fold(0.0, f32::max)
 }
 
-fn resampled(rate: u32, sound: &[f32], piece: usize) -> Vec<f32> {
+fn resampled(rate: u32, samples: &[f32], piece: usize) -> Vec<f32> {
     let (mut resampler, mut out) = (Resampler::new(rate).unwrap(), Vec::new());
-    for piece in sound.chunks(piece) {
+    for piece in samples.chunks(piece) {
         resampler.push(piece, &mut out);
     }
     resampler.end(&mut out);
@@ -53,7 +53,7 @@ fn resampled(rate: u32, sound: &[f32], piece: usize) -> Vec<f32> {
 }
 
 #[test]
-fn a_wav_of_any_kind_is_read() {
+fn all_wav_sample_formats_are_decoded() {
     for kind in KINDS {
         for (channels, rate) in [(1, 16_000), (2, 48_000), (6, 11_025)] {
             let samples = wav(&file(rate, channels, kind)).unwrap();
@@ -65,7 +65,7 @@ fn a_wav_of_any_kind_is_read() {
 }
 
 #[test]
-fn a_recording_that_was_never_finished_is_read() {
+fn unfinalised_wav_is_decoded() {
     let whole = file(16_000, 1, KINDS[1]);
     let data = whole.windows(4).position(|bytes| bytes == b"data").unwrap();
     let wanted = wav(&whole).unwrap();
@@ -82,7 +82,7 @@ fn a_recording_that_was_never_finished_is_read() {
 }
 
 #[test]
-fn what_is_no_wav_is_named() {
+fn non_wav_input_is_rejected_with_its_format_name() {
     for (bytes, words) in [
         (&b"ID3\x04\0"[..], "an MP3 file"),
         (b"\xff\xfb\x90\x64", "an MP3 file"),
@@ -100,7 +100,7 @@ fn what_is_no_wav_is_named() {
 }
 
 #[test]
-fn what_cannot_be_read_says_why() {
+fn unreadable_wav_reports_the_reason() {
     let whole = file(16_000, 1, KINDS[1]);
     let changed = |at: usize, bytes: &[u8]| {
         let mut file = whole.clone();
@@ -121,7 +121,7 @@ fn what_cannot_be_read_says_why() {
 }
 
 #[test]
-fn no_head_stops_the_node() {
+fn corrupt_wav_header_does_not_panic() {
     let whole = &file(16_000, 2, KINDS[2])[..200];
     for at in 0..80 {
         for value in [0, 1, 2, 0x7f, 0x80, 0xfe, 0xff] {
@@ -134,20 +134,20 @@ fn no_head_stops_the_node() {
 }
 
 #[test]
-fn what_is_written_is_read_back() {
+fn wav_round_trips() {
     let samples = wav(&file(16_000, 1, KINDS[1])).unwrap();
     assert_eq!(wav(&to_wav(&samples)).unwrap(), samples);
     assert_eq!(wav(&to_wav(&[2.0, -2.0])).unwrap(), [32_767.0 / 32_768.0, -1.0]);
 }
 
 #[test]
-fn pieces_of_any_size_become_the_same_sound_without_drift() {
+fn resampling_is_independent_of_chunk_size_and_does_not_drift() {
     for rate in [8_000, 11_025, 16_000, 22_050, 44_100, 48_000, 192_000] {
-        let sound = tone(rate, 440.0, 1.5);
-        let whole = resampled(rate, &sound, sound.len());
+        let samples = tone(rate, 440.0, 1.5);
+        let whole = resampled(rate, &samples, samples.len());
         assert_eq!(whole.len(), 24_000, "{rate}");
         for piece in [1, 37, 16_384] {
-            assert_eq!(resampled(rate, &sound, piece), whole, "{rate} in pieces of {piece}");
+            assert_eq!(resampled(rate, &samples, piece), whole, "{rate} in pieces of {piece}");
         }
         let (begin, end) = (distance(&whole[..8_000]), distance(&whole));
         assert!(end < 0.05 && end - begin < 0.001, "{rate}: {begin} becomes {end}");
@@ -155,7 +155,7 @@ fn pieces_of_any_size_become_the_same_sound_without_drift() {
 }
 
 #[test]
-fn what_the_new_rate_cannot_hold_is_gone() {
+fn resampling_removes_frequencies_above_nyquist() {
     for rate in [44_100, 48_000, 96_000] {
         let left = resampled(rate, &tone(rate, 9_000.0, 0.5), 4_096);
         let loudest = left[200..7_800].iter().fold(0.0_f32, |most, sample| most.max(sample.abs()));

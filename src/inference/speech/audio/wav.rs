@@ -53,7 +53,7 @@ pub(super) fn split(bytes: &[u8]) -> Result<(Cursor<Vec<u8>>, &[u8]), AudioError
             b"fmt " => format = Some(body),
             b"data" => {
                 let format = format.ok_or(AudioError::Damaged("its format chunk is missing"))?;
-                return with_head(format, if size == 0 { after } else { body });
+                return with_header(format, if size == 0 { after } else { body });
             }
             _ => {}
         }
@@ -64,7 +64,10 @@ pub(super) fn split(bytes: &[u8]) -> Result<(Cursor<Vec<u8>>, &[u8]), AudioError
 }
 
 /// Builds the header for these samples.
-fn with_head<'a>(format: &[u8], data: &'a [u8]) -> Result<(Cursor<Vec<u8>>, &'a [u8]), AudioError> {
+fn with_header<'a>(
+    format: &[u8],
+    data: &'a [u8],
+) -> Result<(Cursor<Vec<u8>>, &'a [u8]), AudioError> {
     let number = |at: usize| {
         let bytes = format.get(at..at + 2).and_then(|bytes| bytes.try_into().ok());
         bytes.map(u16::from_le_bytes).ok_or(AudioError::Damaged("its format chunk is truncated"))

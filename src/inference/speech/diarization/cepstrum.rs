@@ -47,7 +47,7 @@ impl VoiceAnalyser {
     /// The statistics of each span of a passage. Times are seconds since the recording began.
     pub fn statistics(&self, passage: &Passage, spans: &[(f64, f64)]) -> Vec<VoiceStatistics> {
         let count = passage.samples.len() * FRAMES_PER_SECOND / RATE as usize;
-        let bands = self.spectrogram.listen(&passage.samples, count);
+        let bands = self.spectrogram.compute(&passage.samples, count);
         // The spectrogram starts with a frame of padding.
         let frames = &bands.as_chunks::<BANDS>().0[1..=count];
         let frame =

@@ -6,7 +6,9 @@ use std::collections::HashMap;
 use greenroom_domain::error_excerpt;
 use serde::Deserialize;
 
-use crate::speech::{Passage, TranscribedWord, Transcription, TranscriptionOptions, is_due};
+use crate::speech::{
+    Passage, TranscribedWord, Transcription, TranscriptionOptions, is_expected_language,
+};
 
 /// The fields of the response that are used.
 #[derive(Deserialize)]
@@ -51,35 +53,36 @@ const LANGUAGES: &str = "afrikaans af arabic ar armenian hy azerbaijani az belar
     vi welsh cy";
 
 /// Parses a response body into the passage's transcription.
-pub(super) fn heard(
+pub(super) fn parse_transcription(
     answer: &[u8],
     passage: &Passage,
-    wish: TranscriptionOptions,
+    options: TranscriptionOptions,
 ) -> Result<Transcription, String> {
-    let said: TranscriptionBody = serde_json::from_slice(answer).map_err(|_| unreadable(answer))?;
-    let chances = said.language_probabilities.unwrap_or_default();
+    let parsed: TranscriptionBody =
+        serde_json::from_slice(answer).map_err(|_| unreadable(answer))?;
+    let chances = parsed.language_probabilities.unwrap_or_default();
     let voiced_s = passage.voiced.iter().map(|(from, to)| to - from).sum();
-    let chance = |due: &str| chances.get(due).copied().unwrap_or(0.0);
-    let is_foreign = |due: &String| !is_due(chance(due), voiced_s);
+    let chance = |expected: &str| chances.get(expected).copied().unwrap_or(0.0);
+    let is_foreign = |expected: &String| !is_expected_language(chance(expected), voiced_s);
     // A monolingual model also reports probabilities, but none of them is high.
     let other = chances.iter().find(|(_, chance)| **chance > FOREIGN_MIN);
     if let Some((language, _)) = other
-        && wish.language.as_ref().is_some_and(is_foreign)
+        && options.language.as_ref().is_some_and(is_foreign)
     {
         let language = Some(language.clone());
         return Ok(Transcription { language, unclear: true, ..Transcription::default() });
     }
-    let text = one_line(&said.text);
-    if is_note(&text) {
+    let text = one_line(&parsed.text);
+    if is_annotation(&text) {
         return Ok(Transcription::default());
     }
     let of_segments = || {
-        let segments = said.segments.into_iter().flatten();
+        let segments = parsed.segments.into_iter().flatten();
         segments.flat_map(|segment| segment.words.into_iter().flatten()).collect()
     };
-    let pieces: Vec<TimedPiece> = match wish.quick {
+    let pieces: Vec<TimedPiece> = match options.quick {
         true => Vec::new(),
-        false => said.words.filter(|words| !words.is_empty()).unwrap_or_else(of_segments),
+        false => parsed.words.filter(|words| !words.is_empty()).unwrap_or_else(of_segments),
     };
     let words = as_written(&text, pieces).into_iter().map(|piece| {
         let (from, to) = spoken(piece.start, piece.end, &passage.voiced);
@@ -91,7 +94,7 @@ pub(super) fn heard(
     });
     Ok(Transcription {
         words: words.collect(),
-        language: said.language.and_then(|name| code(&name)).or(wish.language),
+        language: parsed.language.and_then(|name| code(&name)).or(options.language),
         unclear: text.is_empty(),
         text,
     })
@@ -115,9 +118,9 @@ fn one_line(text: &str) -> String {
 }
 
 /// Whether the text is only an annotation such as `[MUSIC]` or `(coughs)`.
-fn is_note(text: &str) -> bool {
+fn is_annotation(text: &str) -> bool {
     let mut depth = 0;
-    let is_said = |c: char| {
+    let is_spoken = |c: char| {
         match c {
             '[' | '(' => depth += 1,
             ']' | ')' => depth -= 1,
@@ -125,7 +128,7 @@ fn is_note(text: &str) -> bool {
         }
         false
     };
-    !text.is_empty() && !text.chars().any(is_said)
+    !text.is_empty() && !text.chars().any(is_spoken)
 }
 
 /// Maps the timed pieces to the words of the text by their letters. Some servers omit punctuation,
@@ -134,15 +137,15 @@ fn as_written(text: &str, pieces: Vec<TimedPiece>) -> Vec<TimedPiece> {
     let letters = |text: &str| -> String {
         text.chars().filter(|c| c.is_alphanumeric()).flat_map(char::to_lowercase).collect()
     };
-    let mut said = String::new();
+    let mut letters_so_far = String::new();
     let mut ends = Vec::with_capacity(pieces.len());
     for piece in &pieces {
-        said.push_str(&letters(&piece.word));
-        ends.push(said.len());
+        letters_so_far.push_str(&letters(&piece.word));
+        ends.push(letters_so_far.len());
     }
     let words: Vec<&str> = text.split_whitespace().collect();
     // The letters differ if the server rewrote a number.
-    if said != letters(text) || words.len() * PIECES_PER_WORD < pieces.len() {
+    if letters_so_far != letters(text) || words.len() * PIECES_PER_WORD < pieces.len() {
         let trimmed =
             pieces.into_iter().map(|p| TimedPiece { word: p.word.trim().to_owned(), ..p });
         return trimmed.filter(|piece| !piece.word.is_empty()).collect();
@@ -192,14 +195,14 @@ mod tests {
         Passage { samples: vec![0.0; 48_000], from_s: 10.0, voiced }
     }
 
-    fn words(heard: &Transcription) -> Vec<(&str, f64, f64)> {
+    fn words(transcription: &Transcription) -> Vec<(&str, f64, f64)> {
         let tenths = |seconds: f64| (seconds * 10.0).round() / 10.0;
-        let words = heard.words.iter();
+        let words = transcription.words.iter();
         words.map(|word| (word.text.as_str(), tenths(word.from_s), tenths(word.to_s))).collect()
     }
 
     #[test]
-    fn words_are_those_of_the_text_however_a_server_cuts_them() {
+    fn words_follow_the_text_regardless_of_server_tokenisation() {
         let wanted = [("Hello,", 10.2, 10.6), ("it's", 10.7, 11.0), ("me.", 12.1, 12.4)];
         for answer in [
             r#"{"text": " Hello, it's me.", "language": "english", "duration": 3.0, "words": [
@@ -212,64 +215,72 @@ mod tests {
                 {"word": " me", "start": 2.1, "end": 2.4}, {"word": ".", "start": 2.4,
                 "end": 3}]}]}"#,
         ] {
-            let heard =
-                heard(answer.as_bytes(), &passage(), TranscriptionOptions::default()).unwrap();
-            assert_eq!(heard.text, "Hello, it's me.");
-            assert_eq!(words(&heard), wanted);
-            assert_eq!(heard.language.as_deref(), Some("en"));
+            let transcription =
+                parse_transcription(answer.as_bytes(), &passage(), TranscriptionOptions::default())
+                    .unwrap();
+            assert_eq!(transcription.text, "Hello, it's me.");
+            assert_eq!(words(&transcription), wanted);
+            assert_eq!(transcription.language.as_deref(), Some("en"));
         }
     }
 
     #[test]
-    fn what_a_server_does_not_say_is_not_made_up() {
-        let wish = TranscriptionOptions {
+    fn fields_missing_from_the_response_are_not_invented() {
+        let options = TranscriptionOptions {
             language: Some("de".to_owned()),
             ..TranscriptionOptions::default()
         };
-        let said = |text: &str| heard(text.as_bytes(), &passage(), wish.clone());
-        let plain = said(r#"{"text": "Guten Tag"}"#).unwrap();
+        let transcribe =
+            |text: &str| parse_transcription(text.as_bytes(), &passage(), options.clone());
+        let plain = transcribe(r#"{"text": "Guten Tag"}"#).unwrap();
         assert_eq!((plain.text.as_str(), plain.words.len()), ("Guten Tag", 0));
         assert_eq!((plain.language.as_deref(), plain.unclear), (Some("de"), false));
         let number = r#"{"text": "20 Tage", "words": [{"word": "zwanzig", "start": 0.3, "end": 0.6},
             {"word": " Tage ", "start": 0.6, "end": 0.9}]}"#;
-        let number = said(number).unwrap();
+        let number = transcribe(number).unwrap();
         assert_eq!(words(&number), [("zwanzig", 10.3, 10.6), ("Tage", 10.6, 10.9)]);
-        assert!(said(r#"{"text": "\n"}"#).unwrap().unclear);
+        assert!(transcribe(r#"{"text": "\n"}"#).unwrap().unclear);
         for wrong in ["", "<html>", "{}", r#"{"error": {"message": "no"}}"#] {
-            assert!(said(wrong).is_err(), "{wrong}");
+            assert!(transcribe(wrong).is_err(), "{wrong}");
         }
     }
 
     #[test]
-    fn lines_and_remarks_are_no_words() {
-        for (said, text, unclear) in [
+    fn line_breaks_and_annotations_are_stripped() {
+        for (raw, text, unclear) in [
             (" if you answer vag\\nuely.\\n", "if you answer vaguely.", false),
             ("One line.\\nAnd another.", "One line. And another.", false),
             (" [MUSIC]\\n (coughs)\\n", "", false),
             (" I led (and built) it.\\n", "I led (and built) it.", false),
             ("\\n", "", true),
         ] {
-            let answer = format!("{{\"text\": \"{said}\"}}");
-            let heard =
-                heard(answer.as_bytes(), &passage(), TranscriptionOptions::default()).unwrap();
-            assert_eq!((heard.text.as_str(), heard.unclear), (text, unclear), "{said}");
+            let answer = format!("{{\"text\": \"{raw}\"}}");
+            let transcription =
+                parse_transcription(answer.as_bytes(), &passage(), TranscriptionOptions::default())
+                    .unwrap();
+            assert_eq!(
+                (transcription.text.as_str(), transcription.unclear),
+                (text, unclear),
+                "{raw}"
+            );
         }
     }
 
     #[test]
-    fn another_language_is_not_written_as_the_one_that_is_due() {
-        let wish = TranscriptionOptions {
+    fn speech_in_an_unexpected_language_is_not_transcribed() {
+        let options = TranscriptionOptions {
             language: Some("en".to_owned()),
             ..TranscriptionOptions::default()
         };
-        let said = |seconds: f64| {
+        let transcribe = |seconds: f64| {
             let answer = r#"{"text": "Good day.", "language": "english",
                 "language_probabilities": {"en": 0.02, "de": 0.97}}"#;
             let passage = Passage { voiced: vec![(0.0, seconds)], ..passage() };
-            let heard = heard(answer.as_bytes(), &passage, wish.clone()).unwrap();
-            (heard.text, heard.language.unwrap(), heard.unclear)
+            let transcription =
+                parse_transcription(answer.as_bytes(), &passage, options.clone()).unwrap();
+            (transcription.text, transcription.language.unwrap(), transcription.unclear)
         };
-        assert_eq!(said(2.5), (String::new(), "de".to_owned(), true));
-        assert_eq!(said(0.5), ("Good day.".to_owned(), "en".to_owned(), false));
+        assert_eq!(transcribe(2.5), (String::new(), "de".to_owned(), true));
+        assert_eq!(transcribe(0.5), ("Good day.".to_owned(), "en".to_owned(), false));
     }
 }

@@ -65,10 +65,10 @@ pub(super) struct VoiceDetector {
 
 impl AudioFrame {
     /// The level is that of the audio without its rumble.
-    pub(super) fn new(sound: &[f32], filtered: &[f32; FRAME_SAMPLES]) -> AudioFrame {
+    pub(super) fn new(audio: &[f32], filtered: &[f32; FRAME_SAMPLES]) -> AudioFrame {
         let mut samples = [0.0; FRAME_SAMPLES];
-        samples.copy_from_slice(sound);
-        let power = filtered.iter().map(|sample| sample * sample).sum::<f32>() / sound.len() as f32;
+        samples.copy_from_slice(audio);
+        let power = filtered.iter().map(|sample| sample * sample).sum::<f32>() / audio.len() as f32;
         // The epsilon is far below the smallest 16-bit signal.
         AudioFrame { samples, level: 10.0 * (power + 1e-12).log10(), has_voice: false }
     }

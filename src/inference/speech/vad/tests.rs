@@ -24,22 +24,23 @@ fn voice(rate: u32, seconds: f64, speaks: &[(f64, f64)]) -> Vec<i16> {
         [530.0, 1_840.0, 2_480.0],
     ];
     let rate = f64::from(rate);
-    let (mut noise, mut swing, mut mouth) = (Noise(7), 0.0, [[0.0; 2]; 3]);
+    let (mut noise, mut swing, mut formants) = (Noise(7), 0.0, [[0.0; 2]; 3]);
     let samples = (0..(seconds * rate) as u32).map(|n| {
         let time = f64::from(n) / rate;
         swing += 220.0 * (1.0 + 0.15 * (TAU * 0.7 * time).sin()) / rate;
         let mut sound = noise.next() * 0.01 + if swing >= 1.0 { 1.0 } else { 0.0 };
         swing %= 1.0;
-        let (syllable, way) = ((time * 4.0) as usize, (time * 4.0).fract());
-        for (n, state) in mouth.iter_mut().enumerate() {
+        let (syllable, phase) = ((time * 4.0) as usize, (time * 4.0).fract());
+        for (n, state) in formants.iter_mut().enumerate() {
             let (from, to) = (VOWELS[syllable % 4][n], VOWELS[(syllable + 1) % 4][n]);
-            let turn = (TAU * (from + (to - from) * way) / rate).cos();
-            let stay = (-PI * (80.0 + 40.0 * n as f64) / rate).exp();
-            sound = sound * (1.0 - stay) + 2.0 * stay * turn * state[0] - stay * stay * state[1];
+            let turn = (TAU * (from + (to - from) * phase) / rate).cos();
+            let decay = (-PI * (80.0 + 40.0 * n as f64) / rate).exp();
+            sound =
+                sound * (1.0 - decay) + 2.0 * decay * turn * state[0] - decay * decay * state[1];
             *state = [sound, state[0]];
         }
         let is_speaking = speaks.iter().any(|(from, to)| (*from..*to).contains(&time));
-        if is_speaking { sound * (PI * way).sin() } else { 0.0 }
+        if is_speaking { sound * (PI * phase).sin() } else { 0.0 }
     });
     let samples: Vec<f64> = samples.collect();
     let loudest = samples.iter().fold(1e-9, |most: f64, sample| most.max(sample.abs()));
@@ -47,51 +48,54 @@ fn voice(rate: u32, seconds: f64, speaks: &[(f64, f64)]) -> Vec<i16> {
     samples.map(|sample| (sample * 32_767.0) as i16).collect()
 }
 
-fn heard(rate: u32, pcm: &[i16], piece: usize) -> Vec<Passage> {
-    let mut ear = SpeechSegmenter::new(rate, 0.0).unwrap();
-    pcm.chunks(piece).for_each(|piece| ear.hear(piece));
-    ear.end();
-    std::iter::from_fn(|| ear.finished()).collect()
+fn segment(rate: u32, pcm: &[i16], piece: usize) -> Vec<Passage> {
+    let mut segmenter = SpeechSegmenter::new(rate, 0.0).unwrap();
+    pcm.chunks(piece).for_each(|piece| segmenter.hear(piece));
+    segmenter.end();
+    std::iter::from_fn(|| segmenter.finished()).collect()
 }
 
 /// The audio problem after each tenth of a second, without consecutive repeats.
-fn troubles(pcm: &[i16]) -> Vec<Option<AudioProblem>> {
-    let mut ear = SpeechSegmenter::new(16_000, 0.0).unwrap();
-    let mut troubles: Vec<_> = pcm
+fn audio_problems(pcm: &[i16]) -> Vec<Option<AudioProblem>> {
+    let mut segmenter = SpeechSegmenter::new(16_000, 0.0).unwrap();
+    let mut problems: Vec<_> = pcm
         .chunks(1_600)
         .map(|piece| {
-            ear.hear(piece);
-            ear.trouble()
+            segmenter.hear(piece);
+            segmenter.trouble()
         })
         .collect();
-    troubles.dedup();
-    troubles
+    problems.dedup();
+    problems
 }
 
-fn made(seconds: f64, mut sound: impl FnMut(f64) -> f64) -> Vec<i16> {
+fn synthesise(seconds: f64, mut sound: impl FnMut(f64) -> f64) -> Vec<i16> {
     let moments = (0..(seconds * 16_000.0) as u32).map(|n| f64::from(n) / 16_000.0);
     moments.map(|time| (sound(time) * 32_767.0) as i16).collect()
 }
 
 #[test]
-fn pieces_of_any_size_give_the_same_passages() {
+fn passages_are_independent_of_chunk_size() {
     for rate in [11_025, 16_000, 48_000] {
         let pcm = voice(rate, 7.0, &[(0.5, 2.5), (2.7, 3.5), (4.9, 6.9)]);
-        let whole = heard(rate, &pcm, pcm.len());
+        let whole = segment(rate, &pcm, pcm.len());
         assert_eq!(whole.len(), 2, "{rate}");
         for piece in [1, 37, 16_384] {
-            assert!(heard(rate, &pcm, piece) == whole, "{rate} in pieces of {piece}");
+            assert!(segment(rate, &pcm, piece) == whole, "{rate} in pieces of {piece}");
         }
     }
     let pcm = voice(16_000, 7.0, &[(0.5, 2.5), (2.7, 3.5), (4.9, 6.9)]);
     let samples: Vec<f32> = pcm.iter().map(|sample| f32::from(*sample) / 32_768.0).collect();
-    assert!(passages(&samples) == heard(16_000, &pcm, 960), "a recording is heard as a stream is");
+    assert!(
+        passages(&samples) == segment(16_000, &pcm, 960),
+        "a recording is heard as a stream is"
+    );
 }
 
 #[test]
-fn all_that_is_said_is_in_a_passage_with_some_silence_around() {
-    let said = [(1.0, 3.0), (3.5, 4.5), (6.0, 7.5)];
-    let passages = heard(16_000, &voice(16_000, 10.0, &said), 960);
+fn passages_cover_all_speech_with_silence_margins() {
+    let speech_spans = [(1.0, 3.0), (3.5, 4.5), (6.0, 7.5)];
+    let passages = segment(16_000, &voice(16_000, 10.0, &speech_spans), 960);
     let voiced: Vec<(f64, f64)> = passages
         .iter()
         .flat_map(|passage| {
@@ -99,7 +103,7 @@ fn all_that_is_said_is_in_a_passage_with_some_silence_around() {
         })
         .collect();
     assert_eq!((passages.len(), voiced.len()), (2, 3), "{voiced:?}");
-    for ((from, to), (begin, end)) in said.iter().zip(&voiced) {
+    for ((from, to), (begin, end)) in speech_spans.iter().zip(&voiced) {
         assert!((from - 0.25..=from + 0.05).contains(begin), "{voiced:?}");
         assert!((to - 0.1..=to + 0.25).contains(end), "{voiced:?}");
     }
@@ -111,19 +115,19 @@ fn all_that_is_said_is_in_a_passage_with_some_silence_around() {
 }
 
 /// Seconds from the end of speech until the first passage is finished.
-fn wait(said: (f64, f64)) -> f64 {
-    let mut ear = SpeechSegmenter::new(16_000, 0.0).unwrap();
-    for piece in voice(16_000, 20.0, &[said]).chunks(320) {
-        ear.hear(piece);
-        if ear.finished().is_some() {
-            return ear.heard_s() - said.1;
+fn wait(speech_span: (f64, f64)) -> f64 {
+    let mut segmenter = SpeechSegmenter::new(16_000, 0.0).unwrap();
+    for piece in voice(16_000, 20.0, &[speech_span]).chunks(320) {
+        segmenter.hear(piece);
+        if segmenter.finished().is_some() {
+            return segmenter.received_s() - speech_span.1;
         }
     }
     f64::INFINITY
 }
 
 #[test]
-fn a_short_answer_waits_a_little_longer_for_more() {
+fn short_utterance_needs_a_longer_pause_to_end() {
     let (word, sentence, speech) = (wait((1.0, 1.5)), wait((1.0, 4.0)), wait((1.0, 17.0)));
     assert!((1.3..1.7).contains(&word), "{word}");
     assert!((0.7..1.0).contains(&sentence), "{sentence}");
@@ -131,8 +135,8 @@ fn a_short_answer_waits_a_little_longer_for_more() {
 }
 
 #[test]
-fn whoever_never_pauses_is_cut_where_it_is_best() {
-    let passages = heard(16_000, &voice(16_000, 50.0, &[(0.0, 20.0), (20.25, 50.0)]), 4_096);
+fn continuous_speech_is_cut_at_the_best_point() {
+    let passages = segment(16_000, &voice(16_000, 50.0, &[(0.0, 20.0), (20.25, 50.0)]), 4_096);
     assert!((20.0..20.25).contains(&passages[1].from_s), "{}", passages[1].from_s);
     let mut end = 0.0;
     for passage in &passages {
@@ -147,74 +151,76 @@ fn whoever_never_pauses_is_cut_where_it_is_best() {
 #[test]
 fn a_quiet_voice_is_detected_under_loud_rumble() {
     let quiet = voice(16_000, 6.0, &[(1.0, 5.0)]).into_iter().map(|sample| sample / 30);
-    let rumble = made(6.0, |time| 0.8 * (TAU * 3.0 * time).sin());
+    let rumble = synthesise(6.0, |time| 0.8 * (TAU * 3.0 * time).sin());
     let pcm: Vec<i16> = quiet.zip(rumble).map(|(voice, rumble)| voice + rumble).collect();
-    let passages = heard(16_000, &pcm, 960);
+    let passages = segment(16_000, &pcm, 960);
     let (from, to) = passages[0].speech_span();
     assert!(passages.len() == 1 && from < 1.3 && to > 4.8, "{from} {to}");
 }
 
 #[test]
-fn sound_without_a_voice_gives_nothing() {
+fn non_speech_audio_gives_no_passages() {
     let mut noise = Noise(3);
     let mut brown = 0.0;
     let sounds: [(&str, Vec<i16>); 7] = [
         ("nothing", vec![0; 160_000]),
-        ("hiss", made(10.0, |_| noise.next() * 0.1)),
-        ("loud hiss", made(10.0, |_| noise.next() * 0.5)),
+        ("hiss", synthesise(10.0, |_| noise.next() * 0.1)),
+        ("loud hiss", synthesise(10.0, |_| noise.next() * 0.5)),
         (
             "a fan",
-            made(10.0, |_| {
+            synthesise(10.0, |_| {
                 brown = brown * 0.98 + noise.next() * 0.03;
                 brown
             }),
         ),
         (
             "hum",
-            made(10.0, |time| 0.1 * (TAU * 50.0 * time).sin() + 0.05 * (TAU * 150.0 * time).sin()),
+            synthesise(10.0, |time| {
+                0.1 * (TAU * 50.0 * time).sin() + 0.05 * (TAU * 150.0 * time).sin()
+            }),
         ),
-        ("keys", made(10.0, |time| noise.next() * 0.4 * (-(time % 0.17) * 250.0).exp())),
-        ("a tone", made(10.0, |time| 0.2 * (TAU * 440.0 * time).sin())),
+        ("keys", synthesise(10.0, |time| noise.next() * 0.4 * (-(time % 0.17) * 250.0).exp())),
+        ("a tone", synthesise(10.0, |time| 0.2 * (TAU * 440.0 * time).sin())),
     ];
     for (name, pcm) in sounds {
-        assert_eq!(heard(16_000, &pcm, 960).len(), 0, "{name}");
+        assert_eq!(segment(16_000, &pcm, 960).len(), 0, "{name}");
     }
 }
 
 #[test]
-fn silence_is_settled_and_a_passage_is_when_it_was_taken() {
-    let mut ear = SpeechSegmenter::new(16_000, 100.0).unwrap();
+fn silence_settles_at_once_and_a_passage_once_taken() {
+    let mut segmenter = SpeechSegmenter::new(16_000, 100.0).unwrap();
     let pcm = voice(16_000, 12.0, &[(5.0, 7.0)]);
-    ear.hear(&pcm[..64_000]);
-    assert!((103.4..104.0).contains(&ear.settled_s()), "{}", ear.settled_s());
-    assert_eq!(ear.unfinished(), None);
-    ear.hear(&pcm[64_000..104_000]);
-    let spoken = ear.unfinished().unwrap();
+    segmenter.hear(&pcm[..64_000]);
+    assert!((103.4..104.0).contains(&segmenter.settled_s()), "{}", segmenter.settled_s());
+    assert_eq!(segmenter.unfinished(), None);
+    segmenter.hear(&pcm[64_000..104_000]);
+    let spoken = segmenter.unfinished().unwrap();
     assert!((104.4..105.0).contains(&spoken.from_s), "{}", spoken.from_s);
-    assert_eq!(ear.settled_s(), spoken.from_s);
-    ear.hear(&pcm[104_000..]);
-    assert_eq!((ear.heard_s(), ear.settled_s()), (112.0, spoken.from_s));
-    assert_eq!(ear.finished().unwrap().from_s, spoken.from_s);
-    assert!((111.4..112.0).contains(&ear.settled_s()), "{}", ear.settled_s());
-    ear.end();
-    assert_eq!((ear.finished(), ear.settled_s()), (None, 112.0));
+    assert_eq!(segmenter.settled_s(), spoken.from_s);
+    segmenter.hear(&pcm[104_000..]);
+    assert_eq!((segmenter.received_s(), segmenter.settled_s()), (112.0, spoken.from_s));
+    assert_eq!(segmenter.finished().unwrap().from_s, spoken.from_s);
+    assert!((111.4..112.0).contains(&segmenter.settled_s()), "{}", segmenter.settled_s());
+    segmenter.end();
+    assert_eq!((segmenter.finished(), segmenter.settled_s()), (None, 112.0));
 }
 
 #[test]
-fn whoever_goes_on_where_it_was_settled_hears_the_same() {
+fn resuming_from_the_settled_time_gives_the_same_passages() {
     let pcm = voice(48_000, 9.0, &[(0.5, 3.0), (5.0, 8.0)]);
-    let whole = heard(48_000, &pcm, 960);
+    let whole = segment(48_000, &pcm, 960);
     let from_s = whole[0].from_s + whole[0].seconds();
-    let mut ear = SpeechSegmenter::new(48_000, from_s).unwrap();
-    ear.hear(&pcm[(from_s * 48_000.0).round() as usize..]);
-    ear.end();
-    let again = ear.finished().unwrap();
+    let mut segmenter = SpeechSegmenter::new(48_000, from_s).unwrap();
+    segmenter.hear(&pcm[(from_s * 48_000.0).round() as usize..]);
+    segmenter.end();
+    let again = segmenter.finished().unwrap();
     assert!((again.from_s - whole[1].from_s).abs() < 0.05);
     assert!((again.seconds() - whole[1].seconds()).abs() < 0.05);
 }
 
 #[test]
-fn a_listening_begins_at_a_time_that_can_be() {
+fn invalid_start_time_or_sample_rate_is_rejected() {
     for wrong in [-1.0, f64::NAN, f64::INFINITY, 1e9] {
         assert_eq!(SpeechSegmenter::new(16_000, wrong).err(), Some(AudioError::Begin));
     }
@@ -222,21 +228,21 @@ fn a_listening_begins_at_a_time_that_can_be() {
 }
 
 #[test]
-fn trouble_is_told_and_goes_away() {
+fn audio_problems_are_reported_and_then_cleared() {
     use AudioProblem::{Clipped, Dead, Noisy, Silent};
     let voice = voice(16_000, 12.0, &[(0.5, 11.5)]);
     let mut noise = Noise(5);
-    for (trouble, mut pcm) in [
+    for (problem, mut pcm) in [
         (Dead, vec![0; 80_000]),
         (Dead, vec![-900; 80_000]),
-        (Silent, made(10.0, |_| noise.next() * 0.001)),
-        (Noisy, made(10.0, |_| noise.next() * 0.3)),
+        (Silent, synthesise(10.0, |_| noise.next() * 0.001)),
+        (Noisy, synthesise(10.0, |_| noise.next() * 0.3)),
         (Clipped, voice.iter().map(|sample| sample.saturating_mul(20)).collect()),
     ] {
         pcm.extend(&voice);
-        let found = troubles(&pcm);
-        assert!(found.contains(&Some(trouble)), "{trouble:?}: {found:?}");
-        assert_eq!(found.last(), Some(&None), "{trouble:?} goes away: {found:?}");
+        let found = audio_problems(&pcm);
+        assert!(found.contains(&Some(problem)), "{problem:?}: {found:?}");
+        assert_eq!(found.last(), Some(&None), "{problem:?} goes away: {found:?}");
     }
-    assert_eq!(troubles(&voice), [None]);
+    assert_eq!(audio_problems(&voice), [None]);
 }

@@ -151,8 +151,8 @@ fn vocabulary(tokenizer: &[u8]) -> Result<Vec<u8>, ModelFileError> {
     }
     // GPT-2's byte alphabet: a printable byte maps to itself, and the others follow from U+0100.
     let unprintable: Vec<u8> = (0..=32).chain(127..=160).chain([173]).collect();
-    let byte = |letter: char| {
-        u8::try_from(letter).ok().or_else(|| unprintable.get(letter as usize - 256).copied())
+    let byte = |character: char| {
+        u8::try_from(character).ok().or_else(|| unprintable.get(character as usize - 256).copied())
     };
     let mut out = (tokens.len() as u32).to_le_bytes().to_vec();
     for token in tokens.values() {

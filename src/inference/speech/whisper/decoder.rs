@@ -20,18 +20,18 @@ pub(super) struct Decoder {
 
 struct DecoderBlock {
     /// Self-attention.
-    back: Attention,
+    self_attention: Attention,
     /// Cross-attention over the audio.
-    over: Attention,
-    feed: FeedForward,
+    cross_attention: Attention,
+    feed_forward: FeedForward,
 }
 
 /// The state of decoding one passage.
 pub(super) struct DecoderState<'a> {
     decoder: &'a Decoder,
-    heard: Vec<CrossAttentionCache>,
+    cross_cache: Vec<CrossAttentionCache>,
     /// Self-attention keys and values of the tokens so far, per block.
-    written: Vec<(Vec<f32>, Vec<f32>)>,
+    self_cache: Vec<(Vec<f32>, Vec<f32>)>,
     length: usize,
     /// Heads whose cross-attention is recorded, as block and head.
     watched: &'a [HeadIndex],
@@ -56,9 +56,9 @@ impl Decoder {
         for n in 0..sizes.decoder_layers {
             let block = format!("decoder.blocks.{n}");
             blocks.push(DecoderBlock {
-                back: Attention::take(tensors, &format!("{block}.attn"), width)?,
-                over: Attention::take(tensors, &format!("{block}.cross_attn"), width)?,
-                feed: FeedForward::take(tensors, &block, width)?,
+                self_attention: Attention::take(tensors, &format!("{block}.attn"), width)?,
+                cross_attention: Attention::take(tensors, &format!("{block}.cross_attn"), width)?,
+                feed_forward: FeedForward::take(tensors, &block, width)?,
             });
         }
         let vocabulary = sizes.vocabulary;
@@ -73,15 +73,20 @@ impl Decoder {
     }
 
     /// Starts decoding the encoder's output.
-    pub(super) fn begin<'a>(&'a self, heard: &[f32], watched: &'a [HeadIndex]) -> DecoderState<'a> {
-        let (width, size, length) = (self.width, self.width / self.heads, heard.len() / self.width);
-        let heard = self.blocks.iter().map(|block| {
-            let keys = block.over.key.apply(heard);
+    pub(super) fn begin<'a>(
+        &'a self,
+        encoded: &[f32],
+        watched: &'a [HeadIndex],
+    ) -> DecoderState<'a> {
+        let (width, size, length) =
+            (self.width, self.width / self.heads, encoded.len() / self.width);
+        let encoded = self.blocks.iter().map(|block| {
+            let keys = block.cross_attention.key.apply(encoded);
             let mut by_head = Vec::with_capacity(keys.len());
             for at in (0..width).step_by(size) {
                 keys.chunks_exact(width).for_each(|key| by_head.extend(&key[at..at + size]));
             }
-            let values = block.over.value.apply(heard);
+            let values = block.cross_attention.value.apply(encoded);
             let mut turned = Vec::with_capacity(values.len());
             (0..width).for_each(|at| turned.extend(values.iter().skip(at).step_by(width)));
             CrossAttentionCache {
@@ -89,15 +94,21 @@ impl Decoder {
                 values: QuantisedMatrix::of(length, &turned),
             }
         });
-        let written = vec![Default::default(); self.blocks.len()];
-        DecoderState { decoder: self, heard: heard.collect(), written, length: 0, watched }
+        let self_cache = vec![Default::default(); self.blocks.len()];
+        DecoderState {
+            decoder: self,
+            cross_cache: encoded.collect(),
+            self_cache,
+            length: 0,
+            watched,
+        }
     }
 }
 
 impl DecoderState<'_> {
     /// The number of audio positions.
-    pub(super) fn heard_length(&self) -> usize {
-        self.heard.first().map_or(0, |heard| heard.values.columns())
+    pub(super) fn audio_length(&self) -> usize {
+        self.cross_cache.first().map_or(0, |cache| cache.values.columns())
     }
 
     /// Whether the context has no room for the two timestamps that end and start a sentence.
@@ -106,8 +117,8 @@ impl DecoderState<'_> {
     }
 
     /// Appends tokens and returns the logits of the next one. Adds one cross-attention row per
-    /// watched head to `looks`.
-    pub(super) fn go_on(&mut self, tokens: &[usize], looks: &mut Vec<f32>) -> Vec<f32> {
+    /// watched head to `attention_weights`.
+    pub(super) fn step(&mut self, tokens: &[usize], attention_weights: &mut Vec<f32>) -> Vec<f32> {
         let decoder = self.decoder;
         let width = decoder.width;
         let mut rows = Vec::with_capacity(tokens.len() * width);
@@ -116,9 +127,9 @@ impl DecoderState<'_> {
         }
         vector::add(&mut rows, &decoder.places[self.length * width..]);
         for (n, block) in decoder.blocks.iter().enumerate() {
-            self.look_back(n, &block.back, &mut rows);
-            self.look_over(n, &block.over, &mut rows, looks);
-            block.feed.add_to(&mut rows);
+            self.self_attend(n, &block.self_attention, &mut rows);
+            self.cross_attend(n, &block.cross_attention, &mut rows, attention_weights);
+            block.feed_forward.add_to(&mut rows);
         }
         self.length += tokens.len();
         let last = decoder.norm.apply(&rows[rows.len() - width..]);
@@ -128,11 +139,11 @@ impl DecoderState<'_> {
     }
 
     /// Causal self-attention.
-    fn look_back(&mut self, n: usize, attention: &Attention, rows: &mut [f32]) {
+    fn self_attend(&mut self, n: usize, attention: &Attention, rows: &mut [f32]) {
         let (width, size) = (self.decoder.width, self.decoder.width / self.decoder.heads);
         let normed = attention.norm.apply(rows);
         let queries = attention.query.apply(&normed);
-        let (keys, values) = &mut self.written[n];
+        let (keys, values) = &mut self.self_cache[n];
         keys.extend(attention.key.apply(&normed));
         values.extend(attention.value.apply(&normed));
         let mut taken = vec![0.0; rows.len()];
@@ -143,16 +154,22 @@ impl DecoderState<'_> {
             for at in (0..width).step_by(size) {
                 let part = at..at + size;
                 let (query, taken) = (&query[part.clone()], &mut taken[part]);
-                vector::take(query, &keys[..seen], &values[..seen], (at, width), taken);
+                vector::attend(query, &keys[..seen], &values[..seen], (at, width), taken);
             }
         }
         vector::add(rows, &attention.out.apply(&taken));
     }
 
     /// Cross-attention over the audio.
-    fn look_over(&self, n: usize, attention: &Attention, rows: &mut [f32], looks: &mut Vec<f32>) {
+    fn cross_attend(
+        &self,
+        n: usize,
+        attention: &Attention,
+        rows: &mut [f32],
+        attention_weights: &mut Vec<f32>,
+    ) {
         let (width, size) = (self.decoder.width, self.decoder.width / self.decoder.heads);
-        let CrossAttentionCache { keys, values } = &self.heard[n];
+        let CrossAttentionCache { keys, values } = &self.cross_cache[n];
         let length = values.columns();
         let queries = attention.query.apply(&attention.norm.apply(rows));
         let mut taken = vec![0.0; rows.len()];
@@ -167,10 +184,10 @@ impl DecoderState<'_> {
                 keys.rows(head * length..(head + 1) * length)
                     .dot(&query[part.clone()], &mut weights);
                 weights.iter_mut().for_each(|weight| *weight *= scale);
-                vector::weigh(&mut weights);
+                vector::softmax(&mut weights);
                 values.rows(part.clone()).dot(&weights, &mut taken[part]);
                 if row + 1 == count && self.watched.contains(&(n, head)) {
-                    looks.extend(&weights);
+                    attention_weights.extend(&weights);
                 }
             }
         }

@@ -41,7 +41,7 @@ struct KnownModel {
     others: &'static [HeadIndex],
     /// Offset of these heads' attention from the speech, in positions, for the English-only and
     /// multilingual variants; negative is earlier. Measured on 100 to 400 words of TIMIT.
-    behind: (isize, isize),
+    alignment_offset: (isize, isize),
 }
 
 const fn known(name: &'static str, layers: (usize, usize), width: usize) -> KnownModel {
@@ -53,7 +53,7 @@ const fn known(name: &'static str, layers: (usize, usize), width: usize) -> Know
         width,
         english: &[],
         others: &[],
-        behind: (0, 0),
+        alignment_offset: (0, 0),
     }
 }
 
@@ -62,13 +62,13 @@ const KNOWN: [KnownModel; 6] = [
     KnownModel {
         english: &[(1, 0), (2, 0), (2, 5), (3, 0), (3, 1), (3, 2), (3, 3), (3, 4)],
         others: &[(2, 2), (3, 0), (3, 2), (3, 3), (3, 4), (3, 5)],
-        behind: (4, 3),
+        alignment_offset: (4, 3),
         ..known("tiny", (4, 4), 384)
     },
     KnownModel {
         english: &[(3, 3), (4, 7), (5, 1), (5, 5), (5, 7)],
         others: &[(3, 1), (4, 2), (4, 3), (4, 7), (5, 1), (5, 2), (5, 4), (5, 6)],
-        behind: (-5, -3),
+        alignment_offset: (-5, -3),
         ..known("base", (6, 6), 512)
     },
     KnownModel {
@@ -94,7 +94,7 @@ const KNOWN: [KnownModel; 6] = [
             (11, 4),
         ],
         others: &[(5, 3), (5, 9), (8, 0), (8, 4), (8, 7), (8, 8), (9, 0), (9, 7), (9, 9), (10, 5)],
-        behind: (-2, -2),
+        alignment_offset: (-2, -2),
         ..known("small", (12, 12), 768)
     },
     KnownModel {
@@ -143,7 +143,7 @@ impl WhisperDimensions {
 
     /// The alignment heads. If none are known, all heads in the decoder's upper half, most of which
     /// attend to the word being generated.
-    pub(super) fn watched(&self) -> Vec<HeadIndex> {
+    pub(super) fn alignment_heads(&self) -> Vec<HeadIndex> {
         let known = self.known().map_or(&[][..], |known| match self.is_multilingual() {
             true => known.others,
             false => known.english,
@@ -156,8 +156,8 @@ impl WhisperDimensions {
     }
 
     /// Offset of the alignment heads' attention from the speech, in positions.
-    pub(super) fn behind(&self) -> isize {
-        let (english, others) = self.known().map_or((0, 0), |known| known.behind);
+    pub(super) fn alignment_offset(&self) -> isize {
+        let (english, others) = self.known().map_or((0, 0), |known| known.alignment_offset);
         if self.is_multilingual() { others } else { english }
     }
 

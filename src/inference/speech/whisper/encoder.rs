@@ -12,7 +12,7 @@ use super::mel_spectrogram::MelSpectrogram;
 use super::vector;
 
 /// Queries per attention batch, so that their weights fit in the CPU cache.
-const LOOKING_AT_ONCE: usize = 192;
+const QUERY_BATCH: usize = 192;
 
 /// The encoder's weights.
 pub(super) struct AudioEncoder {
@@ -20,9 +20,9 @@ pub(super) struct AudioEncoder {
     heads: usize,
     mel: MelSpectrogram,
     /// Convolution over three spectrogram frames.
-    near: QuantisedLinear,
+    conv1: QuantisedLinear,
     /// A second convolution, with stride 2.
-    wider: QuantisedLinear,
+    conv2: QuantisedLinear,
     /// Positional embeddings.
     places: Vec<f32>,
     blocks: Vec<(Attention, FeedForward)>,
@@ -46,9 +46,9 @@ impl AudioEncoder {
         Ok(AudioEncoder {
             width,
             heads: sizes.heads,
-            near: QuantisedLinear::take_window(tensors, "encoder.conv1", mel.bands(), width)?,
+            conv1: QuantisedLinear::take_window(tensors, "encoder.conv1", mel.bands(), width)?,
             mel,
-            wider: QuantisedLinear::take_window(tensors, "encoder.conv2", width, width)?,
+            conv2: QuantisedLinear::take_window(tensors, "encoder.conv2", width, width)?,
             places: tensors.plain("encoder.positional_embedding", AUDIO_LENGTH * width)?,
             blocks,
             norm: WhisperNorm::take(tensors, "encoder.ln_post", width)?,
@@ -56,58 +56,58 @@ impl AudioEncoder {
     }
 
     /// Encodes audio into `length` positions. Returns `None` after a stop.
-    pub(super) fn hear(
+    pub(super) fn encode(
         &self,
         samples: &[f32],
         length: usize,
         stop: &StopSignal,
     ) -> Option<Vec<f32>> {
         let (width, bands, steps) = (self.width, self.mel.bands(), 2 * length);
-        let sound = self.mel.listen(samples, steps);
-        // Zero-padded by one frame at both ends, like the output of `listen`.
+        let spectrogram = self.mel.compute(samples, steps);
+        // Zero-padded by one frame at both ends, like the output of `compute`.
         let mut near = vec![0.0; (steps + 2) * width];
         let inner = &mut near[width..(steps + 1) * width];
-        self.near.apply_to(rows(&sound, steps, 3 * bands, bands), inner);
-        vector::bend(inner);
-        let mut heard = vec![0.0; length * width];
-        self.wider.apply_to(rows(&near, length, 3 * width, 2 * width), &mut heard);
-        vector::bend(&mut heard);
-        vector::add(&mut heard, &self.places);
+        self.conv1.apply_to(rows(&spectrogram, steps, 3 * bands, bands), inner);
+        vector::gelu(inner);
+        let mut hidden = vec![0.0; length * width];
+        self.conv2.apply_to(rows(&near, length, 3 * width, 2 * width), &mut hidden);
+        vector::gelu(&mut hidden);
+        vector::add(&mut hidden, &self.places);
         for (attention, feed) in &self.blocks {
-            if stop.is_told() {
+            if stop.is_cancelled() {
                 return None;
             }
-            self.look_around(attention, &mut heard);
-            feed.add_to(&mut heard);
+            self.self_attend(attention, &mut hidden);
+            feed.add_to(&mut hidden);
         }
-        Some(self.norm.apply(&heard))
+        Some(self.norm.apply(&hidden))
     }
 
     /// Self-attention over all positions.
-    fn look_around(&self, attention: &Attention, heard: &mut [f32]) {
+    fn self_attend(&self, attention: &Attention, hidden: &mut [f32]) {
         let (width, size) = (self.width, self.width / self.heads);
-        let length = heard.len() / width;
-        let normed = attention.norm.apply(heard);
+        let length = hidden.len() / width;
+        let normed = attention.norm.apply(hidden);
         let queries = attention.query.apply(&normed);
         let keys = attention.key.apply(&normed);
         let values = attention.value.apply(&normed);
-        let mut taken = vec![0.0; heard.len()];
-        let mut weights = vec![0.0; LOOKING_AT_ONCE * length];
+        let mut taken = vec![0.0; hidden.len()];
+        let mut weights = vec![0.0; QUERY_BATCH * length];
         let scale = 1.0 / (size as f32).sqrt();
         for at in (0..width).step_by(size) {
             let keys = rows(&keys[at..], length, size, width).transpose();
             let values = rows(&values[at..], length, size, width);
-            for from in (0..length).step_by(LOOKING_AT_ONCE) {
-                let count = LOOKING_AT_ONCE.min(length - from);
+            for from in (0..length).step_by(QUERY_BATCH) {
+                let count = QUERY_BATCH.min(length - from);
                 let place = from * width + at;
                 let weights = &mut weights[..count * length];
                 let queries = rows(&queries[place..], count, size, width);
                 multiply(rows_mut(weights, count, length, length), queries, keys, scale);
-                weights.chunks_exact_mut(length).for_each(vector::weigh);
+                weights.chunks_exact_mut(length).for_each(vector::softmax);
                 let weights = rows(weights, count, length, length);
                 multiply(rows_mut(&mut taken[place..], count, size, width), weights, values, 1.0);
             }
         }
-        vector::add(heard, &attention.out.apply(&taken));
+        vector::add(hidden, &attention.out.apply(&taken));
     }
 }

@@ -103,7 +103,7 @@ impl Tensors {
             Some(Tensor::Matrix(matrix)) if (matrix.columns(), matrix.len()) == (columns, rows) => {
                 Ok(matrix)
             }
-            found => Err(unfit(name, found)),
+            found => Err(tensor_error(name, found)),
         }
     }
 
@@ -111,12 +111,12 @@ impl Tensors {
     pub(super) fn plain(&mut self, name: &str, count: usize) -> Result<Vec<f32>, ModelFileError> {
         match self.0.remove(name) {
             Some(Tensor::Plain(numbers)) if numbers.len() == count => Ok(numbers),
-            found => Err(unfit(name, found)),
+            found => Err(tensor_error(name, found)),
         }
     }
 }
 
-fn unfit(name: &str, found: Option<Tensor>) -> ModelFileError {
+fn tensor_error(name: &str, found: Option<Tensor>) -> ModelFileError {
     match found {
         Some(_) => {
             ModelFileError::Damaged(format!("the size of `{name}` does not match the model"))
@@ -161,13 +161,13 @@ impl<R: Read> GgmlReader<R> {
         if !is_whisper {
             return Err(ModelFileError::Foreign("another kind of ggml model"));
         }
-        let is_sound = (width, heads) == (text_width, text_heads)
+        let is_valid = (width, heads) == (text_width, text_heads)
             && (1..=WIDTH_MAX).contains(&width)
             && (1..=HEADS_MAX).contains(&heads)
             && width.is_multiple_of(heads)
             && [encoder_layers, decoder_layers].iter().all(|n| (1..=LAYERS_MAX).contains(n))
             && (1..=BANDS_MAX).contains(&bands);
-        if !is_sound {
+        if !is_valid {
             return Err(ModelFileError::Damaged("its dimensions are inconsistent".to_owned()));
         }
         Ok(WhisperDimensions { vocabulary, width, heads, encoder_layers, decoder_layers, bands })

@@ -9,7 +9,7 @@ use super::decoder::{Decoder, DecoderState};
 use super::dimensions::{AUDIO_LENGTH, HeadIndex, POSITIONS_PER_SECOND};
 use super::tokens::WhisperTokens;
 use super::vector;
-use crate::speech::is_due;
+use crate::speech::is_expected_language;
 
 /// Maximum tokens generated: half the text context, as in training.
 const TOKENS_MAX: usize = 224;
@@ -56,11 +56,11 @@ pub(super) struct DecodedText {
     /// Text tokens, with an end timestamp after each sentence.
     pub(super) tokens: Vec<usize>,
     /// Cross-attention per token, one row per watched head.
-    pub(super) looks: Vec<f32>,
+    pub(super) attention_weights: Vec<f32>,
     /// The number of audio positions.
     pub(super) length: usize,
     /// Mean log probability of the text tokens.
-    pub(super) sure: f32,
+    pub(super) log_probability: f32,
     /// The no-speech probability.
     pub(super) silence: f32,
     /// Decoding repeated itself or did not terminate.
@@ -100,9 +100,9 @@ enum AllowedToken {
 }
 
 impl DecodedText {
-    fn push(&mut self, token: usize, looks: &[f32]) {
+    fn push(&mut self, token: usize, attention_weights: &[f32]) {
         self.tokens.push(token);
-        self.looks.extend(looks);
+        self.attention_weights.extend(attention_weights);
     }
 
     /// Removes a last sentence that repeats the text before it. Models do this for noise.
@@ -113,7 +113,8 @@ impl DecodedText {
         let before: Vec<usize> = self.tokens[..from].iter().copied().filter(|t| *t < end).collect();
         let sentence = &self.tokens[from..=last];
         if sentence.len() >= ECHO_TOKENS_MIN && before.ends_with(sentence) {
-            self.looks.truncate(self.looks.len() / self.tokens.len() * from);
+            self.attention_weights
+                .truncate(self.attention_weights.len() / self.tokens.len() * from);
             self.tokens.truncate(from);
         }
     }
@@ -121,18 +122,18 @@ impl DecodedText {
 
 impl GreedyDecoder<'_> {
     /// Decodes the encoder's output. Returns `None` after a stop.
-    pub(super) fn write(&self, heard: &[f32], stop: &StopSignal) -> Option<DecodedText> {
-        let mut text = self.decoder.begin(heard, &self.watched);
-        let mut written = DecodedText { length: text.heard_length(), ..DecodedText::default() };
-        let mut looks = Vec::new();
-        let mut fits = self.start(&mut text, &mut written, &mut looks);
+    pub(super) fn write(&self, encoded: &[f32], stop: &StopSignal) -> Option<DecodedText> {
+        let mut text = self.decoder.begin(encoded, &self.watched);
+        let mut written = DecodedText { length: text.audio_length(), ..DecodedText::default() };
+        let mut attention_weights = Vec::new();
+        let mut fits = self.start(&mut text, &mut written, &mut attention_weights);
         let (end, times, most) = (self.tokens.end(), self.tokens.times(), self.tokens_max());
-        let (mut next, mut begin, mut sure, mut said) =
+        let (mut next, mut begin, mut log_probability, mut text_tokens) =
             (AllowedToken::Begin, times, 0.0, Vec::new());
         while !fits.is_empty() {
             self.forbid(next, begin, &mut fits);
             // The model cannot count repetitions, so it is made to go on with another word.
-            self.stammer(&said).iter().for_each(|token| fits[*token] = f32::NEG_INFINITY);
+            self.stammer(&text_tokens).iter().for_each(|token| fits[*token] = f32::NEG_INFINITY);
             let token = best(&fits);
             if !fits[token].is_finite() {
                 // A damaged model gives non-finite logits and would never terminate.
@@ -143,17 +144,17 @@ impl GreedyDecoder<'_> {
             if token == end {
                 break;
             } else if token < end {
-                sure += fits[token] - vector::log_sum(&fits[..=end]);
-                said.push(token);
-                written.push(token, &looks);
-                let repeats = is_loop(&said) && self.stammer(&said).is_empty();
-                written.is_loop = said.len() >= most || text.is_full() || repeats;
+                log_probability += fits[token] - vector::log_sum(&fits[..=end]);
+                text_tokens.push(token);
+                written.push(token, &attention_weights);
+                let repeats = is_loop(&text_tokens) && self.stammer(&text_tokens).is_empty();
+                written.is_loop = text_tokens.len() >= most || text.is_full() || repeats;
                 next = AllowedToken::Any;
             } else if next != AllowedToken::Any {
                 begin = token;
                 next = AllowedToken::Text;
             } else {
-                written.push(token, &looks);
+                written.push(token, &attention_weights);
                 let (step, seconds) = self.voice_after(token - times);
                 if seconds < SENTENCE_SECONDS_MIN {
                     break;
@@ -166,17 +167,17 @@ impl GreedyDecoder<'_> {
                     next = AllowedToken::Text;
                 }
             }
-            if stop.is_told() {
+            if stop.is_cancelled() {
                 return None;
             }
             if written.is_loop {
                 break;
             }
-            looks.clear();
-            fits = text.go_on(&more, &mut looks);
+            attention_weights.clear();
+            fits = text.step(&more, &mut attention_weights);
         }
         written.drop_echo(end);
-        written.sure = sure / said.len().max(1) as f32;
+        written.log_probability = log_probability / text_tokens.len().max(1) as f32;
         Some(written)
     }
 
@@ -185,7 +186,7 @@ impl GreedyDecoder<'_> {
         &self,
         text: &mut DecoderState<'_>,
         written: &mut DecodedText,
-        looks: &mut Vec<f32>,
+        attention_weights: &mut Vec<f32>,
     ) -> Vec<f32> {
         let mut first = Vec::new();
         if !self.prompt.is_empty() {
@@ -193,7 +194,7 @@ impl GreedyDecoder<'_> {
             first.extend(self.prompt.iter().take(PROMPT_TOKENS_MAX));
         }
         first.push(self.tokens.start());
-        let fits = text.go_on(&first, looks);
+        let fits = text.step(&first, attention_weights);
         written.silence = (fits[self.tokens.silence()] - vector::log_sum(&fits)).exp();
         if written.silence >= SILENCE_MIN {
             return Vec::new();
@@ -201,18 +202,18 @@ impl GreedyDecoder<'_> {
         if !self.is_multilingual {
             return fits;
         }
-        looks.clear();
+        attention_weights.clear();
         let languages = self.tokens.languages();
-        let due = self.language.map(|token| token - languages.start);
-        let language = languages.start + spoken(&fits[languages], due, self.voiced_s());
+        let expected = self.language.map(|token| token - languages.start);
+        let language = languages.start + spoken(&fits[languages], expected, self.voiced_s());
         written.language = Some(language);
-        text.go_on(&[language, self.tokens.transcribe()], looks)
+        text.step(&[language, self.tokens.transcribe()], attention_weights)
     }
 
     /// The tokens of the stammer that the text ends in, if stammers are passed.
-    fn stammer<'t>(&self, said: &'t [usize]) -> &'t [usize] {
-        let from = said.len().checked_sub(LOOP_TOKENS_MIN).filter(|_| self.passes_stammers);
-        let Some(tail) = from.map(|from| &said[from..]) else { return &[] };
+    fn stammer<'t>(&self, text_tokens: &'t [usize]) -> &'t [usize] {
+        let from = text_tokens.len().checked_sub(LOOP_TOKENS_MIN).filter(|_| self.passes_stammers);
+        let Some(tail) = from.map(|from| &text_tokens[from..]) else { return &[] };
         let repeats = |length: &usize| tail[*length..] == tail[..tail.len() - length];
         (1..=STAMMER_TOKENS_MAX).find(repeats).map_or(&[], |length| &tail[..length])
     }
@@ -220,7 +221,7 @@ impl GreedyDecoder<'_> {
     /// Masks the tokens that cannot come next.
     fn forbid(&self, next: AllowedToken, begin: usize, fits: &mut [f32]) {
         let (end, times) = (self.tokens.end(), self.tokens.times());
-        for never in self.tokens.never() {
+        for never in self.tokens.suppressed() {
             fits[*never] = f32::NEG_INFINITY;
         }
         fits[end + 1..times].fill(f32::NEG_INFINITY);
@@ -271,17 +272,19 @@ fn best(fits: &[f32]) -> usize {
 }
 
 /// Picks the spoken language: the expected one, unless the speech is clearly in another.
-pub(super) fn spoken(fits: &[f32], due: Option<usize>, seconds: f64) -> usize {
+pub(super) fn spoken(fits: &[f32], expected: Option<usize>, seconds: f64) -> usize {
     let chance = |language: usize| (fits[language] - vector::log_sum(fits)).exp();
-    due.filter(|due| is_due(chance(*due), seconds)).unwrap_or_else(|| best(fits))
+    expected
+        .filter(|expected| is_expected_language(chance(*expected), seconds))
+        .unwrap_or_else(|| best(fits))
 }
 
 /// Whether the tokens end in a repeating sequence.
-pub(super) fn is_loop(said: &[usize]) -> bool {
-    (1..=said.len() / ROUNDS_MAX).any(|length| {
+pub(super) fn is_loop(text_tokens: &[usize]) -> bool {
+    (1..=text_tokens.len() / ROUNDS_MAX).any(|length| {
         let tail = (length * ROUNDS_MAX).max(LOOP_TOKENS_MIN);
-        said.len() >= tail && {
-            let tail = &said[said.len() - tail..];
+        text_tokens.len() >= tail && {
+            let tail = &text_tokens[text_tokens.len() - tail..];
             tail[length..] == tail[..tail.len() - length]
         }
     })

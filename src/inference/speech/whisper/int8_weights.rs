@@ -8,7 +8,7 @@ use std::ops::Range;
 
 use pulp::Arch;
 
-use super::vector::TO_WHOLE;
+use super::vector::ROUNDING_BIAS;
 
 /// An 8-bit matrix with one scale per row.
 #[derive(Debug, Default)]
@@ -49,7 +49,7 @@ impl QuantisedMatrix {
                     let scale = largest(row) / f32::from(i8::MAX);
                     let steps = if scale > 0.0 { 1.0 / scale } else { 0.0 };
                     self.scales.push(scale);
-                    let whole = |number: &f32| (number * steps + TO_WHOLE).to_bits() as i8;
+                    let whole = |number: &f32| (number * steps + ROUNDING_BIAS).to_bits() as i8;
                     self.numbers.extend(row.iter().map(whole));
                 }
             },
@@ -97,7 +97,7 @@ impl<'a> QuantisedRows<'a> {
                 let scale = largest(with) / most;
                 let steps = if scale > 0.0 { 1.0 / scale } else { 0.0 };
                 for (whole, number) in whole.iter_mut().zip(with) {
-                    *whole = (number * steps + TO_WHOLE).to_bits() as i16;
+                    *whole = (number * steps + ROUNDING_BIAS).to_bits() as i16;
                 }
                 for ((row, row_scale), out) in self.iter().zip(out) {
                     let products =

@@ -158,7 +158,7 @@ impl FeedForward {
     /// Applies the layers and adds the result to `rows` (residual connection).
     pub(super) fn add_to(&self, rows: &mut [f32]) {
         let mut wide = self.wide.apply(&self.norm.apply(rows));
-        vector::bend(&mut wide);
+        vector::gelu(&mut wide);
         vector::add(rows, &self.narrow.apply(&wide));
     }
 }

@@ -48,23 +48,23 @@ impl MelSpectrogram {
 
     /// Computes `steps` frames, with a frame of zeros at both ends for the first convolution.
     /// Frames after the end of the audio are silence.
-    pub(crate) fn listen(&self, samples: &[f32], steps: usize) -> Vec<f32> {
+    pub(crate) fn compute(&self, samples: &[f32], steps: usize) -> Vec<f32> {
         let all = steps;
         // Two more windows overlap the end of the audio.
         let steps = steps.min(samples.len() / STEP + 2);
         // Windows are centred, so the start is padded by reflection.
-        let mut sound: Vec<f32> = (0..WINDOW / 2)
+        let mut signal: Vec<f32> = (0..WINDOW / 2)
             .map(|before| samples.get(WINDOW / 2 - before).copied().unwrap_or(0.0))
             .collect();
-        sound.extend(&samples[..samples.len().min(steps * STEP)]);
-        sound.resize(steps * STEP + WINDOW, 0.0);
+        signal.extend(&samples[..samples.len().min(steps * STEP)]);
+        signal.resize(steps * STEP + WINDOW, 0.0);
 
         let (waves, frequencies) = (2 * FREQUENCIES, FREQUENCIES);
         let mut parts = vec![0.0; steps * waves];
         let basis = rows(&self.waves, WINDOW, waves, waves);
         multiply(
             rows_mut(&mut parts, steps, waves, waves),
-            rows(&sound, steps, WINDOW, STEP),
+            rows(&signal, steps, WINDOW, STEP),
             basis,
             1.0,
         );

@@ -8,10 +8,10 @@ use super::quantization::GgmlType;
 use super::token_timestamps::align;
 use super::tokens::WhisperTokens;
 use super::{
-    ModelFileError, Passage, StopSignal, TranscriptionOptions, WhisperModel, greedy_decoding, look,
-    vector,
+    ModelFileError, Passage, StopSignal, TranscriptionOptions, WhisperModel, greedy_decoding,
+    inspect, vector,
 };
-use crate::models::speech::tests::made_up::{self, SAYS};
+use crate::models::speech::tests::synthetic::{self, SAYS};
 
 fn file(bytes: &[u8]) -> tempfile::NamedTempFile {
     let mut file = tempfile::NamedTempFile::new().unwrap();
@@ -28,18 +28,19 @@ fn near(found: f32, expected: f32) {
 }
 
 #[test]
-fn a_sentence_is_read_with_its_times() {
-    let file = file(&made_up::model());
-    let about = look(file.path()).unwrap();
+fn sentence_is_transcribed_with_timestamps() {
+    let file = file(&synthetic::model());
+    let about = inspect(file.path()).unwrap();
     assert_eq!((about.name.as_str(), about.multilingual), ("unnamed.en", false));
     let model = WhisperModel::open(file.path()).unwrap();
-    let heard = model.read(&passage(), &TranscriptionOptions::default(), &StopSignal::default());
-    assert_eq!(heard.text, SAYS);
-    assert_eq!((heard.language.as_deref(), heard.unclear), (Some("en"), false));
-    let words: Vec<&str> = heard.words.iter().map(|word| word.text.as_str()).collect();
+    let transcription =
+        model.read(&passage(), &TranscriptionOptions::default(), &StopSignal::default());
+    assert_eq!(transcription.text, SAYS);
+    assert_eq!((transcription.language.as_deref(), transcription.unclear), (Some("en"), false));
+    let words: Vec<&str> = transcription.words.iter().map(|word| word.text.as_str()).collect();
     assert_eq!(words.join(" "), SAYS);
     let mut before = 7.0;
-    for word in &heard.words {
+    for word in &transcription.words {
         let is_in = |(from, to): &(f64, f64)| word.from_s >= 7.0 + from && word.to_s <= 7.0 + to;
         assert!(passage().voiced.iter().any(is_in), "{word:?} is said in a pause");
         assert!(word.from_s >= before && word.to_s > word.from_s, "{word:?} after {before}");
@@ -47,21 +48,21 @@ fn a_sentence_is_read_with_its_times() {
     }
 
     let quick = TranscriptionOptions { quick: true, ..TranscriptionOptions::default() };
-    let heard = model.read(&passage(), &quick, &StopSignal::default());
-    assert_eq!((heard.text.as_str(), heard.words.len()), (SAYS, 0));
+    let transcription = model.read(&passage(), &quick, &StopSignal::default());
+    assert_eq!((transcription.text.as_str(), transcription.words.len()), (SAYS, 0));
     let silence = Passage { voiced: Vec::new(), ..passage() };
     assert_eq!(
         model.read(&silence, &TranscriptionOptions::default(), &StopSignal::default()).text,
         ""
     );
     let stop = StopSignal::default();
-    stop.tell();
+    stop.cancel();
     assert_eq!(model.read(&passage(), &TranscriptionOptions::default(), &stop).text, "");
 }
 
 #[test]
-fn a_file_that_is_cut_or_changed_is_refused() {
-    let whole = made_up::model();
+fn truncated_or_corrupt_model_is_rejected() {
+    let whole = synthetic::model();
     for length in [4, 15, 16, 40, 60, 70_000, 300_000, whole.len() / 2, whole.len() - 1] {
         let found = WhisperModel::open(file(&whole[..length]).path()).err();
         let is_short = matches!(found, Some(ModelFileError::Short(_) | ModelFileError::Foreign(_)));
@@ -80,14 +81,14 @@ fn a_file_that_is_cut_or_changed_is_refused() {
         for at in [12, 16, 28, 32] {
             changed[at..at + 4].copy_from_slice(&count.to_le_bytes());
         }
-        look(file(&changed).path()).is_ok()
+        inspect(file(&changed).path()).is_ok()
     };
     assert_eq!((heads(32), heads(33)), (true, false));
 }
 
 #[test]
-fn a_model_that_computes_no_numbers_says_nothing() {
-    let (mut damaged, name) = (made_up::model(), b"decoder.ln.weight");
+fn model_that_outputs_nan_gives_empty_text() {
+    let (mut damaged, name) = (synthetic::model(), b"decoder.ln.weight");
     let at = damaged.windows(name.len()).rposition(|bytes| bytes == name).unwrap() + name.len();
     damaged[at..at + 32 * 4].copy_from_slice(&f32::INFINITY.to_le_bytes().repeat(32));
     let model = WhisperModel::open(file(&damaged).path()).unwrap();
@@ -98,7 +99,7 @@ fn a_model_that_computes_no_numbers_says_nothing() {
 }
 
 #[test]
-fn another_kind_of_file_is_named() {
+fn wrong_file_type_is_named_in_the_error() {
     let rows: [(&[u8], &str); 6] = [
         (b"", "an empty file"),
         (b"GGUF\x03\0\0\0\0\0\0\0\0\0\0\0\0\0", "a GGUF file"),
@@ -108,13 +109,13 @@ fn another_kind_of_file_is_named() {
         (b"lmgg\x0a\0\0\0silero-16k and more numbers than it needs to be read", "ggml model"),
     ];
     for (bytes, name) in rows {
-        let error = look(file(bytes).path()).unwrap_err().to_string();
+        let error = inspect(file(bytes).path()).unwrap_err().to_string();
         assert!(error.contains(name), "{error}");
     }
 }
 
 #[test]
-fn numbers_are_read_in_every_way_that_they_are_stored() {
+fn all_quantisation_formats_are_decoded() {
     // The scale is 0.5 and the minimum -2; all values are 3, with the fifth bit set.
     let (scale, lowest) = ([0x00, 0x38], [0x00, 0xc0]);
     let rows: [(u32, Vec<u8>, f32); 5] = [
@@ -139,7 +140,7 @@ fn numbers_are_read_in_every_way_that_they_are_stored() {
 }
 
 #[test]
-fn a_matrix_keeps_its_numbers_and_its_products() {
+fn int8_matrix_preserves_values_and_products() {
     let numbers: Vec<f32> = (0..70 * 3).map(|n| ((n * 37 % 101) as f32 - 50.0) / 50.0).collect();
     let with: Vec<f32> = (0..70).map(|n| (n as f32 * 0.7).sin()).collect();
     let matrix = QuantisedMatrix::of(70, &numbers);
@@ -155,15 +156,15 @@ fn a_matrix_keeps_its_numbers_and_its_products() {
 }
 
 #[test]
-fn loops_compute_what_the_models_were_trained_with() {
+fn vector_kernels_match_reference_values() {
     let mut numbers = [0.0, 1.0, -1.0, 3.0, -40.0];
-    vector::bend(&mut numbers);
+    vector::gelu(&mut numbers);
     for (found, expected) in numbers.into_iter().zip([0.0, 0.841_345, -0.158_655, 2.995_95, 0.0]) {
         near(found, expected);
     }
     let mut numbers = [1.0, 3.0, f32::NEG_INFINITY, 2.0];
     near(vector::log_sum(&numbers), 3.407_606);
-    vector::weigh(&mut numbers);
+    vector::softmax(&mut numbers);
     for (found, expected) in numbers.into_iter().zip([0.090_031, 0.665_241, 0.0, 0.244_728]) {
         near(found, expected);
     }
@@ -174,7 +175,7 @@ fn loops_compute_what_the_models_were_trained_with() {
 }
 
 #[test]
-fn a_tone_is_heard_at_its_frequency() {
+fn tone_appears_in_its_mel_band() {
     // Three bands: the tone's frequency, its neighbour, and one far away.
     let mut filters = vec![0.0; 3 * 201];
     for (band, frequency) in [11, 12, 100].into_iter().enumerate() {
@@ -182,7 +183,7 @@ fn a_tone_is_heard_at_its_frequency() {
     }
     let turn = std::f32::consts::TAU * 440.0 / 16_000.0;
     let tone: Vec<f32> = (0..16_000).map(|n| 0.5 * (turn * n as f32).sin()).collect();
-    let bands = MelSpectrogram::new(filters).listen(&tone, 200);
+    let bands = MelSpectrogram::new(filters).compute(&tone, 200);
     assert_eq!(bands.len(), 202 * 3);
     // With a Hann window, a tone of amplitude 0.5 has a power of (0.5 · 400 / 4)², and its
     // neighbour a quarter of that. Values are clamped eight powers of ten lower.
@@ -195,38 +196,38 @@ fn a_tone_is_heard_at_its_frequency() {
 }
 
 #[test]
-fn tokens_lie_where_the_model_looked() {
+fn token_timestamps_follow_cross_attention() {
     // Two heads: the first attends to three spans, the second is uniform.
-    let mut looks = Vec::new();
+    let mut attention_weights = Vec::new();
     for stretch in [0..10, 10..40, 40..60] {
-        looks.extend((0..60).map(|at| if stretch.contains(&at) { 0.1 } else { 0.001 }));
-        looks.extend([1.0 / 60.0; 60]);
+        attention_weights.extend((0..60).map(|at| if stretch.contains(&at) { 0.1 } else { 0.001 }));
+        attention_weights.extend([1.0 / 60.0; 60]);
     }
-    let heard: Vec<usize> = (0..60).collect();
-    assert_eq!(align(&looks, 3, 60, &heard), [0..10, 10..40, 40..60]);
+    let voiced: Vec<usize> = (0..60).collect();
+    assert_eq!(align(&attention_weights, 3, 60, &voiced), [0..10, 10..40, 40..60]);
     let pause: Vec<usize> = (0..20).chain(40..60).collect();
-    assert_eq!(align(&looks, 3, 60, &pause), [0..10, 10..20, 20..40]);
-    assert_eq!(align(&[1.0; 3 * 60], 3, 60, &heard), [0..20, 20..40, 40..60]);
-    assert_eq!(align(&looks, 3, 60, &[5, 6]), [0..0, 0..1, 1..2]);
+    assert_eq!(align(&attention_weights, 3, 60, &pause), [0..10, 10..20, 20..40]);
+    assert_eq!(align(&[1.0; 3 * 60], 3, 60, &voiced), [0..20, 20..40, 40..60]);
+    assert_eq!(align(&attention_weights, 3, 60, &[5, 6]), [0..0, 0..1, 1..2]);
 }
 
 #[test]
-fn speech_is_in_the_language_that_is_due_unless_it_is_surely_in_another() {
+fn expected_language_is_kept_unless_another_is_certain() {
     // Logits for probabilities of 88%, 11% and 1%.
     let fits = [4.477_337, 2.397_895, 0.0];
-    for (due, seconds, expected) in
+    for (language, seconds, expected) in
         [(Some(0), 5.0, 0), (Some(1), 5.0, 1), (Some(2), 5.0, 0), (Some(2), 1.0, 2), (None, 1.0, 0)]
     {
         assert_eq!(
-            greedy_decoding::spoken(&fits, due, seconds),
+            greedy_decoding::spoken(&fits, language, seconds),
             expected,
-            "{due:?} for {seconds} s"
+            "{language:?} for {seconds} s"
         );
     }
 }
 
 #[test]
-fn the_same_again_and_again_is_a_loop() {
+fn repeating_tokens_are_detected_as_a_loop() {
     let sentence: Vec<usize> = (0..7).collect();
     let two = [vec![90, 91], sentence.repeat(2)].concat();
     assert!(!greedy_decoding::is_loop(&two));
@@ -237,7 +238,7 @@ fn the_same_again_and_again_is_a_loop() {
 }
 
 #[test]
-fn orders_stand_behind_the_text() {
+fn special_tokens_follow_the_text_tokens() {
     // The published ids of the end, transcribe, no-speech and first timestamp tokens.
     let rows = [
         (51_864, [50_256, 50_358, 50_361, 50_363]),
@@ -253,7 +254,7 @@ fn orders_stand_behind_the_text() {
         let found = [tokens.end(), tokens.transcribe(), tokens.silence(), tokens.times()];
         assert_eq!(found, expected);
         assert_eq!(tokens.times() + 1501, count);
-        assert_eq!(tokens.never(), [0, 1, 3, 5]);
+        assert_eq!(tokens.suppressed(), [0, 1, 3, 5]);
         let german = tokens.of_language("de").unwrap();
         assert_eq!((german - tokens.start(), tokens.language(german)), (3, "de"));
         // A language without a token is never requested, so it is never reported as spoken.

@@ -17,7 +17,7 @@ const LANGUAGES: [&str; 100] = [
 ];
 
 /// Symbols that are never spoken. Subtitles use them for sounds, songs and speaker changes.
-const NEVER_SAID: &str = "\"()*:;<=>@[\\]^_`{|}~「」『』";
+const NON_SPEECH: &str = "\"()*:;<=>@[\\]^_`{|}~「」『』";
 
 /// Standalone dashes and quotation marks, which mark a change of speaker.
 const TURNS: [&[u8]; 8] = [b" -", b" '", b"--", b" --", b"---", b" ---", b" -(", b" -["];
@@ -29,7 +29,7 @@ const NOTES: [u8; 2] = [0xe2, 0x99];
 pub(super) struct WhisperTokens {
     words: Vec<Box<[u8]>>,
     languages: usize,
-    never: Vec<usize>,
+    suppressed: Vec<usize>,
     /// The text tokens in the order of their bytes. It is built for the first prompt.
     sorted: OnceLock<Vec<u32>>,
 }
@@ -47,8 +47,8 @@ impl WhisperTokens {
             return Err(ModelFileError::Damaged(format!("it has only {} words", words.len())));
         }
         words.truncate(end);
-        let never = (0..end).filter(|token| is_never_said(&words[*token])).collect();
-        Ok(WhisperTokens { words, languages, never, sorted: OnceLock::new() })
+        let suppressed = (0..end).filter(|token| is_non_speech(&words[*token])).collect();
+        Ok(WhisperTokens { words, languages, suppressed, sorted: OnceLock::new() })
     }
 
     /// End of text. Lower ids are text tokens, higher ids are special.
@@ -128,8 +128,8 @@ impl WhisperTokens {
     }
 
     /// Suppressed text tokens.
-    pub(super) fn never(&self) -> &[usize] {
-        &self.never
+    pub(super) fn suppressed(&self) -> &[usize] {
+        &self.suppressed
     }
 
     /// Decodes tokens to text.
@@ -144,8 +144,8 @@ impl WhisperTokens {
     }
 }
 
-fn is_never_said(word: &[u8]) -> bool {
+fn is_non_speech(word: &[u8]) -> bool {
     let bare = word.strip_prefix(b" ").unwrap_or(word);
-    let is_mark = |text: &str| !text.is_empty() && text.chars().all(|c| NEVER_SAID.contains(c));
+    let is_mark = |text: &str| !text.is_empty() && text.chars().all(|c| NON_SPEECH.contains(c));
     bare.starts_with(&NOTES) || TURNS.contains(&word) || str::from_utf8(bare).is_ok_and(is_mark)
 }

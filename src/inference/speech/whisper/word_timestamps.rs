@@ -15,22 +15,23 @@ struct VoicedPosition {
     stretch: usize,
 }
 
-/// The words with their timestamps. No word extends across a pause. `behind` is the offset of the
+/// The words with their timestamps. No word extends across a pause. `alignment_offset` is the offset of the
 /// model's attention from the speech, in positions.
 pub(super) fn words(
     tokens: &WhisperTokens,
     written: &DecodedText,
     passage: &Passage,
-    behind: isize,
+    alignment_offset: isize,
 ) -> Vec<TranscribedWord> {
     let voices = voices(&passage.voiced, written.length);
     if voices.is_empty() || written.tokens.is_empty() {
         return Vec::new();
     }
-    let seen =
-        |voice: &VoicedPosition| voice.at.saturating_add_signed(behind).min(written.length - 1);
+    let seen = |voice: &VoicedPosition| {
+        voice.at.saturating_add_signed(alignment_offset).min(written.length - 1)
+    };
     let seen: Vec<usize> = voices.iter().map(seen).collect();
-    let ranges = align(&written.looks, written.tokens.len(), written.length, &seen);
+    let ranges = align(&written.attention_weights, written.tokens.len(), written.length, &seen);
     let mut words: Vec<(Vec<u8>, Range<usize>)> = Vec::new();
     for (token, range) in written.tokens.iter().zip(ranges) {
         let bytes = tokens.bytes(*token);

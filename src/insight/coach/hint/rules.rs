@@ -8,7 +8,7 @@ use greenroom_domain::fixed_point::Milli;
 
 use super::{HintSeverity, PartialAnswer, conflicts};
 use crate::engine::ParsedAnswer;
-use crate::scoring::hints::{ONE_OCCASION, tells_no_occasion};
+use crate::scoring::hints::{ONE_OCCASION, lacks_example};
 use crate::{AnswerInput, Engine};
 
 /// A rule for one live hint.
@@ -157,7 +157,7 @@ impl HintContext<'_> {
 
     /// This advice, or a request for one concrete example if the answer only generalises.
     fn or_one_occasion(&self, text: &'static str) -> &'static str {
-        if tells_no_occasion(&self.whole.read) { ONE_OCCASION } else { text }
+        if lacks_example(&self.whole.read) { ONE_OCCASION } else { text }
     }
 
     /// Whether a story was asked for and clearly lacks this part.
@@ -186,7 +186,7 @@ fn contradiction(view: &HintContext<'_>) -> Option<RuleMatch> {
 }
 
 fn off_question(view: &HintContext<'_>) -> Option<RuleMatch> {
-    let off = self::asked(view) && view.engine.learned().says(&view.whole.read, "declined");
+    let off = self::asked(view) && view.engine.learned().can_report(&view.whole.read, "declined");
     off.then_some(())?;
     found("Come to the question itself: what was asked is still open.", None)
 }

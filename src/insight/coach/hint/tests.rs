@@ -41,7 +41,7 @@ fn all_rules(question: Option<&str>, text: &str, intensity: u8) -> Vec<&'static 
 }
 
 #[test]
-fn a_whole_story_and_a_sentence_just_begun_get_no_hint() {
+fn complete_story_and_short_fragment_get_no_hint() {
     for intensity in 1..=3 {
         assert_eq!(rule(None, FACTS, intensity), None);
         assert_eq!(rule(None, "I was working on", intensity), None);
@@ -50,7 +50,7 @@ fn a_whole_story_and_a_sentence_just_begun_get_no_hint() {
 }
 
 #[test]
-fn each_rule_asks_for_what_is_not_there() {
+fn each_rule_fires_only_when_its_element_is_missing() {
     assert!(all_rules(None, GROUP, 3).contains(&"coach.no_own_action"));
     let own = GROUP.replace("We ", "I ").replace(" we ", " I ");
     assert!(!all_rules(None, &own, 3).contains(&"coach.no_own_action"));
@@ -60,7 +60,7 @@ fn each_rule_asks_for_what_is_not_there() {
 }
 
 #[test]
-fn parts_of_a_story_are_missed_only_where_one_was_asked_for() {
+fn story_hints_apply_only_to_story_questions() {
     let hint = |asks| {
         let partial = PartialAnswer { text: GROUP, asks: Some(asks), ..PartialAnswer::default() };
         hint_at(&partial, &[], 3, 1_000_000)
@@ -71,15 +71,16 @@ fn parts_of_a_story_are_missed_only_where_one_was_asked_for() {
 
 /// On labelled training answers, the rules fire on some and have few false positives.
 #[test]
-fn each_rule_speaks_on_some_answers_and_is_mostly_right() {
+fn each_rule_fires_on_some_answers_and_is_mostly_correct() {
     let text = include_str!("../../../../assets/reading/not-quite.txt");
-    let mut told = std::collections::BTreeMap::<&str, [usize; 2]>::new();
+    let mut counts = std::collections::BTreeMap::<&str, [usize; 2]>::new();
     for row in text.split("\n\n").filter(|row| row.starts_with("# story")) {
         let mut lines = row.lines();
         let (head, question) = (lines.next().unwrap(), lines.next().unwrap());
-        let said = lines.filter(|line| !line.starts_with('-'));
-        let said: Vec<&str> = said.filter_map(|line| Some(line.split_once(' ')?.1)).collect();
-        for rule in all_rules(question.strip_prefix("? "), &said.join(" "), 3) {
+        let sentences = lines.filter(|line| !line.starts_with('-'));
+        let sentences: Vec<&str> =
+            sentences.filter_map(|line| Some(line.split_once(' ')?.1)).collect();
+        for rule in all_rules(question.strip_prefix("? "), &sentences.join(" "), 3) {
             let has = match rule {
                 "coach.no_result" => "result",
                 "coach.no_own_action" => "own_part",
@@ -87,11 +88,11 @@ fn each_rule_speaks_on_some_answers_and_is_mostly_right() {
                 "coach.off_question" => "clear",
                 _ => continue,
             };
-            told.entry(rule).or_default()[usize::from(head.contains(has))] += 1;
+            counts.entry(rule).or_default()[usize::from(head.contains(has))] += 1;
         }
     }
-    assert!(told.len() >= 3, "{told:?}");
-    for (rule, [right, wrong]) in told {
+    assert!(counts.len() >= 3, "{counts:?}");
+    for (rule, [right, wrong]) in counts {
         assert!(right >= wrong * 5, "{rule}: {right} right, {wrong} wrong");
     }
 }
@@ -99,22 +100,23 @@ fn each_rule_speaks_on_some_answers_and_is_mostly_right() {
 #[test]
 fn only_a_question_about_a_decision_asks_for_alternatives() {
     let asked = Some("Which decision about the queue was hard, and what did you choose?");
-    let told = "I decided to move the queue. It was hard because it was late, and I was tired, and \
+    let answer = "I decided to move the queue. It was hard because it was late, and I was tired, and \
         the others had gone home. I moved it in March and it was done in the same night, and my \
         manager was glad that it was over, and so was I.";
-    assert!(all_rules(asked, told, 3).contains(&"coach.no_alternative"));
+    assert!(all_rules(asked, answer, 3).contains(&"coach.no_alternative"));
     assert!(
-        !all_rules(Some("How did you move the queue?"), told, 3).contains(&"coach.no_alternative")
+        !all_rules(Some("How did you move the queue?"), answer, 3)
+            .contains(&"coach.no_alternative")
     );
     let weighed = format!(
-        "{told} I could have bought a bigger machine instead, but that would have cost too much, \
+        "{answer} I could have bought a bigger machine instead, but that would have cost too much, \
          so I decided against it."
     );
     assert!(!all_rules(asked, &weighed, 3).contains(&"coach.no_alternative"));
 }
 
 #[test]
-fn talk_around_the_question_is_told_and_a_story_is_not() {
+fn evasive_answer_gets_the_off_question_hint_and_a_story_does_not() {
     let asked = Some("Tell me about a time you improved a process.");
     let around = "That is a good question. I think processes are important in every company, and \
         people should always try to improve them. I believe that communication is the key to \
@@ -125,7 +127,7 @@ fn talk_around_the_question_is_told_and_a_story_is_not() {
 }
 
 #[test]
-fn what_does_not_fit_an_earlier_answer_comes_first_and_quotes_both() {
+fn contradiction_hint_has_top_priority_and_quotes_both_answers() {
     let earlier = ["I led a team of five people at the bank.".to_owned()];
     let text = "I led a team of twelve people at the bank.";
     let partial = PartialAnswer { text, earlier: &earlier, ..PartialAnswer::default() };
@@ -139,7 +141,7 @@ fn what_does_not_fit_an_earlier_answer_comes_first_and_quotes_both() {
 }
 
 #[test]
-fn hints_keep_their_distance_and_a_rule_speaks_twice_at_most() {
+fn hints_respect_the_cooldown_and_a_rule_fires_at_most_twice() {
     let text = format!("{GROUP} um uh um um uh er um um uh um");
     let partial = PartialAnswer { text: &text, ..PartialAnswer::default() };
     let first = hint_at(&partial, &[], 3, 0).unwrap();
@@ -158,7 +160,7 @@ fn hints_keep_their_distance_and_a_rule_speaks_twice_at_most() {
 }
 
 #[test]
-fn more_intensity_never_says_less() {
+fn higher_intensity_never_gives_fewer_hints() {
     for text in [FACTS, GROUP] {
         let count = |intensity| all_rules(Some("Tell me about a decision."), text, intensity).len();
         assert!(count(1) <= count(2) && count(2) <= count(3));

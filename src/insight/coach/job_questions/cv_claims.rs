@@ -61,10 +61,12 @@ impl Cv<'_> {
 
     /// The line with a figure that shares the most words with the ad.
     fn achievement(&self, ad: &Document) -> Option<JobQuestion> {
-        const DULL: WordClass = WordClass::FUNCTION.or(WordClass::EVERYDAY).or(WordClass::NUMBER);
+        const STOP_WORDS: WordClass =
+            WordClass::FUNCTION.or(WordClass::EVERYDAY).or(WordClass::NUMBER);
         let document = self.lines.document;
-        let telling = ad.tokens.iter().filter(|token| !token.bits.any(DULL) && !token.number);
-        let in_ad: BTreeSet<u32> = telling.map(|token| token.stem).collect();
+        let content_words =
+            ad.tokens.iter().filter(|token| !token.bits.any(STOP_WORDS) && !token.number);
+        let in_ad: BTreeSet<u32> = content_words.map(|token| token.stem).collect();
         let figures =
             amounts(document).into_iter().filter(|amount| amount.unit != AmountUnit::Year);
         let mut lines: Vec<&Line> = figures

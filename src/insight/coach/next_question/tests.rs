@@ -67,7 +67,7 @@ fn quote(chosen: &NextQuestion, answer: &str) -> String {
 }
 
 #[test]
-fn a_probe_asks_for_what_the_answer_lacked_in_the_persons_own_words() {
+fn probe_targets_the_missing_part_and_quotes_the_answer() {
     let group = "The company had a problem with late orders. The team worked on it together and \
         everyone did their part. In the end the orders were on time again and management was \
         pleased with the team.";
@@ -75,15 +75,15 @@ fn a_probe_asks_for_what_the_answer_lacked_in_the_persons_own_words() {
     assert_eq!(chosen.because.rule, "probe.own_part", "{chosen:?}");
     assert_eq!((chosen.because.about, chosen.planned), (Some(id(1)), None));
     let open_end = "I mapped every step of the returns desk with the night shift.";
-    let mut told = turn(1, QUESTION, None, Some(open_end));
-    let analysis = told.answer.as_mut().and_then(|past| past.analysis.as_mut()).unwrap();
+    let mut answered = turn(1, QUESTION, None, Some(open_end));
+    let analysis = answered.answer.as_mut().and_then(|past| past.analysis.as_mut()).unwrap();
     analysis.hints = vec![Hint {
         code: "structure.result".to_owned(),
         text: String::new(),
         from: Some(0),
         to: Some(open_end.len() as u32),
     }];
-    let chosen = next(&[told], &[], &[]);
+    let chosen = next(&[answered], &[], &[]);
     assert_eq!(chosen.because.rule, "probe.result", "{chosen:?}");
     assert!(!quote(&chosen, open_end).is_empty());
     let asked = "Which decision was hard, and what did you choose?";
@@ -96,7 +96,7 @@ fn a_probe_asks_for_what_the_answer_lacked_in_the_persons_own_words() {
 }
 
 #[test]
-fn a_whole_answer_gets_no_probe_and_no_question_two() {
+fn complete_answer_gets_no_probe_and_no_question_gets_two() {
     let whole = turn(1, QUESTION, None, Some(WHOLE));
     assert_eq!(next(std::slice::from_ref(&whole), &[], &[]).because.rule, "next.bank");
     let thin = "We talked about it and then it went on and nobody was really against the plan \
@@ -110,7 +110,7 @@ fn a_whole_answer_gets_no_probe_and_no_question_two() {
 }
 
 #[test]
-fn while_a_question_is_open_only_a_follow_up_overtakes_it() {
+fn only_a_follow_up_preempts_an_open_question() {
     let bank = bank();
     let choose = |turns: &[PracticeTurn]| {
         let practice = PracticeState { turns, planned: &[], scores: &[], heard: &[], bank: &bank };
@@ -125,7 +125,7 @@ fn while_a_question_is_open_only_a_follow_up_overtakes_it() {
 }
 
 #[test]
-fn the_plan_comes_first_and_within_it_what_was_not_shown() {
+fn planned_questions_come_first_with_uncovered_competencies_ahead() {
     let planned =
         |n: u128, competency: &str| (id(n), format!("Question {n}."), Some(competency.to_owned()));
     let shown = turn(1, QUESTION, Some("risk"), Some(WHOLE));
@@ -141,7 +141,7 @@ fn the_plan_comes_first_and_within_it_what_was_not_shown() {
 }
 
 #[test]
-fn the_bank_follows_the_trend_and_goes_where_nobody_has_asked() {
+fn bank_choice_follows_the_score_trend_and_prefers_new_competencies() {
     for (scores, level) in [
         (&[][..], 1),
         (&[55], 2),
@@ -163,20 +163,30 @@ fn the_bank_follows_the_trend_and_goes_where_nobody_has_asked() {
 }
 
 #[test]
-fn a_question_is_not_asked_twice_and_one_of_another_day_comes_later() {
+fn questions_do_not_repeat_and_previously_asked_ones_come_later() {
     let bank = bank();
-    let heard = [bank[0].text.clone()];
+    let asked_before = [bank[0].text.clone()];
     let mut turns = Vec::new();
     let mut texts = std::collections::BTreeSet::new();
     for n in 0..bank.len() {
-        let practice =
-            PracticeState { turns: &turns, planned: &[], scores: &[], heard: &heard, bank: &bank };
+        let practice = PracticeState {
+            turns: &turns,
+            planned: &[],
+            scores: &[],
+            heard: &asked_before,
+            bank: &bank,
+        };
         let chosen = choose(&practice).unwrap();
-        assert!(n > 0 || chosen.text != heard[0], "it was asked the other day");
+        assert!(n > 0 || chosen.text != asked_before[0], "it was asked the other day");
         assert!(texts.insert(chosen.text.clone()), "{}", chosen.text);
         turns.push(PracticeTurn { open: false, ..turn(n as u128, &chosen.text, None, None) });
     }
-    let practice =
-        PracticeState { turns: &turns, planned: &[], scores: &[], heard: &heard, bank: &bank };
+    let practice = PracticeState {
+        turns: &turns,
+        planned: &[],
+        scores: &[],
+        heard: &asked_before,
+        bank: &bank,
+    };
     assert_eq!(choose(&practice), None, "the bank is at its end");
 }

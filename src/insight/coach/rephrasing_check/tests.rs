@@ -16,7 +16,7 @@ fn judged(text: &str, wording: &str) -> Result<(), WordingFlaw> {
 }
 
 #[test]
-fn plain_words_about_the_answer_may_stand() {
+fn plain_rephrasing_is_accepted() {
     for wording in [
         PROBE,
         "After “removed the second scan”, what changed for your colleagues, and who noticed?",
@@ -34,7 +34,7 @@ fn plain_words_about_the_answer_may_stand() {
 }
 
 #[test]
-fn what_the_answer_does_not_hold_is_refused() {
+fn rephrasing_with_unsupported_content_is_rejected() {
     let long = format!("{PROBE} {}", "And why? ".repeat(20));
     for (wording, flaw) in [
         ("", WordingFlaw::Empty),
@@ -79,14 +79,14 @@ fn what_the_answer_does_not_hold_is_refused() {
 }
 
 #[test]
-fn advice_without_a_question_stays_so() {
+fn advice_must_not_be_rephrased_as_a_question() {
     let hint = "Say which part of this was yours.";
     assert_eq!(judged(hint, "Tell which step you took yourself, apart from the others."), Ok(()));
     assert_eq!(judged(hint, "Which step was yours?"), Err(WordingFlaw::NoQuestion));
 }
 
 #[test]
-fn a_quote_has_its_place_in_code_points() {
+fn quote_span_is_in_code_points() {
     let text = "I cut the café run in half.";
     assert_eq!(place_of(" run in half ", text), Some((15, 26)));
     for wrong in ["", " ", "Run in half", "un in half", "run in hal", "ten people"] {
@@ -98,7 +98,7 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..Default::default() })]
 
     #[test]
-    fn any_text_is_judged_and_a_number_from_nowhere_never_stands(
+    fn any_text_is_checked_and_invented_numbers_are_rejected(
         text in ".{0,60}", number in 41_u32..99_999,
     ) {
         let _ = judged(PROBE, &text);
@@ -107,7 +107,7 @@ proptest! {
     }
 
     #[test]
-    fn any_part_of_the_answer_is_a_quote_exactly_if_it_is_whole_words(
+    fn substring_is_a_quote_only_on_word_boundaries(
         from in 0_usize..120, length in 1_usize..40,
     ) {
         let part: String = ANSWER.chars().skip(from).take(length).collect();

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{DateClaimKind, TOLD_MAX};
+use super::{DateClaimKind, MENTIONS_MAX};
 use crate::consistency::topic_words::names;
 use crate::scoring::signals::{Amount, AmountUnit, amounts};
 use crate::text::dates::date_at;
@@ -24,7 +24,7 @@ pub(super) fn employers(document: &Document, asked: &[u32]) -> Vec<(Range<usize>
     for at in 0..document.tokens.len() {
         let there = matches!(document.fold_at(at), "there" | "them") && !asked.is_empty();
         let own = if there { asked.to_vec() } else { names(document, at..at + 1) };
-        let full = found.len() == TOLD_MAX;
+        let full = found.len() == MENTIONS_MAX;
         match found.last_mut() {
             _ if own.is_empty() => {}
             // Extend a name only without punctuation, since two employers may be adjacent.
@@ -56,7 +56,7 @@ pub(super) fn times(document: &Document) -> Vec<(Range<usize>, DateClaimKind)> {
     let mut found: Vec<(Range<usize>, DateClaimKind)> = Vec::new();
     for at in 0..document.tokens.len() {
         let free = found.last().is_none_or(|(last, _)| last.end <= at);
-        found.extend(date(at).filter(|_| free && found.len() < TOLD_MAX));
+        found.extend(date(at).filter(|_| free && found.len() < MENTIONS_MAX));
     }
     let length = |amount: Amount| {
         // "Three years later" is a point in time.
@@ -76,6 +76,6 @@ pub(super) fn times(document: &Document) -> Vec<(Range<usize>, DateClaimKind)> {
         };
         Some((amount.range, DateClaimKind::For(months)))
     };
-    found.extend(amounts(document).into_iter().filter_map(length).take(TOLD_MAX));
+    found.extend(amounts(document).into_iter().filter_map(length).take(MENTIONS_MAX));
     found
 }

@@ -29,7 +29,7 @@ pub(crate) enum TenureClaim {
 }
 
 /// The training label of each [`TenureClaim`], in the order of the weights.
-pub(super) const STAYS: [(&str, TenureClaim); 6] = [
+pub(super) const TENURE_LABELS: [(&str, TenureClaim); 6] = [
     ("not", TenureClaim::Not),
     ("there", TenureClaim::There),
     ("began", TenureClaim::Began),
@@ -58,8 +58,8 @@ const SMALL: WordClass = WordClass::FUNCTION
     .or(WordClass::NOT);
 
 /// Maximum distance between a name and a related time, in sentences and in words.
-const APART_MAX: usize = 2;
-const WORDS_APART_MAX: usize = 60;
+const SENTENCE_DISTANCE_MAX: usize = 2;
+const WORD_DISTANCE_MAX: usize = 60;
 
 /// Words of context on each side.
 const AROUND: usize = 30;
@@ -71,12 +71,12 @@ impl EmployerMention {
         let (name, time) = (of(self.name.start), of(self.time.start));
         let (first, last) = (name.min(time), name.max(time));
         let all = first.saturating_sub(1)..(last + 2).min(document.sentences.len());
-        let near = self.name.start.abs_diff(self.time.start) <= WORDS_APART_MAX;
-        (near && last - first <= APART_MAX).then_some(all)
+        let near = self.name.start.abs_diff(self.time.start) <= WORD_DISTANCE_MAX;
+        (near && last - first <= SENTENCE_DISTANCE_MAX).then_some(all)
     }
 
     /// Emits the features of the mention's context.
-    pub(super) fn look(&self, document: &Document, see: EmitFeature<'_>) {
+    pub(super) fn emit_features(&self, document: &Document, emit: EmitFeature<'_>) {
         let Some(sentences) = self.sentences(document) else { return };
         let all = &document.sentences[sentences];
         // Name and time each count as one word.
@@ -100,8 +100,8 @@ impl EmployerMention {
         let together = u8::from(!tokens[first..last].iter().any(ends));
         let kind = if self.length { 'l' } else { 'd' };
         let order = if name < time { '<' } else { '>' };
-        see(format_args!("{kind} order {order} {together}"));
-        see(format_args!("{kind} apart {}", ((last - first) / 3).min(6)));
+        emit(format_args!("{kind} order {order} {together}"));
+        emit(format_args!("{kind} apart {}", ((last - first) / 3).min(6)));
         // Keep function words and generalise the rest: "i was a x at [X]".
         let kind_of = |at: usize| match words[at] {
             word if at == name || at == time => word,
@@ -119,45 +119,45 @@ impl EmployerMention {
             } else {
                 '>'
             };
-            see(format_args!("{kind} {word}"));
-            see(format_args!("{kind} {side} {word}"));
+            emit(format_args!("{kind} {word}"));
+            emit(format_args!("{kind} {side} {word}"));
             if let Some(next) = words.get(at + 1) {
-                see(format_args!("{kind} {word} {next}"));
+                emit(format_args!("{kind} {word} {next}"));
             }
             for row in (3..6).filter_map(|count| kinds.get(at..at + count)) {
-                see(format_args!("{kind} row {}", row.join(" ")));
+                emit(format_args!("{kind} row {}", row.join(" ")));
             }
         }
         for (what, at) in [("name", name), ("time", time)] {
             let start = tokens[..at].iter().rposition(ends).map_or(0, |end| end + 1);
             let end = tokens[at..].iter().position(ends).map_or(words.len(), |end| at + end + 1);
-            look_beside(&words, at, start..end, &format!("{kind} {what}"), see);
+            emit_context_features(&words, at, start..end, &format!("{kind} {what}"), emit);
         }
     }
 }
 
 /// Emits features for the neighbours and the sentence of a name or a time.
-fn look_beside(
+fn emit_context_features(
     words: &[&str],
     at: usize,
     sentence: Range<usize>,
     what: &str,
-    see: EmitFeature<'_>,
+    emit: EmitFeature<'_>,
 ) {
     let before = |far: usize| at.checked_sub(far).map_or("^", |at| words[at]);
-    let behind = |far: usize| words.get(at + far).copied().unwrap_or("^");
+    let word_after = |far: usize| words.get(at + far).copied().unwrap_or("^");
     for far in 1..4 {
-        see(format_args!("{what} -{far} {}", before(far)));
-        see(format_args!("{what} +{far} {}", behind(far)));
+        emit(format_args!("{what} -{far} {}", before(far)));
+        emit(format_args!("{what} +{far} {}", word_after(far)));
     }
-    see(format_args!("{what} after {} {}", before(2), before(1)));
-    see(format_args!("{what} before {} {}", behind(1), behind(2)));
+    emit(format_args!("{what} after {} {}", before(2), before(1)));
+    emit(format_args!("{what} before {} {}", word_after(1), word_after(2)));
     let own = &words[sentence];
     let has = |list: &[&str]| u8::from(own.iter().any(|word| list.contains(word)));
     let (i, we) = (has(&["i", "my", "me", "i'd", "i've"]), has(&["we", "our", "us"]));
     let they = has(&["they", "their", "he", "she", "his", "her"]);
-    see(format_args!("{what} beside {i}{we}{they}"));
-    own.iter().for_each(|word| see(format_args!("{what} with {word}")));
+    emit(format_args!("{what} beside {i}{we}{they}"));
+    own.iter().for_each(|word| emit(format_args!("{what} with {word}")));
 }
 
 /// The score margin for employment at that date, or for the duration being the whole employment.
@@ -177,16 +177,20 @@ pub(super) fn kind(sums: &LabelScores) -> (usize, i32) {
 
 impl CvModel {
     /// Classifies a mention, applying the confidence thresholds.
-    pub(super) fn stay(&self, document: &Document, mention: &EmployerMention) -> TenureClaim {
-        let sums = self.sum(|see| mention.look(document, see));
-        let sure = self.of(format_args!("sure"));
+    pub(super) fn classify_tenure(
+        &self,
+        document: &Document,
+        mention: &EmployerMention,
+    ) -> TenureClaim {
+        let sums = self.sum(|emit| mention.emit_features(document, emit));
+        let thresholds = self.of(format_args!("sure"));
         let employed = employed(&sums, mention.length);
         match (mention.length, kind(&sums)) {
-            (true, _) if employed >= sure[5] => TenureClaim::Stayed,
+            (true, _) if employed >= thresholds[5] => TenureClaim::Stayed,
             (true, _) => TenureClaim::Some,
-            (false, _) if employed < sure[0] => TenureClaim::Not,
+            (false, _) if employed < thresholds[0] => TenureClaim::Not,
             // An uncertain joining or leaving still implies being employed.
-            (false, (at, by)) if by >= sure[at] => STAYS[at].1,
+            (false, (at, by)) if by >= thresholds[at] => TENURE_LABELS[at].1,
             _ => TenureClaim::There,
         }
     }

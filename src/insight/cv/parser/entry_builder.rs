@@ -58,8 +58,8 @@ pub(super) struct EntryCandidates<'a> {
     pub(super) anchors: Vec<DateAnchor>,
     /// Title and employer scores by relative position: per date, and summed over all dates with
     /// their count.
-    there: HashMap<(usize, RelativePosition), [i32; 2]>,
-    like: HashMap<RelativePosition, ([i32; 2], i32)>,
+    position_scores: HashMap<(usize, RelativePosition), [i32; 2]>,
+    position_totals: HashMap<RelativePosition, ([i32; 2], i32)>,
 }
 
 /// Line offset from a date, part offset from the date or the line's start, and length in parts.
@@ -79,25 +79,27 @@ const YEAR_ALONE: i64 = 6;
 const BEST: usize = 6;
 
 /// Caps one name's contribution to the score of its position.
-const SURE: i32 = 4_000;
+const NAME_SCORE_MAX: i32 = 4_000;
 
 impl<'a> EntryCandidates<'a> {
     pub(super) fn of(
         page: &'a CvPage<'a>,
-        said: &PageScores,
+        scores: &PageScores,
         pieces: &[CvSegment],
     ) -> EntryCandidates<'a> {
-        let names = NameCandidates::read(page, said, pieces);
-        let anchors = anchors(page, said, pieces);
-        let (there, like) = Default::default();
-        let mut posts = EntryCandidates { page, names, anchors, there, like };
+        let names = NameCandidates::read(page, scores, pieces);
+        let anchors = anchors(page, scores, pieces);
+        let (position_scores, position_totals) = Default::default();
+        let mut posts = EntryCandidates { page, names, anchors, position_scores, position_totals };
         for at in 0..posts.anchors.len() {
             posts.anchors[at].names = posts.near(&posts.anchors[at]);
             for name in posts.anchors[at].names.clone() {
-                let own = NameSlot::ALL
-                    .map(|slot| slot.in_any(&posts.names.all[name].likely).clamp(-SURE, SURE));
+                let own = NameSlot::ALL.map(|slot| {
+                    slot.in_any(&posts.names.all[name].likely)
+                        .clamp(-NAME_SCORE_MAX, NAME_SCORE_MAX)
+                });
                 for place in posts.places(at, name) {
-                    let best = posts.there.entry((at, place)).or_insert(own);
+                    let best = posts.position_scores.entry((at, place)).or_insert(own);
                     *best = [0, 1].map(|slot| best[slot].max(own[slot]));
                 }
             }
@@ -112,8 +114,8 @@ impl<'a> EntryCandidates<'a> {
             first = all.end;
             posts.anchors[all].iter_mut().for_each(|anchor| anchor.ends = [above, below]);
         }
-        for ((_, place), own) in &posts.there {
-            let (sums, count) = posts.like.entry(*place).or_default();
+        for ((_, place), own) in &posts.position_scores {
+            let (sums, count) = posts.position_totals.entry(*place).or_default();
             sums.iter_mut().zip(own).for_each(|(sum, own)| *sum += own);
             *count += 1;
         }
@@ -135,11 +137,11 @@ impl<'a> EntryCandidates<'a> {
     /// Bucketed evidence for an employer's name near a date, within these units.
     fn employer(&self, anchor: usize, within: Range<usize>) -> i32 {
         let names = self.names.all[self.anchors[anchor].names.clone()].iter();
-        let sure = names.filter(|name| within.contains(&name.units.start)).map(|name| {
+        let capped = names.filter(|name| within.contains(&name.units.start)).map(|name| {
             let [title, employer] = NameSlot::ALL.map(|slot| slot.in_any(&name.likely));
             level(employer.min(employer - title))
         });
-        sure.max().unwrap_or(-1).clamp(-1, 3)
+        capped.max().unwrap_or(-1).clamp(-1, 3)
     }
 
     pub(super) fn place(&self, anchor: usize, name: usize) -> RelativePosition {
@@ -158,7 +160,13 @@ impl<'a> EntryCandidates<'a> {
     }
 
     /// Emits the features of a name relative to a date.
-    pub(super) fn look(&self, anchor: usize, name: usize, slot: NameSlot, see: EmitFeature<'_>) {
+    pub(super) fn emit_features(
+        &self,
+        anchor: usize,
+        name: usize,
+        slot: NameSlot,
+        emit: EmitFeature<'_>,
+    ) {
         let page = self.page;
         let own = &self.names.all[name];
         let first = &page.units[own.units.start];
@@ -166,68 +174,71 @@ impl<'a> EntryCandidates<'a> {
         let closes = page.gap(own.units.end);
         let (lines, parts, count) = self.place(anchor, name);
         let tag = own.tag.map_or(0, |tag| 1 + u8::from(tag != slot));
-        see(format_args!("{slot} at {lines} {parts}"));
-        see(format_args!("{slot} at {lines} {parts} {count} {tag}"));
-        see(format_args!("{slot} at {lines} {} {closes}", first.gap));
+        emit(format_args!("{slot} at {lines} {parts}"));
+        emit(format_args!("{slot} at {lines} {parts} {count} {tag}"));
+        emit(format_args!("{slot} at {lines} {} {closes}", first.gap));
         let (timed, item) = (u8::from(line.time.is_some()), u8::from(line.item));
-        see(format_args!("{slot} at {lines} line {timed}{item}{}", u8::from(line.closed)));
+        emit(format_args!("{slot} at {lines} line {timed}{item}{}", u8::from(line.closed)));
         let time = self.anchors[anchor].times[0];
         let (low, high) = (time.min(own.units.start), time.max(own.units.start));
         let times = page.times_in(low + 1..high).min(3);
         let blank = u8::from(page.is_parted(low + 1..high + 1));
-        see(format_args!("{slot} between {times} {blank} {}", lines.signum()));
+        emit(format_args!("{slot} between {times} {blank} {}", lines.signum()));
         let [above, below] = [low, high].map(|at| page.units[at].line);
         let headed = page.lines[above + 1..below + 1].iter().any(|line| line.heading);
         let [above, below] = self.anchors[anchor].ends;
-        see(format_args!("{slot} side {} {above} {below}", lines.signum()));
-        see(format_args!("{slot} headed {} {}", u8::from(headed), lines.signum()));
+        emit(format_args!("{slot} side {} {above} {below}", lines.signum()));
+        emit(format_args!("{slot} headed {} {}", u8::from(headed), lines.signum()));
         // Another date may be nearer.
         let timed_line = |line: Option<usize>| {
             line.and_then(|at| page.lines.get(at)).is_some_and(|line| line.time.is_some())
         };
         let above = (1..=LINES).find(|far| timed_line(first.line.checked_sub(*far))).unwrap_or(9);
         let below = (1..=LINES).find(|far| timed_line(Some(first.line + far))).unwrap_or(9);
-        see(format_args!("{slot} times {lines} {above} {below} {timed}"));
+        emit(format_args!("{slot} times {lines} {above} {below} {timed}"));
         let likely = level(slot.in_any(&own.likely));
         for (place, of) in self.places(anchor, name).into_iter().zip(["place", "line"]) {
             // Exclude this date's own names.
-            let own = self.there.get(&(anchor, place)).map_or(0, |own| own[slot as usize]);
-            let (sums, count) = self.like.get(&place).copied().unwrap_or_default();
+            let own =
+                self.position_scores.get(&(anchor, place)).map_or(0, |own| own[slot as usize]);
+            let (sums, count) = self.position_totals.get(&place).copied().unwrap_or_default();
             let others = count - 1;
             let mean = (sums[slot as usize] - own).checked_div(others).map_or(9, level);
             let share = others * 4 / (self.anchors.len() as i32 - 1).max(1);
-            see(format_args!("{slot} like {of} {mean} {}", share.min(4)));
-            see(format_args!("{slot} like {of} {mean} likely {likely}"));
+            emit(format_args!("{slot} like {of} {mean} {}", share.min(4)));
+            emit(format_args!("{slot} like {of} {mean} likely {likely}"));
         }
     }
 
     /// Emits the features for an entry without a title or employer of its own.
-    pub(super) fn look_at_none(
+    pub(super) fn emit_absent_features(
         &self,
         anchor: usize,
         slot: NameSlot,
         again: bool,
-        see: EmitFeature<'_>,
+        emit: EmitFeature<'_>,
     ) {
         let none = if again { "again" } else { "none" };
         let names = &self.names.all[self.anchors[anchor].names.clone()];
         let best = names.iter().map(|name| level(slot.in_any(&name.likely))).max().unwrap_or(-9);
-        see(format_args!("{slot} {none}"));
-        see(format_args!("{slot} {none} {best}"));
-        see(format_args!("{slot} {none} of {}", self.anchors.len().min(4)));
+        emit(format_args!("{slot} {none}"));
+        emit(format_args!("{slot} {none} {best}"));
+        emit(format_args!("{slot} {none} of {}", self.anchors.len().min(4)));
         if again {
             let last = anchor.saturating_sub(1);
             let time = |at: usize| self.anchors.get(at).map_or(usize::MAX, |one| one.times[0]);
             let line = |at: usize| self.page.units[time(at)].line;
-            see(format_args!("{slot} {none} behind {}", (line(anchor) - line(last)).min(12) / 2));
+            emit(format_args!("{slot} {none} behind {}", (line(anchor) - line(last)).min(12) / 2));
             let tagged = u8::from(self.anchors[last].tagged);
-            see(format_args!("{slot} {none} section {tagged} {best}"));
+            emit(format_args!("{slot} {none} section {tagged} {best}"));
             // Its own employer would be between the neighbouring dates.
             let before = self.employer(anchor, time(last)..time(anchor));
-            let behind = self.employer(anchor, time(anchor)..time(anchor + 1));
+            let employer_after = self.employer(anchor, time(anchor)..time(anchor + 1));
             let [above, below] = self.anchors[anchor].ends;
-            see(format_args!("{slot} {none} beside {before} {behind}"));
-            see(format_args!("{slot} {none} beside {before} {behind} ends {above} {below}"));
+            emit(format_args!("{slot} {none} beside {before} {employer_after}"));
+            emit(format_args!(
+                "{slot} {none} beside {before} {employer_after} ends {above} {below}"
+            ));
         }
     }
 
@@ -238,7 +249,7 @@ impl<'a> EntryCandidates<'a> {
     }
 
     /// Whether a date can share the previous date's employer, which needs the same section.
-    pub(super) fn goes_on(&self, anchor: usize) -> bool {
+    pub(super) fn can_share_employer(&self, anchor: usize) -> bool {
         anchor.checked_sub(1).is_some_and(|last| self.section(last) == self.section(anchor))
     }
 
@@ -251,23 +262,25 @@ impl<'a> EntryCandidates<'a> {
             all.push(NameSlot::ALL.map(|slot| {
                 let mut options: Vec<ScoredPick> = Vec::new();
                 options.push((
-                    model.weigh(|see| self.look_at_none(at, slot, false, see)),
+                    model.weigh(|emit| self.emit_absent_features(at, slot, false, emit)),
                     NamePick::None,
                 ));
-                if slot == NameSlot::Employer && self.goes_on(at) {
+                if slot == NameSlot::Employer && self.can_share_employer(at) {
                     options.push((
-                        model.weigh(|see| self.look_at_none(at, slot, true, see)),
+                        model.weigh(|emit| self.emit_absent_features(at, slot, true, emit)),
                         NamePick::Again,
                     ));
                 }
                 for name in anchor.names.clone() {
                     let own = own[name].get_or_insert_with(|| {
                         NameSlot::ALL.map(|slot| {
-                            model.weigh(|see| self.names.look(self.page, name, slot, see))
+                            model
+                                .weigh(|emit| self.names.emit_features(self.page, name, slot, emit))
                         })
                     });
-                    let beside = model.weigh(|see| self.look(at, name, slot, see));
-                    options.push((own[slot as usize] + beside, NamePick::Name(name)));
+                    let relative_score =
+                        model.weigh(|emit| self.emit_features(at, name, slot, emit));
+                    options.push((own[slot as usize] + relative_score, NamePick::Name(name)));
                 }
                 options.sort_by_key(|one| std::cmp::Reverse(one.0));
                 options.truncate(BEST);
@@ -282,15 +295,15 @@ impl<'a> EntryCandidates<'a> {
 fn is_bare(page: &CvPage<'_>, at: usize) -> bool {
     const BEGINS: WordList = WordList::of("from start started starting joined joining in ab");
     let mut near = at.saturating_sub(3)..at + 4;
-    let says = |near: usize| {
+    let marks_start = |near: usize| {
         let word = page.word(Some(near));
         is_now(word) || near < at && BEGINS.has(word)
     };
-    !page.lines[page.units[at].line].personal && !near.any(says)
+    !page.lines[page.units[at].line].personal && !near.any(marks_start)
 }
 
 /// The date anchors of a page. A start and the end that follows it form one anchor.
-fn anchors(page: &CvPage<'_>, said: &PageScores, pieces: &[CvSegment]) -> Vec<DateAnchor> {
+fn anchors(page: &CvPage<'_>, scores: &PageScores, pieces: &[CvSegment]) -> Vec<DateAnchor> {
     let mut anchors: Vec<DateAnchor> = Vec::new();
     let mut open: Option<(CareerStageKind, YearMonth)> = None;
     let is_period = |piece: &CvSegment| {
@@ -317,8 +330,9 @@ fn anchors(page: &CvPage<'_>, said: &PageScores, pieces: &[CvSegment]) -> Vec<Da
         if let SegmentLabel::Begin(kind) = piece.is() {
             open = Some((kind, time.from()));
         }
-        let sum = |what: usize| said.own[at][what] + said.begins[at][what] + said.ends[at][what];
-        let likely = |whats: Range<usize>| whats.map(sum).max().unwrap_or(0) - sum(0);
+        let sum =
+            |what: usize| scores.own[at][what] + scores.begins[at][what] + scores.ends[at][what];
+        let likely = |labels: Range<usize>| labels.map(sum).max().unwrap_or(0) - sum(0);
         // In a CV without periods, single dates are start dates.
         let one = matches!(time, CvDate::One(_))
             && piece.is() != SegmentLabel::Time(CareerStageKind::Study)

@@ -137,7 +137,7 @@ impl<'a> CvPage<'a> {
             page.push(&text, tokens, time);
         }
         for at in page.times.clone() {
-            page.go_on(&text, at);
+            page.continue_line(&text, at);
         }
         page.times.retain(|at| page.units[*at].time.is_some());
         page.measure(&text);
@@ -146,11 +146,11 @@ impl<'a> CvPage<'a> {
 
     /// Completes a date whose cell ends with a dash: "2021 –". The end may be in the first or last
     /// cell of the next line.
-    fn go_on(&mut self, text: &[char], at: usize) {
+    fn continue_line(&mut self, text: &[char], at: usize) {
         let unit = &self.units[at];
         let Some(CvDate::One(from)) = unit.time else { return };
-        let behind = self.between(text, unit.tokens.end).iter();
-        let cell: Vec<char> = behind.take_while(|c| !"\n\t".contains(**c)).copied().collect();
+        let following = self.between(text, unit.tokens.end).iter();
+        let cell: Vec<char> = following.take_while(|c| !"\n\t".contains(**c)).copied().collect();
         let ends = cell.len() < self.between(text, unit.tokens.end).len()
             || cell.ends_with(&[' '; 3])
             || at + 1 == self.units.len();
@@ -252,11 +252,11 @@ impl<'a> CvPage<'a> {
         self.parts[part].kinds |= kinds;
         self.lines[line].units.end = units + 1;
         self.lines[line].parts.end = part + 1;
-        self.name_together(part);
+        self.tag_multi_word_names(part);
     }
 
     /// Categorises multi-word names at the end of a part: "Mountain View".
-    fn name_together(&mut self, part: usize) {
+    fn tag_multi_word_names(&mut self, part: usize) {
         const WORDS_MAX: usize = 3;
         let Range { start, end } = self.parts[part].units;
         for first in start.max(end.saturating_sub(WORDS_MAX))..end - 1 {
@@ -308,8 +308,8 @@ impl<'a> CvPage<'a> {
             if let Some(kind) = heading.filter(|kind| capitals || !large || "WS".contains(*kind)) {
                 (section, large) = (kind, capitals);
             }
-            let mut behind = self.between(text, tokens.end).iter().take_while(|c| **c != '\n');
-            let closed = behind.any(|c| matches!(c, '.' | ';'));
+            let mut following = self.between(text, tokens.end).iter().take_while(|c| **c != '\n');
+            let closed = following.any(|c| matches!(c, '.' | ';'));
             let personal = tokens.clone().any(|at| vocabulary::is_personal(self.document, at));
             let time = units.iter().position(|unit| unit.time.is_some());
             let from = self.document.tokens[tokens.start].from as usize;

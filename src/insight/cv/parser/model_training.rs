@@ -51,9 +51,9 @@ pub fn parse(file: &str) -> Result<Vec<LabelledCv>, String> {
             found.push(LabelledCv { name, told: Vec::new(), text: String::new() });
         } else if let Some(cv) = found.last_mut() {
             match line.strip_prefix("= ") {
-                Some(told) => {
+                Some(label) => {
                     let wrong = || format!("{}: invalid label line: {}", cv.name, line.trim_end());
-                    cv.told.push(EntryLabel::parse(told.trim_end()).ok_or_else(wrong)?);
+                    cv.told.push(EntryLabel::parse(label.trim_end()).ok_or_else(wrong)?);
                 }
                 None => cv.text.push_str(line),
             }
@@ -122,7 +122,7 @@ pub fn learn(cvs: &[LabelledCv]) -> String {
     let truths =
         pages.iter().zip(&stages).map(|(page, stages)| label_alignment::pieces(page, stages));
     let (words, predicted) = perceptron::learn(&pages, &truths.collect::<Vec<_>>());
-    words + &perceptron::written(2, &entry_model::learn(&pages, &predicted, &stages))
+    words + &perceptron::format_weights(2, &entry_model::learn(&pages, &predicted, &stages))
 }
 
 /// The parser's results on labelled CVs.
@@ -148,14 +148,14 @@ pub fn judge(cvs: &[LabelledCv]) -> CvEvaluation {
         let mut read: Vec<String> = found.iter().map(|found| line(&document, found)).collect();
         judged.told += cv.told.len();
         judged.read += read.len();
-        for told in &cv.told {
-            let told = told.line(&lexicon);
-            match read.iter().position(|read| *read == told) {
+        for label in &cv.told {
+            let label = label.line(&lexicon);
+            match read.iter().position(|read| *read == label) {
                 Some(at) => {
                     read.remove(at);
                     judged.right += 1;
                 }
-                None => judged.wrong.push(format!("{}\ttold\t{told}", cv.name)),
+                None => judged.wrong.push(format!("{}\ttold\t{label}", cv.name)),
             }
         }
         let more = read.iter().map(|read| format!("{}\tread\t{read}", cv.name));

@@ -85,7 +85,7 @@ impl NameCandidate {
 impl NameCandidates {
     pub(super) fn read(
         page: &CvPage<'_>,
-        said: &PageScores,
+        scores: &PageScores,
         pieces: &[CvSegment],
     ) -> NameCandidates {
         let mut all: Vec<(Range<usize>, Option<NameSlot>)> = Vec::new();
@@ -112,57 +112,57 @@ impl NameCandidates {
         all.sort_unstable_by_key(|(units, tag)| (units.start, units.end, tag.is_none()));
         all.dedup_by(|next, one| next.0 == one.0);
         let name = |(units, tag): (Range<usize>, Option<NameSlot>)| NameCandidate {
-            likely: likely(&page.units, said, &units),
+            likely: likely(&page.units, scores, &units),
             parts: page.units[units.start].part..page.units[units.end - 1].part + 1,
             units,
             tag,
         };
-        let parts = page.parts.iter().map(|part| likely(&page.units, said, &part.units));
+        let parts = page.parts.iter().map(|part| likely(&page.units, scores, &part.units));
         NameCandidates { all: all.into_iter().map(name).collect(), parts: parts.collect() }
     }
 
     /// Emits the features of a name that do not depend on a date.
-    pub(super) fn look(
+    pub(super) fn emit_features(
         &self,
         page: &CvPage<'_>,
         name: usize,
         slot: NameSlot,
-        see: EmitFeature<'_>,
+        emit: EmitFeature<'_>,
     ) {
         let own = &self.all[name];
         let [title, employer] = NameSlot::ALL.map(|slot| level(slot.in_any(&own.likely)));
         let likely = [title, employer][slot as usize];
         let tag = own.tag.map_or(0, |tag| 1 + u8::from(tag != slot));
-        see(format_args!("{slot} likely {likely} {tag}"));
-        see(format_args!("{slot} likely {title} and {employer}"));
+        emit(format_args!("{slot} likely {likely} {tag}"));
+        emit(format_args!("{slot} likely {title} and {employer}"));
         let units = &page.units[own.units.clone()];
         let (first, last) = (&units[0], &units[units.len() - 1]);
         let (line, part) = (&page.lines[first.line], &page.parts[own.parts.start]);
         let closes = page.gap(own.units.end);
         let begins = u8::from(part.units.start == own.units.start);
         let ends = u8::from(page.parts[own.parts.end - 1].units.end == own.units.end);
-        see(format_args!("{slot} parts {} {begins}{ends}", own.parts.len()));
+        emit(format_args!("{slot} parts {} {begins}{ends}", own.parts.len()));
         let item = u8::from(line.item);
-        see(format_args!("{slot} line {item} {}", line.units.len().min(30) / 5));
-        see(format_args!("{slot} contact {}", u8::from(line.contact)));
-        see(format_args!("{slot} heading {} {}", u8::from(line.heading), line.section));
+        emit(format_args!("{slot} line {item} {}", line.units.len().min(30) / 5));
+        emit(format_args!("{slot} contact {}", u8::from(line.contact)));
+        emit(format_args!("{slot} heading {} {}", u8::from(line.heading), line.section));
         let any = units.iter().fold(0, |all, unit| all | unit.kinds);
         let every = units.iter().fold(u32::MAX, |all, unit| all & unit.kinds);
-        see(format_args!("{slot} any {any} {}", part.shape));
-        see(format_args!("{slot} every {every} {}", units.len().min(4)));
-        see(format_args!("{slot} every {every} likely {likely}"));
+        emit(format_args!("{slot} any {any} {}", part.shape));
+        emit(format_args!("{slot} every {every} {}", units.len().min(4)));
+        emit(format_args!("{slot} every {every} likely {likely}"));
         let word = |at: Option<usize>| page.word(at);
-        see(format_args!("{slot} first {}", word(Some(own.units.start))));
-        see(format_args!("{slot} last {}", word(Some(own.units.end - 1))));
-        see(format_args!("{slot} before {} {}", word(own.units.start.checked_sub(1)), first.gap));
-        see(format_args!("{slot} after {} {closes}", word(Some(own.units.end))));
+        emit(format_args!("{slot} first {}", word(Some(own.units.start))));
+        emit(format_args!("{slot} last {}", word(Some(own.units.end - 1))));
+        emit(format_args!("{slot} before {} {}", word(own.units.start.checked_sub(1)), first.gap));
+        emit(format_args!("{slot} after {} {closes}", word(Some(own.units.end))));
         // A town may be part of a name, or follow it.
         let next = page.units.get(own.units.end).filter(|_| closes == Gap::Space);
         let next = next.map_or(0, |next| 1 + (next.kinds & vocabulary::PLACE));
         let town = last.kinds & vocabulary::PLACE;
         let small = units.len().checked_sub(2).map_or('-', |at| units[at].shape);
-        see(format_args!("{slot} town {town} {next} {small}"));
-        see(format_args!("{slot} town {town} {next} school {}", any & vocabulary::SCHOOL));
+        emit(format_args!("{slot} town {town} {next} {small}"));
+        emit(format_args!("{slot} town {town} {next} school {}", any & vocabulary::SCHOOL));
         let within = |at: &usize| line.parts.contains(at);
         let before = own.parts.start.checked_sub(1).filter(within);
         for (side, at, gap) in
@@ -170,8 +170,8 @@ impl NameCandidates {
         {
             let likely = at.map_or(-9, |at| level(slot.in_any(&self.parts[at])));
             let kinds = at.map_or(0, |at| page.parts[at].kinds);
-            see(format_args!("{slot} part {side} {likely} {gap}"));
-            see(format_args!("{slot} part {side} kinds {kinds} {any}"));
+            emit(format_args!("{slot} part {side} {likely} {gap}"));
+            emit(format_args!("{slot} part {side} kinds {kinds} {any}"));
         }
     }
 }

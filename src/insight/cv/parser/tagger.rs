@@ -116,11 +116,11 @@ fn can_be(unit: &CvUnit, what: SegmentLabel) -> bool {
 }
 
 /// The highest-scoring segmentation of a page (Viterbi).
-pub(super) fn cut(units: &[CvUnit], said: &PageScores) -> Vec<CvSegment> {
+pub(super) fn cut(units: &[CvUnit], scores: &PageScores) -> Vec<CvSegment> {
     const NEVER: i64 = i64::MIN / 4;
     // Prefix sums of the unit scores.
     let mut before = vec![[0; ALL.len()]];
-    for own in &said.own {
+    for own in &scores.own {
         let sums = before[before.len() - 1];
         before.push(std::array::from_fn(|what| sums[what] + i64::from(own[what])));
     }
@@ -129,12 +129,12 @@ pub(super) fn cut(units: &[CvUnit], said: &PageScores) -> Vec<CvSegment> {
     // Per unit and label: the best score for starting there, and the previous label.
     let mut begun: Vec<[(i64, usize); ALL.len()]> = Vec::with_capacity(units.len());
     for last in 0..units.len() {
-        let follows = &said.follows[units[last].gap as usize];
+        let follows = &scores.follows[units[last].gap as usize];
         begun.push(std::array::from_fn(|what| {
             let sum = |ended: usize| best[last][ended].0 + i64::from(follows[ended][what]);
             // Ties go to the first.
             let ended = (0..ALL.len()).rev().max_by_key(|ended| sum(*ended)).unwrap_or(0);
-            (sum(ended) + i64::from(said.begins[last][what]), ended)
+            (sum(ended) + i64::from(scores.begins[last][what]), ended)
         }));
         let mut within = Gap::Space;
         for start in (last.saturating_sub(WORDS_MAX - 1)..=last).rev() {
@@ -145,13 +145,13 @@ pub(super) fn cut(units: &[CvUnit], said: &PageScores) -> Vec<CvSegment> {
                     break;
                 }
             }
-            let outline = &said.outlines[outline(units, &(start..last + 1), within)];
+            let outline = &scores.outlines[outline(units, &(start..last + 1), within)];
             for what in usize::from(start < last)..ALL.len() {
                 if !can_be(&units[start], ALL[what]) {
                     continue;
                 }
                 let own = before[last + 1][what] - before[start][what];
-                let whole = i64::from(said.ends[last][what]) + i64::from(outline[what]);
+                let whole = i64::from(scores.ends[last][what]) + i64::from(outline[what]);
                 let sum = begun[start][what].0 + own + whole;
                 if sum > best[last + 1][what].0 {
                     best[last + 1][what] = (sum, start);
@@ -175,18 +175,18 @@ pub(super) fn cut(units: &[CvUnit], said: &PageScores) -> Vec<CvSegment> {
 pub(super) type NameScores = [[i32; 2]; 2];
 
 /// Scores these units as one segment.
-pub(super) fn likely(units: &[CvUnit], said: &PageScores, piece: &Range<usize>) -> NameScores {
+pub(super) fn likely(units: &[CvUnit], scores: &PageScores, piece: &Range<usize>) -> NameScores {
     let (start, last) = (piece.start, piece.end - 1);
-    let outline = &said.outlines[outline(units, piece, widest(units, piece))];
+    let outline = &scores.outlines[outline(units, piece, widest(units, piece))];
     let sum = |of: &[LabelScores], what: usize| {
         of[piece.clone()].iter().map(|sums| sums[what]).sum::<i32>()
     };
-    let nothing = sum(&said.own, 0) + sum(&said.begins, 0) + sum(&said.ends, 0);
+    let nothing = sum(&scores.own, 0) + sum(&scores.begins, 0) + sum(&scores.ends, 0);
     // Indexes into [`ALL`].
-    [[1, 3], [2, 4]].map(|whats| {
-        whats.map(|what| {
-            let edges = said.begins[start][what] + said.ends[last][what];
-            sum(&said.own, what) + edges + outline[what] - nothing
+    [[1, 3], [2, 4]].map(|labels| {
+        labels.map(|what| {
+            let edges = scores.begins[start][what] + scores.ends[last][what];
+            sum(&scores.own, what) + edges + outline[what] - nothing
         })
     })
 }
@@ -218,10 +218,10 @@ impl CvModel {
         self.0.get(&key(name)).copied().unwrap_or_default()
     }
 
-    /// Sums the weights of the features that `look` emits.
-    pub(super) fn sum(&self, look: impl Fn(EmitFeature<'_>)) -> LabelScores {
+    /// Sums the weights of the features that `extract` emits.
+    pub(super) fn sum(&self, extract: impl Fn(EmitFeature<'_>)) -> LabelScores {
         let mut sums = LabelScores::default();
-        look(&mut |name| {
+        extract(&mut |name| {
             if let Some(weights) = self.0.get(&key(name)) {
                 sums.iter_mut().zip(weights).for_each(|(sum, weight)| *sum += weight);
             }
@@ -230,18 +230,18 @@ impl CvModel {
     }
 
     /// The same sum, for models with one output.
-    pub(super) fn weigh(&self, look: impl Fn(EmitFeature<'_>)) -> i32 {
-        self.sum(look)[0]
+    pub(super) fn weigh(&self, extract: impl Fn(EmitFeature<'_>)) -> i32 {
+        self.sum(extract)[0]
     }
 
-    fn said(&self, page: &CvPage<'_>) -> PageScores {
-        let all = |look: &dyn Fn(usize, EmitFeature<'_>)| -> Vec<LabelScores> {
-            (0..page.units.len()).map(|at| self.sum(|see| look(at, see))).collect()
+    fn page_scores(&self, page: &CvPage<'_>) -> PageScores {
+        let all = |extract: &dyn Fn(usize, EmitFeature<'_>)| -> Vec<LabelScores> {
+            (0..page.units.len()).map(|at| self.sum(|emit| extract(at, emit))).collect()
         };
         PageScores {
-            own: all(&|at, see| page.look(at, see)),
-            begins: all(&|at, see| page.edge(at, true, see)),
-            ends: all(&|at, see| page.edge(at, false, see)),
+            own: all(&|at, emit| page.emit_features(at, emit)),
+            begins: all(&|at, emit| page.edge(at, true, emit)),
+            ends: all(&|at, emit| page.edge(at, false, emit)),
             follows: Gap::ALL.map(|gap| {
                 std::array::from_fn(|before| self.of(format_args!("after {before} {gap}")))
             }),
@@ -273,16 +273,16 @@ impl CvModels {
 
     /// Tags a page. Returns the scores and the best segmentation.
     pub(super) fn words(&self, page: &CvPage<'_>) -> (PageScores, Vec<CvSegment>) {
-        let said = self.0[0].said(page);
-        let pieces = cut(&page.units, &said);
-        (said, pieces)
+        let scores = self.0[0].page_scores(page);
+        let pieces = cut(&page.units, &scores);
+        (scores, pieces)
     }
 
     pub(super) fn posts(&self) -> &CvModel {
         &self.0[1]
     }
 
-    pub(super) fn stays(&self) -> &CvModel {
+    pub(super) fn tenure_model(&self) -> &CvModel {
         &self.0[2]
     }
 }

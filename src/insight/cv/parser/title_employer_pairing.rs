@@ -74,19 +74,19 @@ impl EntryCandidates<'_> {
     }
 
     /// Emits the features of a title and employer pair, given by their ranks in `best`.
-    pub(super) fn look_at_both(
+    pub(super) fn emit_pair_features(
         &self,
         at: usize,
         best: &BestPicks,
         votes: &LayoutVotes,
         ranks: [usize; 2],
-        see: EmitFeature<'_>,
+        emit: EmitFeature<'_>,
     ) {
         let picks = [0, 1].map(|slot| best[slot][ranks[slot]].1);
         for slot in NameSlot::ALL {
             let (options, rank) = (&best[slot as usize], ranks[slot as usize]);
-            let behind = level(options[0].0 - options[rank].0);
-            see(format_args!("both {slot} {behind} {}", u8::from(rank == 0)));
+            let score_gap = level(options[0].0 - options[rank].0);
+            emit(format_args!("both {slot} {score_gap} {}", u8::from(rank == 0)));
             let pick = picks[slot as usize];
             // Exclude this date's own vote.
             let voted = self.anchors[at].tagged;
@@ -94,14 +94,14 @@ impl EntryCandidates<'_> {
             let same = votes.places[slot as usize].get(&self.source(at, pick)).copied();
             let others = votes.count - usize::from(voted);
             let share = ((same.unwrap_or(0) - own) * 4).checked_div(others).unwrap_or(9);
-            see(format_args!("both {slot} like {share} {}", others.min(3)));
+            emit(format_args!("both {slot} like {share} {}", others.min(3)));
             let side = self.source(at, pick).side();
             let first = self.source(at, votes.first[at][slot as usize]).side();
             let same = votes.sides[slot as usize][side] - usize::from(voted && first == side);
             let share = (same * 4).checked_div(others).unwrap_or(9);
-            see(format_args!("both {slot} side {side} {share} {}", others.min(3)));
+            emit(format_args!("both {slot} side {side} {share} {}", others.min(3)));
             for (taken, as_slot) in self.taken(at, pick, votes).into_iter().zip(NameSlot::ALL) {
-                see(format_args!("both {slot} taken {taken} as {as_slot}"));
+                emit(format_args!("both {slot} taken {taken} as {as_slot}"));
             }
         }
         if picks[1] == NamePick::Again {
@@ -111,9 +111,9 @@ impl EntryCandidates<'_> {
                 Some(PickSource::LastPost) => 8,
                 Some(PickSource::Beside((lines, ..))) => lines,
             };
-            see(format_args!("both again {last}"));
+            emit(format_args!("both again {last}"));
         }
-        self.look_at_order(at, picks, see);
+        self.emit_order_features(at, picks, emit);
     }
 
     /// Whether another date picks the same words as its title or as its employer. The value is
@@ -131,8 +131,8 @@ impl EntryCandidates<'_> {
             };
             let takers = others.clone().filter(takes);
             let between = |other: usize| {
-                let behind = |at: usize| self.anchors[at].times[0] < own.start;
-                behind(other) != behind(at)
+                let is_after_date = |at: usize| self.anchors[at].times[0] < own.start;
+                is_after_date(other) != is_after_date(at)
             };
             let how = |other| 1 + u8::from(far(other) < far(at)) + 2 * u8::from(between(other));
             takers.map(how).max().unwrap_or(0)
@@ -140,17 +140,17 @@ impl EntryCandidates<'_> {
     }
 
     /// Emits features for the order of title, employer and date, and the separators between them.
-    fn look_at_order(&self, at: usize, picks: [NamePick; 2], see: EmitFeature<'_>) {
+    fn emit_order_features(&self, at: usize, picks: [NamePick; 2], emit: EmitFeature<'_>) {
         let lines = |pick: NamePick| match pick {
             NamePick::Name(name) => self.place(at, name).0,
             NamePick::None => 8,
             NamePick::Again => 9,
         };
-        see(format_args!("both lines {} {}", lines(picks[0]), lines(picks[1])));
+        emit(format_args!("both lines {} {}", lines(picks[0]), lines(picks[1])));
         let [NamePick::Name(title), NamePick::Name(employer)] = picks else { return };
         let [title, employer] = [title, employer].map(|name| &self.names.all[name]);
         if overlap(&title.units, &employer.units) {
-            see(format_args!("both the same"));
+            emit(format_args!("both the same"));
             return;
         }
         let first = title.units.start < employer.units.start;
@@ -158,15 +158,20 @@ impl EntryCandidates<'_> {
         let between = low.units.end..high.units.start;
         let timed = u8::from(self.page.times_in(between.clone()) > 0);
         let (gap, first) = (self.page.units[high.units.start].gap, u8::from(first));
-        see(format_args!("both order {first} {} {timed}", between.len().min(3)));
-        see(format_args!("both order {first} {gap} {}", between.len().min(1)));
+        emit(format_args!("both order {first} {} {timed}", between.len().min(3)));
+        emit(format_args!("both order {first} {gap} {}", between.len().min(1)));
         let [title, employer] =
             [title.studies(NameSlot::Title), employer.studies(NameSlot::Employer)];
-        see(format_args!("both studies {} {}", title.signum(), employer.signum()));
+        emit(format_args!("both studies {} {}", title.signum(), employer.signum()));
     }
 
     /// Emits the features that decide whether a date and its picks form an entry.
-    pub(super) fn look_at_post(&self, at: usize, picks: [NamePick; 2], see: EmitFeature<'_>) {
+    pub(super) fn emit_entry_features(
+        &self,
+        at: usize,
+        picks: [NamePick; 2],
+        emit: EmitFeature<'_>,
+    ) {
         let own = &self.anchors[at];
         let likely = |slot: NameSlot| match picks[slot as usize] {
             NamePick::Name(name) => level(slot.in_any(&self.names.all[name].likely)),
@@ -181,20 +186,20 @@ impl EntryCandidates<'_> {
         let unit = &self.page.units[own.times[0]];
         let line = &self.page.lines[unit.line];
         let tag = u8::from(own.tagged);
-        see(format_args!("post {tag} likely {}", level(own.likely[0].max(own.likely[1]))));
-        see(format_args!("post {tag} title {title}"));
-        see(format_args!("post {tag} employer {employer}"));
-        see(format_args!("post title {title} employer {employer}"));
-        see(format_args!("post {tag} section {}", line.section));
-        see(format_args!("post section {} {title} {employer}", line.section));
+        emit(format_args!("post {tag} likely {}", level(own.likely[0].max(own.likely[1]))));
+        emit(format_args!("post {tag} title {title}"));
+        emit(format_args!("post {tag} employer {employer}"));
+        emit(format_args!("post title {title} employer {employer}"));
+        emit(format_args!("post {tag} section {}", line.section));
+        emit(format_args!("post section {} {title} {employer}", line.section));
         let (item, closed) = (u8::from(line.item), u8::from(line.closed));
         let (personal, length) = (u8::from(line.personal), line.units.len().min(30) / 5);
-        see(format_args!("post line {item}{closed}{personal} {length}"));
-        see(format_args!("post {tag} lines {} {}", lines[0], lines[1]));
+        emit(format_args!("post line {item}{closed}{personal} {length}"));
+        emit(format_args!("post {tag} lines {} {}", lines[0], lines[1]));
         let period = u8::from(matches!(unit.time, Some(CvDate::Period(_))));
-        see(format_args!("post period {period} {}", line.section));
+        emit(format_args!("post period {period} {}", line.section));
         // A date formatted like neighbouring entries is probably an entry too.
-        let beside = [at.checked_sub(1), Some(at + 1)].map(|other| {
+        let neighbours = [at.checked_sub(1), Some(at + 1)].map(|other| {
             let other = other.and_then(|at| self.anchors.get(at));
             other.map_or(0, |other| {
                 let time = &self.page.units[other.times[0]];
@@ -203,10 +208,10 @@ impl EntryCandidates<'_> {
                 1 + u8::from(other.tagged) + 2 * u8::from(alike)
             })
         });
-        see(format_args!("post {tag} beside {} {} {period}", beside[0], beside[1]));
-        see(format_args!("post beside {} {title} {employer}", beside[0].max(beside[1])));
+        emit(format_args!("post {tag} beside {} {} {period}", neighbours[0], neighbours[1]));
+        emit(format_args!("post beside {} {title} {employer}", neighbours[0].max(neighbours[1])));
         let others = self.anchors.iter().filter(|anchor| anchor.tagged).count() - usize::from(tag);
-        see(format_args!("post {tag} others {}", others.min(3)));
+        emit(format_args!("post {tag} others {}", others.min(3)));
     }
 
     /// The title and employer of each date, or `None` if it belongs to no entry.
@@ -215,12 +220,12 @@ impl EntryCandidates<'_> {
         let votes = self.vote(&best);
         let choose = |(at, best): (usize, &BestPicks)| {
             let weigh = |ranks: &[usize; 2]| {
-                model.weigh(|see| self.look_at_both(at, best, &votes, *ranks, see))
+                model.weigh(|emit| self.emit_pair_features(at, best, &votes, *ranks, emit))
             };
             // Ties go to the first.
             let ranks = pairs(best).rev().max_by_key(weigh)?;
             let picks = [0, 1].map(|slot| best[slot][ranks[slot]].1);
-            (model.weigh(|see| self.look_at_post(at, picks, see)) > 0).then_some(picks)
+            (model.weigh(|emit| self.emit_entry_features(at, picks, emit)) > 0).then_some(picks)
         };
         best.iter().enumerate().map(choose).collect()
     }
@@ -231,7 +236,7 @@ impl EntryCandidates<'_> {
         for (at, picks) in self.choose(model).into_iter().enumerate() {
             let Some(picks) = picks else { continue };
             let last = found.last();
-            let post = self.put(at, picks, last);
+            let post = self.build_entry(at, picks, last);
             // Skip entries without a name of their own: "Since April looking for work".
             let known = last.is_some_and(|last| last.employer == post.employer);
             if post.role.is_some() || post.employer.is_some() && !known {
@@ -241,7 +246,12 @@ impl EntryCandidates<'_> {
         found
     }
 
-    fn put(&self, at: usize, picks: [NamePick; 2], last: Option<&CareerEntry>) -> CareerEntry {
+    fn build_entry(
+        &self,
+        at: usize,
+        picks: [NamePick; 2],
+        last: Option<&CareerEntry>,
+    ) -> CareerEntry {
         let (page, anchor) = (self.page, &self.anchors[at]);
         let named = |slot: NameSlot| match picks[slot as usize] {
             NamePick::Name(name) => Some(&self.names.all[name]),
@@ -300,11 +310,11 @@ pub(super) fn undated(page: &CvPage<'_>, pieces: &[CvSegment], among: bool) -> V
     let post = |at: usize, before: bool| {
         let title = named[at];
         let SegmentLabel::Role(kind) = title.is() else { return None };
-        let beside = if before { at.checked_sub(1) } else { Some(at + 1) };
+        let neighbour = if before { at.checked_sub(1) } else { Some(at + 1) };
         let all = |other: &CvSegment| {
             title.units.start.min(other.units.start)..title.units.end.max(other.units.end)
         };
-        let employer = beside.and_then(|at| named.get(at)).filter(|piece| {
+        let employer = neighbour.and_then(|at| named.get(at)).filter(|piece| {
             let all = all(piece);
             is_employer(piece) && !page.is_parted(all.start + 1..all.end)
         });

@@ -34,13 +34,15 @@ impl Gap {
     pub(super) fn of(between: &[char]) -> Gap {
         let lines = between.iter().filter(|c| **c == '\n').count();
         let has = |marks: &str| between.iter().any(|c| marks.contains(*c));
-        let apart = |mark: char| between.windows(3).any(|three| three == [' ', mark, ' ']);
+        let is_spaced = |mark: char| between.windows(3).any(|three| three == [' ', mark, ' ']);
         match () {
             () if lines > 1 => Gap::Blank,
             () if lines == 1 => Gap::Line,
-            () if apart(' ') || apart('/') || has("\t|·•@▪◦♦・∙⋅●│") => Gap::Cell,
+            () if is_spaced(' ') || is_spaced('/') || has("\t|·•@▪◦♦・∙⋅●│") => {
+                Gap::Cell
+            }
             () if has(":") => Gap::Colon,
-            () if apart('-') || has("–—") => Gap::Dash,
+            () if is_spaced('-') || has("–—") => Gap::Dash,
             () if has("()[]") => Gap::Bracket,
             () if has(",;") => Gap::Comma,
             () if has(".!?") => Gap::Stop,

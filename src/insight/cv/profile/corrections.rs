@@ -12,7 +12,7 @@ pub struct MisparsedSpans(Vec<(u32, u32)>);
 /// The profile as its owner confirmed it. A name that is not in the CV's text gets the span 0 to 0.
 pub(crate) fn told_profile(read: &CvProfile, text: &str, career: &Career) -> CvProfile {
     let stages: Vec<ProfileStage> =
-        career.stages.iter().map(|told| stage(text, read, told)).collect();
+        career.stages.iter().map(|confirmed| stage(text, read, confirmed)).collect();
     let skill = |name: &String| {
         let known = read.skills.iter().find(|skill| skill.name == *name);
         known.cloned().unwrap_or_else(|| {
@@ -23,7 +23,7 @@ pub(crate) fn told_profile(read: &CvProfile, text: &str, career: &Career) -> CvP
     CvProfile {
         skills: career.skills.iter().map(skill).collect(),
         years: years(&stages),
-        goes_on: stages.iter().any(ProfileStage::goes_on),
+        goes_on: stages.iter().any(ProfileStage::is_current),
         complete: true,
         confirmed: true,
         stages,
@@ -46,17 +46,17 @@ impl MisparsedSpans {
 
 impl ProfileStage {
     /// Whether it is a current job.
-    pub(super) fn goes_on(&self) -> bool {
+    pub(super) fn is_current(&self) -> bool {
         self.kind == super::CareerStageKind::Work && self.begun.is_some() && self.ended.is_none()
     }
 
-    fn is(&self, told: &greenroom_domain::career::CareerStage) -> bool {
+    fn is(&self, confirmed: &greenroom_domain::career::CareerStage) -> bool {
         let text = |named: &Option<NamedSpan>| named.as_ref().map(|named| named.text.clone());
-        self.kind == told.kind
-            && text(&self.role) == told.role
-            && text(&self.employer) == told.employer
-            && self.begun == told.begun
-            && self.ended == told.ended
+        self.kind == confirmed.kind
+            && text(&self.role) == confirmed.role
+            && text(&self.employer) == confirmed.employer
+            && self.begun == confirmed.begun
+            && self.ended == confirmed.ended
     }
 
     /// The span from its first word to its last.
@@ -69,20 +69,20 @@ impl ProfileStage {
 fn stage(
     text: &str,
     read: &CvProfile,
-    told: &greenroom_domain::career::CareerStage,
+    confirmed: &greenroom_domain::career::CareerStage,
 ) -> ProfileStage {
-    if let Some(same) = read.stages.iter().find(|stage| stage.is(told)) {
+    if let Some(same) = read.stages.iter().find(|stage| stage.is(confirmed)) {
         return same.clone();
     }
     let name = |name: &Option<String>| name.as_ref().map(|name| named(text, name));
-    let (role, employer) = (name(&told.role), name(&told.employer));
+    let (role, employer) = (name(&confirmed.role), name(&confirmed.employer));
     let place = role.as_ref().or(employer.as_ref()).map_or((0, 0), |name| (name.from, name.to));
     ProfileStage {
-        kind: told.kind,
+        kind: confirmed.kind,
         role,
         employer,
-        begun: told.begun.clone(),
-        ended: told.ended.clone(),
+        begun: confirmed.begun.clone(),
+        ended: confirmed.ended.clone(),
         from: place.0,
         to: place.1,
     }

@@ -215,7 +215,7 @@ impl SkillIndex {
                         first: at,
                         end: at + 1 + alias.rest.len(),
                     };
-                    hits.push((hit, is_meant(document, &chars, &hit, alias)));
+                    hits.push((hit, is_skill_in_context(document, &chars, &hit, alias)));
                     at = hit.end;
                 }
                 None => at += 1,
@@ -224,9 +224,10 @@ impl SkillIndex {
         // "python, flask and react"
         let forth = (1..hits.len()).map(|at| (at - 1, at));
         for (one, other) in forth.clone().chain(forth.rev().map(|(one, other)| (other, one))) {
-            let (beside, sure) = hits[one];
+            let (neighbour, is_certain) = hits[one];
             let (low, high) = (hits[one.min(other)].0, hits[one.max(other)].0);
-            hits[other].1 |= sure && beside.skill < self.tools && listed(document, &low, &high);
+            hits[other].1 |=
+                is_certain && neighbour.skill < self.tools && listed(document, &low, &high);
         }
         hits.into_iter().filter(|(_, is_meant)| *is_meant).map(|(hit, _)| hit).collect()
     }
@@ -239,29 +240,38 @@ fn fits(document: &Document, chars: &[char], at: usize, alias: &SkillAlias) -> b
         return false;
     }
     let same = alias.rest.iter().enumerate().all(|(n, word)| document.fold_at(at + 1 + n) == word);
-    let apart = document.tokens[at..end - 1].iter().any(|token| token.after >= Punctuation::Comma);
-    let behind = document.tokens[end - 1].to as usize;
+    let is_separated =
+        document.tokens[at..end - 1].iter().any(|token| token.after >= Punctuation::Comma);
+    let end_offset = document.tokens[end - 1].to as usize;
     let signed =
-        alias.signs.chars().enumerate().all(|(n, sign)| chars.get(behind + n) == Some(&sign));
+        alias.signs.chars().enumerate().all(|(n, sign)| chars.get(end_offset + n) == Some(&sign));
     // "C" is not in "C++", nor "R" in "R&D".
     let single = document.fold_at(at).len() == 1 && alias.rest.is_empty();
     let cut = single
         && alias.signs.is_empty()
-        && matches!(chars.get(behind), Some('+' | '#' | '&' | '.' | '\''));
-    same && !apart && signed && !cut && (alias.everyday == 0 || !goes_on(document, end))
+        && matches!(chars.get(end_offset), Some('+' | '#' | '&' | '.' | '\''));
+    same && !is_separated
+        && signed
+        && !cut
+        && (alias.everyday == 0 || !continues_as_phrase(document, end))
 }
 
 /// Whether the next words make it an everyday word: "Go-to-market", "Access to care", "Word of
 /// mouth", "Spring 2019".
-fn goes_on(document: &Document, end: usize) -> bool {
+fn continues_as_phrase(document: &Document, end: usize) -> bool {
     const AFTER: WordList = WordList::of("to of at on off up by live getter ahead");
     let open = document.tokens[end - 1].after < Punctuation::Comma;
     open && AFTER.has(document.fold_at(end)) || date_at(document, end - 1).is_some()
 }
 
 /// Whether a match is a skill in this context rather than an everyday word.
-fn is_meant(document: &Document, chars: &[char], hit: &SkillMatch, alias: &SkillAlias) -> bool {
-    const TOLD: WordList =
+fn is_skill_in_context(
+    document: &Document,
+    chars: &[char],
+    hit: &SkillMatch,
+    alias: &SkillAlias,
+) -> bool {
+    const SKILL_CONTEXT: WordList =
         WordList::of("and or in for with experience knowledge skills programming development");
     let (first, last) = (&document.tokens[hit.first], &document.tokens[hit.end - 1]);
     let before = hit.first.checked_sub(1).map_or(Punctuation::Line, |at| document.tokens[at].after);
@@ -281,11 +291,11 @@ fn is_meant(document: &Document, chars: &[char], hit: &SkillMatch, alias: &Skill
     let opens = before >= if alias.everyday == 1 { Punctuation::Stop } else { Punctuation::Sign };
     let next = document.tokens.get(hit.end);
     // "Swift, friendly and careful" is not a list of tools.
-    let goes_on =
+    let continues =
         opens && last.after == Punctuation::Comma && next.is_some_and(|next| !next.capital);
     let alone = last.after == Punctuation::Joint
-        || last.after >= Punctuation::Comma && !goes_on
-        || next.is_none_or(|next| next.number || TOLD.has(document.fold(next)));
+        || last.after >= Punctuation::Comma && !continues
+        || next.is_none_or(|next| next.number || SKILL_CONTEXT.has(document.fold(next)));
     alias.everyday < 3 && first.capital && (!opens || alone)
 }
 
@@ -294,8 +304,8 @@ fn is_namesake(document: &Document, hit: &SkillMatch) -> bool {
     const NEAR: usize = 6;
     const ZOO: WordList =
         WordList::of("zoo zookeeper animals reptile reptiles enclosure enclosures snakes");
-    const BEFORE: WordList = WordList::of("red giant ball monty west east central");
-    const BEHIND: WordList =
+    const NAMESAKE_PREFIXES: WordList = WordList::of("red giant ball monty west east central");
+    const NAMESAKE_SUFFIXES: WordList =
         WordList::of("house cafe café coffee hotel restaurant bar island indonesia");
     let sentence = document.sentence_at(hit.first);
     let mut near =
@@ -304,8 +314,8 @@ fn is_namesake(document: &Document, hit: &SkillMatch) -> bool {
         hit.first.checked_sub(1).filter(|at| document.tokens[*at].after == Punctuation::Space);
     match document.fold_at(hit.first) {
         "python" | "pandas" | "java" => {
-            before.is_some_and(|at| BEFORE.has(document.fold_at(at)))
-                || hit.end < sentence.end && BEHIND.has(document.fold_at(hit.end))
+            before.is_some_and(|at| NAMESAKE_PREFIXES.has(document.fold_at(at)))
+                || hit.end < sentence.end && NAMESAKE_SUFFIXES.has(document.fold_at(hit.end))
                 || near.any(|at| ZOO.has(document.fold_at(at)))
         }
         "access" => matches!(document.fold_at(hit.end), "control" | "protocol"),
@@ -373,7 +383,7 @@ mod tests {
     }
 
     #[test]
-    fn aliases_lead_to_one_name() {
+    fn aliases_resolve_to_one_name() {
         assert_eq!(
             found("k8s, postgres and CI/CD with Node.js"),
             ["Kubernetes", "PostgreSQL", "CI/CD", "Node.js"]
@@ -385,7 +395,7 @@ mod tests {
     }
 
     #[test]
-    fn everyday_words_are_tools_among_tools_only() {
+    fn ambiguous_words_count_as_tools_only_next_to_other_tools() {
         for text in [
             "The outlook from my shop is nice, and I sketch each cut in spring.",
             "I build puppets and a puppet theatre, and open it till nine.",

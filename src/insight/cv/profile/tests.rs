@@ -18,9 +18,9 @@ fn profile(text: &str) -> CvProfile {
 }
 
 #[test]
-fn stages_have_their_title_their_employer_and_their_dates() {
+fn entries_have_title_employer_and_dates() {
     let profile = profile(CV);
-    let read: Vec<String> = profile.stages.iter().map(told).collect();
+    let read: Vec<String> = profile.stages.iter().map(format_stage).collect();
     assert_eq!(
         read,
         [
@@ -38,18 +38,18 @@ fn stages_have_their_title_their_employer_and_their_dates() {
 }
 
 /// Formats an entry like a label line, in lower case because some layouts use capitals.
-fn told(stage: &ProfileStage) -> String {
+fn format_stage(stage: &ProfileStage) -> String {
     let text = |named: &Option<NamedSpan>| named.as_ref().map(|named| named.text.to_lowercase());
     let none = || "null".to_owned();
-    let goes_on = stage.begun.is_some() && stage.ended.is_none();
-    let ended = if goes_on { Some("now".to_owned()) } else { stage.ended.clone() };
+    let is_current = stage.begun.is_some() && stage.ended.is_none();
+    let ended = if is_current { Some("now".to_owned()) } else { stage.ended.clone() };
     let parts = [text(&stage.role), text(&stage.employer), stage.begun.clone(), ended];
     let kind = if stage.kind == CareerStageKind::Study { " | study" } else { "" };
     parts.map(|part| part.unwrap_or_else(none)).join(" | ") + kind
 }
 
 #[test]
-fn most_posts_of_cvs_that_nothing_was_learned_from_are_read_wholly() {
+fn most_jobs_in_held_out_cvs_are_parsed_exactly() {
     let file = include_str!("../../../../tests/insight/careers.txt");
     let cvs = training::parse(file).expect("labelled CVs");
     let judged = training::judge(&cvs);
@@ -58,11 +58,11 @@ fn most_posts_of_cvs_that_nothing_was_learned_from_are_read_wholly() {
 }
 
 fn read(text: &str) -> Vec<String> {
-    profile(text).stages.iter().map(told).collect()
+    profile(text).stages.iter().map(format_stage).collect()
 }
 
 #[test]
-fn an_employer_has_all_posts_below_its_name_and_none_of_the_next_one() {
+fn jobs_are_grouped_under_the_preceding_employer() {
     let museum = "Work\nCity Museum, Ghent\nCurator (2019-2024)\nAssistant Curator (2015-2019)\n\
         Guide (2012-2015)\nOpera House, Ghent\nUsher (2010-2012)";
     assert_eq!(
@@ -84,7 +84,7 @@ fn an_employer_has_all_posts_below_its_name_and_none_of_the_next_one() {
 }
 
 #[test]
-fn posts_without_dates_are_read_each_with_its_employer() {
+fn undated_jobs_are_parsed_with_their_employers() {
     let porter = "Experience\nNight Porter, Regent Hotel\n• Checked in late guests\n\
         Waiter, Cafe Sole\n• Served 40 tables";
     let porter = read(porter);
@@ -100,7 +100,7 @@ fn posts_without_dates_are_read_each_with_its_employer() {
 }
 
 #[test]
-fn studies_are_no_years_of_work() {
+fn education_does_not_count_as_work_years() {
     let studies = "Education\nBSc Physics, Ridgemont University, 2017 - 2021\n";
     let now = "Experience\nEngineer, Acme, 2021 - present\n";
     let profile = profile(&[now, studies].concat());
@@ -116,7 +116,7 @@ fn studies_are_no_years_of_work() {
 }
 
 #[test]
-fn what_the_owner_says_takes_the_place_of_what_was_read() {
+fn owner_corrections_override_the_parsed_profile() {
     let engine = Engine::built_in();
     let text = "Nurse, Oak Ward, 2015 - 2019\nExcel";
     let stage = greenroom_domain::career::CareerStage {
@@ -130,7 +130,7 @@ fn what_the_owner_says_takes_the_place_of_what_was_read() {
         Career { stages: vec![stage], skills: vec!["Excel".to_owned(), "Sums".to_owned()] };
     let profile = engine.told_profile(text, &career);
     let [stage] = &profile.stages[..] else { panic!("{profile:?}") };
-    assert_eq!(told(stage), "ward manager | oak ward | 2015-01 | 2018-01");
+    assert_eq!(format_stage(stage), "ward manager | oak ward | 2015-01 | 2018-01");
     assert_eq!(stage.employer.as_ref().map(|named| (named.from, named.to)), Some((7, 15)));
     assert_eq!(stage.role.as_ref().map(|named| (named.from, named.to)), Some((0, 0)));
     assert_eq!((profile.years, profile.confirmed), (Some(Milli::whole(3)), true));
@@ -152,15 +152,15 @@ fn what_the_owner_says_takes_the_place_of_what_was_read() {
 }
 
 #[test]
-fn skills_have_their_years_where_they_are_said() {
+fn skills_have_years_only_where_stated() {
     let profile = profile(CV);
-    let told: Vec<(&str, Option<i64>)> = profile
+    let actual: Vec<(&str, Option<i64>)> = profile
         .skills
         .iter()
         .map(|skill| (skill.name.as_str(), skill.years.map(|y| y.0 / 1000)))
         .collect();
     assert_eq!(
-        told,
+        actual,
         [("Wound care", None), ("Triage", None), ("Excel", Some(6)), ("German", None)]
     );
 }
@@ -173,14 +173,14 @@ fn years_count_overlaps_once() {
 }
 
 #[test]
-fn a_sentence_with_dates_is_no_stage() {
+fn sentence_with_dates_is_not_an_entry() {
     assert!(profile("I was ill from 2014 to 2016 and read a lot.").stages.is_empty());
     let chef = "Pastry chef, Confiserie Almann, 2019 - March 2024. Since April 2024 ill.";
     assert_eq!(profile(chef).stages.len(), 1);
 }
 
 #[test]
-fn a_time_with_an_open_end_goes_on() {
+fn open_ended_period_is_current() {
     let cv = "Experience\nArchitect, Omni Ltd, 2021 –\nDraughtsman, Bell Ltd, 2016 – 2021";
     assert_eq!(
         read(cv),
@@ -189,7 +189,7 @@ fn a_time_with_an_open_end_goes_on() {
 }
 
 #[test]
-fn a_time_may_end_in_the_next_line_and_a_year_alone_has_ended() {
+fn period_may_end_on_the_next_line_and_a_bare_year_is_not_current() {
     let cv = "Experience\nApr 2016 –\tArchitect, Omni Ltd\nPresent\tDraws schools and halls.\n\
         Dec 2013 –\tDraughtsman, Bell Ltd\nMar 2016\tDrew the stairs of a station.\n\
         2012\tSite Assistant, Quay Builders";
@@ -204,7 +204,7 @@ fn a_time_may_end_in_the_next_line_and_a_year_alone_has_ended() {
 }
 
 #[test]
-fn years_alone_are_beginnings_and_a_sentence_ends_no_time() {
+fn bare_years_are_start_dates_and_prose_does_not_end_a_period() {
     let ended = |cv: &str| -> Vec<bool> {
         profile(cv).stages.iter().map(|stage| stage.ended.is_some()).collect()
     };
@@ -216,7 +216,7 @@ fn years_alone_are_beginnings_and_a_sentence_ends_no_time() {
 }
 
 #[test]
-fn towns_departments_and_lesser_headings_are_no_employers() {
+fn towns_departments_and_subheadings_are_not_employers() {
     let cv = "EXPERIENCE\nQuorra | Software Engineering Intern\n\
         June 2021 – Sep 2021 | Elk Hollow, CA\nAchievements\n• Halved the time of a build\n\
         Blimp, Inc. | Cook & Cleaner\nMay 2019 – Aug 2020 | Mountain View, CA\n\
@@ -231,13 +231,13 @@ fn towns_departments_and_lesser_headings_are_no_employers() {
 }
 
 #[test]
-fn the_name_of_an_employer_is_no_skill() {
+fn employer_name_is_not_a_skill() {
     let profile = profile("Experience\nWaiter, Java House, 2019 - 2021\nSkills: Excel");
     assert_eq!(profile.skills.iter().map(|skill| &skill.name).collect::<Vec<_>>(), ["Excel"]);
 }
 
 #[test]
-fn the_day_at_the_edge_of_a_page_is_no_stage() {
+fn date_in_a_page_header_or_footer_is_not_an_entry() {
     let page = |of: &str| format!("February 10, 2026\tAda Moor · {of}\n");
     let cv = "Experience\nArchitect, Omni Ltd, Jun 2017 – May 2018\n\
         • Designed the back end\n";
@@ -249,7 +249,7 @@ fn the_day_at_the_edge_of_a_page_is_no_stage() {
 }
 
 #[test]
-fn a_job_description_says_what_it_asks_for_and_how_much() {
+fn job_description_yields_weighted_requirements() {
     let job = Engine::built_in().job(
         "Backend engineer\n\nAbout us\nWe make maps.\n\nRequirements:\n\
          - 5 years of Rust or Go\n- PostgreSQL and Kafka\n\nNice to have:\n- Kubernetes\n\n\
@@ -257,11 +257,11 @@ fn a_job_description_says_what_it_asks_for_and_how_much() {
     );
     assert_eq!(job.title.as_deref(), Some("Backend engineer"));
     assert_eq!(job.years, Some(Milli::whole(5)));
-    let told: Vec<(Vec<String>, RequirementWeight)> =
+    let actual: Vec<(Vec<String>, RequirementWeight)> =
         job.requirements.iter().map(|one| (one.skills.clone(), one.weight)).collect();
     let names = |list: &[&str]| list.iter().map(|one| (*one).to_owned()).collect::<Vec<_>>();
     assert_eq!(
-        told,
+        actual,
         [
             (names(&["Rust", "Go"]), RequirementWeight::Must),
             (names(&["PostgreSQL", "Kafka"]), RequirementWeight::Must),
@@ -271,14 +271,14 @@ fn a_job_description_says_what_it_asks_for_and_how_much() {
 }
 
 #[test]
-fn a_job_description_in_sentences_is_read_too() {
+fn job_description_in_prose_is_parsed() {
     let text = "We are looking for a nurse with two years of experience in intensive care. You \
         must have a driving licence. Knowledge of German is an advantage. Our house has a garden.";
     let job = Engine::built_in().job(text);
-    let told: Vec<(Option<i64>, RequirementWeight)> =
+    let actual: Vec<(Option<i64>, RequirementWeight)> =
         job.requirements.iter().map(|one| (one.years.map(|y| y.0 / 1000), one.weight)).collect();
     assert_eq!(
-        told,
+        actual,
         [
             (Some(2), RequirementWeight::Must),
             (None, RequirementWeight::Must),
@@ -289,16 +289,16 @@ fn a_job_description_in_sentences_is_read_too() {
 }
 
 #[test]
-fn what_is_said_not_to_be_required_is_useful_at_most() {
+fn explicitly_optional_requirement_is_nice_to_have() {
     let text = "Requirements:\n- Knowledge of SQL\n- Useful, but not required: experience with \
         Redis\n- A degree is not essential\n";
     let job = Engine::built_in().job(text);
-    let told: Vec<RequirementWeight> = job.requirements.iter().map(|one| one.weight).collect();
-    assert_eq!(told, [RequirementWeight::Must, RequirementWeight::Nice, RequirementWeight::Nice]);
+    let actual: Vec<RequirementWeight> = job.requirements.iter().map(|one| one.weight).collect();
+    assert_eq!(actual, [RequirementWeight::Must, RequirementWeight::Nice, RequirementWeight::Nice]);
 }
 
 #[test]
-fn any_text_can_be_read() {
+fn parsing_odd_text_does_not_panic() {
     let engine = Engine::built_in();
     for text in ["", "\n\n", "–", "2019 –", "😀 2019–2020", "at at at 2019-2020 at", "C++", ","]
     {

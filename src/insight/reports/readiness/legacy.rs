@@ -9,7 +9,7 @@
 mod conversion;
 pub mod record;
 
-pub use conversion::{LegacyReadiness, NAME, session, told};
+pub use conversion::{LegacyReadiness, NAME, from_sessions, session};
 use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -82,7 +82,7 @@ pub fn index(sessions: &[LegacyMetrics], mode: &str) -> LegacyIndex {
     let found = MULTIPLIERS.iter().find(|(known, _)| *known == mode);
     let hundredths = found.map_or(100, |(_, hundredths)| *hundredths);
     let scores: Vec<Milli> = sessions.iter().map(|session| session.score).collect();
-    let consistency = (100 * ONE - 2 * spread(recent(&scores))).max(0);
+    let consistency = (100 * ONE - 2 * standard_deviation(recent(&scores))).max(0);
     let mut values: Vec<Milli> = Vec::with_capacity(sessions.len());
     for session in sessions {
         let raw = value(session, consistency, hundredths);
@@ -96,10 +96,10 @@ pub fn index(sessions: &[LegacyMetrics], mode: &str) -> LegacyIndex {
         [before, last] => (last - before, last - before),
         _ => (Milli::ZERO, Milli::ZERO),
     };
-    let apart = spread(recent(&values));
+    let deviation = standard_deviation(recent(&values));
     let band = match values.len() {
-        8.. if apart <= 6 * ONE => ConfidenceBand::High,
-        4.. if apart <= 12 * ONE => ConfidenceBand::Medium,
+        8.. if deviation <= 6 * ONE => ConfidenceBand::High,
+        4.. if deviation <= 12 * ONE => ConfidenceBand::Medium,
         _ => ConfidenceBand::Low,
     };
     LegacyIndex { value: values.last().copied().unwrap_or(COLD_START), delta, velocity, band }
@@ -149,7 +149,7 @@ fn recent(values: &[Milli]) -> &[Milli] {
 }
 
 /// The population standard deviation, in fixed point.
-fn spread(values: &[Milli]) -> i128 {
+fn standard_deviation(values: &[Milli]) -> i128 {
     let count = values.len().max(1) as i128;
     let micro = |value: &Milli| i128::from(value.0) * 1_000_000;
     let mean = values.iter().map(micro).sum::<i128>() / count;
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn the_golden_vectors_of_the_replaced_system_come_out() {
+    fn index_matches_the_legacy_golden_vectors() {
         for (name, input, mode, expected) in [
             ("anxious", [74, 78, 72, 1, 14, 0], "general", 84_030),
             ("anxious", [74, 78, 72, 1, 14, 0], "google", 79_910),
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_42_and_a_session_moves_it_by_8_at_most() {
+    fn index_starts_at_42_and_a_session_moves_it_by_at_most_8() {
         assert_eq!(index(&[], "general").value, Milli::whole(42));
         let low = case([36, 22, 28, 2, 45, 0]);
         let high = case([86, 85, 84, 0, 5, 0]);

@@ -36,7 +36,7 @@ fn without_a_practice_there_is_no_number() {
 }
 
 #[test]
-fn a_practice_counts_half_as_much_as_the_one_four_later() {
+fn practice_weight_halves_after_four_newer_ones() {
     let old = practice(0, 20_000, &[]);
     let mut practices = vec![old];
     practices.extend((1..5).map(|n| practice(n, 80_000, &[])));
@@ -60,7 +60,7 @@ fn more_practices_that_agree_narrow_the_interval() {
 }
 
 #[test]
-fn what_costs_most_comes_first_with_its_newest_words() {
+fn costliest_signal_comes_first_with_its_newest_quote() {
     let weak = [("structure", -4_000), ("causal", -1_000), ("ownership", 2_000)];
     let found = readiness(&[practice(0, 40_000, &weak), practice(1, 45_000, &weak)]);
     let signals: Vec<&str> = found.fix_next.iter().map(|fix| fix.signal.as_str()).collect();
@@ -72,7 +72,7 @@ fn what_costs_most_comes_first_with_its_newest_words() {
 
 proptest! {
     #[test]
-    fn drivers_make_the_index_and_the_past_stays(
+    fn drivers_sum_to_the_index_and_history_is_stable(
         drawn in prop::collection::vec(
             (0_i64..=100_000, -20_000_i64..20_000, -20_000_i64..20_000), 1..50)
     ) {
@@ -83,8 +83,8 @@ proptest! {
             .collect();
         let found = readiness(&practices);
         let (index, baseline) = (found.index.unwrap(), found.baseline.unwrap());
-        let told: Milli = found.drivers.iter().map(|driver| driver.points).sum();
-        prop_assert_eq!(baseline + told, index);
+        let explained: Milli = found.drivers.iter().map(|driver| driver.points).sum();
+        prop_assert_eq!(baseline + explained, index);
         let [low, high] = found.interval.unwrap();
         prop_assert!(low <= index && index <= high);
         prop_assert!((0..=100_000).contains(&low.0) && (0..=100_000).contains(&high.0));

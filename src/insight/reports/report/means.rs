@@ -31,10 +31,10 @@ pub(super) fn mean_drivers(
             points: Milli(sum.div_euclid(count)),
         })
         .collect();
-    let told: Milli = drivers.iter().map(|driver| driver.points).sum();
-    let lacking = score - baseline - told;
+    let explained: Milli = drivers.iter().map(|driver| driver.points).sum();
+    let remainder = score - baseline - explained;
     if let Some(largest) = drivers.iter_mut().max_by_key(|driver| driver.points.0.abs()) {
-        largest.points += lacking;
+        largest.points += remainder;
     }
     drivers.sort_by(|a, b| {
         b.points.0.abs().cmp(&a.points.0.abs()).then_with(|| a.signal.cmp(&b.signal))

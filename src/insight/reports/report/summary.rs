@@ -32,8 +32,8 @@ pub(super) fn of(
     let scored = || answers.iter().filter(|item| item.analysis.score.is_some());
     let best = scored().rev().max_by_key(by);
     let worst = scored().min_by_key(by);
-    let apart = best.and_then(|item| by(&item)).zip(worst.and_then(|item| by(&item)));
-    let how = match (best, apart) {
+    let differ = best.and_then(|item| by(&item)).zip(worst.and_then(|item| by(&item)));
+    let how = match (best, differ) {
         (Some(best), Some((high, low))) if high - low >= GRADE => {
             format!("The answer to “{}” was the strongest.", shortened(&best.question))
         }

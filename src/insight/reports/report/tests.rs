@@ -33,7 +33,7 @@ fn report(answers: Vec<AnsweredItem>) -> Report {
 }
 
 #[test]
-fn drivers_and_baseline_make_the_mean_score_exactly() {
+fn mean_score_is_exactly_baseline_plus_drivers() {
     for texts in [vec![STRONG], vec![STRONG, WEAK], vec![WEAK, STRONG, STRONG, "Too short."]] {
         let items = texts.iter().zip(1..).map(|(text, seq)| item(seq, text, &[])).collect();
         let report = report(items);
@@ -44,7 +44,7 @@ fn drivers_and_baseline_make_the_mean_score_exactly() {
 }
 
 #[test]
-fn two_sentences_say_how_it_reads_and_what_to_do_next() {
+fn summary_gives_an_assessment_and_a_next_step() {
     let words = |items| report(items).in_words;
     let hollow = "Processes are very important to me, and I always try to improve things wherever \
         I can, because there is always room for it, and I think that everybody should do so.";
@@ -90,7 +90,7 @@ fn conflicts_name_both_answers_and_cost_consistency() {
 }
 
 #[test]
-fn mixed_calibrations_are_said_openly() {
+fn mixed_calibrations_are_noted() {
     let mut items = vec![item(1, STRONG, &[]), item(2, STRONG, &[])];
     assert_eq!(report(items.clone()).calibration_note, None);
     items[0].analysis.calibration.version = "older".to_owned();

@@ -17,7 +17,7 @@ pub(super) type Embedding = [i64; AXES];
 #[derive(Clone, Debug, Default)]
 pub(super) struct TopicModel {
     pub(super) asked: EmbeddingTable,
-    pub(super) told: EmbeddingTable,
+    pub(super) answers: EmbeddingTable,
 }
 
 /// Each known stem with its rarity and embedding.
@@ -34,36 +34,40 @@ pub(super) struct EmbeddingTable {
 pub(crate) struct TopicSimilarity {
     pub(super) whole: i64,
     /// For a multi-part question: the lowest similarity, the highest, and that of the last part.
-    pub(super) things: Option<[i64; 3]>,
+    pub(super) parts: Option<[i64; 3]>,
 }
 
 impl TopicSimilarity {
     /// Whether the answer is closest to the question's last part.
     pub(crate) fn is_nearest_to_last(&self) -> bool {
-        self.things.is_some_and(|[farthest, nearest, last]| farthest < last && last == nearest)
+        self.parts.is_some_and(|[farthest, nearest, last]| farthest < last && last == nearest)
     }
 }
 
 impl TopicModel {
     pub(super) fn near(&self, question: &Document, answer: &Document) -> TopicSimilarity {
-        if self.told.words.is_empty() {
+        if self.answers.words.is_empty() {
             return TopicSimilarity::default();
         }
-        let told = self.told.of(&answer.tokens);
-        let each = question_parts::things(question).into_iter();
-        let each: Vec<i64> =
-            each.map(|thing| nearness(&self.asked.of(&question.tokens[thing]), &told)).collect();
-        let things = match (each.iter().min(), each.iter().max(), each.last()) {
+        let answer_embedding = self.answers.of(&answer.tokens);
+        let each = question_parts::request_ranges(question).into_iter();
+        let each: Vec<i64> = each
+            .map(|part| nearness(&self.asked.of(&question.tokens[part]), &answer_embedding))
+            .collect();
+        let parts = match (each.iter().min(), each.iter().max(), each.last()) {
             (Some(least), Some(most), Some(last)) if each.len() > 1 => Some([*least, *most, *last]),
             _ => None,
         };
-        TopicSimilarity { whole: nearness(&self.asked.of(&question.tokens), &told), things }
+        TopicSimilarity {
+            whole: nearness(&self.asked.of(&question.tokens), &answer_embedding),
+            parts,
+        }
     }
 }
 
-fn nearness(asked: &Embedding, told: &Embedding) -> i64 {
-    let lengths = dot(asked, asked).isqrt() * dot(told, told).isqrt();
-    dot(asked, told) * 1_000 / lengths.max(1)
+fn nearness(asked: &Embedding, answer_embedding: &Embedding) -> i64 {
+    let lengths = dot(asked, asked).isqrt() * dot(answer_embedding, answer_embedding).isqrt();
+    dot(asked, answer_embedding) * 1_000 / lengths.max(1)
 }
 
 impl EmbeddingTable {

@@ -5,7 +5,7 @@ use greenroom_domain::analysis::QuestionType;
 use super::embeddings::TopicSimilarity;
 use super::features::{FeatureTokens, Features, log2};
 use super::linear::ModelOutputs;
-use super::{GRADE, LABELS, SAID, WordRarity};
+use super::{ANSWER_OUTPUTS, GRADE, LABELS, WordRarity};
 use crate::text::lexicon::{WordClass, WordList};
 use crate::text::{Document, Punctuation, Token};
 
@@ -168,16 +168,16 @@ pub(super) fn answer(
 /// argues against a refusal, and the size of a gap depends on the answer. Each question word is
 /// crossed with those outputs: "how did it end" needs an outcome, "why" a reason.
 pub(super) fn verdict(
-    said: &ModelOutputs,
+    outputs: &ModelOutputs,
     asked: FeatureContext<'_>,
     mut features: Features,
 ) -> Features {
     const STEPS: [(&str, i64); 3] =
         [(" over a quarter", 250), (" over a half", 500), (" over most", 750)];
-    for (name, value) in SAID.iter().zip(said) {
+    for (name, value) in ANSWER_OUTPUTS.iter().zip(outputs) {
         features.fact(&["found ", name], *value);
     }
-    for (name, value) in SAID.iter().zip(said).take(GRADE) {
+    for (name, value) in ANSWER_OUTPUTS.iter().zip(outputs).take(GRADE) {
         for (step, least) in STEPS {
             features.fact(&["found ", name, step], (value - least).max(0));
         }
@@ -185,7 +185,7 @@ pub(super) fn verdict(
     for (step, least) in
         [(" over 2", 2_000), (" over 2.5", 2_500), (" over 3", 3_000), (" over 4", 4_000)]
     {
-        features.fact(&["found grade", step], (said[GRADE] - least).max(0));
+        features.fact(&["found grade", step], (outputs[GRADE] - least).max(0));
     }
     features.fact(&["asks ", asked.asks.name()], 1_000);
     let near = asked.near.whole;
@@ -193,14 +193,14 @@ pub(super) fn verdict(
     for (step, least) in [(" over none", 0), (" over little", 150), (" over some", 300)] {
         features.fact(&["near", step], (near - least).max(0));
     }
-    if let Some([farthest, nearest, last]) = asked.near.things {
+    if let Some([farthest, nearest, last]) = asked.near.parts {
         features.fact(&["several things"], 1_000);
         features.fact(&["nearest thing"], nearest);
         features.fact(&["things apart"], nearest - farthest);
-        for (thing, near) in [("farthest thing", farthest), ("last thing", last)] {
-            features.fact(&[thing], near);
-            features.fact(&[thing, " over none"], near.max(0));
-            features.fact(&[thing, " over some"], (near - 200).max(0));
+        for (part, near) in [("farthest thing", farthest), ("last thing", last)] {
+            features.fact(&[part], near);
+            features.fact(&[part, " over none"], near.max(0));
+            features.fact(&[part, " over some"], (near - 200).max(0));
         }
     }
     let Some(question) = asked.question else { return features };
@@ -211,7 +211,7 @@ pub(super) fn verdict(
     let each = (WORDS_USUAL * 1_000_000 / words.len().max(1)).isqrt().min(EACH_MAX) as i64;
     for word in words {
         features.fact(&["asked ", word], each / 2);
-        for (name, value) in SAID.iter().zip(said).skip(GRADE + 1) {
+        for (name, value) in ANSWER_OUTPUTS.iter().zip(outputs).skip(GRADE + 1) {
             features.fact(&["asked ", word, " found ", name], value * each / 1_000);
         }
     }
@@ -220,12 +220,12 @@ pub(super) fn verdict(
 
 /// Features for what a story lacks: the answer model's outputs and their pairwise products. An
 /// action without a result is stronger evidence than a missing result alone.
-pub(super) fn lacking(said: &ModelOutputs, mut features: Features) -> Features {
-    let found = || SAID.iter().zip(said).skip(GRADE + 1);
+pub(super) fn lacking(outputs: &ModelOutputs, mut features: Features) -> Features {
+    let found = || ANSWER_OUTPUTS.iter().zip(outputs).skip(GRADE + 1);
     for (at, (name, value)) in found().enumerate() {
         features.fact(&["found ", name], *value);
-        for (other, beside) in found().skip(at) {
-            features.fact(&["found ", name, " and ", other], value * beside / 1_000);
+        for (other, other_value) in found().skip(at) {
+            features.fact(&["found ", name, " and ", other], value * other_value / 1_000);
         }
     }
     features
@@ -288,19 +288,21 @@ fn on_the_question(
     asked.sort_unstable();
     asked.dedup();
     let content = document.tokens.iter().filter(|token| !token.bits.any(WordClass::FUNCTION));
-    let said: Vec<u32> = content.map(|token| token.stem).collect();
-    let share = |said: &[u32]| {
+    let answer_stems: Vec<u32> = content.map(|token| token.stem).collect();
+    let share = |answer_stems: &[u32]| {
         let mut taken = vec![0; asked.len()];
-        for at in said.iter().filter_map(|stem| asked.binary_search_by_key(stem, |one| one.0).ok())
+        for at in answer_stems
+            .iter()
+            .filter_map(|stem| asked.binary_search_by_key(stem, |one| one.0).ok())
         {
             taken[at] = asked[at].1;
         }
         let taken: i64 = taken.iter().sum();
         taken * 1000 / asked.iter().map(|one| one.1).sum::<i64>().max(1)
     };
-    let whole = share(&said);
+    let whole = share(&answer_stems);
     facts.add("relevance/taken up", whole);
-    facts.add("relevance/at once", share(&said[..said.len().min(20)]));
+    facts.add("relevance/at once", share(&answer_stems[..answer_stems.len().min(20)]));
     facts.add("relevance/not at all", i64::from(whole == 0) * 1000);
     let near = asked_for.near.whole;
     facts.add("relevance/near", near);

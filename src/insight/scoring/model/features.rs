@@ -195,7 +195,7 @@ impl<'a> FeatureTokens<'a> {
 fn once(all: &[FeatureToken<'_>]) -> usize {
     /// Longer repetitions are deliberate.
     const WORDS_MAX: usize = 3;
-    let said_twice = |words: &usize| {
+    let is_repeated = |words: &usize| {
         let (before, last) = all.split_at(all.len().saturating_sub(*words));
         let before = match before {
             [before @ .., comma] if comma.word == "," => before,
@@ -204,9 +204,9 @@ fn once(all: &[FeatureToken<'_>]) -> usize {
         let last = last.iter().map(|unit| unit.word);
         before.len() >= *words && before[before.len() - words..].iter().map(|one| one.word).eq(last)
     };
-    let Some(words) = (1..=WORDS_MAX).find(said_twice) else { return all.len() };
-    let behind = all.len() - words;
-    behind - usize::from(all[behind - 1].word == ",")
+    let Some(words) = (1..=WORDS_MAX).find(is_repeated) else { return all.len() };
+    let start = all.len() - words;
+    start - usize::from(all[start - 1].word == ",")
 }
 
 /// A word's class, a coarse part of speech.
@@ -268,7 +268,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stammer_is_worth_what_the_calm_words_are() {
+    fn stammered_text_has_the_same_features_as_fluent_text() {
         let words = |text: &str, stammer: bool| -> Vec<String> {
             let document = Document::read(&Lexicon::new(), text);
             FeatureTokens::of(&document, stammer)
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_name_says_what_was_seen() {
+    fn feature_names_describe_their_ngrams() {
         let document = Document::read(&Lexicon::new(), "I rang her, twice.");
         let mut features = Features::named();
         features.rows(&FeatureTokens::of(&document, false).all, 2..4, 70);

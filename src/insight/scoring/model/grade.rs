@@ -3,11 +3,11 @@
 use super::linear::{ModelOutputs, SIGNALS};
 use super::{ANSWERED, GRADE, OPEN_END, Predictions, ScoringModels};
 
-/// The index of relevance in [`super::TOLD_BY`].
+/// The index of relevance in [`super::ATTRIBUTED_SIGNALS`].
 const RELEVANCE: usize = 1;
 
 /// The grade cap, in thousandths, for an answer to another kind of question.
-const BESIDE_GRADE: i64 = 1_750;
+const OFF_TOPIC_GRADE_MAX: i64 = 1_750;
 
 /// What a verdict adds to the grade at full confidence, in thousandths.
 #[derive(Clone, Copy, Debug, Default)]
@@ -20,7 +20,7 @@ pub(super) struct VerdictBonus {
 impl VerdictBonus {
     pub(super) fn of(all: &[VerdictBonus; ANSWERED], verdict: &ModelOutputs) -> i64 {
         let each = all.iter().zip(verdict);
-        each.map(|(one, said)| (said.clamp(&0, &1_000) - one.usual) * one.adds / 1_000).sum()
+        each.map(|(one, output)| (output.clamp(&0, &1_000) - one.usual) * one.adds / 1_000).sum()
     }
 }
 
@@ -29,7 +29,7 @@ impl VerdictBonus {
 pub(crate) struct PredictedGrade {
     /// The grade of a typical answer to this kind of question.
     pub(crate) usual: i64,
-    /// Each signal's contribution, in the order of [`super::TOLD_BY`].
+    /// Each signal's contribution, in the order of [`super::ATTRIBUTED_SIGNALS`].
     pub(crate) parts: [i64; SIGNALS],
     /// The distance from it within which 80% of model-labelled grades lie.
     pub(crate) apart: i64,
@@ -41,10 +41,10 @@ impl ScoringModels {
         let usual = self.usual.get(&read.asks).copied().unwrap_or_default();
         let mut parts = self.parts(read);
         parts.iter_mut().zip(usual).for_each(|(part, usual)| *part -= usual);
-        if self.is_beside(read) {
+        if self.is_off_topic(read) {
             // Cap the grade: a good story does not answer a different question.
-            let whole = read.of("grade") + VerdictBonus::of(&self.worth, &read.verdict);
-            parts[RELEVANCE] -= (whole - BESIDE_GRADE).max(0);
+            let whole = read.of("grade") + VerdictBonus::of(&self.verdict_bonuses, &read.verdict);
+            parts[RELEVANCE] -= (whole - OFF_TOPIC_GRADE_MAX).max(0);
         }
         PredictedGrade {
             usual: self.answer.bias[GRADE] + usual.iter().sum::<i64>(),
@@ -56,17 +56,17 @@ impl ScoringModels {
     /// How fully the question is answered, in thousandths. It is capped for an answer to another
     /// kind of question, except with older weights.
     pub(crate) fn answers(&self, read: &Predictions) -> i64 {
-        let told = read.of("clear") + read.of("partial") / 2;
-        match self.say.contains_key(OPEN_END) && self.is_beside(read) {
-            true => told.min((BESIDE_GRADE - 1_000) / 4),
-            false => told,
+        let answered_share = read.of("clear") + read.of("partial") / 2;
+        match self.thresholds.contains_key(OPEN_END) && self.is_off_topic(read) {
+            true => answered_share.min((OFF_TOPIC_GRADE_MAX - 1_000) / 4),
+            false => answered_share,
         }
     }
 
     /// Each signal's contribution, before a typical answer's is subtracted.
     pub(super) fn parts(&self, read: &Predictions) -> [i64; SIGNALS] {
-        let mut parts = read.seen.by_signal(GRADE);
-        parts[RELEVANCE] += VerdictBonus::of(&self.worth, &read.verdict);
+        let mut parts = read.matched.by_signal(GRADE);
+        parts[RELEVANCE] += VerdictBonus::of(&self.verdict_bonuses, &read.verdict);
         parts
     }
 }

@@ -138,7 +138,7 @@ impl MatchedFeatures {
     }
 
     /// The clauses that raise (`adds`) or lower an output most.
-    pub(super) fn told_in(
+    pub(super) fn top_clauses(
         &self,
         output: usize,
         adds: bool,
@@ -159,33 +159,37 @@ impl MatchedFeatures {
                 sums[at].0 += known.adds(output) * sign;
             }
         }
-        sums.retain(|(sum, _)| *sum >= 2 * WORTH_TELLING);
+        sums.retain(|(sum, _)| *sum >= 2 * CONTRIBUTION_MIN);
         sums.sort_unstable_by_key(|(sum, at)| (-sum, *at));
         sums.into_iter().take(CLAUSES_MAX).map(|(_, at)| clauses[at].clone()).collect()
     }
 
     /// The token ranges that raise (`adds`) or lower an output most.
-    pub(super) fn told_by(&self, output: usize, adds: bool) -> Vec<(u32, u32)> {
+    pub(super) fn top_ranges(&self, output: usize, adds: bool) -> Vec<(u32, u32)> {
         let sign = if adds { 1 } else { -1 };
         let weigh = |known: &MatchedFeature<i16>| (known.adds(output) * sign, known.place);
-        let mut found: Vec<(i64, (u32, u32))> =
-            self.grams.iter().map(weigh).filter(|(weight, _)| *weight >= WORTH_TELLING).collect();
+        let mut found: Vec<(i64, (u32, u32))> = self
+            .grams
+            .iter()
+            .map(weigh)
+            .filter(|(weight, _)| *weight >= CONTRIBUTION_MIN)
+            .collect();
         found.sort_unstable_by_key(|(weight, place)| (-weight, *place));
-        let mut told: Vec<(u32, u32)> = Vec::new();
+        let mut ranges: Vec<(u32, u32)> = Vec::new();
         for (_, place) in found {
-            if told.iter().all(|known| place.1 <= known.0 || known.1 <= place.0) {
-                told.push(place);
+            if ranges.iter().all(|known| place.1 <= known.0 || known.1 <= place.0) {
+                ranges.push(place);
             }
-            if told.len() == TOLD_MAX {
+            if ranges.len() == QUOTED_MAX {
                 break;
             }
         }
-        told
+        ranges
     }
 }
 
 /// Minimum contribution for quoting an n-gram, in hundred-thousandths.
-const WORTH_TELLING: i64 = 8_000;
+const CONTRIBUTION_MIN: i64 = 8_000;
 
 /// Maximum n-grams quoted. More explain nothing.
-const TOLD_MAX: usize = 4;
+const QUOTED_MAX: usize = 4;

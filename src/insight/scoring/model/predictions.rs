@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use greenroom_domain::analysis::QuestionType;
 
-use super::{Predictions, SAID, output_of};
+use super::{ANSWER_OUTPUTS, Predictions, output_of};
 
 impl Predictions {
     /// The clauses that contribute most for (`adds`) or against an output.
@@ -14,12 +14,12 @@ impl Predictions {
         adds: bool,
         clauses: &[Range<usize>],
     ) -> Vec<Range<usize>> {
-        self.seen.told_in(output_of(name), adds, clauses)
+        self.matched.top_clauses(output_of(name), adds, clauses)
     }
 
     /// The token ranges that contribute most for (`adds`) or against an output.
     pub(crate) fn words_for(&self, name: &str, adds: bool) -> Vec<(u32, u32)> {
-        self.seen.told_by(output_of(name), adds)
+        self.matched.top_ranges(output_of(name), adds)
     }
 
     /// Whether the question certainly asks for a story.
@@ -29,6 +29,6 @@ impl Predictions {
 
     /// The score of a named output, roughly 0 to 1000.
     pub(crate) fn of(&self, name: &str) -> i64 {
-        SAID.iter().position(|known| *known == name).map_or(0, |at| self.said[at])
+        ANSWER_OUTPUTS.iter().position(|known| *known == name).map_or(0, |at| self.outputs[at])
     }
 }

@@ -5,13 +5,13 @@ use greenroom_domain::analysis::QuestionType;
 use super::linear::ModelOutputs;
 
 /// One-hot scores for a question of known kind.
-pub(super) fn only(asks: QuestionType) -> ModelOutputs {
+pub(super) fn one_hot(asks: QuestionType) -> ModelOutputs {
     std::array::from_fn(|k| i64::from(QuestionType::ALL.get(k) == Some(&asks)) * 1000)
 }
 
 /// The margin by which an answer fits another kind of question better than any plausible kind of
 /// this one.
-pub(super) fn beside_by(fits: &ModelOutputs, kinds: &ModelOutputs) -> i64 {
+pub(super) fn off_topic_by(fits: &ModelOutputs, kinds: &ModelOutputs) -> i64 {
     /// A kind within this margin of the best is plausible.
     const NEAR: i64 = 500;
     let most = kinds.iter().max().copied().unwrap_or(0);
@@ -22,7 +22,7 @@ pub(super) fn beside_by(fits: &ModelOutputs, kinds: &ModelOutputs) -> i64 {
 }
 
 /// The margin between the best kind and the runner-up.
-pub(super) fn nearer(kinds: &ModelOutputs) -> i64 {
+pub(super) fn runner_up_margin(kinds: &ModelOutputs) -> i64 {
     let mut kinds = *kinds;
     kinds[..QuestionType::ALL.len()].sort_unstable_by_key(|kind| std::cmp::Reverse(*kind));
     kinds[0] - kinds[1]

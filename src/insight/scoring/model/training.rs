@@ -23,7 +23,9 @@ use super::embeddings::{TopicModel, TopicSimilarity};
 use super::feature_extraction::{self, FeatureContext};
 use super::features::{FeatureTokens, Features, log2};
 use super::linear::ModelOutputs;
-use super::{LABELS, SAID, STARS, ScoringModels, WordRarity, beside_by, best_kind, only};
+use super::{
+    ANSWER_OUTPUTS, LABELS, STARS, ScoringModels, WordRarity, best_kind, off_topic_by, one_hot,
+};
 use crate::text::Document;
 use crate::text::lexicon::{Fnv, Lexicon};
 
@@ -35,11 +37,11 @@ pub const FOLDS: u64 = 5;
 /// the engine's statements must hold under those labels too.
 pub const OTHERS: usize = 3;
 
-const QUESTION: Hyperparameters = Hyperparameters { price: 1.0, least: 80.0 };
-const SENTENCE: Hyperparameters = Hyperparameters { price: 8.0, least: 65.0 };
-const ORDER: Hyperparameters = Hyperparameters { price: 3.0, least: 0.0 };
-const FITS: Hyperparameters = Hyperparameters { price: 10.0, least: 60.0 };
-const ANSWER: Hyperparameters = Hyperparameters { price: 12.0, least: 70.0 };
+const QUESTION: Hyperparameters = Hyperparameters { penalty: 1.0, prune_below: 80.0 };
+const SENTENCE: Hyperparameters = Hyperparameters { penalty: 8.0, prune_below: 65.0 };
+const ORDER: Hyperparameters = Hyperparameters { penalty: 3.0, prune_below: 0.0 };
+const FITS: Hyperparameters = Hyperparameters { penalty: 10.0, prune_below: 60.0 };
+const ANSWER: Hyperparameters = Hyperparameters { penalty: 12.0, prune_below: 70.0 };
 
 /// Below this topic similarity, in thousandths, an answer is not reported as clear. That affects
 /// 10% of true answers and 70% of mismatched ones.
@@ -74,7 +76,7 @@ impl TrainingData {
     pub fn learn(&self) -> String {
         let mut rows = self.rows.clone();
         rows.extend(augmentation::of(&self.rows, &self.around));
-        rows.extend(augmentation::beside_others(&self.rows));
+        rows.extend(augmentation::with_other_questions(&self.rows));
         let mut file = learn(&rows, &self.more, &self.around);
         self.learn_vague(&Lexicon::new(), &mut file);
         file
@@ -96,7 +98,9 @@ fn learn(
     file.push_str("[say]\n");
     write_line(&mut file, "near", [FAR]);
     // Drop mismatched pairs that are on topic, since they may be valid answers.
-    known.retain(|known| !known.row.beside || known.near(&known.question, &topics).whole < FAR);
+    known.retain(|known| {
+        !known.row.is_mismatched || known.near(&known.question, &topics).whole < FAR
+    });
     let labels = learn_labels(&known, &mut file);
     let rarity = learn_rarity(&known, &mut file);
     learn_fits(&known, &mut file);
@@ -107,14 +111,15 @@ fn learn(
         let asked = known.asked(question, &topics);
         let words = feature_extraction::words(&units, Features::named());
         let seen = feature_extraction::answer(answer, &units, asked, labels, &rarity, words);
-        examples.add(seen, wanted_of(row), row.counts);
+        examples.add(seen, targets_of(row), row.counts);
     }
-    let said = unseen(&examples, ANSWER, &|_| true, &|at| known[at].fold);
+    let predicted = out_of_fold(&examples, ANSWER, &|_| true, &|at| known[at].fold);
     file.push_str("[answer]\n");
-    examples.write(&examples.fit(ANSWER, |_| true), SAID.len(), &mut file);
-    let (verdicts, worth) = learn_verdict(&lexicon, &known, (&said, &topics), around, &mut file);
-    let lacking = learn_lacking(&known, &said, &mut file);
-    thresholds::learn(&known, &labels, (&said, &lacking), (&verdicts, worth), &mut file);
+    examples.write(&examples.fit(ANSWER, |_| true), ANSWER_OUTPUTS.len(), &mut file);
+    let (verdicts, bonuses) =
+        learn_verdict(&lexicon, &known, (&predicted, &topics), around, &mut file);
+    let lacking = learn_lacking(&known, &predicted, &mut file);
+    thresholds::learn(&known, &labels, (&predicted, &lacking), (&verdicts, bonuses), &mut file);
     learn_usual(&lexicon, &known, &mut file);
     file
 }
@@ -128,19 +133,19 @@ fn learn_fits(known: &[ParsedExample<'_>], file: &mut String) {
     for known in known {
         let words =
             feature_extraction::words(&FeatureTokens::of(&known.answer, false), Features::named());
-        examples.add(words, only(known.row.asks), known.row.counts);
+        examples.add(words, one_hot(known.row.asks), known.row.counts);
     }
     let answered = |at: usize| known[at].row.answered != "declined";
-    let said = unseen(&examples, FITS, &answered, &|at| known[at].fold);
-    let all = || said.iter().zip(known).filter(|(_, known)| known.row.answered != "declined");
+    let predicted = out_of_fold(&examples, FITS, &answered, &|at| known[at].fold);
+    let all = || predicted.iter().zip(known).filter(|(_, known)| known.row.answered != "declined");
     let mut by: Vec<i64> =
-        all().map(|(said, known)| beside_by(said, &only(known.row.asks))).collect();
+        all().map(|(predicted, known)| off_topic_by(predicted, &one_hot(known.row.asks))).collect();
     by.sort_unstable_by_key(|by| std::cmp::Reverse(*by));
     let Some(least) = by.get(by.len() / LOST) else { return };
     // Measure recall by pairing each answer with every other kind of question.
-    let others = all().flat_map(|(said, known)| {
+    let others = all().flat_map(|(predicted, known)| {
         let others = QuestionType::ALL.into_iter().filter(|asks| *asks != known.row.asks);
-        others.map(|asks| beside_by(said, &only(asks)) > *least)
+        others.map(|asks| off_topic_by(predicted, &one_hot(asks)) > *least)
     });
     let (found, count) =
         others.fold((0, 0), |(found, count), one| (found + usize::from(one), count + 1));
@@ -195,16 +200,16 @@ impl<'a> ParsedExample<'a> {
     }
 }
 
-fn wanted_of(row: &LabelledAnswer) -> ModelOutputs {
+fn targets_of(row: &LabelledAnswer) -> ModelOutputs {
     let has = |name: &str| name == row.answered || row.has.iter().any(|has| has == name);
-    std::array::from_fn(|k| match SAID[k] {
+    std::array::from_fn(|k| match ANSWER_OUTPUTS[k] {
         "grade" => i64::from(row.grade) * 1000 - added(row),
         name => i64::from(has(name)) * 1000,
     })
 }
 
 /// Out-of-fold predictions for each example.
-fn unseen(
+fn out_of_fold(
     examples: &TrainingSet,
     plan: Hyperparameters,
     counts: &impl Fn(usize) -> bool,
@@ -212,7 +217,7 @@ fn unseen(
 ) -> Vec<ModelOutputs> {
     let without = |out| examples.fit(plan, |at| counts(at) && fold(at) != out);
     let fitted: Vec<FittedWeights> = (0..FOLDS).map(without).collect();
-    (0..examples.len()).map(|at| examples.told(at, &fitted[fold(at) as usize])).collect()
+    (0..examples.len()).map(|at| examples.predict(at, &fitted[fold(at) as usize])).collect()
 }
 
 fn learn_questions(
@@ -227,18 +232,21 @@ fn learn_questions(
     let mut examples = TrainingSet::default();
     for (question, asks) in &all {
         let document = Document::read(lexicon, question);
-        let wanted = only(*asks);
+        let wanted = one_hot(*asks);
         examples.add(feature_extraction::question(&document, Features::named()), wanted, 1);
     }
     let folds: Vec<u64> = all.keys().map(|question| fold_of(question)).collect();
-    let said = unseen(&examples, QUESTION, &|_| true, &|at| folds[at]);
-    let right = said.iter().zip(all.values()).filter(|(said, asks)| best_kind(said) == **asks);
+    let predicted = out_of_fold(&examples, QUESTION, &|_| true, &|at| folds[at]);
+    let right = predicted
+        .iter()
+        .zip(all.values())
+        .filter(|(predicted, asks)| best_kind(predicted) == **asks);
     file.push_str(&format!(
         "# Kinds of unseen questions: {} of {} right.\n",
         right.count(),
         all.len()
     ));
-    thresholds::learn_kind(said.iter().zip(all.values().copied()), file);
+    thresholds::learn_kind(predicted.iter().zip(all.values().copied()), file);
     file.push_str("[question]\n");
     examples.write(&examples.fit(QUESTION, |_| true), QuestionType::ALL.len(), file);
 }
@@ -261,15 +269,16 @@ fn learn_labels(known: &[ParsedExample<'_>], file: &mut String) -> Vec<Vec<Model
         }
     }
     // Only stories have sentence roles.
-    let is_story =
-        |at: usize| known[of[at]].row.asks == QuestionType::Story && !known[of[at]].row.beside;
+    let is_story = |at: usize| {
+        known[of[at]].row.asks == QuestionType::Story && !known[of[at]].row.is_mismatched
+    };
     let fold = |at: usize| known[of[at]].fold;
     let by_answer = |outputs: Vec<ModelOutputs>| {
         let mut all = vec![Vec::new(); known.len()];
         outputs.into_iter().zip(&of).for_each(|(outputs, at)| all[*at].push(outputs));
         all
     };
-    let first = by_answer(unseen(&examples, SENTENCE, &is_story, &fold));
+    let first = by_answer(out_of_fold(&examples, SENTENCE, &is_story, &fold));
     file.push_str("[sentence]\n");
     examples.write(&examples.fit(SENTENCE, is_story), LABELS.len(), file);
     let mut orders = TrainingSet::default();
@@ -279,7 +288,7 @@ fn learn_labels(known: &[ParsedExample<'_>], file: &mut String) -> Vec<Vec<Model
             orders.add(seen, wanted(stars), known.row.counts);
         }
     }
-    let labels = by_answer(unseen(&orders, ORDER, &is_story, &fold));
+    let labels = by_answer(out_of_fold(&orders, ORDER, &is_story, &fold));
     file.push_str("[order]\n");
     orders.write(&orders.fit(ORDER, is_story), LABELS.len(), file);
     labels
@@ -320,7 +329,7 @@ fn learn_usual(lexicon: &Lexicon, known: &[ParsedExample<'_>], file: &mut String
     let learned = ScoringModels::parse(lexicon, file)
         .expect("invariant: training writes a valid weights file");
     let mut sums: BTreeMap<QuestionType, (i64, [i64; super::SIGNALS])> = BTreeMap::new();
-    for known in known.iter().filter(|known| !known.row.beside) {
+    for known in known.iter().filter(|known| !known.row.is_mismatched) {
         let read = learned.read(&known.answer, Some(&known.question), Some(known.row.asks));
         let parts = learned.parts(&read);
         let (count, sum) = sums.entry(read.asks).or_default();

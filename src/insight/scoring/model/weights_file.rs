@@ -4,7 +4,7 @@ use greenroom_domain::analysis::QuestionType;
 
 use super::features::FeatureKey;
 use super::linear::{FeatureWeights, OUTPUTS_MAX};
-use super::{SAID, ScoringModels, TOLD_BY, VerdictBonus};
+use super::{ANSWER_OUTPUTS, ATTRIBUTED_SIGNALS, ScoringModels, VerdictBonus};
 use crate::text::lexicon::{Lexicon, stem_hash};
 
 impl ScoringModels {
@@ -55,7 +55,7 @@ impl ScoringModels {
             }
             "asked" | "told" => {
                 let topics = &mut self.topics;
-                let side = if section == "asked" { &mut topics.asked } else { &mut topics.told };
+                let side = if section == "asked" { &mut topics.asked } else { &mut topics.answers };
                 match name {
                     "" => side.usual = weights.try_into().ok()?,
                     _ => {
@@ -74,12 +74,13 @@ impl ScoringModels {
                 return Some(());
             }
             "say" => {
-                self.say.insert(name.to_owned(), first);
+                self.thresholds.insert(name.to_owned(), first);
                 return Some(());
             }
             "worth" => {
-                let at = SAID.iter().position(|known| *known == name)?;
-                *self.worth.get_mut(at)? = VerdictBonus { adds: first, usual: *weights.get(1)? };
+                let at = ANSWER_OUTPUTS.iter().position(|known| *known == name)?;
+                *self.verdict_bonuses.get_mut(at)? =
+                    VerdictBonus { adds: first, usual: *weights.get(1)? };
                 return Some(());
             }
             _ => return None,
@@ -93,7 +94,8 @@ impl ScoringModels {
             *place = i16::try_from(*weight).ok()?;
         }
         let signal = name.split_once('/').map_or("wording", |(signal, _)| signal);
-        let signal = TOLD_BY.iter().position(|known| *known == signal).unwrap_or(0) as u8;
+        let signal =
+            ATTRIBUTED_SIGNALS.iter().position(|known| *known == signal).unwrap_or(0) as u8;
         model.add(FeatureKey::of(&[name]), FeatureWeights { of, signal });
         Some(())
     }

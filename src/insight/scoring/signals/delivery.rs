@@ -105,7 +105,7 @@ fn tics(reading: &AnswerDocument, rules: RulesVersion, words: i64) -> Signal {
     let document = &reading.document;
     let mut evidence: Vec<Evidence> = Vec::new();
     for range in document.find(TICS) {
-        let meant = rules == RulesVersion::Newest && is_meant(reading, &range);
+        let meant = rules == RulesVersion::Newest && is_literal(reading, &range);
         if !document.tokens[range.start].repeated && !meant {
             evidence.push(reading.evidence(range, "tic_rate.phrase"));
         }
@@ -113,7 +113,7 @@ fn tics(reading: &AnswerDocument, rules: RulesVersion, words: i64) -> Signal {
     for (at, token) in document.tokens.iter().enumerate() {
         let (word, fresh) = (document.fold(token), !token.repeated);
         let idle = match rules {
-            RulesVersion::Newest => is_filling(reading, at),
+            RulesVersion::Newest => is_filler_like(reading, at),
             _ => is_idle_like(reading, at),
         };
         if word == "like" && fresh && idle {
@@ -130,7 +130,7 @@ fn tics(reading: &AnswerDocument, rules: RulesVersion, words: i64) -> Signal {
 }
 
 /// Whether a tic phrase is meant literally: "that kind of person", "do you know where".
-fn is_meant(reading: &AnswerDocument, phrase: &Range<usize>) -> bool {
+fn is_literal(reading: &AnswerDocument, phrase: &Range<usize>) -> bool {
     let document = &reading.document;
     let before = phrase.start.checked_sub(1).map_or("", |at| document.fold_at(at));
     match document.fold_at(phrase.end - 1) {
@@ -153,7 +153,7 @@ const SORTED: WordList = WordList::of(
 );
 
 /// Whether "like" is a filler: set off by punctuation or fillers, or before a number or a filler.
-fn is_filling(reading: &AnswerDocument, at: usize) -> bool {
+fn is_filler_like(reading: &AnswerDocument, at: usize) -> bool {
     const NEXT: WordList = WordList::of("like um uh er erm really");
     let document = &reading.document;
     let next = document.fold_at(at + 1);

@@ -29,7 +29,7 @@ pub(super) fn measure(reading: &AnswerDocument, older: bool) -> Signal {
         let measures = match amount.unit {
             AmountUnit::Year => false,
             AmountUnit::Bare => end || !older && is_step(reading, amount),
-            AmountUnit::Period(_) => end || !says_when(reading, amount, older),
+            AmountUnit::Period(_) => end || !is_point_in_time(reading, amount, older),
             _ => true,
         };
         if !measures {
@@ -46,7 +46,7 @@ pub(super) fn measure(reading: &AnswerDocument, older: bool) -> Signal {
 
 /// Whether a duration says when rather than how much: "within about two weeks" and "3 months ago",
 /// but not "by two weeks".
-fn says_when(reading: &AnswerDocument, amount: &Amount, older: bool) -> bool {
+fn is_point_in_time(reading: &AnswerDocument, amount: &Amount, older: bool) -> bool {
     const OPENERS: WordList = WordList::of(
         "in within over after during for per every each first last next past the since",
     );
@@ -54,7 +54,11 @@ fn says_when(reading: &AnswerDocument, amount: &Amount, older: bool) -> bool {
     const THEN: WordList = WordList::of("ago later earlier before after");
     let fold = |at: usize| reading.document.fold_at(at);
     if older {
-        return amount.range.start.checked_sub(1).is_some_and(|at| said_when(fold(at)));
+        return amount
+            .range
+            .start
+            .checked_sub(1)
+            .is_some_and(|at| introduces_point_in_time(fold(at)));
     }
     let before = (0..amount.range.start).rev().map(fold).find(|word| !ABOUT.has(word));
     before.is_some_and(|word| OPENERS.has(word)) || THEN.has(fold(amount.range.end))
@@ -96,7 +100,7 @@ fn share_at(document: &Document, at: usize) -> Option<Amount> {
 }
 
 /// Whether a duration after this word says when rather than how much.
-fn said_when(before: &str) -> bool {
+fn introduces_point_in_time(before: &str) -> bool {
     const OPENERS: WordList = WordList::of(
         "in within over after during for per every each first last next about by past the under \
         since",
@@ -122,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn words_measure_as_figures_do() {
+    fn number_words_count_like_digits() {
         let value = |text: &str| {
             measure(&AnswerDocument::new(&Lexicon::new(), text), false).value.unwrap_or_default().0
                 / 1000

@@ -139,7 +139,7 @@ mod tests {
     use crate::text::lexicon::Lexicon;
 
     #[test]
-    fn what_is_measured_counts_once_and_what_only_has_a_number_does_not() {
+    fn measurements_count_once_and_bare_numbers_do_not() {
         for (text, wanted) in [
             ("I trained 40 nurses within two weeks.", 2),
             ("In five years I see myself on a ward. We sold nine in ten days.", 1),

@@ -40,9 +40,10 @@ pub(super) fn measure(reading: &AnswerDocument, rules: RulesVersion, vague: Opti
         for at in range.clone() {
             let (mut points, mut rule) = weigh(&document.tokens[at], at > range.start);
             if rules == RulesVersion::Newest && rule == FIGURE {
-                let goes_on = at > range.start && weigh(&document.tokens[at - 1], true).1 == FIGURE;
+                let continues =
+                    at > range.start && weigh(&document.tokens[at - 1], true).1 == FIGURE;
                 // "One of them" is not a figure, and "two hundred and forty" counts once.
-                if document.fold_at(at) == "one" || goes_on {
+                if document.fold_at(at) == "one" || continues {
                     (points, rule) = (0, "");
                 }
             }
@@ -98,7 +99,7 @@ mod tests {
     use crate::text::lexicon::Lexicon;
 
     #[test]
-    fn the_exact_telling_beats_the_vague_one() {
+    fn specific_answer_scores_higher_than_a_vague_one() {
         let value = |text: &str| {
             measure(&AnswerDocument::new(&Lexicon::new(), text), RulesVersion::Newest, None)
                 .value

@@ -3,7 +3,7 @@
 use super::*;
 use crate::text::lexicon::Lexicon;
 
-fn told(text: &str) -> Vec<(i64, i64, String)> {
+fn parsed_periods(text: &str) -> Vec<(i64, i64, String)> {
     let document = Document::read(&Lexicon::new(), text);
     let show = |date: YearMonth| match date.month {
         Some(month) => format!("{}-{month:02}", date.year),
@@ -22,7 +22,7 @@ fn told(text: &str) -> Vec<(i64, i64, String)> {
 }
 
 #[test]
-fn periods_are_read_in_the_forms_that_people_write() {
+fn common_period_formats_are_parsed() {
     for (text, year, month, to) in [
         ("Nurse, St Mary, Mar 2019 – present", 2019, 3, "now"),
         ("03/2018 to 11/2020 Acme", 2018, 3, "2020-11"),
@@ -88,12 +88,12 @@ fn periods_are_read_in_the_forms_that_people_write() {
         ("1st June 2016 to July 5th 2017", 2016, 6, "2017-07"),
         ("09. 2020 – 12. 2020", 2020, 9, "2020-12"),
     ] {
-        assert_eq!(told(text), [(year, month, to.to_owned())], "{text}");
+        assert_eq!(parsed_periods(text), [(year, month, to.to_owned())], "{text}");
     }
 }
 
 #[test]
-fn what_is_no_period_is_left_alone() {
+fn non_periods_are_ignored() {
     for text in [
         "We had 2019 to do items.",
         "from 900 to 200 ms",
@@ -108,6 +108,6 @@ fn what_is_no_period_is_left_alone() {
         "NVQ Level 3 - 09/2012",
         "June 10-August 15 2019",
     ] {
-        assert_eq!(told(text), [], "{text}");
+        assert_eq!(parsed_periods(text), [], "{text}");
     }
 }

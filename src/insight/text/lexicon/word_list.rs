@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_list_has_its_words_and_no_others() {
+    fn word_list_matches_only_its_words() {
         const LIST: WordList = WordList::of(" on  off again ");
         for word in ["on", "off", "again"] {
             assert!(LIST.has(word), "{word}");

@@ -209,7 +209,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_in_letters_have_their_values() {
+    fn number_words_are_parsed() {
         assert_eq!(small_number("seven"), Some((7, false)));
         assert_eq!(small_number("twenty"), Some((20, false)));
         assert_eq!(small_number("ninety"), Some((90, false)));

@@ -89,7 +89,7 @@ fn recorded(line: &str) -> (String, Vec<TimedWord>, Vec<usize>) {
 }
 
 #[test]
-fn silences_end_sentences_where_a_listener_hears_an_end() {
+fn pauses_mark_sentence_ends_accurately() {
     let lexicon = Lexicon::new();
     let (mut right, mut wrong, mut missed) = (0, 0, 0);
     for line in SPOKEN {
@@ -108,7 +108,7 @@ fn silences_end_sentences_where_a_listener_hears_an_end() {
 }
 
 #[test]
-fn written_marks_win_and_times_that_do_not_fit_change_nothing() {
+fn punctuation_takes_precedence_and_mismatched_times_are_ignored() {
     let lexicon = Lexicon::new();
     let (text, words, _) = recorded("we closed the shop | nobody came");
     let marked = text.replace("shop", "shop, and it was late.");

@@ -58,68 +58,68 @@ impl LabelledCounter {
         to: &mut Registry,
         (name, help): (&str, &str),
         label: &'static str,
-        words: &[&'static str],
+        values: &[&'static str],
     ) -> LabelledCounter {
-        let worded = LabelledCounter { label, family: metric(to, name, help) };
-        for word in words {
-            drop(worded.family.get_or_create(&[(label, *word)]));
+        let labelled = LabelledCounter { label, family: metric(to, name, help) };
+        for value in values {
+            drop(labelled.family.get_or_create(&[(label, *value)]));
         }
-        worded
+        labelled
     }
 
     /// Increments a series.
-    pub(super) fn inc(&self, word: &'static str) {
-        self.add(word, 1);
+    pub(super) fn inc(&self, value: &'static str) {
+        self.add(value, 1);
     }
 
     /// Adds to a series.
-    pub(super) fn add(&self, word: &'static str, more: u64) {
-        self.family.get_or_create(&[(self.label, word)]).inc_by(more);
+    pub(super) fn add(&self, value: &'static str, more: u64) {
+        self.family.get_or_create(&[(self.label, value)]).inc_by(more);
     }
 
     /// Sets a series to a total that was counted elsewhere.
-    fn set(&self, word: &'static str, count: u64) {
-        let counter = self.family.get_or_create(&[(self.label, word)]);
+    fn set(&self, value: &'static str, count: u64) {
+        let counter = self.family.get_or_create(&[(self.label, value)]);
         counter.inner().store(count, Ordering::Relaxed);
     }
 }
 
 impl LabelledCounters {
     pub(super) fn new(to: &mut Registry) -> LabelledCounters {
-        let mut worded = |name, help, label, words: &[&'static str]| {
-            LabelledCounter::new(to, (name, help), label, words)
+        let mut labelled = |name, help, label, values: &[&'static str]| {
+            LabelledCounter::new(to, (name, help), label, values)
         };
         LabelledCounters {
-            events: worded("events", "Durable events of the rooms", "kind", &[]),
-            refusals: worded("refusals", "Requests and frames that were refused", "code", &[]),
-            logins: worded("logins", "Attempts to sign in", "result", LoginResult::ALL),
-            resumes: worded("resumes", "Sockets that resumed", "source", ResumeSource::ALL),
-            backups: worded(
+            events: labelled("events", "Durable events of the rooms", "kind", &[]),
+            refusals: labelled("refusals", "Requests and frames that were refused", "code", &[]),
+            logins: labelled("logins", "Attempts to sign in", "result", LoginResult::ALL),
+            resumes: labelled("resumes", "Sockets that resumed", "source", ResumeSource::ALL),
+            backups: labelled(
                 "backup_runs",
                 "Scheduled backups by result",
                 "result",
                 BackupResult::ALL,
             ),
-            closed: worded("sockets_closed", "Sockets that were closed", "reason", Closed::ALL),
-            share_links: worded(
+            closed: labelled("sockets_closed", "Sockets that were closed", "reason", Closed::ALL),
+            share_links: labelled(
                 "share_links",
                 "Share links created and revoked",
                 "what",
                 ShareLink::ALL,
             ),
-            model: worded(
+            model: labelled(
                 "model_requests",
                 "Requests to the language model",
                 "result",
                 ModelResult::ALL,
             ),
-            spans: worded("spans", "Trace spans exported or dropped", "result", SpanResult::ALL),
-            log_lines: worded("log_lines", "Warning and error log lines", "level", &[]),
+            spans: labelled("spans", "Trace spans exported or dropped", "result", SpanResult::ALL),
+            log_lines: labelled("log_lines", "Warning and error log lines", "level", &[]),
         }
     }
 
     /// Copies the process-wide log line counts.
-    pub(super) fn look(&self) {
+    pub(super) fn refresh(&self) {
         for (level, lines) in warning_counter::lines() {
             self.log_lines.set(level, lines);
         }

@@ -25,24 +25,24 @@ struct HistogramCells {
 pub struct BucketCounts(Vec<u64>);
 
 /// The exported bucket bounds: from an append to a warm file up to the longest request.
-const SHOWN: [f64; 15] =
+const EXPORTED_BOUNDS: [f64; 15] =
     [0.0001, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0];
 
 /// The bounds of one decade, in hundredths. Neighbours differ by at most a seventh, which bounds a
 /// percentile's error. They include the exported bounds.
-const STEPS: [u64; IN_A_DECADE] = [
+const STEPS: [u64; STEPS_PER_DECADE] = [
     100, 112, 125, 140, 160, 180, 200, 225, 250, 280, 320, 360, 400, 450, 500, 560, 630, 710, 800,
     900,
 ];
 
-const IN_A_DECADE: usize = 20;
+const STEPS_PER_DECADE: usize = 20;
 
 /// From 10 µs to 100 s.
 const DECADES: usize = 7;
 
 /// The number of bounds. An array length must not call one of our functions, or optimised builds
 /// fail with a query cycle.
-const COUNT: usize = DECADES * IN_A_DECADE + 1;
+const COUNT: usize = DECADES * STEPS_PER_DECADE + 1;
 
 /// Upper bounds in nanoseconds.
 const BOUNDS: [u64; COUNT] = bounds();
@@ -51,7 +51,7 @@ const fn bounds() -> [u64; COUNT] {
     let mut all = [0; COUNT];
     let mut n = 0;
     while n < all.len() {
-        all[n] = STEPS[n % IN_A_DECADE] * 100 * 10_u64.pow((n / IN_A_DECADE) as u32);
+        all[n] = STEPS[n % STEPS_PER_DECADE] * 100 * 10_u64.pow((n / STEPS_PER_DECADE) as u32);
         n += 1;
     }
     all
@@ -134,19 +134,19 @@ impl EncodeMetric for LatencyHistogram {
     fn encode(&self, mut encoder: MetricEncoder<'_>) -> Result<(), fmt::Error> {
         let counts = self.counts();
         let mut fine = BOUNDS.iter().zip(&counts.0).peekable();
-        let mut buckets = Vec::with_capacity(SHOWN.len() + 1);
-        let mut told = 0;
-        for bound in SHOWN {
-            let most = nanoseconds(bound);
+        let mut buckets = Vec::with_capacity(EXPORTED_BOUNDS.len() + 1);
+        let mut counted = 0;
+        for bound in EXPORTED_BOUNDS {
+            let max_nanos = nanoseconds(bound);
             let mut count = 0;
-            while let Some((_, more)) = fine.next_if(|(upper, _)| **upper <= most) {
+            while let Some((_, more)) = fine.next_if(|(upper, _)| **upper <= max_nanos) {
                 count += more;
             }
             buckets.push((bound, count));
-            told += count;
+            counted += count;
         }
         let total = counts.total();
-        buckets.push((f64::INFINITY, total - told));
+        buckets.push((f64::INFINITY, total - counted));
         encoder.encode_histogram::<NoLabelSet>(self.sum(), total, &buckets, None)
     }
 
@@ -160,36 +160,39 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_percentile_is_a_seventh_off_at_most() {
+    fn percentile_error_is_below_one_seventh() {
         for (shortest, longest) in [(0.000_02, 0.000_09), (0.001, 0.02), (0.3, 9.0), (20.0, 90.0)] {
-            let took = LatencyHistogram::default();
+            let histogram = LatencyHistogram::default();
             let all: Vec<f64> = (0..1_000)
                 .map(|n| shortest + (longest - shortest) * f64::from(n) / 999.0)
                 .collect();
-            all.iter().for_each(|seconds| took.observe(*seconds));
+            all.iter().for_each(|seconds| histogram.observe(*seconds));
             for percent in [50, 95, 99] {
                 let truth = all[percent * 10 - 1];
-                let told = took.counts().percentile(percent as u32).unwrap();
-                assert!((told / truth - 1.0).abs() < 1.0 / 7.0, "p{percent}: {told} for {truth}");
+                let counted = histogram.counts().percentile(percent as u32).unwrap();
+                assert!(
+                    (counted / truth - 1.0).abs() < 1.0 / 7.0,
+                    "p{percent}: {counted} for {truth}"
+                );
             }
         }
     }
 
     #[test]
-    fn what_lies_at_the_ends_is_counted_too() {
-        let took = LatencyHistogram::default();
-        assert_eq!(took.counts().percentile(50), None);
+    fn out_of_range_values_are_counted_in_the_edge_buckets() {
+        let histogram = LatencyHistogram::default();
+        assert_eq!(histogram.counts().percentile(50), None);
         for odd in [0.0, -1.0, f64::NAN] {
-            took.observe(odd);
+            histogram.observe(odd);
         }
-        assert!(took.counts().percentile(99).unwrap() <= 0.000_01);
-        let before = took.counts();
-        took.observe(3_600.0);
-        let since = took.counts().since(&before);
+        assert!(histogram.counts().percentile(99).unwrap() <= 0.000_01);
+        let before = histogram.counts();
+        histogram.observe(3_600.0);
+        let since = histogram.counts().since(&before);
         assert_eq!((since.total(), since.percentile(50)), (1, Some(100.0)));
         let mut all = BucketCounts::default();
         all.add(&before);
         all.add(&since);
-        assert_eq!(all, took.counts());
+        assert_eq!(all, histogram.counts());
     }
 }

@@ -66,27 +66,29 @@ impl RequestMetrics {
             self.0.errors.fetch_add(1, Ordering::Relaxed);
         }
         let method = known_method(method);
-        let is_it = |line: &&RouteSeries| line.method == method && line.status == status;
-        let lines = self.open();
-        let known = lines.get(route.unwrap_or(NONE)).and_then(|lines| lines.iter().find(is_it));
-        if let Some(line) = known {
-            line.took.observe(seconds);
+        let is_match = |series: &&RouteSeries| series.method == method && series.status == status;
+        let all_series = self.open();
+        let known = all_series
+            .get(route.unwrap_or(NONE))
+            .and_then(|all_series| all_series.iter().find(is_match));
+        if let Some(series) = known {
+            series.took.observe(seconds);
             return;
         }
-        drop(lines);
+        drop(all_series);
         let mut routes = self.0.routes.write().unwrap_or_else(PoisonError::into_inner);
         let route = match route {
             None => NONE,
             Some(route) if routes.len() < ROUTES_MAX || routes.contains_key(route) => route,
             Some(_) => "other",
         };
-        let lines = routes.entry(route.into()).or_default();
+        let all_series = routes.entry(route.into()).or_default();
         // Another thread may have added it in the meantime.
-        let at = lines.iter().position(|line| is_it(&line)).unwrap_or(lines.len());
-        if at == lines.len() {
-            lines.push(RouteSeries { method, status, took: LatencyHistogram::default() });
+        let at = all_series.iter().position(|series| is_match(&series)).unwrap_or(all_series.len());
+        if at == all_series.len() {
+            all_series.push(RouteSeries { method, status, took: LatencyHistogram::default() });
         }
-        lines[at].took.observe(seconds);
+        all_series[at].took.observe(seconds);
     }
 
     /// The overall latency histogram and the number of server errors.
@@ -97,19 +99,19 @@ impl RequestMetrics {
     /// Statistics per route, by descending total time.
     pub(super) fn served(&self) -> Vec<RouteStats> {
         let mut all: Vec<RouteStats> = Vec::new();
-        for (route, lines) in self.open().iter() {
+        for (route, all_series) in self.open().iter() {
             let first = all.len();
-            for line in lines {
-                let same = all[first..].iter().position(|served| served.method == line.method);
+            for series in all_series {
+                let same = all[first..].iter().position(|served| served.method == series.method);
                 let at = same.map_or(all.len(), |n| first + n);
                 if at == all.len() {
                     let (method, route, took) =
-                        (line.method, route.clone(), BucketCounts::default());
+                        (series.method, route.clone(), BucketCounts::default());
                     all.push(RouteStats { method, route, took, seconds: 0.0, errors: 0 });
                 }
-                let (counts, served) = (line.took.counts(), &mut all[at]);
-                served.errors += if line.status >= ERROR { counts.total() } else { 0 };
-                served.seconds += line.took.sum();
+                let (counts, served) = (series.took.counts(), &mut all[at]);
+                served.errors += if series.status >= ERROR { counts.total() } else { 0 };
+                served.seconds += series.took.sum();
                 served.took.add(&counts);
             }
         }
@@ -126,12 +128,12 @@ impl EncodeMetric for RequestMetrics {
     fn encode(&self, mut encoder: MetricEncoder<'_>) -> Result<(), fmt::Error> {
         // Encode a copy, so that requests are not blocked meanwhile.
         let routes = self.open().clone();
-        for (route, lines) in &routes {
-            for line in lines {
-                let status = line.status.to_string();
+        for (route, all_series) in &routes {
+            for series in all_series {
+                let status = series.status.to_string();
                 let labels =
-                    [("method", line.method), ("route", route), ("status", status.as_str())];
-                line.took.encode(encoder.encode_family(&labels)?)?;
+                    [("method", series.method), ("route", route), ("status", status.as_str())];
+                series.took.encode(encoder.encode_family(&labels)?)?;
             }
         }
         Ok(())
@@ -153,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_route_has_all_its_answers_and_the_slowest_stands_first() {
+    fn route_stats_merge_all_statuses_and_list_the_slowest_first() {
         let requests = RequestMetrics::default();
         for (method, route, status, seconds) in [
             ("GET", "/kits", 200, 0.001),
@@ -164,12 +166,12 @@ mod tests {
             requests.observe(method, Some(route), status, seconds);
         }
         let served = requests.served();
-        let told: Vec<_> = served
+        let summary: Vec<_> = served
             .iter()
-            .map(|one| (one.method, &*one.route, one.took.total(), one.errors))
+            .map(|stats| (stats.method, &*stats.route, stats.took.total(), stats.errors))
             .collect();
         assert_eq!(
-            told,
+            summary,
             [("GET", "/people", 1, 0), ("GET", "/kits", 2, 1), ("POST", "/kits", 1, 0)]
         );
         let (all, errors) = requests.all();

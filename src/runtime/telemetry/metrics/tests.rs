@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::requests::ROUTES_MAX;
 use super::*;
 
-const PROMISED: &str = include_str!("../../../../docs/reference/metrics.md");
+const DOCUMENTATION: &str = include_str!("../../../../docs/reference/metrics.md");
 const DASHBOARD: &str = include_str!("../../../../packaging/grafana/greenroom.json");
 
 /// A metric's type and labels.
@@ -22,21 +22,22 @@ fn touched() -> Arc<Metrics> {
 }
 
 /// The metrics in an exposition, by their query names.
-fn shown(page: &str) -> BTreeMap<String, MetricShape> {
+fn exported(page: &str) -> BTreeMap<String, MetricShape> {
     let mut all = BTreeMap::new();
     let (mut name, mut kind) = (String::new(), String::new());
     for line in page.lines() {
-        if let Some((told, is)) = line.strip_prefix("# TYPE ").and_then(|rest| rest.split_once(' '))
+        if let Some((metric, metric_type)) =
+            line.strip_prefix("# TYPE ").and_then(|rest| rest.split_once(' '))
         {
-            let end = if is == "counter" { "_total" } else { "" };
-            (name, kind) = (format!("{told}{end}"), is.to_owned());
+            let end = if metric_type == "counter" { "_total" } else { "" };
+            (name, kind) = (format!("{metric}{end}"), metric_type.to_owned());
             all.insert(name.clone(), (kind.clone(), BTreeSet::new()));
         } else if !line.starts_with('#') {
             let labels = line.split_once('{').and_then(|(_, rest)| rest.split_once("} "));
             let labels = labels.map_or("", |(labels, _)| labels).split("\",");
             let names = labels.filter_map(|label| label.split_once('=')).map(|(name, _)| name);
-            let told = all.get_mut(&name).expect("a sample stands below its type");
-            told.1.extend(names.filter(|name| *name != "le").map(str::to_owned));
+            let metric = all.get_mut(&name).expect("a sample stands below its type");
+            metric.1.extend(names.filter(|name| *name != "le").map(str::to_owned));
         }
     }
     assert!(!kind.is_empty());
@@ -44,8 +45,8 @@ fn shown(page: &str) -> BTreeMap<String, MetricShape> {
 }
 
 /// The rows of the documentation: name, type, unit, labels, meaning, what to do.
-fn promised() -> BTreeMap<String, (MetricShape, String)> {
-    let rows = PROMISED.lines().filter(|line| line.starts_with("| `greenroom_"));
+fn documented() -> BTreeMap<String, (MetricShape, String)> {
+    let rows = DOCUMENTATION.lines().filter(|line| line.starts_with("| `greenroom_"));
     let mut all = BTreeMap::new();
     for row in rows {
         let cells: Vec<&str> = row.trim_matches('|').split(" | ").map(str::trim).collect();
@@ -55,21 +56,22 @@ fn promised() -> BTreeMap<String, (MetricShape, String)> {
         assert!(!meaning.is_empty() && !high.is_empty(), "{row}");
         let labels = labels.split(',').map(|label| label.trim().trim_matches('`'));
         let labels = labels.filter(|label| !label.is_empty() && *label != "none");
-        let told = (kind.to_owned(), labels.map(str::to_owned).collect());
-        let twice = all.insert(name.trim_matches('`').to_owned(), (told, unit.to_owned()));
+        let shape = (kind.to_owned(), labels.map(str::to_owned).collect());
+        let twice = all.insert(name.trim_matches('`').to_owned(), (shape, unit.to_owned()));
         assert!(twice.is_none(), "{name} is promised twice");
     }
     all
 }
 
 #[test]
-fn the_page_has_what_the_documentation_promises_and_nothing_else() {
-    let (shown, promised) = (shown(&touched().encode()), promised());
-    let missing: Vec<_> = promised.keys().filter(|name| !shown.contains_key(*name)).collect();
+fn exported_metrics_match_the_documentation() {
+    let (exported, documented) = (exported(&touched().encode()), documented());
+    let missing: Vec<_> = documented.keys().filter(|name| !exported.contains_key(*name)).collect();
     assert!(missing.is_empty(), "promised and not there: {missing:?}");
-    for (name, told) in &shown {
-        let (wanted, unit) = promised.get(name).unwrap_or_else(|| panic!("{name} is not promised"));
-        assert_eq!(told, wanted, "{name}: what is there, and what is promised");
+    for (name, shape) in &exported {
+        let (wanted, unit) =
+            documented.get(name).unwrap_or_else(|| panic!("{name} is not promised"));
+        assert_eq!(shape, wanted, "{name}: what is there, and what is promised");
         for in_name in ["seconds", "bytes"] {
             let stem = name.trim_end_matches("_total");
             assert_eq!(stem.ends_with(in_name), unit == in_name, "{name}: {unit}");
@@ -78,32 +80,32 @@ fn the_page_has_what_the_documentation_promises_and_nothing_else() {
 }
 
 #[test]
-fn the_dashboard_asks_for_metrics_that_exist() {
+fn dashboard_queries_only_existing_metrics() {
     let dashboard: serde_json::Value = serde_json::from_str(DASHBOARD).unwrap();
-    let mut asked = Vec::new();
+    let mut queries = Vec::new();
     let mut rest = vec![&dashboard];
     while let Some(value) = rest.pop() {
         match value {
             serde_json::Value::Object(fields) => {
-                asked.extend(fields.get("expr").and_then(|expr| expr.as_str()));
-                asked.extend(fields.get("query").and_then(|query| query.as_str()));
+                queries.extend(fields.get("expr").and_then(|expr| expr.as_str()));
+                queries.extend(fields.get("query").and_then(|query| query.as_str()));
                 rest.extend(fields.values());
             }
             serde_json::Value::Array(items) => rest.extend(items),
             _ => {}
         }
     }
-    let promised = promised();
+    let documented = documented();
     let mut names = 0;
-    for query in asked {
+    for query in queries {
         let words = query.split(|c: char| !c.is_ascii_alphanumeric() && c != '_');
         for word in words.filter(|word| word.starts_with("greenroom_")) {
             let parts = ["_bucket", "_sum", "_count"];
             let stem = parts.iter().find_map(|part| word.strip_suffix(part));
-            let is_part = stem.and_then(|stem| promised.get(stem));
+            let is_part = stem.and_then(|stem| documented.get(stem));
             let known = match is_part {
                 Some(((kind, _), _)) => kind == "histogram",
-                None => promised.get(word).is_some_and(|((kind, _), _)| kind != "histogram"),
+                None => documented.get(word).is_some_and(|((kind, _), _)| kind != "histogram"),
             };
             assert!(known, "{word} in {query}");
             names += 1;
@@ -113,7 +115,7 @@ fn the_dashboard_asks_for_metrics_that_exist() {
 }
 
 #[test]
-fn what_is_counted_is_on_the_page() {
+fn recorded_values_are_exported() {
     let metrics = touched();
     metrics.login(LoginResult::Wrong);
     metrics.resume(ResumeSource::Ring);
@@ -158,7 +160,7 @@ fn what_is_counted_is_on_the_page() {
 }
 
 #[test]
-fn labels_stay_bounded_whatever_comes() {
+fn label_cardinality_is_bounded() {
     let metrics = Metrics::new();
     for n in 0..ROUTES_MAX + 50 {
         metrics.request(&format!("M{n}"), Some(&format!("/{n}")), 404, 0.0);
@@ -178,9 +180,10 @@ fn labels_stay_bounded_whatever_comes() {
 }
 
 #[test]
-fn a_new_node_has_few_time_series() {
+fn new_node_has_the_documented_number_of_time_series() {
     let page = Metrics::new().encode();
     let series = page.lines().filter(|line| !line.starts_with('#')).count();
-    let said = PROMISED.split("a new node has ").nth(1).and_then(|rest| rest.split(' ').next());
-    assert_eq!(said, Some(series.to_string().as_str()), "as the documentation says");
+    let stated =
+        DOCUMENTATION.split("a new node has ").nth(1).and_then(|rest| rest.split(' ').next());
+    assert_eq!(stated, Some(series.to_string().as_str()), "as the documentation says");
 }

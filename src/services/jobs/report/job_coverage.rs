@@ -23,12 +23,12 @@ pub(super) fn revise(
     for row in coverage.iter_mut().filter(|row| row.status == CoverageStatus::Met) {
         row.status = CoverageStatus::Thin;
     }
-    for asked in practice.questions.iter().rev().filter(|one| one.reason.is_in_ad()) {
+    for asked in practice.questions.iter().rev().filter(|item| item.reason.is_in_ad()) {
         // A retry has the same text.
-        let attempts = room.questions.iter().filter(|one| one.text == asked.question.text);
-        let questions = attempts.map(|one| one.id.to_string()).collect();
-        let wanted = [CoverageTarget::Competency { name: asked.quote.clone(), questions }];
-        let Some(by_answer) = engine.coverage(&wanted, answers).pop() else { continue };
+        let attempts = room.questions.iter().filter(|item| item.text == asked.question.text);
+        let questions = attempts.map(|item| item.id.to_string()).collect();
+        let targets = [CoverageTarget::Competency { name: asked.quote.clone(), questions }];
+        let Some(by_answer) = engine.coverage(&targets, answers).pop() else { continue };
         let by_words = coverage.iter().position(|row| row.name == asked.quote);
         let row = match by_words.map(|at| coverage.remove(at)) {
             Some(by_words) if by_answer.status == CoverageStatus::None => by_words,

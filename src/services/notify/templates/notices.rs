@@ -14,35 +14,36 @@ pub(crate) struct Notice {
 
 /// The cancellation, with its calendar file, for a person who was removed from an interview that
 /// `goes_on`, or whose interview was erased. It names no other person, and not the interview.
-pub(crate) fn farewell(
+pub(crate) fn cancellation_notice(
     interview: InterviewId,
-    (to, told): (&Person, &Invitation),
+    (to, invitation): (&Person, &Invitation),
     (organisation, sender): (&str, &str),
-    goes_on: bool,
+    still_scheduled: bool,
 ) -> (Notice, String) {
-    let details = &told.details;
+    let details = &invitation.details;
     let when = icalendar::in_zone(details.starts_at, &details.time_zone);
-    let news = match goes_on {
+    let message = match still_scheduled {
         true => format!("You are no longer taking part in the interview on {when}."),
         false => format!("The interview on {when} has been cancelled."),
     };
     let event = CalendarInvite {
         uid: &icalendar::uid(interview),
-        sequence: told.sequence,
-        stamp: told.changed_at,
+        sequence: invitation.sequence,
+        stamp: invitation.changed_at,
         starts: details.starts_at,
         minutes: details.minutes,
         zone: &details.time_zone,
         title: "Interview",
-        description: &news,
+        description: &message,
         location: None,
         organiser: Some((organisation.to_owned(), sender.to_owned())),
         attendees: vec![(to.display_name.clone(), to.email.as_str().to_owned())],
         cancelled: true,
     };
-    let file = if goes_on { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
+    let file =
+        if still_scheduled { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
     let subject = format!("Cancelled: Interview on {when}");
-    (Notice { subject, text: format!("Hello {},\n\n{news}\n", to.display_name) }, file)
+    (Notice { subject, text: format!("Hello {},\n\n{message}\n", to.display_name) }, file)
 }
 
 /// The reminder of an overdue scorecard.

@@ -27,7 +27,7 @@ fn person(id: u128, name: &str) -> Person {
 }
 
 /// Ada organises, Ben also interviews, Sam is the candidate and Ola observes.
-fn scene() -> InvitationData {
+fn invitation_data() -> InvitationData {
     let interview = InterviewId(Uuid::from_u128(9));
     let people = vec![
         (person(ADA, "Ada"), MemberRole::Interviewer),
@@ -47,7 +47,7 @@ fn scene() -> InvitationData {
         created_at: Time(0),
         scheduled_at: Time::parse("2027-01-14T09:00:00Z"),
     };
-    let members: BTreeMap<_, _> = people.iter().map(|(one, part)| (one.id, *part)).collect();
+    let members: BTreeMap<_, _> = people.iter().map(|(member, part)| (member.id, *part)).collect();
     let appointment = Appointment {
         interview,
         starts_at: plan.scheduled_at.unwrap(),
@@ -59,32 +59,32 @@ fn scene() -> InvitationData {
     };
     InvitationData {
         room: Room::new(plan, members, Vec::new()),
-        appointed: StoredAppointment { appointment, sequence: 0, changed_at: Time(0) },
+        stored: StoredAppointment { appointment, sequence: 0, changed_at: Time(0) },
         people,
         organisation: "Lighthouse".to_owned(),
         link_generations: BTreeMap::new(),
-        told: BTreeMap::new(),
+        sent_invitations: BTreeMap::new(),
     }
 }
 
-fn door(is_key: bool) -> JoinLink {
-    let end = if is_key { "invite#sesame" } else { "rooms/9" };
-    JoinLink { url: format!("https://hire.example.org/{end}"), is_key }
+fn join_link(is_personal: bool) -> JoinLink {
+    let end = if is_personal { "invite#sesame" } else { "rooms/9" };
+    JoinLink { url: format!("https://hire.example.org/{end}"), is_personal }
 }
 
 /// The subject, body and calendar file that this person receives.
-fn sent(occasion: &InvitationData, id: u128) -> (String, String, String) {
+fn sent(invitation: &InvitationData, id: u128) -> (String, String, String) {
     let id = PersonId(Uuid::from_u128(id));
-    let (person, part) = occasion.people.iter().find(|(one, _)| one.id == id).unwrap();
-    let door = door(*part == MemberRole::Candidate);
-    let letter = occasion.write(person, *part, &door, occasion.last_purpose(id));
-    let file = occasion.file(Some((person, *part)), &door, None).replace("\r\n ", "");
-    (letter.subject, letter.text, file)
+    let (person, part) = invitation.people.iter().find(|(member, _)| member.id == id).unwrap();
+    let link = join_link(*part == MemberRole::Candidate);
+    let email = invitation.write(person, *part, &link, invitation.last_purpose(id));
+    let file = invitation.file(Some((person, *part)), &link, None).replace("\r\n ", "");
+    (email.subject, email.text, file)
 }
 
 #[test]
-fn a_candidate_is_invited_by_a_link_that_is_theirs() {
-    let (subject, text, _) = sent(&scene(), SAM);
+fn candidate_invitation_contains_a_personal_link() {
+    let (subject, text, _) = sent(&invitation_data(), SAM);
     assert_eq!(subject, "Interview with Lighthouse: Depot lead");
     assert_eq!(
         text,
@@ -99,65 +99,65 @@ fn a_candidate_is_invited_by_a_link_that_is_theirs() {
 }
 
 #[test]
-fn whoever_works_here_reads_what_they_do_and_whom_they_meet() {
+fn staff_invitation_names_their_role_and_the_participants() {
     let with = "Interview with Sam: Depot lead";
-    for (reader, words) in [
+    for (recipient, words) in [
         (ADA, "You are scheduled to interview Sam.\n"),
         (ADA, "\nOther interviewers: Ben\n"),
         (OLA, "You are invited to observe the interview with Sam.\n"),
         (OLA, "\nInterviewers: Ada, Ben\n"),
         (BEN, "\nJoin the interview here:\nhttps://hire.example.org/rooms/9\n"),
     ] {
-        let (subject, text, _) = sent(&scene(), reader);
+        let (subject, text, _) = sent(&invitation_data(), recipient);
         assert!(subject == with && text.contains(words), "{subject}\n{text}");
         assert!(!text.contains("reply to this email"), "{text}");
     }
 }
 
 #[test]
-fn a_file_asks_one_person_and_tells_nobody_elses_address() {
-    for (reader, method, addresses) in [
+fn calendar_file_lists_only_the_recipient_and_the_organiser() {
+    for (recipient, method, addresses) in [
         (SAM, "REQUEST", vec!["ada", "sam"]),
         (BEN, "REQUEST", vec!["ada", "ben"]),
         (OLA, "REQUEST", vec!["ada", "ola"]),
         (ADA, "REQUEST", vec!["ada"]),
     ] {
-        let (_, text, file) = sent(&scene(), reader);
+        let (_, text, file) = sent(&invitation_data(), recipient);
         assert!(file.contains(&format!("\r\nMETHOD:{method}\r\n")), "{file}");
         for name in ["ada", "ben", "sam", "ola"] {
             let address = format!("{name}@example.org");
-            assert_eq!(file.contains(&address), addresses.contains(&name), "{reader} {name}");
+            assert_eq!(file.contains(&address), addresses.contains(&name), "{recipient} {name}");
             assert!(!text.contains(&address), "{text}");
         }
-        assert_eq!(file.contains("invite#sesame"), reader == SAM, "{file}");
-        assert_eq!(file.contains("rooms/9"), reader != SAM, "{file}");
+        assert_eq!(file.contains("invite#sesame"), recipient == SAM, "{file}");
+        assert_eq!(file.contains("rooms/9"), recipient != SAM, "{file}");
     }
     // A manager who is not a member downloads the file.
-    let file = scene().file(None, &door(false), None);
+    let file = invitation_data().file(None, &join_link(false), None);
     assert!(file.contains("METHOD:PUBLISH") && !file.contains("ATTENDEE"), "{file}");
 }
 
 #[test]
-fn a_title_of_some_lines_is_one_where_it_is_a_subject() {
-    let mut occasion = scene();
-    occasion.room.plan.title = " Depot\r\n\u{202E}lead\n".to_owned();
-    let (subject, _, file) = sent(&occasion, SAM);
+fn multiline_title_becomes_one_line_in_the_subject() {
+    let mut invitation = invitation_data();
+    invitation.room.plan.title = " Depot\r\n\u{202E}lead\n".to_owned();
+    let (subject, _, file) = sent(&invitation, SAM);
     assert_eq!(subject, "Interview with Lighthouse: Depot lead");
     assert!(file.contains("SUMMARY:Interview with Lighthouse: Depot lead\r\n"), "{file}");
 }
 
 #[test]
-fn a_change_and_an_end_are_called_so() {
-    let mut occasion = scene();
-    occasion.appointed.sequence = 2;
-    let (subject, text, file) = sent(&occasion, SAM);
+fn updates_and_cancellations_are_labelled_and_raise_the_sequence() {
+    let mut invitation = invitation_data();
+    invitation.stored.sequence = 2;
+    let (subject, text, file) = sent(&invitation, SAM);
     assert_eq!(subject, "Updated: Interview with Lighthouse: Depot lead");
     assert!(
         text.contains("replace any earlier invitation") && file.contains("SEQUENCE:2\r\n"),
         "{text}"
     );
-    occasion.room.state = InterviewState::Cancelled;
-    let (subject, text, file) = sent(&occasion, SAM);
+    invitation.room.state = InterviewState::Cancelled;
+    let (subject, text, file) = sent(&invitation, SAM);
     assert_eq!(subject, "Cancelled: Interview with Lighthouse: Depot lead");
     assert_eq!(
         text,
@@ -168,9 +168,9 @@ fn a_change_and_an_end_are_called_so() {
 }
 
 #[test]
-fn a_farewell_has_one_id_for_each_interview_and_person() {
+fn cancellation_id_is_stable_and_unique_per_interview_and_person() {
     let of = |interview, person| {
-        farewell(InterviewId(Uuid::from_u128(interview)), PersonId(Uuid::from_u128(person)))
+        cancellation_id(InterviewId(Uuid::from_u128(interview)), PersonId(Uuid::from_u128(person)))
     };
     assert_eq!(of(9, SAM), of(9, SAM));
     assert_ne!(of(9, SAM), of(9, BEN));

@@ -90,7 +90,8 @@ impl RoomMicrophones {
     pub(super) fn open(&self, stream: Arc<StreamInfo>, person: PersonId, connection: ConnectionId) {
         let mut all = self.lock();
         if all.len() >= STREAMS_MAX
-            && let Some(oldest) = all.iter().position(|one| one.transcribed_ms == u64::MAX)
+            && let Some(oldest) =
+                all.iter().position(|microphone| microphone.transcribed_ms == u64::MAX)
         {
             all.remove(oldest);
         }
@@ -99,15 +100,15 @@ impl RoomMicrophones {
     }
 
     /// Records the level of the 16-bit audio for a range.
-    pub(super) fn hear(&self, range: &StreamRange, sound: &[u8]) {
+    pub(super) fn hear(&self, range: &StreamRange, audio: &[u8]) {
         let mut all = self.lock();
-        let Some(own) = all.iter_mut().find(|one| one.is(range)) else { return };
-        let (samples, _) = sound.as_chunks::<2>();
-        let parts = range.lasts_ms().div_ceil(LEVEL_MS).max(1) as usize;
+        let Some(own) = all.iter_mut().find(|microphone| microphone.is(range)) else { return };
+        let (samples, _) = audio.as_chunks::<2>();
+        let parts = range.duration_ms().div_ceil(LEVEL_MS).max(1) as usize;
         for (n, part) in samples.chunks(samples.len().div_ceil(parts).max(1)).enumerate() {
             let at = (range.from_ms / LEVEL_MS + n as u64) * LEVEL_MS;
             let energy: f64 =
-                part.iter().map(|two| f64::from(i16::from_le_bytes(*two)).powi(2)).sum();
+                part.iter().map(|sample| f64::from(i16::from_le_bytes(*sample)).powi(2)).sum();
             match own.levels.back_mut().filter(|last| last.0 >= at) {
                 Some(last) => (last.1, last.2) = (last.1 + energy, last.2 + part.len()),
                 None => own.levels.push_back((at, energy, part.len())),
@@ -125,7 +126,7 @@ impl RoomMicrophones {
         connection: ConnectionId,
         pending_ms: impl Fn(&Arc<StreamInfo>) -> Option<u64>,
     ) {
-        for own in self.lock().iter_mut().filter(|one| one.connection == connection) {
+        for own in self.lock().iter_mut().filter(|microphone| microphone.connection == connection) {
             let pending = pending_ms(&own.stream).unwrap_or(u64::MAX);
             own.transcribed_ms = own.transcribed_ms.max(pending);
         }
@@ -134,7 +135,7 @@ impl RoomMicrophones {
     /// Whether another person's microphone was louder during these seconds of a stream.
     pub(super) fn is_drowned_out(&self, range: &StreamRange, seconds: (f64, f64)) -> bool {
         let all = self.lock();
-        let own = all.iter().find(|one| one.is(range));
+        let own = all.iter().find(|microphone| microphone.is(range));
         own.is_some_and(|own| !own.louder(&all, own.on_clock(seconds)).is_empty())
     }
 
@@ -143,14 +144,14 @@ impl RoomMicrophones {
         &self,
         range: &StreamRange,
         speech: (f64, f64),
-        heard: &mut Transcription,
+        transcription: &mut Transcription,
     ) {
-        let words = timed_words(heard, speech);
+        let words = timed_words(transcription, speech);
         let ends_phrase = |word: &TranscribedWord, next: &TranscribedWord| {
             word.text.ends_with(['.', '?', '!']) || next.from_s - word.to_s >= PHRASE_PAUSE_S
         };
         let phrases: Vec<&[TranscribedWord]> = words.chunk_by(|a, b| !ends_phrase(a, b)).collect();
-        if let Some(own) = self.lock().iter_mut().find(|one| one.is(range)) {
+        if let Some(own) = self.lock().iter_mut().find(|microphone| microphone.is(range)) {
             own.words.extend(words.iter().map(|word| (ms(word.from_s), comparable(&word.text))));
             own.transcribed_ms = own.transcribed_ms.max(range.to_ms);
         }
@@ -160,8 +161,9 @@ impl RoomMicrophones {
         }
         let kept = self.own_phrases(range, &phrases).concat();
         if kept.len() < words.len() {
-            heard.text = kept.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
-            heard.words = if heard.words.is_empty() { Vec::new() } else { kept };
+            transcription.text =
+                kept.iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ");
+            transcription.words = if transcription.words.is_empty() { Vec::new() } else { kept };
         }
     }
 
@@ -173,15 +175,18 @@ impl RoomMicrophones {
         waited: Duration,
     ) -> bool {
         let all = self.lock();
-        let Some(own) = all.iter().find(|one| one.is(range)) else { return false };
+        let Some(own) = all.iter().find(|microphone| microphone.is(range)) else { return false };
         phrases.iter().map(|phrase| own.on_clock(span_of(phrase))).any(|span| {
-            let is_open =
-                |one: &&Microphone| one.person != own.person && one.transcribed_ms < u64::MAX;
-            let is_late =
-                |one: &Microphone| one.levels.back().is_none_or(|at| one.clock(at.0) < span.1);
+            let is_open = |microphone: &&Microphone| {
+                microphone.person != own.person && microphone.transcribed_ms < u64::MAX
+            };
+            let is_late = |microphone: &Microphone| {
+                microphone.levels.back().is_none_or(|at| microphone.clock(at.0) < span.1)
+            };
             // The louder copy may end a little earlier.
-            let is_pending =
-                |one: &&Microphone| one.clock(one.transcribed_ms) < span.0.midpoint(span.1);
+            let is_pending = |microphone: &&Microphone| {
+                microphone.clock(microphone.transcribed_ms) < span.0.midpoint(span.1)
+            };
             waited < AUDIO_WAIT && all.iter().filter(is_open).any(is_late)
                 || waited < TEXT_WAIT && own.louder(&all, span).iter().any(is_pending)
         })
@@ -194,7 +199,9 @@ impl RoomMicrophones {
         phrases: &[&'a [TranscribedWord]],
     ) -> Vec<&'a [TranscribedWord]> {
         let mut all = self.lock();
-        let Some(at) = all.iter().position(|one| one.is(range)) else { return phrases.to_vec() };
+        let Some(at) = all.iter().position(|microphone| microphone.is(range)) else {
+            return phrases.to_vec();
+        };
         let own = &all[at];
         let (foreign, kept): (Vec<&[TranscribedWord]>, _) = phrases.iter().partition(|phrase| {
             let louder = own.louder(&all, own.on_clock(span_of(phrase)));
@@ -215,12 +222,12 @@ impl RoomMicrophones {
 
 impl Microphone {
     fn is(&self, range: &StreamRange) -> bool {
-        Arc::ptr_eq(&self.stream, &range.talk)
+        Arc::ptr_eq(&self.stream, &range.info)
     }
 
     /// A position in the stream by the server's clock.
     fn clock(&self, ms: u64) -> i64 {
-        self.stream.began_ms().saturating_add_unsigned(ms)
+        self.stream.started_ms().saturating_add_unsigned(ms)
     }
 
     fn on_clock(&self, (from_s, to_s): (f64, f64)) -> ClockSpan {
@@ -238,8 +245,12 @@ impl Microphone {
 
     /// Other people's microphones that were louder during a span.
     fn louder<'a>(&self, all: &'a [Microphone], span: ClockSpan) -> Vec<&'a Microphone> {
-        let least = self.power(span) * LOUDER_MIN;
-        all.iter().filter(|one| one.person != self.person && one.power(span) > least).collect()
+        let min_power = self.power(span) * LOUDER_MIN;
+        all.iter()
+            .filter(|microphone| {
+                microphone.person != self.person && microphone.power(span) > min_power
+            })
+            .collect()
     }
 
     /// Whether this microphone delivered a phrase of the `other` one at the same time.
@@ -247,7 +258,7 @@ impl Microphone {
         let is_shared = |word: &&TranscribedWord| {
             let (at, text) = (other.clock(ms(word.from_s)), comparable(&word.text));
             let is_near = |own: u64| self.clock(own).abs_diff(at) <= SAME_TIME_MS;
-            self.words.iter().any(|(own, said)| is_near(*own) && *said == text)
+            self.words.iter().any(|(own, known_word)| is_near(*own) && *known_word == text)
         };
         let span = other.on_clock(span_of(phrase));
         let is_faint = self.power(span) >= FAINT * other.power(span);
@@ -257,14 +268,14 @@ impl Microphone {
 }
 
 /// The words with their punctuation and times. Without timestamps they are spread evenly.
-fn timed_words(heard: &Transcription, (from_s, to_s): (f64, f64)) -> Vec<TranscribedWord> {
-    let texts: Vec<&str> = heard.text.split_whitespace().collect();
-    if !heard.words.is_empty() && heard.words.len() != texts.len() {
-        return heard.words.clone();
+fn timed_words(transcription: &Transcription, (from_s, to_s): (f64, f64)) -> Vec<TranscribedWord> {
+    let texts: Vec<&str> = transcription.text.split_whitespace().collect();
+    if !transcription.words.is_empty() && transcription.words.len() != texts.len() {
+        return transcription.words.clone();
     }
     let at = |n: usize| from_s + (to_s - from_s) * n as f64 / texts.len() as f64;
     let word = |(n, text): (usize, &&str)| {
-        let times = heard.words.get(n).map(|word| (word.from_s, word.to_s));
+        let times = transcription.words.get(n).map(|word| (word.from_s, word.to_s));
         let (from_s, to_s) = times.unwrap_or_else(|| (at(n), at(n + 1)));
         TranscribedWord { text: (*text).to_owned(), from_s, to_s }
     };

@@ -33,7 +33,7 @@ use crate::app::SharedApp;
 pub(super) enum SpeechMessage {
     /// A new audio stream starts, which ends the previous one.
     Begin {
-        stretch: Box<AudioStream>,
+        audio_stream: Box<AudioStream>,
         /// Receives the reason when the room withdraws the permission to speak.
         ends: oneshot::Receiver<Refusal>,
         /// The earlier text for this question.
@@ -63,7 +63,7 @@ enum SpeechJob {
 
 /// The transcription in progress.
 struct ActivePassage {
-    place: StreamRange,
+    range: StreamRange,
     since: Instant,
     is_final: bool,
     work: Pin<Box<dyn Future<Output = PassageResult> + Send>>,
@@ -76,23 +76,23 @@ enum PassageResult {
 
 pub(super) struct SpeechLoop {
     app: SharedApp,
-    voice: SpeechHandle,
+    room_handle: SpeechHandle,
     speaker: Speaker,
-    told: mpsc::Receiver<SpeechMessage>,
+    messages: mpsc::Receiver<SpeechMessage>,
     /// The budget for buffered audio. This task returns the permits.
-    room: Arc<Semaphore>,
+    audio_budget: Arc<Semaphore>,
     taken_ms: u64,
     freed_ms: u64,
-    stretch: Option<AudioStream>,
+    audio_stream: Option<AudioStream>,
     ends: Option<oneshot::Receiver<Refusal>>,
     /// Bounded, because the task takes no input while this queue is full.
     jobs: VecDeque<SpeechJob>,
-    reading: Option<ActivePassage>,
+    active: Option<ActivePassage>,
     /// The current question and the text so far for it.
-    said: (Option<QuestionId>, String),
+    answer_so_far: (Option<QuestionId>, String),
     /// The problem with the last passage, if any.
-    trouble: Option<SpeechAdvice>,
-    shown: SpeakerStatus,
+    advice: Option<SpeechAdvice>,
+    last_status: SpeakerStatus,
     terms: String,
     microphones: Arc<RoomMicrophones>,
 }
@@ -100,27 +100,27 @@ pub(super) struct SpeechLoop {
 impl SpeechLoop {
     pub(super) fn new(
         app: SharedApp,
-        voice: SpeechHandle,
+        room_handle: SpeechHandle,
         (interview, person): (InterviewId, PersonId),
-        told: mpsc::Receiver<SpeechMessage>,
-        room: Arc<Semaphore>,
+        messages: mpsc::Receiver<SpeechMessage>,
+        audio_budget: Arc<Semaphore>,
     ) -> SpeechLoop {
-        let speaker = Speaker { interview, person, connection: voice.connection() };
+        let speaker = Speaker { interview, person, connection: room_handle.connection() };
         SpeechLoop {
             app,
-            voice,
+            room_handle,
             speaker,
-            told,
-            room,
+            messages,
+            audio_budget,
             taken_ms: 0,
             freed_ms: 0,
-            stretch: None,
+            audio_stream: None,
             ends: None,
             jobs: VecDeque::new(),
-            reading: None,
-            said: (None, String::new()),
-            trouble: None,
-            shown: SpeakerStatus::default(),
+            active: None,
+            answer_so_far: (None, String::new()),
+            advice: None,
+            last_status: SpeakerStatus::default(),
             terms: String::new(),
             microphones: RoomMicrophones::of(interview),
         }
@@ -131,84 +131,90 @@ impl SpeechLoop {
         let mut ticks = interval(Duration::from_secs(1));
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
-            self.go_on().await;
-            let busy = self.stretch.is_some() || self.reading.is_some();
+            self.advance().await;
+            let busy = self.audio_stream.is_some() || self.active.is_some();
             tokio::select! {
                 biased;
                 why = ended(&mut self.ends) => {
                     self.ends = None;
                     self.stop(&why).await;
                 }
-                done = read(&mut self.reading) => self.take(done).await,
-                told = self.told.recv(), if self.jobs.len() < limit::SPEECH_JOBS_MAX => match told {
-                    Some(told) => self.hear(told).await,
+                done = read(&mut self.active) => self.take(done).await,
+                message = self.messages.recv(), if self.jobs.len() < limit::SPEECH_JOBS_MAX => match message {
+                    Some(message) => self.hear(message).await,
                     None => return,
                 },
-                _ = ticks.tick(), if busy => self.look_around().await,
+                _ = ticks.tick(), if busy => self.on_tick().await,
             }
         }
     }
 
-    async fn hear(&mut self, told: SpeechMessage) {
-        match told {
-            SpeechMessage::Begin { stretch, ends, before, terms } => {
+    async fn hear(&mut self, message: SpeechMessage) {
+        match message {
+            SpeechMessage::Begin { audio_stream, ends, before, terms } => {
                 self.end();
                 let Speaker { person, connection, .. } = self.speaker;
-                self.microphones.open(stretch.talk.clone(), person, connection);
+                self.microphones.open(audio_stream.info.clone(), person, connection);
                 self.terms = terms;
-                self.said = (stretch.talk.question_id, before);
+                self.answer_so_far = (audio_stream.info.question_id, before);
                 // The client resets its status with each new stream.
-                (self.trouble, self.shown) = (None, SpeakerStatus::default());
+                (self.advice, self.last_status) = (None, SpeakerStatus::default());
                 self.ends = Some(ends);
-                self.stretch = Some(*stretch);
+                self.audio_stream = Some(*audio_stream);
             }
-            SpeechMessage::Sound(sound, ms) => {
+            SpeechMessage::Sound(audio, ms) => {
                 self.taken_ms += u64::from(ms);
-                if let Some(stretch) = &mut self.stretch {
-                    let (talk, from_ms) = (stretch.talk.clone(), stretch.heard_ms());
-                    stretch.hear(&sound, self.app.replica.now());
-                    let range = StreamRange { talk, from_ms, to_ms: stretch.heard_ms() };
-                    self.microphones.hear(&range, &sound);
-                    let repeated = std::iter::from_fn(|| stretch.repeated());
-                    self.jobs.extend(repeated.map(|(place, said)| SpeechJob::Repeat(place, said)));
-                    let pieces = std::iter::from_fn(|| stretch.finished());
-                    self.jobs.extend(pieces.map(|piece| SpeechJob::Read(piece, Instant::now())));
+                if let Some(audio_stream) = &mut self.audio_stream {
+                    let (info, from_ms) = (audio_stream.info.clone(), audio_stream.received_ms());
+                    audio_stream.hear(&audio, self.app.replica.now());
+                    let range = StreamRange { info, from_ms, to_ms: audio_stream.received_ms() };
+                    self.microphones.hear(&range, &audio);
+                    let repeated = std::iter::from_fn(|| audio_stream.repeated());
+                    self.jobs.extend(
+                        repeated.map(|(span, utterance)| SpeechJob::Repeat(span, utterance)),
+                    );
+                    let segments = std::iter::from_fn(|| audio_stream.finished());
+                    self.jobs
+                        .extend(segments.map(|segment| SpeechJob::Read(segment, Instant::now())));
                 }
             }
             SpeechMessage::End => self.end(),
-            SpeechMessage::Frame(frame) => self.pass(frame).await,
+            SpeechMessage::Frame(frame) => self.forward_frame(frame).await,
         }
     }
 
     /// Ends the current stream and queues its remaining passages.
     fn end(&mut self) {
-        if let Some(mut stretch) = self.stretch.take() {
-            let left = stretch.left().into_iter();
-            self.jobs.extend(left.map(|(place, said)| SpeechJob::Repeat(place, said)));
-            self.queue(stretch.end());
-            let (talk, to_ms) = (stretch.talk.clone(), stretch.heard_ms());
-            self.jobs.push_back(SpeechJob::Over(StreamRange { talk, from_ms: to_ms, to_ms }));
+        if let Some(mut audio_stream) = self.audio_stream.take() {
+            let left = audio_stream.left().into_iter();
+            self.jobs.extend(left.map(|(range, utterance)| SpeechJob::Repeat(range, utterance)));
+            self.queue(audio_stream.end());
+            let (info, to_ms) = (audio_stream.info.clone(), audio_stream.received_ms());
+            self.jobs.push_back(SpeechJob::Over(StreamRange { info, from_ms: to_ms, to_ms }));
         }
     }
 
-    fn queue(&mut self, pieces: Vec<StreamPassage>) {
-        self.jobs.extend(pieces.into_iter().map(|piece| SpeechJob::Read(piece, Instant::now())));
+    fn queue(&mut self, segments: Vec<StreamPassage>) {
+        self.jobs
+            .extend(segments.into_iter().map(|segment| SpeechJob::Read(segment, Instant::now())));
     }
 
     /// Forwards a frame to the room. An answer without text waits until all earlier speech is
     /// stored, and later commands wait behind it to keep their order.
-    async fn pass(&mut self, frame: ClientFrame) {
-        let ClientFrame::Act { id, wish } = &frame else { return self.voice.send(frame).await };
+    async fn forward_frame(&mut self, frame: ClientFrame) {
+        let ClientFrame::Act { id, wish: request } = &frame else {
+            return self.room_handle.send(frame).await;
+        };
         let last = self.jobs.iter().rposition(|job| matches!(job, SpeechJob::Send(..)));
         if last.is_none() {
-            if !matches!(wish, ClientRequest::Answer { text: None, .. }) {
-                return self.voice.send(frame).await;
+            if !matches!(request, ClientRequest::Answer { text: None, .. }) {
+                return self.room_handle.send(frame).await;
             }
-            let pieces = self.stretch.as_mut().map(AudioStream::cut).unwrap_or_default();
-            self.queue(pieces);
-            let reads = self.reading.as_ref().is_some_and(|reading| reading.is_final);
-            if self.jobs.is_empty() && !reads {
-                return self.voice.send(frame).await;
+            let segments = self.audio_stream.as_mut().map(AudioStream::cut).unwrap_or_default();
+            self.queue(segments);
+            let is_transcribing = self.active.as_ref().is_some_and(|active| active.is_final);
+            if self.jobs.is_empty() && !is_transcribing {
+                return self.room_handle.send(frame).await;
             }
         }
         let id = id.clone();
@@ -223,107 +229,112 @@ impl SpeechLoop {
     }
 
     /// Starts the next job, unless a transcription is in progress.
-    async fn go_on(&mut self) {
+    async fn advance(&mut self) {
         if !self.jobs.is_empty() {
             // Queued work cancels an interim transcription.
-            drop(self.reading.take_if(|reading| !reading.is_final));
+            drop(self.active.take_if(|active| !active.is_final));
         }
-        while self.reading.is_none() {
+        while self.active.is_none() {
             match self.jobs.pop_front() {
-                Some(SpeechJob::Read(piece, since)) => self.write(piece, since),
-                Some(SpeechJob::Repeat(place, said)) => {
-                    self.say(&place, &said.text, said.words.as_deref(), true).await;
+                Some(SpeechJob::Read(segment, since)) => self.write(segment, since),
+                Some(SpeechJob::Repeat(range, utterance)) => {
+                    self.send_transcript(&range, &utterance.text, utterance.words.as_deref(), true)
+                        .await;
                 }
-                Some(SpeechJob::Over(place)) => self.over(&place).await,
-                Some(SpeechJob::Send(_, frame, _)) => self.voice.send(frame).await,
+                Some(SpeechJob::Over(range)) => self.finish_stream(&range).await,
+                Some(SpeechJob::Send(_, frame, _)) => self.room_handle.send(frame).await,
                 None => {
-                    self.look().await;
+                    self.transcribe_interim().await;
                     break;
                 }
             }
         }
-        self.free();
+        self.release_budget();
         self.settle();
     }
 
-    fn write(&mut self, piece: StreamPassage, since: Instant) {
-        let (app, speaker, place) = (self.app.clone(), self.speaker, piece.place.clone());
+    fn write(&mut self, segment: StreamPassage, since: Instant) {
+        let (app, speaker, range) = (self.app.clone(), self.speaker, segment.range.clone());
         let (terms, microphones) = (self.terms.clone(), self.microphones.clone());
         let context = PassageContext { before: self.tail(), terms, microphones };
         let work = async move {
-            PassageResult::Written(transcript::write(&app, speaker, piece, context).await)
+            PassageResult::Written(transcript::write(&app, speaker, segment, context).await)
         };
-        self.reading = Some(ActivePassage { place, since, is_final: true, work: Box::pin(work) });
+        self.active = Some(ActivePassage { range, since, is_final: true, work: Box::pin(work) });
     }
 
     /// Starts an interim transcription of the unfinished passage, if there is enough new audio.
-    async fn look(&mut self) {
-        let Some(stretch) = &mut self.stretch else { return };
-        if let Some(silence) = stretch.silence() {
+    async fn transcribe_interim(&mut self) {
+        let Some(audio_stream) = &mut self.audio_stream else { return };
+        if let Some(silence) = audio_stream.silence() {
             // Acknowledge silence, so that the client can drop it and resends less.
-            self.say(&silence, "", None, true).await;
-        } else if let Some(StreamPassage { place, passage }) = stretch.unfinished()
+            self.send_transcript(&silence, "", None, true).await;
+        } else if let Some(StreamPassage { range, passage }) = audio_stream.unfinished()
             // This is probably another speaker, whose caption would be shown twice.
-            && !self.microphones.is_drowned_out(&place, passage.speech_span())
+            && !self.microphones.is_drowned_out(&range, passage.speech_span())
         {
             let (app, speaker, before) = (self.app.clone(), self.speaker, self.tail());
             let work = async move {
-                PassageResult::Looked(transcript::look(&app, speaker, passage, before).await)
+                PassageResult::Looked(
+                    transcript::transcribe_interim(&app, speaker, passage, before).await,
+                )
             };
             let (since, work) = (Instant::now(), Box::pin(work));
-            self.reading = Some(ActivePassage { place, since, is_final: false, work });
+            self.active = Some(ActivePassage { range, since, is_final: false, work });
         }
     }
 
     async fn take(&mut self, done: PassageResult) {
-        let Some(ActivePassage { place, .. }) = self.reading.take() else { return };
+        let Some(ActivePassage { range, .. }) = self.active.take() else { return };
         match done {
             PassageResult::Looked(None) => {}
             PassageResult::Looked(Some(text)) => {
-                self.say(&place, &text, None, false).await;
-                let question_id = place.talk.question_id;
-                let whole = match self.said.0 == question_id {
-                    true => format!("{} {text}", self.said.1),
+                self.send_transcript(&range, &text, None, false).await;
+                let question_id = range.info.question_id;
+                let full_text = match self.answer_so_far.0 == question_id {
+                    true => format!("{} {text}", self.answer_so_far.1),
                     false => text.clone(),
                 };
-                self.voice.murmur(InterimText { question_id, text, whole }).await;
+                self.room_handle
+                    .send_interim(InterimText { question_id, text, whole: full_text })
+                    .await;
             }
             PassageResult::Written(Ok(written)) => {
                 let SavedPassage { text, words, unclear, foreign } = written;
-                self.say(&place, &text, words.as_deref(), true).await;
+                self.send_transcript(&range, &text, words.as_deref(), true).await;
                 let reader = unclear.then(|| self.app.speech.state());
-                self.trouble = housekeeping::sign(reader.as_ref(), foreign);
-                self.remember(place.talk.question_id, &text);
+                self.advice = housekeeping::advice_for(reader.as_ref(), foreign);
+                self.remember(range.info.question_id, &text);
             }
             PassageResult::Written(Err(PassageError::Refused(why))) => self.stop(&why).await,
             PassageResult::Written(Err(PassageError::Unknown)) => {
-                self.stretch = None;
+                self.audio_stream = None;
                 self.jobs.clear();
-                self.voice.part();
+                self.room_handle.disconnect();
             }
         }
     }
 
     /// Sends the speaker an interim or final transcript.
-    async fn say(
+    async fn send_transcript(
         &mut self,
-        place: &StreamRange,
+        range: &StreamRange,
         text: &str,
         words: Option<&[TimedWord]>,
         is_final: bool,
     ) {
-        let heard = protocol::heard(&HeardFrame {
-            id: &place.talk.id,
-            question_id: place.talk.question_id,
+        let frame = protocol::heard(&HeardFrame {
+            id: &range.info.id,
+            question_id: range.info.question_id,
             text,
-            from_ms: place.from_ms,
-            to_ms: place.to_ms,
+            from_ms: range.from_ms,
+            to_ms: range.to_ms,
             is_final,
             words,
         });
         match is_final {
-            true => self.voice.reply(heard).await,
-            false => self.voice.whisper(FrameTopic::Heard, heard),
+            true => self.room_handle.reply(frame).await,
+            false => self.room_handle.send_ephemeral(FrameTopic::Heard, frame),
         }
     }
 }
@@ -331,22 +342,22 @@ impl SpeechLoop {
 impl Drop for SpeechLoop {
     fn drop(&mut self) {
         // Wake senders that wait for permits, which will never be returned.
-        self.room.close();
+        self.audio_budget.close();
         self.microphones.settle(self.speaker.connection, |_| None);
     }
 }
 
-async fn read(reading: &mut Option<ActivePassage>) -> PassageResult {
-    match reading {
-        Some(reading) => reading.work.as_mut().await,
+async fn read(active: &mut Option<ActivePassage>) -> PassageResult {
+    match active {
+        Some(active) => active.work.as_mut().await,
         None => std::future::pending().await,
     }
 }
 
 /// Waits until the room withdraws the permission to speak.
 async fn ended(ends: &mut Option<oneshot::Receiver<Refusal>>) -> Refusal {
-    if let Some(told) = ends
-        && let Ok(why) = told.await
+    if let Some(receiver) = ends
+        && let Ok(why) = receiver.await
     {
         return why;
     }

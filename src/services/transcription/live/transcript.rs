@@ -69,67 +69,69 @@ struct SpeechBackoff {
 }
 
 /// How long to retry while the transcriber or the log is unavailable.
-const PATIENCE: Duration = Duration::from_secs(limit::SPEECH_RETRY_SECONDS);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(limit::SPEECH_RETRY_SECONDS);
 
 /// A shorter limit for the local model, which rarely recovers by itself.
-const PATIENCE_WITH_OURS: Duration = Duration::from_secs(3);
+const LOCAL_RETRY_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Makes an interim transcript. Returns `None` if the transcriber has more urgent work.
-pub(super) async fn look(
+pub(super) async fn transcribe_interim(
     app: &SharedApp,
     speaker: Speaker,
     passage: Passage,
     before: String,
 ) -> Option<String> {
-    let wish = TranscriptionOptions { language: None, quick: true, before };
-    let heard = app.speech.read(speaker.asker(), passage, wish).await.ok()?;
-    fit(heard.text)
+    let options = TranscriptionOptions { language: None, quick: true, before };
+    let transcription = app.speech.read(speaker.requester(), passage, options).await.ok()?;
+    valid_text(transcription.text)
 }
 
 /// Transcribes a passage and stores its text.
 pub(super) async fn write(
     app: &SharedApp,
     speaker: Speaker,
-    piece: StreamPassage,
+    segment: StreamPassage,
     context: PassageContext,
 ) -> Result<SavedPassage, PassageError> {
-    let StreamPassage { place, passage } = piece;
-    let mut heard = read(app, speaker, &passage, &context).await.map_err(PassageError::Refused)?;
-    let spoken_here = app.speech.language();
-    let foreign = heard.language.as_deref().zip(spoken_here).is_some_and(|(is, due)| is != due);
+    let StreamPassage { range, passage } = segment;
+    let mut transcription =
+        read(app, speaker, &passage, &context).await.map_err(PassageError::Refused)?;
+    let expected_language = app.speech.language();
+    let foreign =
+        transcription.language.as_deref().zip(expected_language).is_some_and(|(is, due)| is != due);
     let (from_s, to_s) = passage.speech_span();
     // The local model tells unclear speech from noise; a server just returns no text.
-    let is_gap = heard.unclear || app.speech.is_outside() && heard.is_gap(&passage);
+    let is_gap = transcription.unclear || app.speech.is_remote() && transcription.is_gap(&passage);
     // Unintelligible sound while another person speaks is their voice from afar.
-    let unclear = is_gap && !context.microphones.is_drowned_out(&place, (from_s, to_s));
-    context.microphones.remove_crosstalk(&place, (from_s, to_s), &mut heard).await;
+    let unclear = is_gap && !context.microphones.is_drowned_out(&range, (from_s, to_s));
+    context.microphones.remove_crosstalk(&range, (from_s, to_s), &mut transcription).await;
     if unclear && !foreign {
-        heard.text = GAP_TEXT.to_owned();
-        heard.words = vec![TranscribedWord { text: GAP_TEXT.to_owned(), from_s, to_s }];
+        transcription.text = GAP_TEXT.to_owned();
+        transcription.words = vec![TranscribedWord { text: GAP_TEXT.to_owned(), from_s, to_s }];
     }
-    let words = timed(&heard.words);
-    let Some(text) = fit(heard.text) else {
+    let words = timed_words(&transcription.words);
+    let Some(text) = valid_text(transcription.text) else {
         let text = String::new();
         return Ok(SavedPassage { text, words: None, unclear, foreign });
     };
-    propose(app, speaker, &place, &text, words.as_deref()).await?;
+    propose(app, speaker, &range, &text, words.as_deref()).await?;
     Ok(SavedPassage { text, words, unclear, foreign })
 }
 
 impl Speaker {
-    fn asker(self) -> Requester {
+    fn requester(self) -> Requester {
         Requester::of(RequesterId::Person(self.person))
     }
 }
 
 impl SpeechBackoff {
     /// Records a failure and returns the delay before the next attempt, or `None` after `patience`.
-    fn again(&mut self, now: Instant, patience: Duration) -> Option<Duration> {
+    fn next_delay(&mut self, now: Instant, timeout: Duration) -> Option<Duration> {
         let since = *self.since.get_or_insert(now);
         let (first, longest) = (limit::SPEECH_RETRY_MS, limit::SPEECH_RETRY_MS_MAX);
         let [first, longest] = [first, longest].map(Duration::from_millis);
         self.pause = (self.pause * 2).clamp(first, longest);
-        (now + self.pause <= since + patience).then_some(self.pause)
+        (now + self.pause <= since + timeout).then_some(self.pause)
     }
 }
 
@@ -141,22 +143,26 @@ async fn read(
     context: &PassageContext,
 ) -> Result<Transcription, Refusal> {
     let PassageContext { before, terms, .. } = context;
-    let wish = TranscriptionOptions { language: None, quick: false, before: before.clone() };
-    let mut tries = SpeechBackoff::default();
+    let options = TranscriptionOptions { language: None, quick: false, before: before.clone() };
+    let mut backoff = SpeechBackoff::default();
     loop {
-        let read =
-            app.speech.read_with_terms(speaker.asker(), passage.clone(), wish.clone(), terms);
+        let read = app.speech.read_with_terms(
+            speaker.requester(),
+            passage.clone(),
+            options.clone(),
+            terms,
+        );
         let unread = match read.await {
-            Ok(heard) => return Ok(heard),
+            Ok(transcription) => return Ok(transcription),
             Err(unread) => unread,
         };
-        let patience = match unread {
+        let timeout = match unread {
             TranscriptionError::Missing => Duration::ZERO,
-            TranscriptionError::Broken(_) if !app.speech.is_outside() => PATIENCE_WITH_OURS,
-            TranscriptionError::Busy | TranscriptionError::Broken(_) => PATIENCE,
+            TranscriptionError::Broken(_) if !app.speech.is_remote() => LOCAL_RETRY_TIMEOUT,
+            TranscriptionError::Busy | TranscriptionError::Broken(_) => RETRY_TIMEOUT,
         };
-        let is_first = tries.since.is_none();
-        let Some(pause) = tries.again(Instant::now(), patience) else {
+        let is_first = backoff.since.is_none();
+        let Some(pause) = backoff.next_delay(Instant::now(), timeout) else {
             return Err(transcription::refusal(unread));
         };
         match &unread {
@@ -174,24 +180,24 @@ async fn read(
 async fn propose(
     app: &SharedApp,
     speaker: Speaker,
-    place: &StreamRange,
+    range: &StreamRange,
     text: &str,
     words: Option<&[TimedWord]>,
 ) -> Result<(), PassageError> {
     let spoken = AudioSpan {
-        listen: place.talk.id.clone(),
-        from_ms: place.from_ms,
-        to_ms: place.to_ms,
-        at: place.at(),
+        listen: range.info.id.clone(),
+        from_ms: range.from_ms,
+        to_ms: range.to_ms,
+        at: range.at(),
     };
     let act = RoomCommand::Say {
-        question_id: place.talk.question_id,
+        question_id: range.info.question_id,
         text: text.to_owned(),
         words: words.map(<[TimedWord]>::to_vec),
         spoken: Some(spoken),
     };
     let command = Command::Act { interview: speaker.interview, act: Box::new(act) };
-    let mut tries = SpeechBackoff::default();
+    let mut backoff = SpeechBackoff::default();
     loop {
         let envelope = Envelope {
             v: ENVELOPE_VERSION,
@@ -213,7 +219,7 @@ async fn propose(
             Ok(_) => return Ok(()),
             // Nothing was proposed.
             Err(later @ (Unavailable::Busy | Unavailable::Full)) => {
-                let Some(pause) = tries.again(Instant::now(), PATIENCE) else {
+                let Some(pause) = backoff.next_delay(Instant::now(), RETRY_TIMEOUT) else {
                     let refusal = Refusal::new(RefusalCode::RateLimited, later.to_string());
                     return Err(PassageError::Refused(refusal));
                 };
@@ -229,12 +235,12 @@ async fn propose(
 }
 
 /// Validates text for the log, because a remote transcriber can return anything.
-fn fit(text: String) -> Option<String> {
+fn valid_text(text: String) -> Option<String> {
     text_validation::prose("text", text.trim(), limit::ANSWER_BYTES_MAX).ok()
 }
 
 /// The word timings, if there are any and they are valid.
-fn timed(words: &[TranscribedWord]) -> Option<Vec<TimedWord>> {
+fn timed_words(words: &[TranscribedWord]) -> Option<Vec<TimedWord>> {
     let milli = |seconds: f64| Milli((seconds * 1_000.0).round() as i64);
     let word =
         |word: &TranscribedWord| TimedWord(word.text.clone(), milli(word.from_s), milli(word.to_s));
@@ -251,33 +257,36 @@ mod tests {
     }
 
     #[test]
-    fn a_reader_that_is_started_anew_is_waited_for_and_not_for_ever() {
-        let began = Instant::now();
-        let (mut tries, mut now, mut pauses) = (SpeechBackoff::default(), began, Vec::new());
-        while let Some(pause) = tries.again(now, PATIENCE) {
+    fn transcription_retries_back_off_until_the_timeout() {
+        let started_at = Instant::now();
+        let (mut backoff, mut now, mut pauses) = (SpeechBackoff::default(), started_at, Vec::new());
+        while let Some(pause) = backoff.next_delay(now, RETRY_TIMEOUT) {
             pauses.push(pause.as_millis());
             now += pause;
         }
         assert_eq!(pauses[..6], [500, 1_000, 2_000, 4_000, 8_000, 8_000]);
-        let waited = now - began;
-        assert!(waited > PATIENCE / 2 && waited <= PATIENCE, "{waited:?}");
-        assert_eq!(SpeechBackoff::default().again(began, Duration::ZERO), None);
+        let waited = now - started_at;
+        assert!(waited > RETRY_TIMEOUT / 2 && waited <= RETRY_TIMEOUT, "{waited:?}");
+        assert_eq!(SpeechBackoff::default().next_delay(started_at, Duration::ZERO), None);
     }
 
     #[test]
-    fn only_times_that_can_be_true_are_kept() {
-        let wanted = [TimedWord("So.".to_owned(), Milli(1_250), Milli(1_500))];
-        assert_eq!(timed(&[word("So.", 1.25, 1.500_04)]).as_deref(), Some(wanted.as_slice()));
+    fn invalid_word_timestamps_are_dropped() {
+        let expected = [TimedWord("So.".to_owned(), Milli(1_250), Milli(1_500))];
+        assert_eq!(
+            timed_words(&[word("So.", 1.25, 1.500_04)]).as_deref(),
+            Some(expected.as_slice())
+        );
         for words in [vec![], vec![word("a", 2.0, 1.0)], vec![word("a", -1.0, 1.0)]] {
-            assert_eq!(timed(&words), None, "{words:?}");
+            assert_eq!(timed_words(&words), None, "{words:?}");
         }
     }
 
     #[test]
-    fn words_are_prose_like_typed_ones() {
-        assert_eq!(fit(" I measured. ".to_owned()).as_deref(), Some("I measured."));
-        assert_eq!(fit(" \n".to_owned()), None);
-        assert_eq!(fit("a\0b".to_owned()), None);
-        assert_eq!(fit("x".repeat(limit::ANSWER_BYTES_MAX + 1)), None);
+    fn transcribed_text_is_validated_like_typed_text() {
+        assert_eq!(valid_text(" I measured. ".to_owned()).as_deref(), Some("I measured."));
+        assert_eq!(valid_text(" \n".to_owned()), None);
+        assert_eq!(valid_text("a\0b".to_owned()), None);
+        assert_eq!(valid_text("x".repeat(limit::ANSWER_BYTES_MAX + 1)), None);
     }
 }

@@ -7,7 +7,7 @@ use greenroom_domain::id::PersonId;
 use rusqlite::{Connection, params};
 use serde_json::Value;
 
-use super::GONE;
+use super::ERASED_TEXT;
 use crate::Fault;
 use crate::query::candidate_retention::{STAFF_TEXTS, mentions};
 use crate::query::person::LAST_PLACEHOLDER;
@@ -140,7 +140,7 @@ fn redact(text: &str, identity: [&str; 2]) -> String {
                 || text[to..].starts_with(char::is_alphanumeric);
             if !inside_a_word {
                 redacted += &text[copied..from];
-                redacted += GONE;
+                redacted += ERASED_TEXT;
                 copied = to;
             }
         }

@@ -4,7 +4,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::privacy::DeletionCounts;
 use rusqlite::{Connection, params};
 
-use super::{delete, has, note};
+use super::{add_count, delete, has};
 use crate::Fault;
 use crate::query::candidate_profile::APPLICATION_CV;
 
@@ -47,12 +47,12 @@ pub(in crate::apply) fn cv(
     };
     let id = person.to_string();
     let rows = format!("DELETE FROM candidate_cv WHERE person = ?1 AND {in_scope}");
-    note(counts, "candidate_cv", db.prepare_cached(&rows)?.execute(params![id, scope])?);
+    add_count(counts, "candidate_cv", db.prepare_cached(&rows)?.execute(params![id, scope])?);
     let unused = format!("FROM file WHERE owner = ?1 AND purpose = ?2 AND {is_unused}");
     let parts = format!("DELETE FROM file_part WHERE file IN (SELECT id {unused})");
     db.prepare_cached(&parts)?.execute([&*id, APPLICATION_CV])?;
     let files = db.prepare_cached(&format!("DELETE {unused}"))?.execute([&*id, APPLICATION_CV])?;
-    note(counts, "file", files);
+    add_count(counts, "file", files);
     Ok(())
 }
 
@@ -66,7 +66,7 @@ pub(in crate::apply) fn scope(
     cv(db, person, Some(scope), counts)?;
     let key = [&*person.to_string(), scope];
     let changes = "DELETE FROM candidate_change WHERE person = ?1 AND scopes = json_array(?2)";
-    note(counts, "candidate_change", db.prepare_cached(changes)?.execute(key)?);
+    add_count(counts, "candidate_change", db.prepare_cached(changes)?.execute(key)?);
     // Retention finds the remaining comments and changes by a row of the profile.
     db.prepare_cached(
         "INSERT OR IGNORE INTO candidate_profile (person, scope, updated_at)
@@ -76,7 +76,7 @@ pub(in crate::apply) fn scope(
     )?
     .execute(key)?;
     let details = "DELETE FROM candidate_profile WHERE person = ?1 AND scope = ?2";
-    note(counts, "candidate_profile", db.prepare_cached(details)?.execute(key)?);
+    add_count(counts, "candidate_profile", db.prepare_cached(details)?.execute(key)?);
     Ok(())
 }
 
@@ -108,12 +108,12 @@ pub(super) fn unfinished_uploads(
     person: &str,
     is_backup: bool,
 ) -> Result<(), Fault> {
-    let which = match is_scoped(db)? {
+    let filter = match is_scoped(db)? {
         true => "FROM upload WHERE subject = ?1",
         false if is_backup && has(db, "candidate_cv")? => "FROM upload WHERE ?1 = ?1",
         false => return Ok(()),
     };
-    db.execute(&format!("DELETE FROM file_part WHERE file IN (SELECT file {which})"), [person])?;
-    db.execute(&format!("DELETE {which}"), [person])?;
+    db.execute(&format!("DELETE FROM file_part WHERE file IN (SELECT file {filter})"), [person])?;
+    db.execute(&format!("DELETE {filter}"), [person])?;
     Ok(())
 }

@@ -37,7 +37,7 @@ fn import(store: &Store, import: Import) -> CommandOutcome {
 }
 
 /// A legacy user named `old-N`, with this email address.
-fn newcomer(n: u128, email: &str) -> ImportedPerson {
+fn imported_person(n: u128, email: &str) -> ImportedPerson {
     let person = NewPerson {
         id: PersonId(uuid(n)),
         email: Email::parse("email", email).unwrap(),
@@ -49,8 +49,8 @@ fn newcomer(n: u128, email: &str) -> ImportedPerson {
     ImportedPerson { id: uuid(1_000 + n), subject: format!("old-{n}"), issuer: None, person }
 }
 
-fn nameless(n: u128) -> ImportedPerson {
-    newcomer(n, &format!("{n}{NO_ADDRESS}"))
+fn without_email(n: u128) -> ImportedPerson {
+    imported_person(n, &format!("{n}{NO_ADDRESS}"))
 }
 
 fn item(n: u128, of: Option<u128>) -> ImportItem {
@@ -93,10 +93,10 @@ fn count(store: &Store, what: &str) -> i64 {
 }
 
 #[test]
-fn a_thing_comes_once_and_not_again_after_its_owner_was_erased() {
+fn import_is_idempotent_and_does_not_restore_an_erased_owner() {
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
-    let judgement = |id, session: u128| ImportedFeedback {
+    let feedback = |id, session: u128| ImportedFeedback {
         id: FeedbackId(uuid(id)),
         session: uuid(session),
         accurate: true,
@@ -104,13 +104,13 @@ fn a_thing_comes_once_and_not_again_after_its_owner_was_erased() {
     };
     let everything = || {
         let context = Some(Box::new(CandidateContext::blank()));
-        let own = ImportItem { judgement: Some(judgement(31, 20)), ..item(22, Some(1)) };
-        let of_another = ImportItem { judgement: Some(judgement(32, 20)), ..item(23, Some(2)) };
-        let brought = ImportItem { context, ..item(21, Some(1)) };
-        vec![session(20, Some(1)), brought, own, of_another, unowned(24)]
+        let own = ImportItem { judgement: Some(feedback(31, 20)), ..item(22, Some(1)) };
+        let of_another = ImportItem { judgement: Some(feedback(32, 20)), ..item(23, Some(2)) };
+        let with_context = ImportItem { context, ..item(21, Some(1)) };
+        vec![session(20, Some(1)), with_context, own, of_another, unowned(24)]
     };
     for _ in 0..2 {
-        take(&store, vec![nameless(1), nameless(2)], everything());
+        take(&store, vec![without_email(1), without_email(2)], everything());
         for (what, rows) in
             [("person", 2), ("interview", 1), ("report", 1), ("context", 1), ("imported", 1)]
         {
@@ -120,58 +120,64 @@ fn a_thing_comes_once_and_not_again_after_its_owner_was_erased() {
     }
     let erase = Command::Erase { person: PersonId(uuid(1)), receipt: uuid(90) };
     assert!(matches!(apply_at(&store, 10 * DAY_MS, erase), CommandOutcome::Erased { .. }));
-    take(&store, vec![nameless(1), nameless(2)], everything());
-    take(&store, vec![nameless(1)], vec![session(25, Some(1))]);
+    take(&store, vec![without_email(1), without_email(2)], everything());
+    take(&store, vec![without_email(1)], vec![session(25, Some(1))]);
     assert_eq!((count(&store, "interview"), count(&store, "context")), (0, 0));
     assert_eq!(count(&store, "person WHERE id LIKE '%1'"), 0);
 }
 
 #[test]
-fn an_address_is_told_later_and_takes_no_other_account() {
+fn later_import_fills_in_an_email_but_cannot_take_another_accounts() {
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
-    take(&store, vec![nameless(1), nameless(2)], vec![session(20, Some(1)), session(21, Some(2))]);
-    take(&store, vec![newcomer(1, "ada@example.org")], Vec::new());
-    take(&store, vec![newcomer(2, "ada@example.org")], Vec::new());
-    take(&store, vec![newcomer(1, "eve@example.org")], Vec::new());
+    take(
+        &store,
+        vec![without_email(1), without_email(2)],
+        vec![session(20, Some(1)), session(21, Some(2))],
+    );
+    take(&store, vec![imported_person(1, "ada@example.org")], Vec::new());
+    take(&store, vec![imported_person(2, "ada@example.org")], Vec::new());
+    take(&store, vec![imported_person(1, "eve@example.org")], Vec::new());
     let email = |n| {
         let person = store.read(|db| query::person::by_id(db, PersonId(uuid(n)))).unwrap();
         person.unwrap().email.as_str().to_owned()
     };
     assert_eq!((email(1).as_str(), email(2)), ("ada@example.org", format!("2{NO_ADDRESS}")));
     // An existing account with that address is the same person.
-    take(&store, vec![newcomer(3, "ada@example.org")], vec![session(22, Some(3))]);
+    take(&store, vec![imported_person(3, "ada@example.org")], vec![session(22, Some(3))]);
     assert_eq!(count(&store, "person"), 2);
     assert_eq!(count(&store, "interview WHERE owner LIKE '%1'"), 2);
 }
 
 #[test]
-fn an_outside_login_opens_only_an_account_that_was_made_for_it() {
+fn external_identity_is_linked_only_to_an_account_created_for_it() {
     const ISSUER: &str = "https://id.example.org";
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
-    let vouched =
-        |n, email: &str| ImportedPerson { issuer: Some(ISSUER.to_owned()), ..newcomer(n, email) };
-    let opens = |n: u128| {
+    let with_issuer = |n, email: &str| ImportedPerson {
+        issuer: Some(ISSUER.to_owned()),
+        ..imported_person(n, email)
+    };
+    let linked_person = |n: u128| {
         let subject = format!("old-{n}");
         let known = store.read(|db| query::access_policy::identity(db, ISSUER, &subject)).unwrap();
         known.map(|known| known.person)
     };
-    let admin = NewPerson { role: Role::Admin, ..newcomer(9, "boss@example.org").person };
+    let admin = NewPerson { role: Role::Admin, ..imported_person(9, "boss@example.org").person };
     apply_at(&store, 0, Command::AddPerson { person: Box::new(admin) });
     // A legacy user had entered the admin's email address.
     for _ in 0..2 {
-        let people = vec![vouched(1, "boss@example.org"), vouched(2, "ada@example.org")];
+        let people = vec![with_issuer(1, "boss@example.org"), with_issuer(2, "ada@example.org")];
         take(&store, people, vec![session(20, Some(1)), session(21, Some(2))]);
-        assert_eq!((opens(1), opens(2)), (None, Some(PersonId(uuid(2)))));
+        assert_eq!((linked_person(1), linked_person(2)), (None, Some(PersonId(uuid(2)))));
     }
 }
 
 #[test]
-fn what_came_over_before_an_upgrade_was_undone_is_not_doubled() {
+fn import_repeated_after_a_schema_downgrade_creates_no_duplicates() {
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
-    let everything = || take(&store, vec![nameless(1)], vec![session(20, Some(1))]);
+    let everything = || take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     everything();
     for command in [Command::LowerLevel { to: NEWEST - 1 }, Command::RaiseLevel { to: NEWEST }] {
         assert_eq!(apply_at(&store, 9 * DAY_MS, command), CommandOutcome::Done);
@@ -183,11 +189,11 @@ fn what_came_over_before_an_upgrade_was_undone_is_not_doubled() {
 }
 
 #[test]
-fn what_is_probably_somebody_s_is_held_and_erased_with_them() {
+fn unowned_record_is_held_and_erased_with_its_probable_owner() {
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
     let hinted = |n, who: &str| ImportItem { hint: Some(who.to_owned()), ..unowned(n) };
-    take(&store, vec![nameless(1)], vec![session(20, Some(1))]);
+    take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     take(&store, Vec::new(), vec![hinted(30, "old-1"), hinted(31, "old-2")]);
     let (hold, subject) = (uuid(91), HoldSubject::Person(PersonId(uuid(1))));
     apply_at(&store, 9 * DAY_MS, Command::Hold { hold, subject, reason: "case 7".to_owned() });
@@ -202,10 +208,10 @@ fn what_is_probably_somebody_s_is_held_and_erased_with_them() {
 }
 
 #[test]
-fn what_has_no_owner_waits_for_a_word_or_for_its_end() {
+fn unowned_record_stays_until_assigned_discarded_or_expired() {
     let dir = tempfile::tempdir().unwrap();
     let store = open(dir.path());
-    take(&store, vec![nameless(1)], vec![session(20, Some(1))]);
+    take(&store, vec![without_email(1)], vec![session(20, Some(1))]);
     take(&store, Vec::new(), (30..34).map(unowned).collect());
     let left = || store.read(|db| query::legacy_import::unowned(db, None, 9)).unwrap().1;
     assert_eq!(left(), 4);

@@ -29,7 +29,7 @@ pub(crate) fn expire(
         query::position::applicants(db, position)?.iter().map(|one| one.person).collect();
     // Include candidates withdrawn after an interview. Older nodes do not delete them.
     if query::schema_version::current(db)? >= OPERATIONS {
-        people.extend(query::position::sittings(db, position)?.into_keys());
+        people.extend(query::position::round_interviews(db, position)?.into_keys());
     }
     // A position can be due again for those who were removed before it had a history.
     let has_history = query::position_access::known(db)?;
@@ -101,7 +101,7 @@ pub(super) fn erase_if_unused(
     let own = erase::person(db, person, Some(at))?;
     // Backups are scrubbed per erased person, so each gets a receipt derived from this one.
     let id = Uuid::from_u128(receipt.as_u128() ^ person.0.as_u128());
-    privacy::receipt_of(db, at, id, Some(person), own)?;
+    privacy::write_receipt(db, at, id, Some(person), own)?;
     Ok(true)
 }
 
@@ -207,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn candidates_go_with_their_position_and_only_a_large_total_stays() {
+    fn position_expiry_erases_candidates_and_keeps_totals_only_for_large_groups() {
         assert_eq!(left(&opened(9).1), (1, None));
         let (people, total) = left(&opened(10).1);
         assert_eq!(people, 1);
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_was_withdrawn_after_an_interview_goes_too() {
+    fn position_expiry_also_erases_a_candidate_withdrawn_after_an_interview() {
         let (_dir, state) = opened(1);
         let (interview, guest) = (InterviewId(Uuid::from_u128(5)), id(10));
         let plan = InterviewPlan {

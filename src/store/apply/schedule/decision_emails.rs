@@ -22,7 +22,7 @@ pub(super) fn queue(
 ) -> ApplyResult<()> {
     let mut deliveries = Vec::new();
     for DecisionEmail { id, person, subject, text } in emails {
-        let latest = query::position::sittings_of(db, position, *person)?.pop();
+        let latest = query::position::round_interviews_of(db, position, *person)?.pop();
         let interview = latest.map(|latest| latest.interview);
         if interview.is_none() && !query::position::has_applicant(db, position, *person)? {
             return Err(Refusal::not_found("candidate").into());

@@ -50,8 +50,8 @@ pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> Apply
 fn is_unrelated(command: &Command) -> bool {
     use RoomCommand::{Answer, Ask, Note, Say};
     match command {
-        Command::Act { act, .. } => {
-            matches!(**act, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
+        Command::Act { act: room_command, .. } => {
+            matches!(**room_command, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
         }
         command => matches!(command, Command::SetContext { .. }),
     }
@@ -67,12 +67,12 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
             .execute([interview.to_string()])?;
         return Ok(Vec::new());
     }
-    let mut told = invitation::of(db, interview)?;
+    let mut sent = invitation::of(db, interview)?;
     let mut changes = Vec::new();
     let upcoming = room.filter(|room| !room.state.is_over());
     if let (Some(room), Some(stored)) = (upcoming, query::appointment::of(db, interview)?) {
         for (id, part) in room.members {
-            let last = told.remove(&id);
+            let last = sent.remove(&id);
             // A disabled person catches up when their account is enabled again.
             let person = query::person::by_id(db, id)?.filter(|person| !person.disabled);
             let Some(person) = person else { continue };
@@ -88,7 +88,7 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
             changes.extend(next.map(|next| (id, next)));
         }
     }
-    changes.extend(told.iter().filter_map(|(id, last)| Some((*id, last.cancellation(now)?))));
+    changes.extend(sent.iter().filter_map(|(id, last)| Some((*id, last.cancellation(now)?))));
     let mut emails = Vec::new();
     for (person, next) in changes {
         store(db, (interview, person), &next)?;

@@ -33,25 +33,25 @@ pub(super) fn change(
     let join = |person| RoomCommand::AddMember { person, part: MemberRole::Interviewer };
     // Removals come first, so that a full panel has space. The lead must hand over before leaving.
     for &person in remove.iter().filter(|person| **person != old_lead) {
-        rooms::act(db, cache, envelope, interview, &RoomCommand::RemoveMember { person })?;
+        rooms::room_command(db, cache, envelope, interview, &RoomCommand::RemoveMember { person })?;
     }
     if let Some(lead) = lead.filter(|lead| *lead != old_lead) {
         if add.contains(&lead) {
-            rooms::act(db, cache, envelope, interview, &join(lead))?;
+            rooms::room_command(db, cache, envelope, interview, &join(lead))?;
         } else if room.part(lead) != Some(MemberRole::Interviewer) || remove.contains(&lead) {
             return Err(Refusal::field("lead", "must be one of the interviewers").into());
         }
-        cache.forget();
+        cache.clear();
         db.prepare_cached("UPDATE interview SET owner = ?2 WHERE id = ?1")?
             .execute([interview.to_string(), lead.to_string()])?;
         audit::record(db, envelope, "interview.members", &interview.to_string())?;
     }
     if remove.contains(&old_lead) {
         let leave = RoomCommand::RemoveMember { person: old_lead };
-        rooms::act(db, cache, envelope, interview, &leave)?;
+        rooms::room_command(db, cache, envelope, interview, &leave)?;
     }
     for &person in add.iter().filter(|person| Some(**person) != lead) {
-        rooms::act(db, cache, envelope, interview, &join(person))?;
+        rooms::room_command(db, cache, envelope, interview, &join(person))?;
     }
     Ok(())
 }

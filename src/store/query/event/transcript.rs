@@ -46,8 +46,8 @@ pub fn said(
 ) -> Result<AssembledAnswer, Fault> {
     let mut all = since(db, interview, person, since_seq)?;
     // The end of the previous answer may have been transcribed after this question was asked.
-    all.retain(|said| said.question_id.is_none_or(|on| on == question));
-    let texts: Vec<&str> = all.iter().map(|said| said.text.as_str()).collect();
+    all.retain(|utterance| utterance.question_id.is_none_or(|on| on == question));
+    let texts: Vec<&str> = all.iter().map(|utterance| utterance.text.as_str()).collect();
     Ok(AssembledAnswer { text: texts.join(" "), words: timeline(&all) })
 }
 
@@ -64,7 +64,7 @@ pub fn heard(
         .optional()?;
     let from = (last.unwrap_or(0) as u64).saturating_sub(limit::SPOKEN_LOOK_BACK);
     let mut all = since(db, interview, person, from)?;
-    all.retain(|said| said.spoken.as_ref().is_some_and(|spoken| spoken.listen == listen));
+    all.retain(|utterance| utterance.spoken.as_ref().is_some_and(|spoken| spoken.listen == listen));
     Ok(all)
 }
 
@@ -123,8 +123,8 @@ pub(super) fn corrections(
         "SELECT json_extract(data, '$.of') AS of, json_extract(data, '$.text') AS text FROM event
          WHERE interview = ?1 AND by = ?2 AND kind = 'transcript.corrected' ORDER BY seq",
     )?;
-    let place = [interview.to_string(), person.to_string()];
-    let rows = statement.query_map(place, |row| {
+    let key = [interview.to_string(), person.to_string()];
+    let rows = statement.query_map(key, |row| {
         Ok((row.get::<_, i64>("of")? as u64, row.get::<_, String>("text")?))
     })?;
     Ok(rows.collect::<Result<_, _>>()?)
@@ -143,9 +143,9 @@ fn since(
          AND kind IN ('transcript.final', 'transcript.corrected') ORDER BY seq",
     )?;
     let seq = i64::try_from(seq).unwrap_or(i64::MAX);
-    let place = params![interview.to_string(), seq, person.to_string()];
+    let key = params![interview.to_string(), seq, person.to_string()];
     let rows = statement
-        .query_map(place, |row| Ok((row.get::<_, i64>("seq")?, row.get::<_, String>("data")?)))?;
+        .query_map(key, |row| Ok((row.get::<_, i64>("seq")?, row.get::<_, String>("data")?)))?;
     let mut all: BTreeMap<u64, Utterance> = BTreeMap::new();
     let mut bytes = 0;
     for row in rows {
@@ -154,13 +154,13 @@ fn since(
         if bytes > limit::SAID_BYTES_MAX {
             break;
         }
-        let said: Utterance = serde_json::from_str(&data)?;
-        match said.of {
-            None => drop(all.insert(seq as u64, said)),
+        let utterance: Utterance = serde_json::from_str(&data)?;
+        match utterance.of {
+            None => drop(all.insert(seq as u64, utterance)),
             // The corrected event may be before the requested range.
             Some(of) => {
                 if let Some(before) = all.get_mut(&of) {
-                    before.text = said.text;
+                    before.text = utterance.text;
                 }
             }
         }
@@ -171,23 +171,23 @@ fn since(
 /// Puts all word timings on one timeline. Pauses within a stream are kept. Gaps between streams, or
 /// around typed text, are not silence and are removed.
 fn timeline(all: &[Utterance]) -> Option<Vec<TimedWord>> {
-    let mut line: Vec<TimedWord> = Vec::new();
+    let mut merged: Vec<TimedWord> = Vec::new();
     let (mut shift, mut listen) = (Milli::ZERO, None);
-    for said in all {
+    for utterance in all {
         // The pace cannot be computed if any timings are missing.
-        let words = said.words.as_ref()?;
+        let words = utterance.words.as_ref()?;
         let first = words.first()?;
-        let here = said.spoken.as_ref().map(|spoken| spoken.listen.as_str());
+        let here = utterance.spoken.as_ref().map(|spoken| spoken.listen.as_str());
         if here.is_none() || here != listen {
-            shift = line.last().map_or(Milli::ZERO, |last| last.2) - first.1;
+            shift = merged.last().map_or(Milli::ZERO, |last| last.2) - first.1;
         }
         listen = here;
         let shifted = |TimedWord(word, from, to): &TimedWord| {
             TimedWord(word.clone(), *from + shift, *to + shift)
         };
-        line.extend(words.iter().map(shifted));
+        merged.extend(words.iter().map(shifted));
     }
-    (!line.is_empty() && line.len() <= limit::WORDS_MAX).then_some(line)
+    (!merged.is_empty() && merged.len() <= limit::WORDS_MAX).then_some(merged)
 }
 
 #[cfg(test)]
@@ -213,11 +213,11 @@ mod tests {
     }
 
     fn begins(all: &[Utterance]) -> Option<Vec<i64>> {
-        timeline(all).map(|line| line.iter().map(|word| word.1.0).collect())
+        timeline(all).map(|merged| merged.iter().map(|word| word.1.0).collect())
     }
 
     #[test]
-    fn time_passes_within_a_listening_and_not_between_two() {
+    fn timeline_keeps_pauses_within_a_stream_but_not_between_streams() {
         let (one, two) = (Some("one"), Some("two"));
         let all = [said(one, 4_000, 2), said(one, 7_000, 1), said(two, 90_000, 2)];
         assert_eq!(begins(&all), Some(vec![0, 500, 3_000, 3_500, 4_000]));
@@ -226,7 +226,7 @@ mod tests {
     }
 
     #[test]
-    fn words_without_times_leave_the_answer_without_a_pace() {
+    fn timeline_is_none_if_an_utterance_has_no_word_timings() {
         let typed = Utterance { words: None, ..said(None, 0, 0) };
         assert_eq!(begins(&[said(Some("one"), 0, 3), typed]), None);
         assert_eq!(begins(&[said(Some("one"), 0, 0)]), None);

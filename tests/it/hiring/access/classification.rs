@@ -7,11 +7,11 @@ use rusqlite::Connection;
 use serde_json::json;
 
 use super::{count, decide, hold_interview, interview, rate, set_status, upload_cv, with_mail};
+use crate::fixtures;
 use crate::hiring::candidate_page::{comment, enter, page};
 use crate::hiring::leaks::unpacked;
 use crate::hiring::{appoint, at, position};
 use crate::org::{Org, shared};
-use crate::scene;
 
 const FILE: &str = include_str!("../../../golden/personal-data.txt");
 
@@ -45,7 +45,7 @@ fn tables(org: &Org) -> BTreeMap<String, String> {
 async fn every_table_and_column_is_classified() {
     let org = shared().await;
     let person = org.person("candidate").await;
-    scene::reported(&person.api).await;
+    fixtures::reported(&person.api).await;
     let export = unpacked(&person.api.get("/api/v1/me/export").await);
     let mut classified = classified();
     for (table, columns) in tables(org) {
@@ -66,25 +66,25 @@ async fn every_table_and_column_is_classified() {
 #[tokio::test]
 async fn an_erased_id_stays_only_where_the_classification_says_so() {
     let (org, _office) = with_mail().await;
-    let (chief, stays) = (org.person("manager").await, org.person("candidate").await);
+    let (manager, stays) = (org.person("manager").await, org.person("candidate").await);
     let leaves = org.person("candidate").await;
-    let opening = position(&org.admin, None, &[&chief]).await;
+    let opening = position(&org.admin, None, &[&manager]).await;
     let team = json!({"title": "T", "rounds": opening["rounds"], "restricted": true});
-    chief.api.put(&at(&opening, ""), team).await.ok(200);
+    manager.api.put(&at(&opening, ""), team).await.ok(200);
     for candidate in [&stays, &leaves] {
-        let id = enter(&chief, &opening, "", &candidate.email).await;
-        upload_cv(&chief.api, &id, "Words").await.ok(200);
-        chief.api.patch(&page(&id, ""), json!({"phone": "555"})).await.ok(200);
-        comment(&chief, &id, "Fine").await;
-        let live = interview(&appoint(&chief, &opening, &id).await);
-        hold_interview(&chief, &live).await;
-        rate(&chief, &live).await;
-        decide(&chief.api, &live, "decline").await.ok(200);
-        set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+        let id = enter(&manager, &opening, "", &candidate.email).await;
+        upload_cv(&manager.api, &id, "Words").await.ok(200);
+        manager.api.patch(&page(&id, ""), json!({"phone": "555"})).await.ok(200);
+        comment(&manager, &id, "Fine").await;
+        let live = interview(&appoint(&manager, &opening, &id).await);
+        hold_interview(&manager, &live).await;
+        rate(&manager, &live).await;
+        decide(&manager.api, &live, "decline").await.ok(200);
+        set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
         let emails = json!({"emails": [{"person_id": id, "subject": "Sorry", "text": "No."}]});
-        chief.api.post(&at(&opening, "/decision-emails"), emails).await.ok(201);
+        manager.api.post(&at(&opening, "/decision-emails"), emails).await.ok(201);
     }
-    for erased in [&leaves.id, &chief.id] {
+    for erased in [&leaves.id, &manager.id] {
         org.admin.api.delete(&format!("/api/v1/people/{erased}")).await.ok(204);
         for (table, (columns, [_, erasure, ..])) in classified() {
             let row =

@@ -14,23 +14,23 @@ use serde_json::{Value, json};
 use super::candidate_page::{page, put_file};
 use super::{at, card, submit};
 use crate::api::{Api, Reply, text};
-use crate::http::post::office::Office;
+use crate::fixtures;
+use crate::http::delivery::smtp_server::SmtpServer;
 use crate::node::Node;
 use crate::org::{Org, PASSWORD, Person, token_of};
-use crate::scene;
 
 /// An organisation with a mail server and without rate limits.
-async fn with_mail() -> (Org, Office) {
-    let office = Office::open().await;
+async fn with_mail() -> (Org, SmtpServer) {
+    let smtp = SmtpServer::open().await;
     let settings = [
         "env",
         "RATE_LIMIT_ENABLED=false",
         "GREENROOM_MAIL_HOST=127.0.0.1",
-        &format!("GREENROOM_MAIL_PORT={}", office.port),
+        &format!("GREENROOM_MAIL_PORT={}", smtp.port),
         "GREENROOM_MAIL_SECURITY=none",
         "GREENROOM_MAIL_FROM=rooms@example.org",
     ];
-    (Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await, office)
+    (Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await, smtp)
 }
 
 /// A signed-in person whose address is their first name at example.org.
@@ -51,7 +51,7 @@ fn interview(appointment: &Value) -> Value {
 async fn outside(owner: &Person, email: &str) -> (Value, Value) {
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let member = json!({"email": email, "part": "candidate"});
-    let member = owner.api.post(&scene::path(&live, "/members"), member).await.ok(201);
+    let member = owner.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
     (live, member)
 }
 
@@ -67,7 +67,7 @@ async fn upload_cv(api: &Api, person: &str, words: &str) -> Reply {
 
 /// The text of the CV that an interview shows.
 async fn room_cv(api: &Api, live: &Value) -> Value {
-    api.get(&scene::path(live, "/cv")).await.ok(200)["items"][0]["cv"]["text"].take()
+    api.get(&fixtures::path(live, "/cv")).await.ok(200)["items"][0]["cv"]["text"].take()
 }
 
 async fn set_status(api: &Api, position: &Value, person: &str, status: Option<&str>) -> Reply {
@@ -77,13 +77,13 @@ async fn set_status(api: &Api, position: &Value, person: &str, status: Option<&s
 
 async fn decide(api: &Api, live: &Value, outcome: &str) -> Reply {
     let body = json!({"outcome": outcome, "reason": "As seen", "anyway": "No time"});
-    api.post(&scene::path(live, "/decision"), body).await
+    api.post(&fixtures::path(live, "/decision"), body).await
 }
 
 /// Starts and finishes an interview.
 async fn hold_interview(host: &Person, live: &Value) {
     for step in ["/start", "/finish"] {
-        host.api.post(&scene::path(live, step), json!({})).await.ok(200);
+        host.api.post(&fixtures::path(live, step), json!({})).await.ok(200);
     }
 }
 

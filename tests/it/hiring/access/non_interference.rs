@@ -11,13 +11,13 @@ use super::observation::{Subjects, observe, settle};
 use super::{decide, hold_interview, interview, named, outside, rate, set_status};
 use super::{upload_cv, with_mail};
 use crate::api::text;
+use crate::fixtures;
 use crate::hiring::candidate_page::{comment, enter, page, put_file};
 use crate::hiring::{at, card, in_days, position, submit};
 use crate::http::cv::upload;
-use crate::http::post::office::Office;
+use crate::http::delivery::smtp_server::SmtpServer;
 use crate::http::routes::NOWHERE;
 use crate::org::{Org, Person};
-use crate::scene;
 
 const CAST: [(&str, &str); 5] = [
     ("Chief", "manager"),
@@ -30,14 +30,14 @@ const CAST: [(&str, &str); 5] = [
 /// An organisation with the cast.
 struct World {
     org: Org,
-    office: Office,
+    smtp: SmtpServer,
     people: BTreeMap<&'static str, Person>,
     subjects: Subjects,
 }
 
 impl World {
     async fn new(slot: &str) -> World {
-        let (org, office) = with_mail().await;
+        let (org, smtp) = with_mail().await;
         let mut subjects = Subjects { slot: slot.to_owned(), ..Subjects::default() };
         let mut people = BTreeMap::new();
         for (name, role) in CAST {
@@ -45,7 +45,7 @@ impl World {
             subjects.people.push((person.id.clone(), name.to_owned()));
             people.insert(name, person);
         }
-        World { org, office, people, subjects }
+        World { org, smtp, people, subjects }
     }
 
     /// A position of Chief's that Cleo applies for.
@@ -61,24 +61,25 @@ impl World {
     async fn schedule(&mut self, opening: &Value) -> Value {
         let body = json!({"candidate": self.people["Cleo"].id, "round": "first",
             "starts_at": self.subjects.slot, "time_zone": "Etc/UTC"});
-        let made = self.people["Chief"].api.post(&at(opening, "/interviews"), body).await.ok(201);
-        self.subjects.interviews.push(text(&made["interview_id"]));
+        let created =
+            self.people["Chief"].api.post(&at(opening, "/interviews"), body).await.ok(201);
+        self.subjects.interviews.push(text(&created["interview_id"]));
         settle(&self.org).await;
-        interview(&made)
+        interview(&created)
     }
 
     /// Fills Cleo's application with everything that it can have.
     async fn process(&mut self, opening: &Value) {
         let live = self.schedule(opening).await;
-        let (chief, cleo) = (&self.people["Chief"], &self.people["Cleo"].id);
+        let (manager, cleo) = (&self.people["Chief"], &self.people["Cleo"].id);
         let only = format!("?position_id={}", text(&opening["id"]));
-        chief.api.patch(&page(cleo, &only), json!({"phone": "555 0101"})).await.ok(200);
+        manager.api.patch(&page(cleo, &only), json!({"phone": "555 0101"})).await.ok(200);
         let cv = page(cleo, &format!("/cv{only}"));
-        put_file(&chief.api, &cv, "cv.txt", b"Bakes").await.ok(200);
-        comment(chief, cleo, "Strong").await;
-        hold_interview(chief, &live).await;
-        rate(chief, &live).await;
-        decide(&chief.api, &live, "advance").await.ok(200);
+        put_file(&manager.api, &cv, "cv.txt", b"Bakes").await.ok(200);
+        comment(manager, cleo, "Strong").await;
+        hold_interview(manager, &live).await;
+        rate(manager, &live).await;
+        decide(&manager.api, &live, "advance").await.ok(200);
         self.write_to_cleo(opening).await;
         self.schedule(opening).await;
     }
@@ -90,7 +91,7 @@ impl World {
     }
 
     async fn observe(&self, viewer: &str, with_queries: bool) -> BTreeMap<String, String> {
-        observe((&self.org, &self.office), &self.subjects, &self.people[viewer], with_queries).await
+        observe((&self.org, &self.smtp), &self.subjects, &self.people[viewer], with_queries).await
     }
 }
 
@@ -148,9 +149,9 @@ async fn a_hidden_decision_and_rejection() {
         rate(&world.people["Chief"], &live).await;
         world.schedule(&opening).await;
         if secret {
-            let (chief, cleo) = (&world.people["Chief"].api, &world.people["Cleo"].id);
-            decide(chief, &live, "decline").await.ok(200);
-            set_status(chief, &opening, cleo, Some("rejected")).await.ok(200);
+            let (manager, cleo) = (&world.people["Chief"].api, &world.people["Cleo"].id);
+            decide(manager, &live, "decline").await.ok(200);
+            set_status(manager, &opening, cleo, Some("rejected")).await.ok(200);
             world.write_to_cleo(&opening).await;
         }
     };
@@ -163,7 +164,7 @@ async fn a_survey_answer() {
         let opening = world.opening(&["Chief"]).await;
         let live = world.schedule(&opening).await;
         let answer = json!({"sex": if secret { "female" } else { "male" }});
-        world.people["Cleo"].api.put(&scene::path(&live, "/demographics"), answer).await.ok(200);
+        world.people["Cleo"].api.put(&fixtures::path(&live, "/demographics"), answer).await.ok(200);
         rate(&world.people["Chief"], &live).await;
         decide(&world.people["Chief"].api, &live, "offer").await.ok(200);
     };
@@ -178,7 +179,7 @@ async fn a_rivals_application() {
         for name in ["Mona", "Adam", "Ivan"] {
             enter(&world.people["Chief"], &opening, "", &world.people[name].email).await;
             let (own, _) = outside(&world.people[name], &world.people["Cleo"].email).await;
-            world.subjects.interviews.push(scene::id(&own));
+            world.subjects.interviews.push(fixtures::id(&own));
         }
         if secret {
             enter(&world.people["Chief"], &opening, "", &world.people["Cleo"].email).await;
@@ -213,7 +214,7 @@ async fn a_practice() {
         if secret {
             let cleo = &world.people["Cleo"].api;
             upload(cleo, "cv.txt", "text/plain", b"Private").send().await.ok(200);
-            world.subjects.interviews.push(scene::id(&scene::reported(cleo).await));
+            world.subjects.interviews.push(fixtures::id(&fixtures::reported(cleo).await));
         }
     };
     check(build, &["Chief", "Adam", "Ivan"], "Cleo").await;

@@ -9,7 +9,7 @@ use super::count;
 use crate::api::{Reply, text};
 use crate::deadline::until_idle;
 use crate::hiring::leaks::unpacked;
-use crate::http::post::office::Office;
+use crate::http::delivery::smtp_server::SmtpServer;
 use crate::http::routes::{NOWHERE, Route, routes};
 use crate::org::{Org, Person};
 
@@ -39,7 +39,7 @@ pub(super) struct Subjects {
 
 /// Each GET response that a viewer gets, and their emails, by a name without ids.
 pub(super) async fn observe(
-    (org, office): (&Org, &Office),
+    (org, smtp): (&Org, &SmtpServer),
     subjects: &Subjects,
     viewer: &Person,
     with_queries: bool,
@@ -65,7 +65,7 @@ pub(super) async fn observe(
         }
     }
     assert!(seen.len() > 100, "the document has all routes: {}", seen.len());
-    let emails = office.letters(&viewer.email).into_iter();
+    let emails = smtp.emails_to(&viewer.email).into_iter();
     let emails = emails.map(|one| subjects.masked(&one.replace("=\r\n", "").replace("=\n", "")));
     let mut emails: Vec<String> = emails.collect();
     emails.sort();

@@ -9,37 +9,37 @@ use crate::deadline::until;
 use crate::hiring::candidate_page::{column, enter, page, put_file};
 use crate::hiring::leaks::unpacked;
 use crate::hiring::{appoint, at, position};
-use crate::http::programs::token;
+use crate::http::api_tokens::token;
 use crate::org::{Org, fresh_email, shared};
 use crate::privacy::files_with;
 
 #[tokio::test]
 async fn a_hold_keeps_the_application_and_a_removal_keeps_its_history() {
-    let org = Org::found().await;
-    let chief = org.person("manager").await;
-    let opening = position(&chief, None, &[]).await;
-    let id = enter(&chief, &opening, "Held", &fresh_email("held")).await;
+    let org = Org::start().await;
+    let manager = org.person("manager").await;
+    let opening = position(&manager, None, &[]).await;
+    let id = enter(&manager, &opening, "Held", &fresh_email("held")).await;
     let salary = json!({"other": [{"label": "Salary", "value": "40k"}]});
-    chief.api.patch(&page(&id, ""), salary).await.ok(200);
-    upload_cv(&chief.api, &id, "First").await.ok(200);
-    set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+    manager.api.patch(&page(&id, ""), salary).await.ok(200);
+    upload_cv(&manager.api, &id, "First").await.ok(200);
+    set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
 
     let (hold, removal) = (legal_hold(&org, &id).await, at(&opening, &format!("/candidates/{id}")));
     let refused = [
-        chief.api.delete(&removal).await,
-        chief.api.patch(&page(&id, ""), json!({"other": []})).await,
-        upload_cv(&chief.api, &id, "Refused").await,
+        manager.api.delete(&removal).await,
+        manager.api.patch(&page(&id, ""), json!({"other": []})).await,
+        upload_cv(&manager.api, &id, "Refused").await,
     ];
     for reply in refused {
         assert_eq!(reply.refused(409, "conflict.state")["errors"][0]["field"], "legal_hold");
     }
     assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 1, "nothing was stored in vain");
-    chief.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
-    set_status(&chief.api, &opening, &id, None).await.ok(200);
+    manager.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
+    set_status(&manager.api, &opening, &id, None).await.ok(200);
 
     org.admin.api.delete(&hold).await.ok(204);
-    chief.api.delete(&removal).await.ok(204);
-    let timeline = chief.api.get(&page(&id, "")).await.ok(200)["timeline"].take();
+    manager.api.delete(&removal).await.ok(204);
+    let timeline = manager.api.get(&page(&id, "")).await.ok(200)["timeline"].take();
     assert_eq!(column(&timeline, "kind"), "removed reinstated rejected added");
     assert_eq!(timeline[2]["reason"], "No night shifts");
 }
@@ -64,41 +64,45 @@ async fn erasure_deletes_the_parts_of_a_cv_whose_upload_was_interrupted() {
 #[tokio::test]
 async fn a_manager_who_cannot_see_a_rejection_does_not_lift_it() {
     let org = shared().await;
-    let (chief, rater) = (org.person("manager").await, org.person("manager").await);
-    let opening = position(&chief, None, &[&rater]).await;
-    let id = enter(&chief, &opening, "Next", &fresh_email("next")).await;
-    let first = interview(&appoint(&chief, &opening, &id).await);
+    let (manager, rater) = (org.person("manager").await, org.person("manager").await);
+    let opening = position(&manager, None, &[&rater]).await;
+    let id = enter(&manager, &opening, "Next", &fresh_email("next")).await;
+    let first = interview(&appoint(&manager, &opening, &id).await);
     hold_interview(&rater, &first).await;
-    set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+    set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
     appoint(&rater, &opening, &id).await;
     set_status(&rater.api, &opening, &id, None).await.ok(200);
     let stage =
-        async || chief.api.get(&page(&id, "")).await.ok(200)["applications"][0]["stage"].take();
+        async || manager.api.get(&page(&id, "")).await.ok(200)["applications"][0]["stage"].take();
     assert_eq!(stage().await, "rejected");
 
     rate(&rater, &first).await;
     appoint(&rater, &opening, &id).await;
     assert_eq!(stage().await, "awaiting_decision");
-    let timeline = column(&chief.api.get(&page(&id, "")).await.ok(200)["timeline"], "kind");
+    let timeline = column(&manager.api.get(&page(&id, "")).await.ok(200)["timeline"], "kind");
     assert!(timeline.contains("reinstated") && timeline.contains("rejected"), "{timeline}");
 }
 
 #[tokio::test]
 async fn an_erased_managers_name_leaves_emails_and_reasons_unless_a_hold_keeps_them() {
     let (org, _office) = with_mail().await;
-    let chief = named(&org, "Quxolatl Marsh", "manager").await;
-    let (opening, candidate) = (position(&chief, None, &[]).await, org.person("candidate").await);
-    enter(&chief, &opening, "", &candidate.email).await;
-    for (author, reason) in [(&chief, "Met Quxolatl Marsh"), (&org.admin, "Ask Quxolatl Marsh")] {
+    let manager = named(&org, "Quxolatl Marsh", "manager").await;
+    let (opening, candidate) = (position(&manager, None, &[]).await, org.person("candidate").await);
+    enter(&manager, &opening, "", &candidate.email).await;
+    for (author, reason) in [(&manager, "Met Quxolatl Marsh"), (&org.admin, "Ask Quxolatl Marsh")] {
         let body = json!({"people": [candidate.id], "status": "rejected", "reason": reason});
         author.api.put(&at(&opening, "/pipeline/status"), body).await.ok(200);
     }
-    let letter =
+    let rejection =
         json!({"person_id": candidate.id, "subject": "Sorry", "text": "No.\nQuxolatl Marsh"});
-    chief.api.post(&at(&opening, "/decision-emails"), json!({"emails": [letter]})).await.ok(201);
+    manager
+        .api
+        .post(&at(&opening, "/decision-emails"), json!({"emails": [rejection]}))
+        .await
+        .ok(201);
 
     let (hold, account) =
-        (legal_hold(&org, &candidate.id).await, format!("/api/v1/people/{}", chief.id));
+        (legal_hold(&org, &candidate.id).await, format!("/api/v1/people/{}", manager.id));
     org.admin.api.delete(&account).await.refused(409, "conflict.state");
     org.admin.api.delete(&hold).await.ok(204);
     org.admin.api.delete(&account).await.ok(204);
@@ -114,7 +118,7 @@ async fn an_erased_managers_name_leaves_emails_and_reasons_unless_a_hold_keeps_t
 
 #[tokio::test]
 async fn retention_erases_a_removed_guest_and_the_guest_of_an_expired_interview() {
-    let mut org = Org::found().await;
+    let mut org = Org::start().await;
     let body = json!({"title": "Porter", "retention_days": 10});
     let closed = org.admin.api.post("/api/v1/positions", body).await.ok(201);
     let open = position(&org.admin, None, &[]).await;
@@ -153,8 +157,8 @@ async fn retention_erases_a_removed_guest_and_the_guest_of_an_expired_interview(
 #[tokio::test]
 async fn the_personal_export_has_an_application_without_an_interview_or_a_status() {
     let org = shared().await;
-    let (chief, candidate) = (org.person("manager").await, org.person("candidate").await);
-    enter(&chief, &position(&chief, None, &[]).await, "", &candidate.email).await;
+    let (manager, candidate) = (org.person("manager").await, org.person("candidate").await);
+    enter(&manager, &position(&manager, None, &[]).await, "", &candidate.email).await;
     let own = unpacked(&candidate.api.get("/api/v1/me/export").await);
     let applications: Value = serde_json::from_str(&own["applications.json"]).unwrap();
     assert_eq!(text(&applications[0]["position"]), "Night baker");
@@ -162,17 +166,17 @@ async fn the_personal_export_has_an_application_without_an_interview_or_a_status
 
 #[tokio::test]
 async fn an_api_token_adds_data_and_destroys_none() {
-    let chief = shared().await.person("manager").await;
-    let (program, _) = token(&chief.api, "/api/v1/me/tokens", json!({})).await;
-    let keeps = |days: u32| json!({"title": "Porter", "retention_days": days});
-    let opening = program.post("/api/v1/positions", keeps(90)).await.ok(201);
-    let id = enter(&chief, &opening, "Guest", &fresh_email("guest")).await;
-    upload_cv(&program, &id, "First").await.ok(200);
-    program.put(&at(&opening, ""), keeps(180)).await.ok(200);
+    let manager = shared().await.person("manager").await;
+    let (api_client, _) = token(&manager.api, "/api/v1/me/tokens", json!({})).await;
+    let with_retention = |days: u32| json!({"title": "Porter", "retention_days": days});
+    let opening = api_client.post("/api/v1/positions", with_retention(90)).await.ok(201);
+    let id = enter(&manager, &opening, "Guest", &fresh_email("guest")).await;
+    upload_cv(&api_client, &id, "First").await.ok(200);
+    api_client.put(&at(&opening, ""), with_retention(180)).await.ok(200);
     let refused = [
-        upload_cv(&program, &id, "Second").await,
-        program.delete(&at(&opening, &format!("/candidates/{id}"))).await,
-        program.put(&at(&opening, ""), keeps(1)).await,
+        upload_cv(&api_client, &id, "Second").await,
+        api_client.delete(&at(&opening, &format!("/candidates/{id}"))).await,
+        api_client.put(&at(&opening, ""), with_retention(1)).await,
     ];
     assert_eq!(refused.map(|reply| reply.status), [403; 3]);
 }

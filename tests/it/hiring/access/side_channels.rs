@@ -5,16 +5,16 @@ use serde_json::{Value, json};
 use super::{decide, hold_interview, interview, named, outside, rate, set_status, with_mail};
 use crate::api::{Api, items, text};
 use crate::deadline::until;
+use crate::fixtures;
 use crate::hiring::candidate_page::{column, enter};
-use crate::hiring::{appoint, at, come_in, in_days, position};
+use crate::hiring::{appoint, at, in_days, open_guest_session, position};
 use crate::org::{fresh_email, shared};
-use crate::scene;
 
 #[tokio::test]
 async fn the_fairness_report_moves_by_five_open_decisions_at_a_time() {
     let (org, _office) = with_mail().await;
-    let (chief, rater) = (org.person("manager").await, org.person("manager").await);
-    let opening = position(&chief, None, &[&rater]).await;
+    let (manager, rater) = (org.person("manager").await, org.person("manager").await);
+    let opening = position(&manager, None, &[&rater]).await;
     let path = format!("/api/v1/fairness?position_id={}", text(&opening["id"]));
     let counts = async |api: &Api| {
         let rows = api.get(&path).await.ok(200)["tables"][0]["rows"].take();
@@ -28,21 +28,21 @@ async fn the_fairness_report_moves_by_five_open_decisions_at_a_time() {
     for n in 0..15 {
         let email = fresh_email("applicant");
         let appointment =
-            appoint(&chief, &opening, &enter(&chief, &opening, "", &email).await).await;
+            appoint(&manager, &opening, &enter(&manager, &opening, "", &email).await).await;
         let (live, sex) =
             (interview(&appointment), if (5..10).contains(&n) { "male" } else { "female" });
-        let guest = come_in(&org, &appointment, &email).await;
-        guest.put(&scene::path(&live, "/demographics"), json!({"sex": sex})).await.ok(200);
-        decide(&chief.api, &live, if n < 10 { "decline" } else { "offer" }).await.ok(200);
+        let guest = open_guest_session(&org, &appointment, &email).await;
+        guest.put(&fixtures::path(&live, "/demographics"), json!({"sex": sex})).await.ok(200);
+        decide(&manager.api, &live, if n < 10 { "decline" } else { "offer" }).await.ok(200);
         match n {
             ..10 => rate(&rater, &live).await,
             _ => blind.push(live),
         }
         if (9..14).contains(&n) {
-            assert_eq!(counts(&chief.api).await, json!([[5, 0], [5, 0]]), "after {n}");
+            assert_eq!(counts(&manager.api).await, json!([[5, 0], [5, 0]]), "after {n}");
         }
     }
-    assert_eq!(counts(&chief.api).await, json!([[10, 5], [5, 0]]));
+    assert_eq!(counts(&manager.api).await, json!([[10, 5], [5, 0]]));
     for live in &blind {
         assert_eq!(counts(&rater.api).await, json!([[5, 0], [5, 0]]));
         rate(&rater, live).await;
@@ -53,14 +53,14 @@ async fn the_fairness_report_moves_by_five_open_decisions_at_a_time() {
 #[tokio::test]
 async fn a_double_booking_does_not_say_that_a_colleague_is_a_candidate() {
     let org = shared().await;
-    let (chief, curious) = (org.person("manager").await, org.person("interviewer").await);
+    let (manager, outsider) = (org.person("manager").await, org.person("interviewer").await);
     let (colleague, opening) =
-        (org.person("interviewer").await, position(&chief, None, &[&chief]).await);
-    enter(&chief, &opening, "", &colleague.email).await;
-    let starts_at = appoint(&chief, &opening, &colleague.id).await["starts_at"].take();
+        (org.person("interviewer").await, position(&manager, None, &[&manager]).await);
+    enter(&manager, &opening, "", &colleague.email).await;
+    let starts_at = appoint(&manager, &opening, &colleague.id).await["starts_at"].take();
     let slot = json!({"starts_at": starts_at, "minutes": 30, "time_zone": "Etc/UTC"});
-    for (viewer, warnings) in [(&curious, 0), (&org.admin, 1)] {
-        let path = scene::path(&outside(viewer, &colleague.email).await.0, "/appointment");
+    for (viewer, warnings) in [(&outsider, 0), (&org.admin, 1)] {
+        let path = fixtures::path(&outside(viewer, &colleague.email).await.0, "/appointment");
         let booked = viewer.api.put(&path, slot.clone()).await.ok(200);
         assert_eq!(booked["warnings"].as_array().map_or(0, Vec::len), warnings, "{booked}");
     }
@@ -69,12 +69,12 @@ async fn a_double_booking_does_not_say_that_a_colleague_is_a_candidate() {
 #[tokio::test]
 async fn the_logs_do_not_tell_an_admin_who_applied_which_rivals_got_an_email() {
     let (org, _office) = with_mail().await;
-    let (chief, applicant) = (org.person("manager").await, org.person("admin").await);
-    let opening = position(&chief, None, &[]).await;
-    let rival = enter(&chief, &opening, "Rival", &fresh_email("rival")).await;
-    enter(&chief, &opening, "", &applicant.email).await;
+    let (manager, applicant) = (org.person("manager").await, org.person("admin").await);
+    let opening = position(&manager, None, &[]).await;
+    let rival = enter(&manager, &opening, "Rival", &fresh_email("rival")).await;
+    enter(&manager, &opening, "", &applicant.email).await;
     let email = json!({"emails": [{"person_id": rival, "subject": "Sorry", "text": "No."}]});
-    chief.api.post(&at(&opening, "/decision-emails"), email).await.ok(201);
+    manager.api.post(&at(&opening, "/decision-emails"), email).await.ok(201);
     let (log, audit) = ("/api/v1/admin/deliveries", "/api/v1/admin/audit?action=candidate.email");
     let sent = items(&org.admin.api.get(log).await.ok(200));
     assert_eq!((sent.len(), items(&org.admin.api.get(audit).await.ok(200)).len()), (1, 1));
@@ -88,21 +88,21 @@ async fn the_logs_do_not_tell_an_admin_who_applied_which_rivals_got_an_email() {
 #[tokio::test]
 async fn a_hidden_rejection_keeps_the_task_and_the_next_interview_until_the_scorecard_is_in() {
     let (org, _office) = with_mail().await;
-    let (chief, rater) =
+    let (manager, rater) =
         (org.person("manager").await, named(&org, "Ravi Rao", "interviewer").await);
-    let opening = position(&chief, None, &[&rater]).await;
-    let id = enter(&chief, &opening, "Next", &fresh_email("next")).await;
-    let first = interview(&appoint(&chief, &opening, &id).await);
+    let opening = position(&manager, None, &[&rater]).await;
+    let id = enter(&manager, &opening, "Next", &fresh_email("next")).await;
+    let first = interview(&appoint(&manager, &opening, &id).await);
     hold_interview(&rater, &first).await;
-    let next = interview(&appoint(&chief, &opening, &id).await);
-    let rejected = set_status(&chief.api, &opening, &id, Some("rejected")).await.ok(200);
+    let next = interview(&appoint(&manager, &opening, &id).await);
+    let rejected = set_status(&manager.api, &opening, &id, Some("rejected")).await.ok(200);
     assert_eq!(column(&rater.api.get("/api/v1/me/tasks").await.ok(200)["items"], "kind"), "card");
     assert_eq!(rejected["waiting"][0]["waits_for"], json!(["Ravi Rao"]));
 
     // Moving the interview neither reveals nor lifts the rejection.
     let later = json!({"starts_at": in_days(9), "minutes": 30, "time_zone": "Etc/UTC"});
-    rater.api.put(&scene::path(&next, "/appointment"), later).await.ok(200);
-    let state = async || rater.api.get(&scene::path(&next, "")).await.ok(200)["state"].take();
+    rater.api.put(&fixtures::path(&next, "/appointment"), later).await.ok(200);
+    let state = async || rater.api.get(&fixtures::path(&next, "")).await.ok(200)["state"].take();
     assert_eq!(state().await, "scheduled");
     rate(&rater, &first).await;
     until("the cancellation", async || (state().await == "cancelled").then_some(())).await;

@@ -4,44 +4,44 @@ use serde_json::{Value, json};
 
 use super::{count, follow_link, interview, outside, room_cv, set_status, upload_cv};
 use crate::api::text;
+use crate::fixtures;
 use crate::hiring::candidate_page::{column, enter, page, put_file};
-use crate::hiring::{appoint, at, let_in, position};
+use crate::hiring::{add_member, appoint, at, position};
 use crate::org::{Org, fresh_email};
-use crate::scene;
 
 #[tokio::test]
 async fn profiles_and_statuses_survive_the_upgrade_and_its_undoing() {
-    let org = Org::found().await;
-    let (chief, lead) = (&org.admin, org.person("interviewer").await);
+    let org = Org::start().await;
+    let (manager, lead) = (&org.admin, org.person("interviewer").await);
     let upgrade = async |step: &str, body: Value| {
-        chief.api.post(&format!("/api/v1/admin/upgrade/{step}"), body).await.ok(200);
+        manager.api.post(&format!("/api/v1/admin/upgrade/{step}"), body).await.ok(200);
     };
     while count(&org.node, "SELECT max(version) FROM migration") > 16 {
         upgrade("undo", json!({"accept_loss": true})).await;
     }
-    let openings = [position(chief, None, &[&lead]).await, position(chief, None, &[]).await];
+    let openings = [position(manager, None, &[&lead]).await, position(manager, None, &[]).await];
     let email = fresh_email("twice");
-    let id = enter(chief, &openings[0], "Twice", &email).await;
-    enter(chief, &openings[1], "Twice", &email).await;
-    upload_cv(&chief.api, &id, "Both").await.ok(200);
-    chief.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
-    set_status(&chief.api, &openings[1], &id, Some("rejected")).await.ok(200);
+    let id = enter(manager, &openings[0], "Twice", &email).await;
+    enter(manager, &openings[1], "Twice", &email).await;
+    upload_cv(&manager.api, &id, "Both").await.ok(200);
+    manager.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
+    set_status(&manager.api, &openings[1], &id, Some("rejected")).await.ok(200);
     let (live, friend) =
-        (interview(&appoint(chief, &openings[0], &id).await), org.person("interviewer").await);
-    let_in(&lead, &live, &friend, "interviewer").await;
+        (interview(&appoint(manager, &openings[0], &id).await), org.person("interviewer").await);
+    add_member(&lead, &live, &friend, "interviewer").await;
     let (own, guest) = outside(&lead, &fresh_email("guest")).await;
-    put_file(&follow_link(&org, &guest).await, &scene::path(&own, "/cv"), "cv.txt", b"Sent")
+    put_file(&follow_link(&org, &guest).await, &fixtures::path(&own, "/cv"), "cv.txt", b"Sent")
         .await
         .ok(200);
     let restricted = json!({"title": "Porter", "restricted": true});
     let early =
-        chief.api.put(&at(&openings[1], ""), restricted).await.refused(409, "conflict.state");
+        manager.api.put(&at(&openings[1], ""), restricted).await.refused(409, "conflict.state");
     assert!(text(&early["detail"]).contains("schema version 17"));
 
     upgrade("finalize", json!({})).await;
     for opening in &openings {
         let path = page(&id, &format!("?position_id={}", text(&opening["id"])));
-        let seen = chief.api.get(&path).await.ok(200);
+        let seen = manager.api.get(&path).await.ok(200);
         assert_eq!(
             json!([seen["cv"]["text"], seen["details"]["phone"]]),
             json!(["Both", "555 0101"])
@@ -51,12 +51,12 @@ async fn profiles_and_statuses_survive_the_upgrade_and_its_undoing() {
     }
     assert_eq!([room_cv(&lead.api, &live).await, room_cv(&lead.api, &own).await], ["Both", "Sent"]);
     assert_eq!(room_cv(&friend.api, &live).await, Value::Null);
-    assert_eq!(chief.api.get(&page(&text(&guest["person_id"]), "/cv")).await.text(), "Sent");
+    assert_eq!(manager.api.get(&page(&text(&guest["person_id"]), "/cv")).await.text(), "Sent");
 
     let newer = page(&id, &format!("/cv?position_id={}", text(&openings[1]["id"])));
-    put_file(&chief.api, &newer, "cv.txt", b"Newest").await.ok(200);
+    put_file(&manager.api, &newer, "cv.txt", b"Newest").await.ok(200);
     upgrade("undo", json!({"accept_loss": true})).await;
-    let seen = chief.api.get(&page(&id, "")).await.ok(200);
+    let seen = manager.api.get(&page(&id, "")).await.ok(200);
     assert_eq!(
         json!([seen["cv"]["text"], seen["details"]["phone"]]),
         json!(["Newest", "555 0101"])

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{Act, Model, with};
+use super::{Behaviour, Model, with};
 use crate::api::text;
 use crate::job_ads::{AD, CV, column, save};
 
@@ -26,14 +26,14 @@ async fn a_question_needs_a_real_quote_and_templates_fill_in_for_the_rest() {
     let path = format!("{}/practices", save(api, &hostile).await);
     let plan = async |use_llm: bool| api.post(&path, json!({"use_llm": use_llm})).await.ok(201);
     let templates = column(&plan(false).await["questions"], "text");
-    assert_eq!(model.asked(), 0);
+    assert_eq!(model.request_count(), 0);
 
     // The quote is in one line only, so the other five requests get an invalid response.
-    model.will_write(&draft("stock control", QUESTION));
+    model.respond_with(&draft("stock control", QUESTION));
     let tailored = plan(true).await;
     let mut expected = templates.clone();
     expected[1] = QUESTION.to_owned();
-    assert_eq!((column(&tailored["questions"], "text"), model.asked()), (expected, 6));
+    assert_eq!((column(&tailored["questions"], "text"), model.request_count()), (expected, 6));
     let question = &tailored["questions"][1];
     assert_eq!((&question["origin"], &tailored["llm"]), (&json!("llm"), &json!("tiny")));
     assert_eq!(question["looks_for"][0], "I would recount the shelf.");
@@ -49,9 +49,9 @@ async fn a_question_needs_a_real_quote_and_templates_fill_in_for_the_rest() {
         draft("stock control", &QUESTION.repeat(10)),
         "Yes.".to_owned(),
     ] {
-        model.will_write(&invalid);
+        model.respond_with(&invalid);
         assert_eq!(column(&plan(true).await["questions"], "text"), templates, "{invalid}");
     }
-    model.will(Act::Say(500, "", String::new()));
+    model.set_behaviour(Behaviour::Say(500, "", String::new()));
     assert_eq!(column(&plan(true).await["questions"], "text"), templates);
 }

@@ -25,7 +25,7 @@ async fn read(bytes: &[u8]) -> (String, Vec<String>) {
 }
 
 #[tokio::test]
-async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
+async fn text_boxes_are_read_in_layout_order_not_drawing_order() {
     let drawn = page(&[
         (40, 676, "Ordering and stock"),
         (40, 664, "Food safety"),
@@ -59,7 +59,7 @@ async fn boxes_are_read_by_their_places_and_not_as_they_were_drawn() {
 }
 
 #[tokio::test]
-async fn what_runs_along_the_margins_stands_once_and_parts_no_post() {
+async fn page_headers_and_footers_appear_once_and_split_no_job_entry() {
     let first = page(&[
         (72, 760, "Ada Moor, Curriculum Vitae"),
         (72, 700, "Experience"),
@@ -84,7 +84,7 @@ async fn what_runs_along_the_margins_stands_once_and_parts_no_post() {
 }
 
 #[tokio::test]
-async fn the_first_and_last_lines_of_pages_are_no_margins_and_a_small_sidebar_stays_whole() {
+async fn body_lines_are_not_treated_as_headers_and_a_small_sidebar_stays_intact() {
     let one = |dates: &'static str| {
         page(&[
             (72, 700, "Staff Nurse"),
@@ -112,7 +112,7 @@ async fn the_first_and_last_lines_of_pages_are_no_margins_and_a_small_sidebar_st
 }
 
 #[tokio::test]
-async fn what_was_typed_into_a_form_stands_beside_its_label() {
+async fn form_field_values_appear_next_to_their_labels() {
     let labels = page(&[(72, 700, "Employer:"), (72, 684, "Position:"), (72, 668, "Period:")]);
     let fields = [
         "/Subtype/Widget/FT/Tx/T(when)/V(2015 - 2020)/Rect[160 664 400 680]",
@@ -132,7 +132,7 @@ async fn what_was_typed_into_a_form_stands_beside_its_label() {
 }
 
 #[tokio::test]
-async fn words_without_ink_or_beside_the_page_are_read_only_of_a_scan() {
+async fn invisible_or_off_page_text_is_read_only_from_a_scan() {
     const WORDS: &str = "Baker in Lisbon since 2011, leads a team of five";
     let inkless = |words: &str| format!("3 Tr {}", page(&[(72, 600, words)]));
     let stuffed = page(&[(72, 700, WORDS), (700, 700, "Astronaut")]) + &inkless("Kubernetes");
@@ -142,7 +142,7 @@ async fn words_without_ink_or_beside_the_page_are_read_only_of_a_scan() {
 
 /// Figma's fonts have no widths, so all letters of a line seem to share one position.
 #[tokio::test]
-async fn letters_without_a_width_are_not_taken_for_drawn_twice() {
+async fn zero_width_glyphs_are_not_treated_as_duplicates() {
     const WORDS: &str = "Illustrator at Little Bookshelf since 2011";
     let font = format!(
         "/Subtype/TrueType/BaseFont/Drawn/FirstChar 32/LastChar 126/Widths[{}]",

@@ -6,8 +6,8 @@ use super::http_mock::{HttpMock, Request, Response};
 use super::{Settings, assert_has, doctor, file, path_of, start, test};
 use crate::api::text;
 use crate::deadline::until;
+use crate::fixtures;
 use crate::org::Org;
-use crate::scene;
 
 const EXAMPLE: &str = r#"{"text": "I removed a scan.", "quotes": []}"#;
 
@@ -19,9 +19,9 @@ fn settings(server: &HttpMock, timeout: u32) -> Settings {
 
 /// The path that writes an example for a new answer of the admin.
 async fn example_path(org: &Org) -> String {
-    let practice = scene::begun(&org.admin.api).await;
-    let answer = scene::answer(&org.admin.api, &practice, 0, scene::ANSWER).await;
-    scene::path(&practice, &format!("/answers/{}/model-answer", text(&answer["answer_id"])))
+    let practice = fixtures::started(&org.admin.api).await;
+    let answer = fixtures::answer(&org.admin.api, &practice, 0, fixtures::ANSWER).await;
+    fixtures::path(&practice, &format!("/answers/{}/model-answer", text(&answer["answer_id"])))
 }
 
 fn completion(message: Value, finish_reason: &str) -> Response {
@@ -94,7 +94,7 @@ fn openai(request: &Request) -> Response {
 }
 
 #[tokio::test]
-async fn each_kind_of_server_answers_and_its_dialect_is_remembered() {
+async fn each_server_type_works_and_its_api_variant_is_cached() {
     let server = HttpMock::start().await;
     let mut org = start(&settings(&server, 25)).await;
     let path = example_path(&org).await;

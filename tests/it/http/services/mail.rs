@@ -12,8 +12,8 @@ use super::http_mock::{HttpMock, Request, Response};
 use super::smtp_mock::{MAILBOX, SmtpMock};
 use super::{Settings, assert_has, delivery, doctor, file, path_of, retry_path, start, test};
 use crate::api::{Api, items};
+use crate::fixtures;
 use crate::node::Node;
-use crate::scene;
 
 const CLIENT_SECRET: &str = "8Q~client+secret";
 
@@ -47,9 +47,9 @@ fn issue(server: &SmtpMock, token: String, expires_in: u32, refresh: Option<Stri
 async fn invite(admin: &Api, email: &str) {
     let live = admin.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let guest = json!({"email": email, "part": "candidate"});
-    admin.post(&scene::path(&live, "/members"), guest).await.ok(201);
+    admin.post(&fixtures::path(&live, "/members"), guest).await.ok(201);
     let time = json!({"starts_at": "2035-01-15T09:00:00Z", "minutes": 45, "time_zone": "Etc/UTC"});
-    admin.put(&scene::path(&live, "/appointment"), time).await.ok(200);
+    admin.put(&fixtures::path(&live, "/appointment"), time).await.ok(200);
 }
 
 #[tokio::test]

@@ -20,12 +20,14 @@ fn node(id: u64, role: NodeRole, last_contact_ms: Option<u64>) -> NodeView {
 
 fn cluster(others: &[Option<u64>]) -> ClusterOverview {
     let mut nodes = vec![node(1, NodeRole::Leader, Some(0))];
-    nodes.extend((2..).zip(others).map(|(id, heard)| node(id, NodeRole::Voter, *heard)));
+    nodes.extend(
+        (2..).zip(others).map(|(id, last_contact)| node(id, NodeRole::Voter, *last_contact)),
+    );
     ClusterOverview { leader: Some(1), term: 3, nodes }
 }
 
 /// A healthy node.
-fn well() -> OverviewFacts {
+fn healthy_facts() -> OverviewFacts {
     let backup = BackupStatus {
         newest_at: Some(NOW.plus_ms(-HOUR_MS)),
         verified_at: Some(NOW.plus_ms(-HOUR_MS)),
@@ -49,7 +51,7 @@ fn well() -> OverviewFacts {
             is_full: false,
         },
         certificate: Some((NOW.plus_ms(60 * 24 * HOUR_MS), "file")),
-        plain_at: None,
+        insecure_url: None,
         open_files: (90, 1_024),
         speech_seconds: 2,
         clock: None,
@@ -58,21 +60,21 @@ fn well() -> OverviewFacts {
     }
 }
 
-fn told(change: impl FnOnce(&mut OverviewFacts)) -> Vec<(&'static str, WarningLevel)> {
-    let mut facts = well();
+fn warnings_after(change: impl FnOnce(&mut OverviewFacts)) -> Vec<(&'static str, WarningLevel)> {
+    let mut facts = healthy_facts();
     change(&mut facts);
     let warnings = warnings(&facts);
-    assert!(warnings.iter().all(|one| one.what.ends_with('.') && !one.fix.is_empty()));
-    warnings.iter().map(|one| (one.id, one.level)).collect()
+    assert!(warnings.iter().all(|warning| warning.what.ends_with('.') && !warning.fix.is_empty()));
+    warnings.iter().map(|warning| (warning.id, warning.level)).collect()
 }
 
 #[test]
-fn where_all_is_well_nothing_is_told() {
-    assert_eq!(told(|_| {}), []);
-    assert_eq!(told(|facts| facts.cluster = cluster(&[Some(20), Some(90)])), []);
+fn healthy_node_has_no_warnings() {
+    assert_eq!(warnings_after(|_| {}), []);
+    assert_eq!(warnings_after(|facts| facts.cluster = cluster(&[Some(20), Some(90)])), []);
     // A new node gets no warning while its first backup is pending.
     assert_eq!(
-        told(|facts| {
+        warnings_after(|facts| {
             facts.started_at = NOW;
             facts.backup = BackupStatus { every_hours: 24, ..BackupStatus::default() };
         }),
@@ -81,9 +83,9 @@ fn where_all_is_well_nothing_is_told() {
 }
 
 #[test]
-fn a_silent_node_is_worse_when_the_next_one_stops_writing() {
+fn unresponsive_node_is_a_failure_when_one_more_would_lose_quorum() {
     use WarningLevel::{Fail, Warn};
-    let with = |others: &[Option<u64>]| told(|facts| facts.cluster = cluster(others));
+    let with = |others: &[Option<u64>]| warnings_after(|facts| facts.cluster = cluster(others));
     let silent = Some(admin::NODE_SILENT_MS);
     assert_eq!(with(&[Some(20), silent]), [("node.silent", Fail)]);
     assert_eq!(with(&[Some(20), None]), [("node.silent", Fail)], "dead since before this leader");
@@ -91,58 +93,66 @@ fn a_silent_node_is_worse_when_the_next_one_stops_writing() {
     assert_eq!(with(&[Some(20)]), [("cluster.two_nodes", Warn)]);
     assert_eq!(with(&[Some(20); 3]), [("cluster.even", Warn)]);
     // A follower does not know the other nodes' status.
-    let stale = told(|facts| {
+    let stale = warnings_after(|facts| {
         facts.cluster = cluster(&[None, None]);
         facts.node = 2;
     });
     assert_eq!(stale, []);
-    assert_eq!(told(|facts| facts.cluster.leader = None), [("cluster.no_leader", Fail)]);
+    assert_eq!(warnings_after(|facts| facts.cluster.leader = None), [("cluster.no_leader", Fail)]);
 }
 
 #[test]
-fn each_trouble_has_its_own_warning() {
+fn each_problem_has_its_own_warning() {
     use WarningLevel::{Fail, Warn};
     let hours_ago = |hours: i64| Some(NOW.plus_ms(-hours * HOUR_MS));
-    let troubles = vec![
-        (told(|f| f.level = NEWEST - 1), vec![("upgrade.waits", Warn)]),
-        (told(|f| f.backup.every_hours = 0), vec![("backup.off", Warn)]),
-        (told(|f| f.backup.failure = Some("no room".to_owned())), vec![("backup.failed", Fail)]),
+    let cases = vec![
+        (warnings_after(|f| f.level = NEWEST - 1), vec![("upgrade.waits", Warn)]),
+        (warnings_after(|f| f.backup.every_hours = 0), vec![("backup.off", Warn)]),
         (
-            told(|f| (f.backup.verified_at, f.backup.newest_at) = (None, None)),
+            warnings_after(|f| f.backup.failure = Some("no room".to_owned())),
+            vec![("backup.failed", Fail)],
+        ),
+        (
+            warnings_after(|f| (f.backup.verified_at, f.backup.newest_at) = (None, None)),
             vec![("backup.none", Fail)],
         ),
-        (told(|f| f.backup.newest_at = hours_ago(0)), vec![("backup.unverified", Warn)]),
+        (warnings_after(|f| f.backup.newest_at = hours_ago(0)), vec![("backup.unverified", Warn)]),
         (
-            told(|f| (f.backup.verified_at, f.backup.newest_at) = (hours_ago(49), hours_ago(49))),
+            warnings_after(|f| {
+                (f.backup.verified_at, f.backup.newest_at) = (hours_ago(49), hours_ago(49))
+            }),
             vec![("backup.late", Warn)],
         ),
-        (told(|f| f.disk.is_full = true), vec![("disk.full", Fail)]),
-        (told(|f| f.disk.free = f.disk.state), vec![("disk.snapshot", Fail)]),
-        (told(|f| f.disk.free = 2 * f.disk.state), vec![("disk.backup", Warn)]),
+        (warnings_after(|f| f.disk.is_full = true), vec![("disk.full", Fail)]),
+        (warnings_after(|f| f.disk.free = f.disk.state), vec![("disk.snapshot", Fail)]),
+        (warnings_after(|f| f.disk.free = 2 * f.disk.state), vec![("disk.backup", Warn)]),
         (
-            told(|f| f.certificate = Some((NOW.plus_ms(24 * HOUR_MS), "file"))),
+            warnings_after(|f| f.certificate = Some((NOW.plus_ms(24 * HOUR_MS), "file"))),
             vec![("certificate.ends", Warn)],
         ),
         (
-            told(|f| f.certificate = Some((NOW, "local_authority"))),
+            warnings_after(|f| f.certificate = Some((NOW, "local_authority"))),
             vec![("certificate.ends", Fail)],
         ),
         (
-            told(|f| f.plain_at = Some("http://10.0.0.1:8080".to_owned())),
+            warnings_after(|f| f.insecure_url = Some("http://10.0.0.1:8080".to_owned())),
             vec![("https.missing", Fail)],
         ),
-        (told(|f| f.open_files = (900, 1_024)), vec![("files.many", Warn)]),
-        (told(|f| f.speech_seconds = 31), vec![("speech.behind", Warn)]),
-        (told(|f| f.clock = Some("this clock is odd".to_owned())), vec![("clock.odd", Warn)]),
+        (warnings_after(|f| f.open_files = (900, 1_024)), vec![("files.many", Warn)]),
+        (warnings_after(|f| f.speech_seconds = 31), vec![("speech.behind", Warn)]),
+        (
+            warnings_after(|f| f.clock = Some("this clock is odd".to_owned())),
+            vec![("clock.odd", Warn)],
+        ),
     ];
-    for (told, wanted) in troubles {
-        assert_eq!(told, wanted);
+    for (actual, expected) in cases {
+        assert_eq!(actual, expected);
     }
 }
 
 #[test]
-fn the_worst_stands_first_with_what_to_type() {
-    let mut facts = well();
+fn warnings_are_sorted_by_severity_and_include_their_command() {
+    let mut facts = healthy_facts();
     facts.level = NEWEST - 1;
     facts.disk.is_full = true;
     let warnings = warnings(&facts);

@@ -1,7 +1,9 @@
 //! Trains the classifier for statements about employment, from labelled sentences.
 
-use super::perceptron::{FeatureIndex, NamedWeights, Perceptron, SeededRng, mean, sum, written};
-use crate::cv::parser::employment_classifier::{self, EmployerMention, STAYS};
+use super::perceptron::{
+    FeatureIndex, NamedWeights, Perceptron, SeededRng, format_weights, mean, sum,
+};
+use crate::cv::parser::employment_classifier::{self, EmployerMention, TENURE_LABELS};
 use crate::cv::parser::tagger::LabelScores;
 use crate::text::Document;
 use crate::text::lexicon::Lexicon;
@@ -18,11 +20,11 @@ const WRONG: usize = 30;
 /// Required precision, in per cent, for telling joining and leaving from being employed.
 const RIGHT: usize = 90;
 
-const SEVERAL: u64 = 8;
+const RUNS: u64 = 8;
 const FOLDS: usize = 5;
 const ROUNDS: usize = 20;
 const SEEN_MIN: u32 = 4;
-const LEFT_OUT: u64 = 70;
+const DROPOUT_PERCENT: u64 = 70;
 const WEIGHT_MIN: i32 = 40;
 
 struct TenureExample {
@@ -33,7 +35,7 @@ struct TenureExample {
 
 fn parse(lexicon: &Lexicon, line: &str) -> Option<TenureExample> {
     let (label, text) = line.split_once('\t')?;
-    let truth = STAYS.iter().position(|(name, _)| *name == label)?;
+    let truth = TENURE_LABELS.iter().position(|(name, _)| *name == label)?;
     let length = truth >= 4;
     let time = if length { LENGTH } else { DATE };
     let text = text.replacen("[X]", NAME, 1).replacen("[T]", time, 1);
@@ -60,7 +62,7 @@ pub fn learn(file: &str) -> Result<String, String> {
     let mut names = FeatureIndex::default();
     let mut seen: Vec<Vec<u32>> = Vec::new();
     for row in &rows {
-        let mut own = names.seen(|see| row.mention.look(&row.document, see));
+        let mut own = names.seen(|emit| row.mention.emit_features(&row.document, emit));
         own.sort_unstable();
         own.dedup();
         seen.push(own);
@@ -71,7 +73,7 @@ pub fn learn(file: &str) -> Result<String, String> {
     let count = names.all.len();
     let fit = |out: Option<usize>| {
         let own: Vec<usize> = (0..rows.len()).filter(|at| Some(fold(*at)) != out).collect();
-        mean(SEVERAL, |start| fit(&rows, &seen, &own, count, start))
+        mean(RUNS, |start| fit(&rows, &seen, &own, count, start))
     };
     // Out-of-fold scores for each sentence.
     let mut unseen = vec![LabelScores::default(); rows.len()];
@@ -81,14 +83,14 @@ pub fn learn(file: &str) -> Result<String, String> {
             unseen[at] = sum(&weights, &seen[at]);
         }
     }
-    let sure = thresholds(&rows, &unseen);
+    let margins = thresholds(&rows, &unseen);
     let all = names.all.into_iter().zip(fit(None));
     let counts =
         |(_, weights): &(String, LabelScores)| weights.iter().any(|one| one.abs() >= WEIGHT_MIN);
     let mut weights: NamedWeights = all.filter(counts).collect();
-    weights.push(("sure".to_owned(), sure));
+    weights.push(("sure".to_owned(), margins));
     weights.sort_unstable();
-    Ok(written(3, &weights))
+    Ok(format_weights(3, &weights))
 }
 
 fn fit(
@@ -104,15 +106,15 @@ fn fit(
     for _ in 0..ROUNDS {
         chance.mix(&mut order);
         for at in &order {
-            let kept = chance.some(&seen[*at], LEFT_OUT);
+            let kept = chance.dropout(&seen[*at], DROPOUT_PERCENT);
             let truth = rows[*at].truth;
             let sums = sum(&learner.now, &kept);
             let all = if rows[*at].mention.length { 4..6 } else { 0..4 };
-            let told = all.rev().max_by_key(|at| sums[*at]).unwrap_or(0);
-            if told != truth {
+            let predicted = all.rev().max_by_key(|at| sums[*at]).unwrap_or(0);
+            if predicted != truth {
                 for seen in kept {
                     learner.change(seen, truth as u8, 1);
-                    learner.change(seen, told as u8, -1);
+                    learner.change(seen, predicted as u8, -1);
                 }
             }
             learner.step += 1;
@@ -122,35 +124,36 @@ fn fit(
 }
 
 /// The decision threshold of each class.
-fn thresholds(rows: &[TenureExample], said: &[LabelScores]) -> LabelScores {
-    let all = || rows.iter().zip(said);
+fn thresholds(rows: &[TenureExample], scores: &[LabelScores]) -> LabelScores {
+    let all = || rows.iter().zip(scores);
     let least = |length: bool, nothing: usize| {
         let wrong = all().filter(|(row, _)| row.truth == nothing);
         let mut wrong: Vec<i32> =
-            wrong.map(|(_, said)| employment_classifier::employed(said, length)).collect();
+            wrong.map(|(_, scores)| employment_classifier::employed(scores, length)).collect();
         wrong.sort_unstable_by_key(|by| std::cmp::Reverse(*by));
         wrong.get(wrong.len() * WRONG / 1000).map_or(i32::MAX, |by| by + 1)
     };
-    let mut sure = LabelScores::default();
-    (sure[0], sure[5]) = (least(false, 0), least(true, 4));
-    (sure[2], sure[3]) = (surely(rows, said, 2), surely(rows, said, 3));
-    sure
+    let mut margins = LabelScores::default();
+    (margins[0], margins[5]) = (least(false, 0), least(true, 4));
+    (margins[2], margins[3]) =
+        (precision_threshold(rows, scores, 2), precision_threshold(rows, scores, 3));
+    margins
 }
 
 /// The smallest margin at which this class reaches the required precision.
-fn surely(rows: &[TenureExample], said: &[LabelScores], kind: usize) -> i32 {
-    let mut told: Vec<(i32, bool)> = Vec::new();
-    for (row, said) in rows.iter().zip(said).filter(|(row, _)| (1..4).contains(&row.truth)) {
-        let (best, by) = employment_classifier::kind(said);
-        told.extend((best == kind).then_some((by, row.truth == kind)));
+fn precision_threshold(rows: &[TenureExample], scores: &[LabelScores], kind: usize) -> i32 {
+    let mut predicted: Vec<(i32, bool)> = Vec::new();
+    for (row, scores) in rows.iter().zip(scores).filter(|(row, _)| (1..4).contains(&row.truth)) {
+        let (best, by) = employment_classifier::kind(scores);
+        predicted.extend((best == kind).then_some((by, row.truth == kind)));
     }
-    told.sort_unstable_by_key(|one| std::cmp::Reverse(*one));
-    let (mut right, mut sure) = (0, i32::MAX);
-    for (count, (by, is_right)) in (1..).zip(told) {
+    predicted.sort_unstable_by_key(|one| std::cmp::Reverse(*one));
+    let (mut right, mut margin_min) = (0, i32::MAX);
+    for (count, (by, is_right)) in (1..).zip(predicted) {
         right += usize::from(is_right);
         if right * 100 >= count * RIGHT {
-            sure = by;
+            margin_min = by;
         }
     }
-    sure
+    margin_min
 }

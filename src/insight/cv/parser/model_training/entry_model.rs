@@ -4,17 +4,19 @@
 use std::ops::Range;
 
 use super::label_alignment::EntrySpans;
-use super::perceptron::{FeatureIndex, NamedWeights, Perceptron, SeededRng, mean, sum, written};
+use super::perceptron::{
+    FeatureIndex, NamedWeights, Perceptron, SeededRng, format_weights, mean, sum,
+};
 use crate::cv::parser::entry_builder::{EntryCandidates, NamePick};
 use crate::cv::parser::layout::CvPage;
 use crate::cv::parser::name_candidates::NameSlot;
 use crate::cv::parser::tagger::{CvModels, CvSegment, LabelScores, PageScores, SegmentLabel};
 use crate::cv::parser::title_employer_pairing::pairs;
 
-const SEVERAL: u64 = 5;
+const RUNS: u64 = 5;
 const ROUNDS: usize = 12;
 const SEEN_MIN: u32 = 10;
-const LEFT_OUT: u64 = 30;
+const DROPOUT_PERCENT: u64 = 30;
 const WEIGHT_MIN: i32 = 4;
 
 /// The margin by which the correct option must win.
@@ -46,13 +48,13 @@ struct EntryTruth {
 /// Trains on the first model's out-of-fold predictions.
 pub(super) fn learn(
     pages: &[CvPage<'_>],
-    heard: &[(PageScores, Vec<CvSegment>)],
+    tagged: &[(PageScores, Vec<CvSegment>)],
     stages: &[Vec<EntrySpans>],
 ) -> NamedWeights {
     let posts = pages
         .iter()
-        .zip(heard)
-        .map(|(page, (said, pieces))| EntryCandidates::of(page, said, pieces));
+        .zip(tagged)
+        .map(|(page, (scores, pieces))| EntryCandidates::of(page, scores, pieces));
     let posts: Vec<EntryCandidates<'_>> = posts.collect();
     let examples = posts.iter().zip(stages).map(|(posts, stages)| examples(posts, stages));
     let examples: Vec<Vec<DateExample<'_>>> = examples.collect();
@@ -68,7 +70,7 @@ pub(super) fn learn(
     let mut weights = singles.weights(single);
 
     // Stage two: the choice for one date depends on the choices for the others.
-    let models = CvModels::parse(&written(2, &weights));
+    let models = CvModels::parse(&format_weights(2, &weights));
     let (mut both, mut picked) = (RankingSet::default(), Vec::new());
     for (posts, examples) in posts.iter().zip(&examples) {
         let best = posts.best(models.posts());
@@ -78,8 +80,8 @@ pub(super) fn learn(
             let (mut options, mut all) = (RankingOptions::new(), Vec::new());
             for ranks in pairs(own) {
                 let picks = [0, 1].map(|slot| own[slot][ranks[slot]].1);
-                let seen = both.names.seen(|see| {
-                    posts.look_at_both(example.at, own, &votes, ranks, see);
+                let seen = both.names.seen(|emit| {
+                    posts.emit_pair_features(example.at, own, &votes, ranks, emit);
                 });
                 options.push((seen, NameSlot::ALL.iter().all(|slot| example.has(*slot, picks))));
                 all.push(picks);
@@ -95,7 +97,8 @@ pub(super) fn learn(
     for (n, example) in examples.iter().flatten().enumerate() {
         let best = best(&pair, &both.all[n], |_| Some(0)).unwrap_or(0);
         let picks = picked[n][best];
-        let seen = times.names.seen(|see| example.posts.look_at_post(example.at, picks, see));
+        let seen =
+            times.names.seen(|emit| example.posts.emit_entry_features(example.at, picks, emit));
         let is_post = example.truth.is_some();
         times.all.push(vec![(seen, is_post), (Vec::new(), !is_post)]);
     }
@@ -149,15 +152,15 @@ impl DateExample<'_> {
         let mut options = RankingOptions::new();
         for pick in [NamePick::None, NamePick::Again] {
             let again = pick == NamePick::Again;
-            if !again || slot == NameSlot::Employer && posts.goes_on(at) {
-                let seen = names.seen(|see| posts.look_at_none(at, slot, again, see));
+            if !again || slot == NameSlot::Employer && posts.can_share_employer(at) {
+                let seen = names.seen(|emit| posts.emit_absent_features(at, slot, again, emit));
                 options.push((seen, self.has(slot, [pick; 2])));
             }
         }
         for name in posts.anchors[at].names.clone() {
-            let seen = names.seen(|see| {
-                posts.names.look(posts.page, name, slot, see);
-                posts.look(at, name, slot, see);
+            let seen = names.seen(|emit| {
+                posts.names.emit_features(posts.page, name, slot, emit);
+                posts.emit_features(at, name, slot, emit);
             });
             options.push((seen, self.has(slot, [NamePick::Name(name); 2])));
         }
@@ -185,7 +188,7 @@ impl RankingSet {
         }
         let has_right = |at: &usize| self.all[*at].iter().any(|option| option.1);
         let counting: Vec<usize> = (0..self.all.len()).filter(has_right).collect();
-        mean(SEVERAL, |start| {
+        mean(RUNS, |start| {
             let mut learner = Perceptron::new(self.names.all.len());
             let mut chance = SeededRng(start);
             let mut order = counting.clone();
@@ -193,11 +196,11 @@ impl RankingSet {
                 chance.mix(&mut order);
                 for options in order.iter().map(|at| &self.all[*at]) {
                     let less = |is_right: bool| Some(if is_right { AHEAD } else { 0 });
-                    let told = best(&learner.now, options, less);
+                    let predicted = best(&learner.now, options, less);
                     let right = best(&learner.now, options, |is_right| is_right.then_some(0));
-                    for (at, by) in [(right, 1), (told, -1)] {
-                        if let Some(at) = at.filter(|_| right != told) {
-                            for seen in chance.some(&options[at].0, LEFT_OUT) {
+                    for (at, by) in [(right, 1), (predicted, -1)] {
+                        if let Some(at) = at.filter(|_| right != predicted) {
+                            for seen in chance.dropout(&options[at].0, DROPOUT_PERCENT) {
                                 learner.change(seen, 0, by);
                             }
                         }

@@ -10,14 +10,18 @@ use crate::text::dates::{PeriodEnd, YearMonth};
 use crate::text::lexicon::Lexicon;
 
 /// The spans of each entry.
-pub(super) fn stages(page: &CvPage<'_>, lexicon: &Lexicon, told: &[EntryLabel]) -> Vec<EntrySpans> {
+pub(super) fn stages(
+    page: &CvPage<'_>,
+    lexicon: &Lexicon,
+    labels: &[EntryLabel],
+) -> Vec<EntrySpans> {
     let mut taken: Vec<CvSegment> = Vec::new();
-    let find = |told: &EntryLabel| {
-        let stage = stage(page, lexicon, told, &taken);
+    let find = |labels: &EntryLabel| {
+        let stage = stage(page, lexicon, labels, &taken);
         add(&mut taken, &stage);
         stage
     };
-    told.iter().map(find).collect()
+    labels.iter().map(find).collect()
 }
 
 /// The true segmentation of a CV, in order.
@@ -43,9 +47,9 @@ fn add(pieces: &mut Vec<CvSegment>, stage: &EntrySpans) {
 }
 
 fn is_free(pieces: &[CvSegment], units: &Range<usize>) -> bool {
-    let apart =
+    let is_disjoint =
         |piece: &CvSegment| piece.units.end <= units.start || units.end <= piece.units.start;
-    pieces.iter().all(apart)
+    pieces.iter().all(is_disjoint)
 }
 
 pub(super) type EntrySpans = Vec<(Range<usize>, SegmentLabel)>;
@@ -55,18 +59,18 @@ pub(super) type EntrySpans = Vec<(Range<usize>, SegmentLabel)>;
 fn stage(
     page: &CvPage<'_>,
     lexicon: &Lexicon,
-    told: &EntryLabel,
+    label: &EntryLabel,
     taken: &[CvSegment],
 ) -> EntrySpans {
     let find = |words: &Option<String>, what: SegmentLabel| -> Vec<EntrySpans> {
         let places = words.iter().flat_map(|words| places(page, lexicon, words));
         let mut found: Vec<EntrySpans> = places.map(|place| vec![(place, what)]).collect();
-        found.retain(|one| what == SegmentLabel::Employer(told.kind) || is_free(taken, &one[0].0));
+        found.retain(|one| what == SegmentLabel::Employer(label.kind) || is_free(taken, &one[0].0));
         if found.is_empty() { vec![Vec::new()] } else { found }
     };
-    let roles = find(&told.role, SegmentLabel::Role(told.kind));
-    let employers = find(&told.employer, SegmentLabel::Employer(told.kind));
-    let mut times = times(page, told);
+    let roles = find(&label.role, SegmentLabel::Role(label.kind));
+    let employers = find(&label.employer, SegmentLabel::Employer(label.kind));
+    let mut times = times(page, label);
     times.retain(|time| time.iter().all(|(units, _)| is_free(taken, units)));
     if times.is_empty() {
         times.push(Vec::new());
@@ -107,14 +111,14 @@ fn places(page: &CvPage<'_>, lexicon: &Lexicon, words: &str) -> Vec<Range<usize>
 }
 
 /// Candidate spans for an entry's dates: one period, or a separate start and end.
-fn times(page: &CvPage<'_>, told: &EntryLabel) -> Vec<EntrySpans> {
-    let kind = told.kind;
-    let is = |date: YearMonth, told: &str| {
+fn times(page: &CvPage<'_>, label: &EntryLabel) -> Vec<EntrySpans> {
+    let kind = label.kind;
+    let is = |date: YearMonth, label: &str| {
         let date = date.written();
-        date == told || told.len() == 4 && date.starts_with(told)
+        date == label || label.len() == 4 && date.starts_with(label)
     };
-    let from = |time: &CvDate| told.begun.as_deref().is_some_and(|begun| is(time.from(), begun));
-    let to = |time: &CvDate| match (told.ended.as_deref(), time.to()) {
+    let from = |time: &CvDate| label.begun.as_deref().is_some_and(|begun| is(time.from(), begun));
+    let to = |time: &CvDate| match (label.ended.as_deref(), time.to()) {
         (Some(ended), PeriodEnd::Now) => ended == "now",
         (Some(ended), PeriodEnd::At(date)) => is(date, ended),
         (None, _) => false,
@@ -133,14 +137,14 @@ fn times(page: &CvPage<'_>, told: &EntryLabel) -> Vec<EntrySpans> {
     let ends = find(&|time| one(time) && to(time));
     let begin = |at: &Range<usize>| (at.clone(), SegmentLabel::Begin(kind));
     let end = |at: &Range<usize>| (at.clone(), SegmentLabel::End(kind));
-    let goes_on = told.ended.as_deref().is_none_or(|ended| ended == "now");
+    let is_current = label.ended.as_deref().is_none_or(|ended| ended == "now");
     match (begins.is_empty(), ends.is_empty()) {
         (false, false) => {
             let pairs = begins.iter().flat_map(|from| ends.iter().map(move |to| (from, to)));
             pairs.map(|(from, to)| vec![begin(from), end(to)]).collect()
         }
-        (false, true) if goes_on => begins.iter().map(|at| vec![begin(at)]).collect(),
-        (true, false) if told.begun.is_none() => ends.iter().map(|at| vec![end(at)]).collect(),
+        (false, true) if is_current => begins.iter().map(|at| vec![begin(at)]).collect(),
+        (true, false) if label.begun.is_none() => ends.iter().map(|at| vec![end(at)]).collect(),
         _ => Vec::new(),
     }
 }

@@ -13,8 +13,8 @@ use crate::cv::parser::tagger::{
 const FOLDS: usize = 5;
 
 /// Training runs averaged for the final model, and for each fold's model.
-const SEVERAL: u64 = 6;
-const SEVERAL_APART: u64 = 2;
+const RUNS: u64 = 6;
+const RUNS_PER_FOLD: u64 = 2;
 
 /// Epochs.
 const ROUNDS: usize = 7;
@@ -23,7 +23,7 @@ const ROUNDS: usize = 7;
 const SEEN_MIN: u32 = 100;
 
 /// Feature dropout, in per cent.
-const LEFT_OUT: u64 = 40;
+const DROPOUT_PERCENT: u64 = 40;
 
 /// Weights are stored in units of `1 / PARTS`. Features below `WEIGHT_MIN` units are dropped.
 const PARTS: i64 = 20;
@@ -37,20 +37,21 @@ pub(super) fn learn(
     truths: &[Vec<CvSegment>],
 ) -> (String, Vec<(PageScores, Vec<CvSegment>)>) {
     let all: Vec<usize> = (0..pages.len()).collect();
-    let words = written(1, &fit(pages, truths, &all, SEVERAL));
+    let words = format_weights(1, &fit(pages, truths, &all, RUNS));
     // The second model trains on the first model's out-of-fold predictions.
-    let mut heard: Vec<_> = pages.iter().map(|_| None).collect();
+    let mut tagged: Vec<_> = pages.iter().map(|_| None).collect();
     for fold in 0..FOLDS {
         let others: Vec<usize> = all.iter().copied().filter(|at| at % FOLDS != fold).collect();
-        let models = CvModels::parse(&written(1, &fit(pages, truths, &others, SEVERAL_APART)));
+        let models =
+            CvModels::parse(&format_weights(1, &fit(pages, truths, &others, RUNS_PER_FOLD)));
         for at in (fold..pages.len()).step_by(FOLDS) {
-            heard[at] = Some(models.words(&pages[at]));
+            tagged[at] = Some(models.words(&pages[at]));
         }
     }
-    (words, heard.into_iter().flatten().collect())
+    (words, tagged.into_iter().flatten().collect())
 }
 
-pub(super) fn written(model: u8, weights: &NamedWeights) -> String {
+pub(super) fn format_weights(model: u8, weights: &NamedWeights) -> String {
     let row = |(name, weights): &(String, LabelScores)| {
         // Trailing zeros are omitted.
         let count = weights.iter().rposition(|weight| *weight != 0).map_or(0, |last| last + 1);
@@ -69,10 +70,10 @@ pub(super) struct FeatureIndex {
 }
 
 impl FeatureIndex {
-    /// The indexes of the features that `look` emits.
-    pub(super) fn seen(&mut self, look: impl FnOnce(EmitFeature<'_>)) -> Vec<u32> {
+    /// The indexes of the features that `extract` emits.
+    pub(super) fn seen(&mut self, extract: impl FnOnce(EmitFeature<'_>)) -> Vec<u32> {
         let mut seen = Vec::new();
-        look(&mut |name| seen.push(self.number(name)));
+        extract(&mut |name| seen.push(self.number(name)));
         seen
     }
 
@@ -122,12 +123,12 @@ fn fit(
     let mut examples: Vec<CvExample<'_>> = Vec::new();
     for at in from {
         let page = &pages[*at];
-        let mut all = |look: &dyn Fn(usize, EmitFeature<'_>)| -> UnitFeatures {
-            (0..page.units.len()).map(|unit| names.seen(|see| look(unit, see))).collect()
+        let mut all = |extract: &dyn Fn(usize, EmitFeature<'_>)| -> UnitFeatures {
+            (0..page.units.len()).map(|unit| names.seen(|emit| extract(unit, emit))).collect()
         };
-        let own = all(&|unit, see| page.look(unit, see));
-        let begins = all(&|unit, see| page.edge(unit, true, see));
-        let ends = all(&|unit, see| page.edge(unit, false, see));
+        let own = all(&|unit, emit| page.emit_features(unit, emit));
+        let begins = all(&|unit, emit| page.edge(unit, true, emit));
+        let ends = all(&|unit, emit| page.edge(unit, false, emit));
         let seen = [own, begins, ends];
         examples.push(CvExample { units: &page.units, truth: &truths[*at], seen });
     }
@@ -162,9 +163,9 @@ impl SeededRng {
         }
     }
 
-    /// Drops `left_out` per cent of the features, so that no single word decides.
-    pub(super) fn some(&mut self, seen: &[u32], left_out: u64) -> Vec<u32> {
-        seen.iter().copied().filter(|_| self.below(100) >= left_out).collect()
+    /// Drops `dropout_percent` per cent of the features, so that no single word decides.
+    pub(super) fn dropout(&mut self, seen: &[u32], dropout_percent: u64) -> Vec<u32> {
+        seen.iter().copied().filter(|_| self.below(100) >= dropout_percent).collect()
     }
 }
 
@@ -210,10 +211,10 @@ fn averaged(
         for at in &order {
             let example = &examples[*at];
             let seen = example.seen.each_ref().map(|all| -> UnitFeatures {
-                all.iter().map(|seen| chance.some(seen, LEFT_OUT)).collect()
+                all.iter().map(|seen| chance.dropout(seen, DROPOUT_PERCENT)).collect()
             });
-            let told = tagger::cut(example.units, &learner.said(&seen, rest));
-            learner.learn(example, &told, &seen, rest);
+            let predicted = tagger::cut(example.units, &learner.page_scores(&seen, rest));
+            learner.learn(example, &predicted, &seen, rest);
         }
     }
     learner.average()
@@ -239,7 +240,7 @@ impl Perceptron {
         self.now.iter().zip(&self.late).map(average).collect()
     }
 
-    fn said(&self, seen: &[UnitFeatures; 3], rest: &GlobalFeatures) -> PageScores {
+    fn page_scores(&self, seen: &[UnitFeatures; 3], rest: &GlobalFeatures) -> PageScores {
         let all = |all: &UnitFeatures| all.iter().map(|seen| sum(&self.now, seen)).collect();
         let [own, begins, ends] = seen.each_ref().map(all);
         let of = |at: u32| self.now[at as usize];
@@ -256,12 +257,12 @@ impl Perceptron {
     fn learn(
         &mut self,
         example: &CvExample<'_>,
-        told: &[CvSegment],
+        predicted: &[CvSegment],
         seen: &[UnitFeatures; 3],
         rest: &GlobalFeatures,
     ) {
         let [own, begins, ends] = seen;
-        let (is, was) = (by_unit(example.truth), by_unit(told));
+        let (is, was) = (by_unit(example.truth), by_unit(predicted));
         for (at, (is, was)) in is.into_iter().zip(was).enumerate().filter(|(_, two)| two.0 != two.1)
         {
             for seen in &own[at] {
@@ -269,7 +270,7 @@ impl Perceptron {
                 self.change(*seen, was, -1);
             }
         }
-        for (row, other, by) in [(example.truth, told, 1), (told, example.truth, -1)] {
+        for (row, other, by) in [(example.truth, predicted, 1), (predicted, example.truth, -1)] {
             let mut before = 0;
             for piece in row {
                 let (start, last) = (piece.units.start, piece.units.end - 1);

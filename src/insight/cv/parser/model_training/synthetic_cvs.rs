@@ -24,7 +24,7 @@ const WIDTHS: [usize; 6] = [usize::MAX, usize::MAX, 115, 95, 70, 45];
 #[derive(Debug, Default)]
 struct GrammarRule {
     /// Each is repeated according to its weight.
-    ways: Vec<String>,
+    alternatives: Vec<String>,
     /// Whether one alternative is used throughout a CV.
     once: bool,
 }
@@ -36,7 +36,7 @@ struct CvGenerator<'a> {
     kept: HashMap<&'a str, &'a str>,
     width: usize,
     /// Whether headings are in capitals.
-    loud: bool,
+    upper_case_headings: bool,
     /// Start of the last generated entry, in months since year 0. Entries go back in time.
     month: u64,
     stage: EntryLabel,
@@ -53,11 +53,19 @@ pub fn made(grammar: &str, labelled: &[LabelledCv]) -> Result<Vec<LabelledCv>, S
     let one = |number: usize| {
         let mut chance = SeededRng(number as u64 * 7_919);
         let width = WIDTHS[chance.below(WIDTHS.len() as u64) as usize];
-        let loud = chance.below(5) < 3;
-        let (kept, stage, told) = Default::default();
-        let mut writer =
-            CvGenerator { rules: &rules, chance, kept, width, loud, month: NOW, stage, told };
-        let text = writer.say("cv", DEPTH_MAX)?;
+        let upper_case_headings = chance.below(5) < 3;
+        let (kept, stage, labels) = Default::default();
+        let mut writer = CvGenerator {
+            rules: &rules,
+            chance,
+            kept,
+            width,
+            upper_case_headings,
+            month: NOW,
+            stage,
+            told: labels,
+        };
+        let text = writer.expand("cv", DEPTH_MAX)?;
         Ok(LabelledCv { name: format!("made {number}"), told: writer.told, text })
     };
     (0..CVS).map(one).collect()
@@ -68,9 +76,10 @@ const NOW: u64 = 2026 * 12;
 
 fn rules(grammar: &str, labelled: &[LabelledCv]) -> HashMap<String, GrammarRule> {
     let mut rules: HashMap<String, GrammarRule> = HashMap::new();
-    let mut add = |name: &str, once: bool, way: &str, times: usize| {
-        let rule = rules.entry(name.to_owned()).or_insert(GrammarRule { ways: Vec::new(), once });
-        rule.ways.extend(std::iter::repeat_n(way.to_owned(), times));
+    let mut add = |name: &str, once: bool, alternative: &str, times: usize| {
+        let rule =
+            rules.entry(name.to_owned()).or_insert(GrammarRule { alternatives: Vec::new(), once });
+        rule.alternatives.extend(std::iter::repeat_n(alternative.to_owned(), times));
     };
     let mut rule = ("", false);
     for line in grammar.lines().filter(|line| !line.is_empty() && !line.starts_with("# ")) {
@@ -78,24 +87,25 @@ fn rules(grammar: &str, labelled: &[LabelledCv]) -> HashMap<String, GrammarRule>
             rule = (name, how.trim() == "once");
             continue;
         }
-        let weighed =
-            line.split_once('\t').and_then(|(times, way)| Some((times.parse().ok()?, way)));
-        let (times, way) = weighed.unwrap_or((1, line));
+        let weighed = line
+            .split_once('\t')
+            .and_then(|(times, alternative)| Some((times.parse().ok()?, alternative)));
+        let (times, alternative) = weighed.unwrap_or((1, line));
         add(
             rule.0,
             rule.1,
-            &way.replace("\\n", "\n").replace("\\t", "\t").replace("\\s", " "),
+            &alternative.replace("\\n", "\n").replace("\\t", "\t").replace("\\s", " "),
             times,
         );
     }
     let plain = |words: &&str| !words.contains(['{', '}']);
     for cv in labelled {
-        for told in &cv.told {
-            let names = match told.kind {
+        for label in &cv.told {
+            let names = match label.kind {
                 CareerStageKind::Work => ["labelled title", "labelled employer"],
                 CareerStageKind::Study => ["labelled degree", "labelled school"],
             };
-            for (name, words) in names.into_iter().zip([&told.role, &told.employer]) {
+            for (name, words) in names.into_iter().zip([&label.role, &label.employer]) {
                 words
                     .as_deref()
                     .filter(plain)
@@ -104,25 +114,26 @@ fn rules(grammar: &str, labelled: &[LabelledCv]) -> HashMap<String, GrammarRule>
             }
         }
         let items = cv.text.lines().filter_map(|line| line.strip_prefix("• ")).filter(plain);
-        let tells = |line: &&str| line.len() > 40 && !line.contains("20") && !line.contains("19");
-        items.filter(tells).for_each(|line| add("labelled deed", false, line, 1));
+        let is_prose =
+            |line: &&str| line.len() > 40 && !line.contains("20") && !line.contains("19");
+        items.filter(is_prose).for_each(|line| add("labelled deed", false, line, 1));
     }
     rules
 }
 
 impl<'a> CvGenerator<'a> {
     /// Expands a placeholder in braces.
-    fn say(&mut self, name: &'a str, depth: usize) -> Result<String, String> {
+    fn expand(&mut self, name: &'a str, depth: usize) -> Result<String, String> {
         let depth = depth.checked_sub(1).ok_or_else(|| format!("[{name}] never ends"))?;
         if let Some((how, name)) = name.split_once(':') {
-            let words = self.say(name, depth)?;
+            let words = self.expand(name, depth)?;
             match how {
                 "title" => self.stage.role = Some(words.clone()),
                 "employer" => self.stage.employer = Some(words.clone()),
                 "capitals" => return Ok(words.to_uppercase()),
-                "heading" if self.loud => return Ok(words.to_uppercase()),
+                "heading" if self.upper_case_headings => return Ok(words.to_uppercase()),
                 "heading" => {}
-                "broken" => return Ok(broken(&words, self.width)),
+                "broken" => return Ok(wrap(&words, self.width)),
                 _ => {
                     return Err(format!(
                         "{how}: expected title, employer, capitals, heading or broken"
@@ -151,33 +162,39 @@ impl<'a> CvGenerator<'a> {
         let rule = self
             .rules
             .get(name)
-            .filter(|rule| !rule.ways.is_empty())
+            .filter(|rule| !rule.alternatives.is_empty())
             .ok_or_else(|| format!("there is no rule [{name}]"))?;
-        let drawn = &rule.ways[self.chance.below(rule.ways.len() as u64) as usize];
+        let drawn = &rule.alternatives[self.chance.below(rule.alternatives.len() as u64) as usize];
         let mut rest: &str = if rule.once { self.kept.entry(name).or_insert(drawn) } else { drawn };
         let mut text = String::new();
         while let Some((before, inner)) = rest.split_once('{') {
             let open = || format!("[{name}] has a brace that is not closed");
-            let (inner, behind) = inner.split_once('}').ok_or_else(open)?;
-            text = text + before + &self.say(inner, depth)?;
-            rest = behind;
+            let (inner, after) = inner.split_once('}').ok_or_else(open)?;
+            text = text + before + &self.expand(inner, depth)?;
+            rest = after;
         }
         Ok(text + rest)
     }
 
     /// Generates a date or period before all previous ones. Date formats are not learned.
     fn time(&mut self, kind: &str) -> String {
-        let goes_on = self.month == NOW && kind == "period" && self.chance.below(2) == 0;
+        let is_current = self.month == NOW && kind == "period" && self.chance.below(2) == 0;
         let end = self.month.saturating_sub(1);
         self.month = end.saturating_sub(1 + self.chance.below(20));
         let [from, to] = [self.month, end].map(|at| (at / 12, at % 12 + 1));
-        let told = |(year, month): (u64, u64)| Some(format!("{year}-{month:02}"));
-        let said = |(year, month): (u64, u64)| format!("{month:02}/{year}");
+        let label_date = |(year, month): (u64, u64)| Some(format!("{year}-{month:02}"));
+        let format_date = |(year, month): (u64, u64)| format!("{month:02}/{year}");
         let (begun, ended, text) = match kind {
-            "date" => (told(to), told(to), said(to)),
-            "end" => (None, told(to), said(to)),
-            _ if goes_on => (told(from), Some("now".to_owned()), said(from) + " – Present"),
-            _ => (told(from), told(to), format!("{} – {}", said(from), said(to))),
+            "date" => (label_date(to), label_date(to), format_date(to)),
+            "end" => (None, label_date(to), format_date(to)),
+            _ if is_current => {
+                (label_date(from), Some("now".to_owned()), format_date(from) + " – Present")
+            }
+            _ => (
+                label_date(from),
+                label_date(to),
+                format!("{} – {}", format_date(from), format_date(to)),
+            ),
         };
         (self.stage.begun, self.stage.ended) = (begun, ended);
         text
@@ -185,7 +202,7 @@ impl<'a> CvGenerator<'a> {
 }
 
 /// Wraps text to a width.
-fn broken(words: &str, width: usize) -> String {
+fn wrap(words: &str, width: usize) -> String {
     let (mut text, mut line) = (String::new(), 0usize);
     for word in words.split_inclusive(' ') {
         if line > 0 && line + word.len() > width {
@@ -203,7 +220,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_made_cv_tells_what_was_put_into_it_and_keeps_to_one_way() {
+    fn synthetic_cv_has_matching_labels_and_a_consistent_layout() {
         let grammar = "[cv]\n{employer:firm}\\n{step}{step}\n[firm]\nOak Ward\n\
             [step]\n{title:job}{between}{date}\\n{post}\n[job]\nNurse\n[between] once\n,\\s\n\\t";
         let all = made(grammar, &[]).unwrap();
@@ -216,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn a_grammar_that_cannot_be_followed_is_refused_with_its_rule() {
+    fn invalid_grammar_is_rejected_with_the_failing_rule() {
         for (grammar, why) in [
             ("[cv]\n{head}", "there is no rule [head]"),
             ("[cv]\n{cv}", "[cv] never ends"),
@@ -227,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn ours_can_be_followed() {
+    fn built_in_grammar_generates_cvs() {
         let grammar = concat!(
             include_str!("../../../../../assets/careers/layouts.rules"),
             include_str!("../../../../../assets/careers/names.rules")

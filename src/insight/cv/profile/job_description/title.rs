@@ -66,9 +66,9 @@ fn sought(lines: &Lines<'_>, line: &Line) -> Option<Range<usize>> {
     };
     let mut start = line.tokens.clone().find(seeks)? + 1;
     start += usize::from(matches!(word(start), "a" | "an"));
-    let goes_on =
+    let continues =
         |at: &usize| !document.bits_at(*at).any(ENDS) && !matches!(word(*at), "to" | "who");
-    let phrase = (start..line.tokens.end).take(NAME_WORDS_MAX + 2).take_while(goes_on);
+    let phrase = (start..line.tokens.end).take(NAME_WORDS_MAX + 2).take_while(continues);
     let last = phrase.filter(|at| names_job(lines, &(*at..at + 1))).last()?;
     let is_praise =
         |at: &usize| PRAISE.has(word(*at)) || document.tokens[*at].after == Punctuation::Comma;

@@ -44,13 +44,13 @@ const ABOUT: &str = "The hand-weighted index of your previous system, kept uncha
      values.";
 
 /// The evidence points at which the legacy scale saturated.
-const EVIDENCE_WHOLE: i64 = 8;
+const EVIDENCE_MAX: i64 = 8;
 
 /// The score must fall by more than this below the best so far to count as a drop.
 const DROP: Milli = Milli::whole(12);
 
 /// The index over practices, oldest first, in a company's mode.
-pub fn told(sessions: &[LegacyMetrics], mode: &str) -> LegacyReadiness {
+pub fn from_sessions(sessions: &[LegacyMetrics], mode: &str) -> LegacyReadiness {
     // Of a mix of modes, the legacy system knew only the company.
     let company = mode.split('+').find(|one| ["google", "amazon", "meta"].contains(one));
     let found = index(sessions, company.unwrap_or("general"));
@@ -95,7 +95,7 @@ pub fn session(report: &Report) -> LegacyMetrics {
     let contradictions = u32::try_from(report.conflicts.len()).unwrap_or(u32::MAX);
     LegacyMetrics {
         score: report.score.unwrap_or_default(),
-        metric_usage: of_100(mean("quantified_evidence").0 * 100 / EVIDENCE_WHOLE),
+        metric_usage: of_100(mean("quantified_evidence").0 * 100 / EVIDENCE_MAX),
         ownership: of_100(mean("ownership").0),
         // Earlier engines counted five elements.
         trade_off: of_100(mean("trade_off").0 * if is_learned(&report.summary) { 1 } else { 20 }),
@@ -128,19 +128,19 @@ mod tests {
 
     /// A legacy golden vector: the score and all other metrics are 100.
     #[test]
-    fn a_report_with_everything_gives_what_the_old_one_gave() {
-        let told = told(&[practice(100, 8, 100, 5)], "general");
-        assert_eq!(told.index, Some(Milli(95_260)));
-        assert_eq!(told.interval, Some([Milli(83_260), Milli::whole(100)]));
-        assert_eq!((told.band, told.practices), (ConfidenceBand::Low, 1));
+    fn complete_report_reproduces_the_legacy_index() {
+        let result = from_sessions(&[practice(100, 8, 100, 5)], "general");
+        assert_eq!(result.index, Some(Milli(95_260)));
+        assert_eq!(result.interval, Some([Milli(83_260), Milli::whole(100)]));
+        assert_eq!((result.band, result.practices), (ConfidenceBand::Low, 1));
     }
 
     #[test]
-    fn nothing_is_said_without_a_practice_and_a_company_counts_in_a_mix() {
-        assert_eq!(told(&[], "general").index, None);
+    fn no_index_without_a_practice_and_company_mode_applies_in_a_mix() {
+        assert_eq!(from_sessions(&[], "general").index, None);
         let practices = [practice(80, 5, 70, 3)];
-        let usual = told(&practices, "sales+behavioral").index;
-        assert!(told(&practices, "google+sales").index < usual);
-        assert_eq!(told(&practices, "netflix").index, usual);
+        let usual = from_sessions(&practices, "sales+behavioral").index;
+        assert!(from_sessions(&practices, "google+sales").index < usual);
+        assert_eq!(from_sessions(&practices, "netflix").index, usual);
     }
 }

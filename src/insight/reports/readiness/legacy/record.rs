@@ -270,7 +270,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::reports::readiness::legacy::{self, told};
+    use crate::reports::readiness::legacy::{self, from_sessions};
 
     fn record() -> Value {
         json!({
@@ -288,13 +288,13 @@ mod tests {
 
     /// The legacy golden vector `anxious`, round-tripped through a stored report.
     #[test]
-    fn the_index_over_a_session_that_came_over_is_the_old_one_to_the_last_place() {
+    fn imported_session_reproduces_the_legacy_index_exactly() {
         let read = LegacySession::read(&record()).unwrap();
         let stored = serde_json::to_string(&read.report("i")).unwrap();
         let report: Report = serde_json::from_str(&stored).unwrap();
         let session = legacy::session(&report);
         for (mode, index) in [("general", 84_030), ("google", 79_910), ("amazon", 80_650)] {
-            assert_eq!(told(&[session], mode).index, Some(Milli(index)), "{mode}");
+            assert_eq!(from_sessions(&[session], mode).index, Some(Milli(index)), "{mode}");
         }
         assert_eq!(report.finished_at.as_deref(), Some("2025-02-17T09:40:00.250Z"));
         assert_eq!(
@@ -307,7 +307,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_is_named_and_what_was_not_kept_is_missing() {
+    fn invalid_fields_are_named_and_absent_fields_stay_missing() {
         for (path, value, why) in [
             ("/generated_at", json!(-5.0), "generated_at is not a time"),
             ("/generated_at", json!("now"), "generated_at is not a time"),

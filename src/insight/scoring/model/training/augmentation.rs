@@ -12,37 +12,42 @@ use super::{FOLDS, fold_of};
 const EVERY: usize = 2;
 
 /// One answer in this many gets a retraction. Fewer would be swamped by the courtesies.
-const TAKEN_BACK_EVERY: usize = 5;
+const RETRACTION_EVERY: usize = 5;
 
 /// Punctuation that a speech recogniser omits.
 const MARKS: &[char] = &['.', ',', ';', ':', '!', '?', '"', '(', ')', '–', '—'];
 
 /// Variants of these answers, with the labels of their originals.
 pub(super) fn of(rows: &[LabelledAnswer], around: &AugmentPhrases) -> Vec<LabelledAnswer> {
-    let besides = rows.iter().enumerate().flat_map(|(at, row)| {
+    let variants = rows.iter().enumerate().flat_map(|(at, row)| {
         let other = match at % EVERY {
             0 => courteous(row, around, at / EVERY),
             _ => Some(spoken(row)),
         };
-        let back = (at % TAKEN_BACK_EVERY == 0).then(|| taken_back(row, around, at)).flatten();
+        let back = (at % RETRACTION_EVERY == 0).then(|| with_retraction(row, around, at)).flatten();
         [other, back]
     });
     // Add prefaces, because in the written data long questions correlate with incomplete answers.
     let prefaces = around.prefaces.iter().flat_map(|preface| [preface.clone(), String::new()]);
-    let besides = besides.flatten().zip(prefaces.cycle().chain(iter::repeat(String::new())));
-    besides
-        .map(|(row, preface)| LabelledAnswer { counts: 1, judges: false, preface, ..row })
+    let variants = variants.flatten().zip(prefaces.cycle().chain(iter::repeat(String::new())));
+    variants
+        .map(|(row, preface)| LabelledAnswer {
+            counts: 1,
+            measures_precision: false,
+            preface,
+            ..row
+        })
         .collect()
 }
 
 /// Negative examples: answers paired with another question.
-pub(super) fn beside_others(rows: &[LabelledAnswer]) -> Vec<LabelledAnswer> {
+pub(super) fn with_other_questions(rows: &[LabelledAnswer]) -> Vec<LabelledAnswer> {
     /// More negatives would bias the model towards "not answered".
     const EVERY: usize = 9;
     let mut found = Vec::new();
     for fold in 0..FOLDS {
         // Pair within a fold, so that no evaluation answer leaks into training.
-        let own = |row: &&LabelledAnswer| row.judges && fold_of(&row.question) == fold;
+        let own = |row: &&LabelledAnswer| row.measures_precision && fold_of(&row.question) == fold;
         let own: Vec<&LabelledAnswer> = rows.iter().filter(own).collect();
         for (at, row) in own.iter().enumerate().step_by(EVERY) {
             let other = own[(at + own.len() / 2) % own.len()];
@@ -55,8 +60,8 @@ pub(super) fn beside_others(rows: &[LabelledAnswer]) -> Vec<LabelledAnswer> {
                 answered: "declined".to_owned(),
                 grade: 1,
                 counts: 1,
-                judges: false,
-                beside: true,
+                measures_precision: false,
+                is_mismatched: true,
                 ..(*row).clone()
             });
         }
@@ -104,12 +109,12 @@ fn hesitant(text: &str, at: usize) -> String {
     const STARTS: [&str; 7] =
         ["Right, um,", "", "Okay, so,", "", "Well, you know,", "", "Yeah, so,"];
     let words: Vec<&str> = text.split(' ').collect();
-    let (before, behind) = words.split_at(words.len() / 2);
+    let (before, after) = words.split_at(words.len() / 2);
     let parted = before.last().is_some_and(|word| word.ends_with(MARKS));
     if words.len() < WORDS_MIN || parted {
         return text.to_owned();
     }
-    let text = format!("{}, {}, {}", before.join(" "), PAUSES[at % 7], behind.join(" "));
+    let text = format!("{}, {}, {}", before.join(" "), PAUSES[at % 7], after.join(" "));
     let start = STARTS[at / 7 % 7];
     // Lower-case the old first word, which would otherwise look like a name.
     match text.chars().next().filter(|_| !start.is_empty() && !text.starts_with("I ")) {
@@ -119,8 +124,12 @@ fn hesitant(text: &str, at: usize) -> String {
 }
 
 /// The answer with a retraction added, labelled at least one grade lower.
-fn taken_back(row: &LabelledAnswer, around: &AugmentPhrases, at: usize) -> Option<LabelledAnswer> {
-    let back = pick(&around.retractions, at / TAKEN_BACK_EVERY)?;
+fn with_retraction(
+    row: &LabelledAnswer,
+    around: &AugmentPhrases,
+    at: usize,
+) -> Option<LabelledAnswer> {
+    let back = pick(&around.retractions, at / RETRACTION_EVERY)?;
     let sentences = row.sentences.iter().cloned().chain([back]).collect();
     (row.grade > 1).then(|| LabelledAnswer { sentences, grade: row.grade - 1, ..row.clone() })
 }
@@ -130,11 +139,11 @@ fn pick(of: &[String], at: usize) -> Option<(Vec<StarPart>, String)> {
 }
 
 fn spoken(row: &LabelledAnswer) -> LabelledAnswer {
-    let heard = |text: &str| {
+    let as_transcript = |text: &str| {
         let words = text.split_whitespace().map(|word| word.trim_matches(MARKS).to_lowercase());
         words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
     };
-    let sentences = row.sentences.iter().map(|(stars, text)| (stars.clone(), heard(text)));
+    let sentences = row.sentences.iter().map(|(stars, text)| (stars.clone(), as_transcript(text)));
     LabelledAnswer { sentences: sentences.collect(), ..row.clone() }
 }
 
@@ -144,25 +153,26 @@ mod tests {
     use crate::scoring::model::training::TrainingData;
 
     #[test]
-    fn the_same_content_is_learned_from_in_other_forms() {
+    fn augmentation_adds_variants_of_the_same_content() {
         let mut labelled = TrainingData::default();
         let answer = "# story plain 3 clear action\n? What did you do?\na I paid 3.50, and left.\n";
         labelled.answers(&[answer; 2].join("\n"), 3, true).unwrap();
         labelled.around("o\tThank you.\nc\tThat is all.\nt\tI may be wrong.\n").unwrap();
-        let besides = of(&labelled.rows, &labelled.around);
-        let told: Vec<(String, u8)> = besides.iter().map(|row| (row.answer(), row.grade)).collect();
+        let variants = of(&labelled.rows, &labelled.around);
+        let actual: Vec<(String, u8)> =
+            variants.iter().map(|row| (row.answer(), row.grade)).collect();
         let expected = [
             ("Thank you. I paid 3.50, and left.", 3),
             ("I paid 3.50, and left. I may be wrong.", 2),
             ("i paid 3.50 and left", 3),
         ];
-        assert_eq!(told, expected.map(|(text, grade)| (text.to_owned(), grade)));
-        assert!(besides.iter().all(|row| row.counts == 1 && !row.judges));
+        assert_eq!(actual, expected.map(|(text, grade)| (text.to_owned(), grade)));
+        assert!(variants.iter().all(|row| row.counts == 1 && !row.measures_precision));
         assert!(labelled.around("Thank you.").is_err());
     }
 
     #[test]
-    fn what_is_asked_for_besides_is_open_only_where_the_answer_lacks_it() {
+    fn extra_question_part_is_unanswered_only_if_the_answer_lacks_it() {
         let mut labelled = TrainingData::default();
         let answer =
             "# story plain 3 clear action result\n? What did you do?\na I paid, and left.\n";

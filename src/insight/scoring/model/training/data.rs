@@ -3,7 +3,7 @@
 
 use greenroom_domain::analysis::{QuestionType, StarPart};
 
-use crate::scoring::model::{GRADE, SAID, STARS};
+use crate::scoring::model::{ANSWER_OUTPUTS, GRADE, STARS};
 
 /// The training data for the scoring models.
 #[derive(Clone, Debug, Default)]
@@ -31,16 +31,21 @@ pub(super) struct AugmentPhrases {
 }
 
 impl TrainingData {
-    /// Adds a file of answers with the sample weight `counts`. Unless `judges` is set, they are not
+    /// Adds a file of answers with the sample weight `counts`. Unless `measures_precision` is set, they are not
     /// used for thresholds, because deliberately hard examples would distort precision.
     ///
     /// # Errors
     ///
     /// Names the invalid line.
-    pub fn answers(&mut self, text: &str, counts: usize, judges: bool) -> Result<(), String> {
+    pub fn answers(
+        &mut self,
+        text: &str,
+        counts: usize,
+        measures_precision: bool,
+    ) -> Result<(), String> {
         self.rows.extend(read(text)?.into_iter().map(|row| LabelledAnswer {
             counts,
-            judges,
+            measures_precision,
             ..row
         }));
         Ok(())
@@ -98,7 +103,7 @@ impl TrainingData {
                 Some(("c", words)) => (&mut self.around.closings, words),
                 Some(("t", words)) => (&mut self.around.retractions, words),
                 Some(("q", words)) => (&mut self.around.prefaces, words),
-                Some((name, words)) if SAID[GRADE + 1..].contains(&name) => {
+                Some((name, words)) if ANSWER_OUTPUTS[GRADE + 1..].contains(&name) => {
                     self.around.more.push((name.to_owned(), words.to_owned()));
                     continue;
                 }
@@ -124,9 +129,9 @@ pub(super) struct LabelledAnswer {
     /// The kind of question.
     pub(super) asks: QuestionType,
     /// Whether it is used to measure precision.
-    pub(super) judges: bool,
+    pub(super) measures_precision: bool,
     /// Whether it was paired with a question that it does not answer.
-    pub(super) beside: bool,
+    pub(super) is_mismatched: bool,
     /// Its sample weight.
     pub(super) counts: usize,
     /// 1 to 5 for this question.
@@ -187,8 +192,8 @@ fn head_of(head: &str) -> Option<LabelledAnswer> {
     let has = words.map(str::to_owned).collect();
     Some(LabelledAnswer {
         asks,
-        judges: true,
-        beside: false,
+        measures_precision: true,
+        is_mismatched: false,
         counts: 1,
         grade,
         answered,

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use super::ridge_regression::{SparseRow, lead_together};
+use super::ridge_regression::{SparseRow, canonical_correlation};
 use super::{FOLDS, ParsedExample, write_line};
 use crate::scoring::model::embeddings::{Embedding, EmbeddingTable, TopicModel, stems};
 use crate::scoring::model::features::log2;
@@ -41,8 +41,8 @@ pub(super) fn learn(known: &[ParsedExample<'_>], file: &mut String) -> Vec<Topic
         }
     }
     let without = |fold| {
-        let [asked, told] = pairs(known, Some(fold)).map(WordEmbeddings::side);
-        TopicModel { asked, told }
+        let [asked, answers] = pairs(known, Some(fold)).map(WordEmbeddings::side);
+        TopicModel { asked, answers }
     };
     (0..FOLDS).map(without).collect()
 }
@@ -50,13 +50,16 @@ pub(super) fn learn(known: &[ParsedExample<'_>], file: &mut String) -> Vec<Topic
 /// Trains the embeddings of question words and answer words.
 fn pairs(known: &[ParsedExample<'_>], without: Option<u64>) -> [WordEmbeddings; 2] {
     let counts = |known: &&ParsedExample<'_>| {
-        known.row.judges && known.row.answered != "declined" && Some(known.fold) != without
+        known.row.measures_precision
+            && known.row.answered != "declined"
+            && Some(known.fold) != without
     };
     let all: Vec<&ParsedExample<'_>> = known.iter().filter(counts).collect();
     let (asked, asked_rows) = rows(all.iter().map(|known| &known.question));
-    let (told, told_rows) = rows(all.iter().map(|known| &known.answer));
-    let [by_asked, by_told] = lead_together([&asked_rows, &told_rows], [asked.len(), told.len()]);
-    [(asked, by_asked), (told, by_told)].map(|(words, (places, usual))| {
+    let (answers, answer_rows) = rows(all.iter().map(|known| &known.answer));
+    let [by_asked, by_answer] =
+        canonical_correlation([&asked_rows, &answer_rows], [asked.len(), answers.len()]);
+    [(asked, by_asked), (answers, by_answer)].map(|(words, (places, usual))| {
         let led = words.into_iter().zip(places);
         WordEmbeddings {
             led: led.map(|((stem, rare), place)| (stem, rare, place)).collect(),

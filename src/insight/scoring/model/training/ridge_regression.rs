@@ -24,10 +24,10 @@ const SEEN_MIN: u32 = 8;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Hyperparameters {
     /// The L2 penalty, chosen by cross-validation.
-    pub(super) price: f64,
+    pub(super) penalty: f64,
     /// Features whose weights are all below this many thousandths are pruned and the rest refitted.
     /// A tenth of the features is as accurate.
-    pub(super) least: f64,
+    pub(super) prune_below: f64,
 }
 
 /// A training set.
@@ -36,7 +36,7 @@ pub(super) struct TrainingSet {
     columns: HashMap<FeatureKey, usize>,
     names: BTreeMap<FeatureKey, String>,
     rows: Vec<Vec<(usize, f64)>>,
-    wanted: Vec<OutputVector>,
+    targets: Vec<OutputVector>,
     counts: Vec<f64>,
 }
 
@@ -67,7 +67,7 @@ impl TrainingSet {
             row.push((*self.columns.entry(key).or_insert(next), value));
         }
         self.rows.push(row);
-        self.wanted.push(wanted.map(|wanted| wanted as f64 / 1000.0));
+        self.targets.push(wanted.map(|wanted| wanted as f64 / 1000.0));
         self.counts.push(counts as f64);
         self.names.extend(features.names.unwrap_or_default());
     }
@@ -82,11 +82,12 @@ impl TrainingSet {
         let mut seen = vec![0_u32; self.columns.len()];
         rows.iter().flat_map(|at| &self.rows[*at]).for_each(|(column, _)| seen[*column] += 1);
         let often: Vec<bool> = seen.iter().map(|seen| *seen >= SEEN_MIN).collect();
-        let first = self.solve(plan.price, &rows, &often);
-        let counts =
-            |weights: &OutputVector| weights.iter().any(|one| one.abs() * 1000.0 >= plan.least);
+        let first = self.solve(plan.penalty, &rows, &often);
+        let counts = |weights: &OutputVector| {
+            weights.iter().any(|one| one.abs() * 1000.0 >= plan.prune_below)
+        };
         let mut fitted =
-            self.solve(plan.price, &rows, &first.weights.iter().map(counts).collect::<Vec<_>>());
+            self.solve(plan.penalty, &rows, &first.weights.iter().map(counts).collect::<Vec<_>>());
         for weight in &mut fitted.weights {
             *weight = weight.map(|weight| (weight * 1000.0).round() / 1000.0);
         }
@@ -94,11 +95,11 @@ impl TrainingSet {
     }
 
     /// Solves for the kept columns. All other weights are zero.
-    fn solve(&self, price: f64, rows: &[usize], kept: &[bool]) -> FittedWeights {
+    fn solve(&self, penalty: f64, rows: &[usize], kept: &[bool]) -> FittedWeights {
         let mut bias = [0.0; OUTPUTS_MAX];
         let whole: f64 = rows.iter().map(|at| self.counts[*at]).sum();
         for at in rows {
-            each::<OUTPUTS_MAX>(|k| bias[k] += self.wanted[*at][k] * self.counts[*at] / whole);
+            each::<OUTPUTS_MAX>(|k| bias[k] += self.targets[*at][k] * self.counts[*at] / whole);
         }
         // Compact the kept columns: most are dropped, and memory access dominates the time.
         let columns: Vec<usize> = (0..kept.len()).filter(|column| kept[*column]).collect();
@@ -111,16 +112,16 @@ impl TrainingSet {
         let near: Vec<Vec<(usize, f64)>> = rows.iter().map(near).collect();
         let counts: Vec<f64> = rows.iter().map(|at| self.counts[*at]).collect();
         let errors: Vec<OutputVector> =
-            rows.iter().map(|at| std::array::from_fn(|k| self.wanted[*at][k] - bias[k])).collect();
+            rows.iter().map(|at| std::array::from_fn(|k| self.targets[*at][k] - bias[k])).collect();
         let begin = vec![[0.0; OUTPUTS_MAX]; columns.len()];
-        let found = ridge(&near, &counts, &errors, price, begin, STEPS_MAX);
+        let found = ridge(&near, &counts, &errors, penalty, begin, STEPS_MAX);
         let mut weights = vec![[0.0; OUTPUTS_MAX]; kept.len()];
         columns.iter().zip(found).for_each(|(column, found)| weights[*column] = found);
         FittedWeights { bias, weights }
     }
 
     /// The prediction for an example, in thousandths.
-    pub(super) fn told(&self, at: usize, fitted: &FittedWeights) -> ModelOutputs {
+    pub(super) fn predict(&self, at: usize, fitted: &FittedWeights) -> ModelOutputs {
         let sum = sum(&self.rows[at], &fitted.weights);
         std::array::from_fn(|k| ((sum[k] + fitted.bias[k]) * 1000.0).round() as i64)
     }
@@ -146,12 +147,12 @@ impl TrainingSet {
 
 /// Canonical correlation analysis by alternating least squares. Returns each side's column
 /// embeddings, which bring paired rows close together, and its mean row embedding.
-pub(super) fn lead_together(
+pub(super) fn canonical_correlation(
     sides: [&[SparseRow<i64>]; 2],
     columns: [usize; 2],
 ) -> [(Vec<Embedding>, Embedding); 2] {
     /// The L2 penalty, chosen on held-out pairs.
-    const PRICE: f64 = 10.0;
+    const PENALTY: f64 = 10.0;
     /// Rounds, and iterations per round. More make no material difference.
     const ROUNDS: usize = 10;
     const STEPS: usize = 5;
@@ -174,9 +175,9 @@ pub(super) fn lead_together(
     let counts = vec![1.0; places.len()];
     for _ in 0..ROUNDS {
         for (rows, weights) in rows.iter().zip(&mut weights) {
-            spread(&mut places);
+            whiten(&mut places);
             let begin = std::mem::take(weights);
-            *weights = ridge(rows, &counts, &places, PRICE, begin, STEPS);
+            *weights = ridge(rows, &counts, &places, PENALTY, begin, STEPS);
             places.iter_mut().zip(rows).for_each(|(place, row)| *place = sum(row, weights));
         }
     }
@@ -194,7 +195,7 @@ pub(super) fn lead_together(
 }
 
 /// Whitens the embeddings: uncorrelated axes with mean 0 and standard deviation 1.
-fn spread(places: &mut [[f64; AXES]]) {
+fn whiten(places: &mut [[f64; AXES]]) {
     let count = places.len() as f64;
     for axis in 0..AXES {
         let mean = places.iter().map(|place| place[axis]).sum::<f64>() / count;
@@ -214,7 +215,7 @@ fn ridge<const N: usize>(
     rows: &[SparseRow<f64>],
     counts: &[f64],
     wanted: &[[f64; N]],
-    price: f64,
+    penalty: f64,
     mut found: Vec<[f64; N]>,
     steps_max: usize,
 ) -> Vec<[f64; N]> {
@@ -222,9 +223,9 @@ fn ridge<const N: usize>(
         rows.iter().map(|row| sum(row, weights)).collect()
     };
     // The weighted sums over the rows, minus the penalty term.
-    let back = |of: &[[f64; N]], price: f64, weights: &[[f64; N]]| -> Vec<[f64; N]> {
+    let back = |of: &[[f64; N]], penalty: f64, weights: &[[f64; N]]| -> Vec<[f64; N]> {
         let mut sums: Vec<[f64; N]> =
-            weights.iter().map(|weight| weight.map(|weight| -price * weight)).collect();
+            weights.iter().map(|weight| weight.map(|weight| -penalty * weight)).collect();
         for ((row, count), error) in rows.iter().zip(counts).zip(of) {
             for (place, value) in row {
                 let (sum, value) = (&mut sums[*place], value * count);
@@ -236,25 +237,25 @@ fn ridge<const N: usize>(
     let errors: Vec<[f64; N]> = across(&found)
         .iter()
         .zip(wanted)
-        .map(|(told, wanted)| std::array::from_fn(|k| wanted[k] - told[k]))
+        .map(|(predicted, wanted)| std::array::from_fn(|k| wanted[k] - predicted[k]))
         .collect();
-    let mut rest = back(&errors, price, &found);
-    let mut way = rest.clone();
+    let mut rest = back(&errors, penalty, &found);
+    let mut direction = rest.clone();
     let mut left = squares(&rest, &rest);
     let begun = left;
     for _ in 0..steps_max {
-        let bent = back(&across(&way), -price, &way);
-        let step = ratio(&left, &squares(&way, &bent));
-        for ((weight, rest), (way, bent)) in
-            found.iter_mut().zip(&mut rest).zip(way.iter().zip(&bent))
+        let bent = back(&across(&direction), -penalty, &direction);
+        let step = ratio(&left, &squares(&direction, &bent));
+        for ((weight, rest), (direction, bent)) in
+            found.iter_mut().zip(&mut rest).zip(direction.iter().zip(&bent))
         {
-            each::<N>(|k| weight[k] += step[k] * way[k]);
+            each::<N>(|k| weight[k] += step[k] * direction[k]);
             each::<N>(|k| rest[k] -= step[k] * bent[k]);
         }
         let now = squares(&rest, &rest);
         let turn = ratio(&now, &left);
-        for (way, rest) in way.iter_mut().zip(&rest) {
-            each::<N>(|k| way[k] = rest[k] + turn[k] * way[k]);
+        for (direction, rest) in direction.iter_mut().zip(&rest) {
+            each::<N>(|k| direction[k] = rest[k] + turn[k] * direction[k]);
         }
         left = now;
         if (0..N).all(|k| left[k] <= begun[k] * 1e-6) {

@@ -4,17 +4,17 @@ use greenroom_domain::analysis::QuestionType;
 
 use super::data::{AugmentPhrases, LabelledAnswer};
 use super::ridge_regression::{Hyperparameters, TrainingSet};
-use super::{ParsedExample, augmentation, unseen, write_line};
+use super::{ParsedExample, augmentation, out_of_fold, write_line};
 use crate::scoring::model::embeddings::TopicModel;
 use crate::scoring::model::features::Features;
 use crate::scoring::model::grade::VerdictBonus;
 use crate::scoring::model::linear::ModelOutputs;
-use crate::scoring::model::{ANSWERED, GRADE, SAID, feature_extraction};
+use crate::scoring::model::{ANSWER_OUTPUTS, ANSWERED, GRADE, feature_extraction};
 use crate::text::Document;
 use crate::text::lexicon::Lexicon;
 
-const VERDICT: Hyperparameters = Hyperparameters { price: 15.0, least: 50.0 };
-const LACKING: Hyperparameters = Hyperparameters { price: 5.0, least: 0.0 };
+const VERDICT: Hyperparameters = Hyperparameters { penalty: 15.0, prune_below: 50.0 };
+const LACKING: Hyperparameters = Hyperparameters { penalty: 5.0, prune_below: 0.0 };
 
 /// Grade bonus in thousandths for a clear, partial and declined answer; word features explain the
 /// rest. The verdict model judges this best, so it is removed from their target. Least squares on
@@ -25,25 +25,25 @@ const ADDS: [i64; ANSWERED] = [1_000, 300, -800];
 /// features must explain its low grade.
 pub(super) fn added(row: &LabelledAnswer) -> i64 {
     const ORDINARY: i64 = 600;
-    let of = SAID.iter().zip(ADDS).find(|(name, _)| **name == row.answered);
-    if row.beside { ORDINARY } else { of.map_or(0, |(_, adds)| adds) }
+    let of = ANSWER_OUTPUTS.iter().zip(ADDS).find(|(name, _)| **name == row.answered);
+    if row.is_mismatched { ORDINARY } else { of.map_or(0, |(_, adds)| adds) }
 }
 
 /// Trains the verdict model on out-of-fold predictions.
 pub(super) fn learn_verdict(
     lexicon: &Lexicon,
     known: &[ParsedExample<'_>],
-    (said, topics): (&[ModelOutputs], &[TopicModel]),
+    (predicted, topics): (&[ModelOutputs], &[TopicModel]),
     around: &AugmentPhrases,
     file: &mut String,
 ) -> (Vec<ModelOutputs>, [VerdictBonus; ANSWERED]) {
     let mut examples = TrainingSet::default();
     let mut of: Vec<usize> = (0..known.len()).collect();
-    let judges = |at: usize| known[at].row.judges;
+    let judges = |at: usize| known[at].row.measures_precision;
     let mut add = |at: usize, question: &Document, answered: &str| {
         let asked = known[at].asked(question, topics);
-        let found = feature_extraction::verdict(&said[at], asked, Features::named());
-        let wanted = std::array::from_fn(|k| match k < GRADE && SAID[k] == answered {
+        let found = feature_extraction::verdict(&predicted[at], asked, Features::named());
+        let wanted = std::array::from_fn(|k| match k < GRADE && ANSWER_OUTPUTS[k] == answered {
             true => 1_000,
             false => 0,
         });
@@ -64,30 +64,32 @@ pub(super) fn learn_verdict(
     let judged = |at: usize| judges(of[at]);
     file.push_str("[verdict]\n");
     examples.write(&examples.fit(VERDICT, judged), GRADE, file);
-    let mut verdicts = unseen(&examples, VERDICT, &judged, &|at| known[of[at]].fold);
+    let mut verdicts = out_of_fold(&examples, VERDICT, &judged, &|at| known[of[at]].fold);
     verdicts.truncate(known.len());
     file.push_str("[worth]\n");
-    let worth = ADDS.map(|adds| VerdictBonus { adds, usual: 0 });
-    for (name, worth) in SAID.iter().zip(worth) {
-        write_line(file, name, [worth.adds, worth.usual]);
+    let bonuses = ADDS.map(|adds| VerdictBonus { adds, usual: 0 });
+    for (name, bonuses) in ANSWER_OUTPUTS.iter().zip(bonuses) {
+        write_line(file, name, [bonuses.adds, bonuses.usual]);
     }
-    (verdicts, worth)
+    (verdicts, bonuses)
 }
 
 /// Trains the model for what a story lacks on out-of-fold predictions.
 pub(super) fn learn_lacking(
     known: &[ParsedExample<'_>],
-    said: &[ModelOutputs],
+    predicted: &[ModelOutputs],
     file: &mut String,
 ) -> Vec<ModelOutputs> {
     let mut examples = TrainingSet::default();
-    for (ParsedExample { row, .. }, said) in known.iter().zip(said) {
+    for (ParsedExample { row, .. }, predicted) in known.iter().zip(predicted) {
         let lacks = |name: &str| !row.has.iter().any(|has| has == name);
-        let wanted = std::array::from_fn(|k| i64::from(k > GRADE && lacks(SAID[k])) * 1_000);
-        examples.add(feature_extraction::lacking(said, Features::named()), wanted, row.counts);
+        let wanted =
+            std::array::from_fn(|k| i64::from(k > GRADE && lacks(ANSWER_OUTPUTS[k])) * 1_000);
+        examples.add(feature_extraction::lacking(predicted, Features::named()), wanted, row.counts);
     }
-    let is_story = |at: usize| known[at].row.asks == QuestionType::Story && !known[at].row.beside;
+    let is_story =
+        |at: usize| known[at].row.asks == QuestionType::Story && !known[at].row.is_mismatched;
     file.push_str("[lacking]\n");
-    examples.write(&examples.fit(LACKING, is_story), SAID.len(), file);
-    unseen(&examples, LACKING, &is_story, &|at| known[at].fold)
+    examples.write(&examples.fit(LACKING, is_story), ANSWER_OUTPUTS.len(), file);
+    out_of_fold(&examples, LACKING, &is_story, &|at| known[at].fold)
 }

@@ -2,15 +2,16 @@
 
 use greenroom_domain::analysis::QuestionType;
 
-use super::{LABELS, ModelOutputs, ParsedExample, SAID, STARS, write_line};
+use super::{ANSWER_OUTPUTS, LABELS, ModelOutputs, ParsedExample, STARS, write_line};
 use crate::scoring::connectives::{RulesVersion, joins_reason};
 use crate::scoring::model::{
-    ANSWERED, GRADE, NEXT_BEST, OPEN_END, VerdictBonus, alone, best_kind, best_label, nearer,
+    ANSWERED, GRADE, NEXT_BEST, OPEN_END, VerdictBonus, best_kind, best_label, margin,
+    runner_up_margin,
 };
 
 /// The share of the runner-up's score that is subtracted, in thousandths. One half raises recall by
 /// 5% at equal precision.
-const AGAINST: i64 = 500;
+const RUNNER_UP_SHARE: i64 = 500;
 
 /// A story with this score for a missing ending is not reported as clear. When introduced, it cut
 /// clear verdicts from 82 to 23 of 120 unfinished stories, and from 96 to 90 of 120 complete ones.
@@ -50,28 +51,29 @@ const LACKING: [&str; 4] = ["setting", "action", "result", "own_part"];
 pub(super) fn learn(
     known: &[ParsedExample<'_>],
     labels: &[Vec<ModelOutputs>],
-    (said, lacking): (&[ModelOutputs], &[ModelOutputs]),
-    (verdicts, worth): (&[ModelOutputs], [VerdictBonus; ANSWERED]),
+    (predicted, lacking): (&[ModelOutputs], &[ModelOutputs]),
+    (verdicts, bonuses): (&[ModelOutputs], [VerdictBonus; ANSWERED]),
     file: &mut String,
 ) {
     let mut tried: Vec<Vec<ScoredPrediction>> = LABELS.iter().map(|_| Vec::new()).collect();
-    let judges = |known: &&ParsedExample<'_>| known.row.judges;
-    let is_story =
-        |known: &ParsedExample<'_>| known.row.judges && known.row.asks == QuestionType::Story;
+    let judges = |known: &&ParsedExample<'_>| known.row.measures_precision;
+    let is_story = |known: &ParsedExample<'_>| {
+        known.row.measures_precision && known.row.asks == QuestionType::Story
+    };
     for (known, labels) in known.iter().zip(labels).filter(|(known, _)| is_story(known)) {
         for (outputs, stars) in labels.iter().zip(&known.stars) {
             let best = best_label(outputs);
-            let output = alone(&outputs[..LABELS.len()], best, AGAINST);
+            let output = margin(&outputs[..LABELS.len()], best, RUNNER_UP_SHARE);
             tried[best].push(known.tried(output, stars.contains(&STARS[best])));
         }
     }
     let mut lines: Vec<(String, Vec<ScoredPrediction>)> =
         LABELS.iter().map(|name| (*name).to_owned()).zip(tried).collect();
-    let at = |name: &str| SAID.iter().position(|known| *known == name).unwrap_or(GRADE);
-    for (at, name) in SAID.iter().enumerate().take(ANSWERED) {
+    let at = |name: &str| ANSWER_OUTPUTS.iter().position(|known| *known == name).unwrap_or(GRADE);
+    for (at, name) in ANSWER_OUTPUTS.iter().enumerate().take(ANSWERED) {
         let tried = known.iter().zip(verdicts).filter(|(known, _)| judges(known));
-        let tried = tried.map(|(known, said)| {
-            let output = alone(&said[..ANSWERED], at, AGAINST);
+        let tried = tried.map(|(known, predicted)| {
+            let output = margin(&predicted[..ANSWERED], at, RUNNER_UP_SHARE);
             known.tried(output, known.row.answered == *name)
         });
         lines.push(((*name).to_owned(), tried.collect()));
@@ -86,7 +88,7 @@ pub(super) fn learn(
         "# A statement, the output from which on it is made, how often in a thousand it was \
          right, and how often it was made.\n[say]\n",
     );
-    write_line(file, NEXT_BEST, [AGAINST]);
+    write_line(file, NEXT_BEST, [RUNNER_UP_SHARE]);
     write_line(file, OPEN_END, [OPEN_END_FROM]);
     for (name, mut tried) in lines {
         tried.sort_unstable_by_key(|one| std::cmp::Reverse(one.output));
@@ -102,16 +104,18 @@ pub(super) fn learn(
     learn_because(known, file);
     file.push_str("[apart]\n");
     for asks in QuestionType::ALL {
-        let of = known.iter().zip(said.iter().zip(verdicts));
-        let of = of.filter(|(known, _)| known.row.judges && known.row.asks == asks);
-        let grade = |said: &ModelOutputs, verdict| said[GRADE] + VerdictBonus::of(&worth, verdict);
-        let mut apart: Vec<i64> = of
-            .map(|(known, (said, verdict))| {
-                (grade(said, verdict) - i64::from(known.row.grade) * 1000).abs()
+        let of = known.iter().zip(predicted.iter().zip(verdicts));
+        let of = of.filter(|(known, _)| known.row.measures_precision && known.row.asks == asks);
+        let grade = |predicted: &ModelOutputs, verdict| {
+            predicted[GRADE] + VerdictBonus::of(&bonuses, verdict)
+        };
+        let mut errors: Vec<i64> = of
+            .map(|(known, (predicted, verdict))| {
+                (grade(predicted, verdict) - i64::from(known.row.grade) * 1000).abs()
             })
             .collect();
-        apart.sort_unstable();
-        if let Some(eight_of_ten) = apart.get(apart.len() * 8 / 10) {
+        errors.sort_unstable();
+        if let Some(eight_of_ten) = errors.get(errors.len() * 8 / 10) {
             write_line(file, asks.name(), [*eight_of_ten]);
         }
     }
@@ -119,14 +123,14 @@ pub(super) fn learn(
 
 /// Writes the margin above which a question's kind is certain.
 pub(super) fn learn_kind<'a>(
-    said: impl Iterator<Item = (&'a ModelOutputs, QuestionType)>,
+    predicted: impl Iterator<Item = (&'a ModelOutputs, QuestionType)>,
     file: &mut String,
 ) {
     /// High, because story hints must not be given if no story was asked for.
     const RIGHT: usize = 980;
-    let tried = said.map(|(said, asks)| ScoredPrediction {
-        output: nearer(said),
-        is_right: best_kind(said) == asks,
+    let tried = predicted.map(|(predicted, asks)| ScoredPrediction {
+        output: runner_up_margin(predicted),
+        is_right: best_kind(predicted) == asks,
         counts: 1,
     });
     let mut tried: Vec<ScoredPrediction> = tried.collect();
@@ -141,7 +145,7 @@ pub(super) fn learn_kind<'a>(
 fn learn_because(known: &[ParsedExample<'_>], file: &mut String) {
     let joined = |known: &&ParsedExample<'_>| {
         let answer = &known.answer;
-        known.row.judges
+        known.row.measures_precision
             && (0..answer.tokens.len()).any(|at| joins_reason(answer, at, RulesVersion::Newest) > 0)
     };
     let given = |known: &&ParsedExample<'_>| known.row.has.iter().any(|has| has == "reason");

@@ -51,8 +51,8 @@ pub(crate) fn measure(
     let ums = of_kind(signals, "filler_rate", |found| has_nasal(reading, found));
     let fluent = fluent_share(reading, signals);
     let mut put = |name: &str, signal: Signal| signals.insert(name.to_owned(), signal);
-    put("like_rate", apart(reading, likes, "like_rate.habit"));
-    put("um_rate", apart(reading, ums, "um_rate.sound"));
+    put("like_rate", hesitation_rate(reading, likes, "like_rate.habit"));
+    put("um_rate", hesitation_rate(reading, ums, "um_rate.sound"));
     put("fluent_share", fact(fluent));
     put("speech_rate", fact(duration.map(|time| per_minute(spoken, time))));
     put("articulation_rate", fact(voiced.map(|time| per_minute(spoken, time))));
@@ -79,7 +79,7 @@ fn of_kind(
 }
 
 /// The rate of one kind of hesitation per 100 non-repeated words.
-fn apart(reading: &AnswerDocument, mut quotes: Vec<Evidence>, rule: &str) -> Signal {
+fn hesitation_rate(reading: &AnswerDocument, mut quotes: Vec<Evidence>, rule: &str) -> Signal {
     quotes.iter_mut().for_each(|quote| rule.clone_into(&mut quote.rule));
     let fresh = reading.document.tokens.iter().filter(|token| !token.repeated).count();
     signal(share(quotes.len() as i64, fresh as i64, 100), quotes)
@@ -127,8 +127,8 @@ fn type_token_ratio(reading: &AnswerDocument, words: &[usize]) -> Option<Milli> 
     let mut types = 0;
     for (at, &token) in words.iter().enumerate() {
         // A word is new in every window that starts after its previous occurrence.
-        let behind = last.insert(reading.document.tokens[token].stem, at).map_or(0, |p| p + 1);
-        let first = behind.max((at + 1).saturating_sub(WINDOW));
+        let distance = last.insert(reading.document.tokens[token].stem, at).map_or(0, |p| p + 1);
+        let first = distance.max((at + 1).saturating_sub(WINDOW));
         types += (at + 1).min(windows).saturating_sub(first);
     }
     Some(share(types as i64, (windows * WINDOW) as i64, 1))
@@ -172,8 +172,8 @@ mod tests {
 
     #[test]
     fn syllables_are_groups_of_vowels() {
-        let told = ["team", "release", "table", "planning", "the", "strengths", "24"];
-        assert_eq!(told.map(syllables), [1, 2, 2, 2, 1, 1, 2]);
+        let words = ["team", "release", "table", "planning", "the", "strengths", "24"];
+        assert_eq!(words.map(syllables), [1, 2, 2, 2, 1, 1, 2]);
     }
 
     #[test]
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_ends_at_a_pause_sound_and_where_words_are_said_twice() {
+    fn run_ends_at_a_filler_or_a_repeated_word() {
         let of = |text: &str| value(text, None, "mean_length_of_run");
         assert_eq!(of("We moved the old archive"), Some(5_000));
         assert_eq!(of("We moved um the old archive"), Some(2_500));
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn kinds_of_hesitation_are_told_apart() {
+    fn hesitation_kinds_are_counted_separately() {
         let text = "Um we uh moved it. It was, like, a fair. The roof held.";
         assert_eq!(value(text, None, "filler_rate"), Some(15_384));
         assert_eq!(value(text, None, "um_rate"), Some(7_692));
@@ -213,12 +213,12 @@ mod tests {
         assert_eq!(of(&distinct(49)), None);
         assert_eq!(of(&distinct(50)), Some(1_000));
         assert_eq!(of(&distinct(300)), Some(1_000));
-        let chant = distinct(25).repeat(8);
-        assert_eq!(of(&chant), Some(500));
+        let repetitive = distinct(25).repeat(8);
+        assert_eq!(of(&repetitive), Some(500));
     }
 
     #[test]
-    fn naming_stands_above_telling_in_the_categorical_index() {
+    fn categorical_index_is_higher_for_nouns_than_for_narrative() {
         let of = |text: &str| value(text, None, "categorical_index");
         assert_eq!(of("the import of invoices"), Some(80_000));
         assert_eq!(of("I was not really there"), Some(-90_000));

@@ -102,11 +102,11 @@ fn one_in(document: &Document, at: usize) -> Option<Amount> {
         _ => {}
     }
     // "Three people in five teams", "two jobs in 2019"
-    let goes_on = document.tokens[end - 1].after < Punctuation::Comma;
-    let counts = noun && goes_on && counted(document, end).is_some();
+    let continues = document.tokens[end - 1].after < Punctuation::Comma;
+    let counts = noun && continues && counted(document, end).is_some();
     let near = (at..end - 1).all(|at| document.tokens[at].after < Punctuation::Comma);
     // "We sold nine in ten days"
-    let time = goes_on && document.bits_at(end).any(WordClass::PERIOD);
+    let time = continues && document.bits_at(end).any(WordClass::PERIOD);
     let share = near && !counts && !time && few < many && many <= 1_000;
     share.then(|| Amount { range: at..end, value: few * 100_000 / many, unit: AmountUnit::Percent })
 }

@@ -20,7 +20,7 @@ pub(super) type SpeechAdvice = (&'static str, &'static str);
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct SpeakerStatus {
     behind_s: u64,
-    trouble: Option<SpeechAdvice>,
+    advice: Option<SpeechAdvice>,
 }
 
 /// Transcription always takes a moment, so shorter delays are not reported.
@@ -47,8 +47,8 @@ const FOREIGN: SpeechAdvice = (
 );
 
 /// The advice for the last passage. `unclear_to` is the transcriber, if the passage was unclear.
-pub(super) fn sign(unclear_to: Option<&Reader>, foreign: bool) -> Option<SpeechAdvice> {
-    match unclear_to {
+pub(super) fn advice_for(transcriber: Option<&Reader>, foreign: bool) -> Option<SpeechAdvice> {
+    match transcriber {
         _ if foreign => Some(FOREIGN),
         Some(Reader::Ready { multilingual: false, .. }) => Some(UNCLEAR_IN_ENGLISH),
         Some(_) => Some(UNCLEAR),
@@ -58,63 +58,63 @@ pub(super) fn sign(unclear_to: Option<&Reader>, foreign: bool) -> Option<SpeechA
 
 impl SpeechLoop {
     /// Refuses commands that have waited too long, and sends the speaker's status if it changed.
-    pub(super) async fn look_around(&mut self) {
-        let patience = Duration::from_secs(limit::ANSWER_WAITS_SECONDS);
+    pub(super) async fn on_tick(&mut self) {
+        let timeout = Duration::from_secs(limit::ANSWER_WAITS_SECONDS);
         let late = |job: &SpeechJob| {
             matches!(job, SpeechJob::Send(.., since)
-            if since.elapsed() >= patience)
+            if since.elapsed() >= timeout)
         };
         if self.jobs.iter().any(late) {
             let detail = "transcribing your earlier speech is taking longer than usual; try again \
                  in a moment, or type your answer";
-            self.give_back(&Refusal::new(RefusalCode::RateLimited, detail)).await;
+            self.reject_queued(&Refusal::new(RefusalCode::RateLimited, detail)).await;
         }
-        let waits = self.jobs.iter().find_map(|job| match job {
+        let queued_since = self.jobs.iter().find_map(|job| match job {
             SpeechJob::Read(_, since) => Some(*since),
             _ => None,
         });
-        let reads = self.reading.iter().find(|reading| reading.is_final);
-        let since = reads.map(|reading| reading.since).or(waits);
+        let transcribing = self.active.iter().find(|active| active.is_final);
+        let since = transcribing.map(|active| active.since).or(queued_since);
         let behind_s = since.map_or(0, |since| since.elapsed().as_secs());
-        let heard = self.stretch.as_ref().and_then(AudioStream::trouble);
+        let problem = self.audio_stream.as_ref().and_then(AudioStream::trouble);
         let now = SpeakerStatus {
             behind_s: if behind_s < BEHIND_SECONDS_MIN { 0 } else { behind_s },
-            trouble: heard.map(|trouble| (trouble.code(), trouble.advice())).or(self.trouble),
+            advice: problem.map(|issue| (issue.code(), issue.advice())).or(self.advice),
         };
-        let speaks = self.stretch.as_ref().map(|stretch| &stretch.talk);
-        let talk = speaks.or(self.reading.as_ref().map(|reading| &reading.place.talk));
-        if let Some(id) = talk.map(|talk| talk.id.clone()) {
-            self.show(&id, now);
+        let open_stream = self.audio_stream.as_ref().map(|audio_stream| &audio_stream.info);
+        let info = open_stream.or(self.active.as_ref().map(|active| &active.range.info));
+        if let Some(id) = info.map(|info| info.id.clone()) {
+            self.send_status(&id, now);
         }
     }
 
     /// Reports that a stream is fully transcribed. The status goes first, because an unclear last
     /// passage may be all that the speaker said.
-    pub(super) async fn over(&mut self, place: &StreamRange) {
-        let id = &place.talk.id;
-        self.show(id, SpeakerStatus { behind_s: 0, trouble: self.trouble });
-        self.voice.reply(protocol::hushed(id, place.to_ms)).await;
+    pub(super) async fn finish_stream(&mut self, range: &StreamRange) {
+        let id = &range.info.id;
+        self.send_status(id, SpeakerStatus { behind_s: 0, advice: self.advice });
+        self.room_handle.reply(protocol::hushed(id, range.to_ms)).await;
     }
 
-    fn show(&mut self, id: &str, now: SpeakerStatus) {
-        if now != self.shown {
-            let frame = protocol::hearing(id, now.behind_s, now.trouble);
-            self.voice.whisper(FrameTopic::Hearing, frame);
-            self.shown = now;
+    fn send_status(&mut self, id: &str, now: SpeakerStatus) {
+        if now != self.last_status {
+            let frame = protocol::hearing(id, now.behind_s, now.advice);
+            self.room_handle.send_ephemeral(FrameTopic::Hearing, frame);
+            self.last_status = now;
         }
     }
 
     /// Aborts the stream. Drops untranscribed audio and refuses the waiting commands with `why`.
     pub(super) async fn stop(&mut self, why: &Refusal) {
-        let stretch = self.stretch.take().map(|stretch| stretch.talk);
-        let reading = self.reading.take().map(|reading| reading.place.talk);
-        let talks = stretch.into_iter().chain(reading).map(|talk| talk.id.clone());
+        let audio_stream = self.audio_stream.take().map(|audio_stream| audio_stream.info);
+        let active = self.active.take().map(|active| active.range.info);
+        let stream_ids = audio_stream.into_iter().chain(active).map(|info| info.id.clone());
         let jobs = self.jobs.drain(..).map(|job| match job {
-            SpeechJob::Read(piece, _) => piece.place.talk.id.clone(),
-            SpeechJob::Repeat(place, _) | SpeechJob::Over(place) => place.talk.id.clone(),
+            SpeechJob::Read(segment, _) => segment.range.info.id.clone(),
+            SpeechJob::Repeat(range, _) | SpeechJob::Over(range) => range.info.id.clone(),
             SpeechJob::Send(id, ..) => id,
         });
-        let mut ids: Vec<String> = talks.chain(jobs).collect();
+        let mut ids: Vec<String> = stream_ids.chain(jobs).collect();
         ids.sort_unstable();
         ids.dedup();
         for id in ids {
@@ -124,21 +124,21 @@ impl SpeechLoop {
 
     pub(super) async fn refuse(&mut self, id: &str, why: &Refusal) {
         self.app.metrics.refusal(why.code);
-        self.voice.reply(protocol::refused(Some(id), why)).await;
+        self.room_handle.reply(protocol::refused(Some(id), why)).await;
     }
 
     /// Returns the permits of audio that is no longer buffered.
-    pub(super) fn free(&mut self) {
+    pub(super) fn release_budget(&mut self) {
         let jobs = self.jobs.iter().map(|job| match job {
-            SpeechJob::Read(piece, _) => piece.place.lasts_ms(),
+            SpeechJob::Read(segment, _) => segment.range.duration_ms(),
             _ => 0,
         });
-        let reading = self.reading.iter().filter(|reading| reading.is_final);
-        let stretch = self.stretch.as_ref().map_or(0, AudioStream::waiting_ms);
-        let kept = jobs.chain(reading.map(|reading| reading.place.lasts_ms())).sum::<u64>();
-        let free = self.taken_ms.saturating_sub(kept + stretch);
+        let active = self.active.iter().filter(|active| active.is_final);
+        let audio_stream = self.audio_stream.as_ref().map_or(0, AudioStream::waiting_ms);
+        let buffered = jobs.chain(active.map(|active| active.range.duration_ms())).sum::<u64>();
+        let free = self.taken_ms.saturating_sub(buffered + audio_stream);
         if free > self.freed_ms {
-            self.room.add_permits((free - self.freed_ms) as usize);
+            self.audio_budget.add_permits((free - self.freed_ms) as usize);
             self.freed_ms = free;
         }
     }
@@ -147,41 +147,41 @@ impl SpeechLoop {
     pub(super) fn settle(&self) {
         self.microphones.settle(self.speaker.connection, |stream| {
             let queued = self.jobs.iter().filter_map(|job| match job {
-                SpeechJob::Read(piece, _) => Some(&piece.place),
+                SpeechJob::Read(segment, _) => Some(&segment.range),
                 _ => None,
             });
-            let places = self.reading.iter().map(|reading| &reading.place).chain(queued);
-            let places = places.filter(|place| Arc::ptr_eq(&place.talk, stream));
-            let open = self.stretch.iter().filter(|open| Arc::ptr_eq(&open.talk, stream));
-            let open = open.map(|open| open.heard_ms() - open.waiting_ms());
-            places.map(|place| place.from_ms).chain(open).min()
+            let places = self.active.iter().map(|active| &active.range).chain(queued);
+            let places = places.filter(|range| Arc::ptr_eq(&range.info, stream));
+            let open = self.audio_stream.iter().filter(|open| Arc::ptr_eq(&open.info, stream));
+            let open = open.map(|open| open.received_ms() - open.waiting_ms());
+            places.map(|range| range.from_ms).chain(open).min()
         });
     }
 
     /// Appends to the current text, which is the transcriber's context and the base of interim
     /// text.
     pub(super) fn remember(&mut self, on: Option<QuestionId>, text: &str) {
-        let (question, said) = &mut self.said;
-        if *question != on || said.len() + text.len() > limit::ANSWER_BYTES_MAX {
+        let (question, answer) = &mut self.answer_so_far;
+        if *question != on || answer.len() + text.len() > limit::ANSWER_BYTES_MAX {
             // The question has changed, or the text is too long, as in a panel without questions.
-            said.clear();
+            answer.clear();
             *question = on;
         }
-        if !said.is_empty() && !text.is_empty() {
-            said.push(' ');
+        if !answer.is_empty() && !text.is_empty() {
+            answer.push(' ');
         }
-        said.push_str(text);
+        answer.push_str(text);
     }
 
     /// The end of the current text, which keeps the transcriber's names and punctuation consistent.
     pub(super) fn tail(&self) -> String {
-        let said = &self.said.1;
-        let skipped = said.chars().count().saturating_sub(limit::SPOKEN_BEFORE_CHARS);
-        said.chars().skip(skipped).collect()
+        let answer = &self.answer_so_far.1;
+        let skipped = answer.chars().count().saturating_sub(limit::SPOKEN_BEFORE_CHARS);
+        answer.chars().skip(skipped).collect()
     }
 
     /// Refuses all waiting commands. Letting one through could end the interview before its answer.
-    async fn give_back(&mut self, why: &Refusal) {
+    async fn reject_queued(&mut self, why: &Refusal) {
         let mut ids = Vec::new();
         self.jobs.retain(|job| match job {
             SpeechJob::Send(id, ..) => {
@@ -201,13 +201,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_is_not_understood_hears_which_language_is_read() {
-        let says = |multilingual| {
-            let reader = Reader::Ready { reader: "tiny".to_owned(), multilingual };
-            sign(Some(&reader), false).unwrap()
+    fn unclear_speech_advice_says_if_the_model_is_english_only() {
+        let advice = |multilingual| {
+            let state = Reader::Ready { reader: "tiny".to_owned(), multilingual };
+            advice_for(Some(&state), false).unwrap()
         };
-        assert_eq!((says(true).0, says(false).0), ("unclear", "unclear"));
-        assert!(says(false).1.contains("English only") && !says(true).1.contains("English"));
-        assert_eq!(sign(None, false), None);
+        assert_eq!((advice(true).0, advice(false).0), ("unclear", "unclear"));
+        assert!(advice(false).1.contains("English only") && !advice(true).1.contains("English"));
+        assert_eq!(advice_for(None, false), None);
     }
 }

@@ -1,0 +1,27 @@
+//! The released names of methods. Rust allows them only in the crate of their type; all other
+//! released names are in the root crate's `compat`. Use the new names.
+
+use crate::scheduler::TranscriptionScheduler;
+use crate::speech::vad::SpeechSegmenter;
+use greenroom_runtime::pool::Requester;
+
+#[doc(hidden)]
+impl TranscriptionScheduler {
+    /// Now [`Self::is_remote`].
+    pub fn is_outside(&self) -> bool {
+        self.is_remote()
+    }
+
+    /// Now [`Self::backlog_s`].
+    pub fn behind_s(&self, requester: Requester) -> f64 {
+        self.backlog_s(requester)
+    }
+}
+
+#[doc(hidden)]
+impl SpeechSegmenter {
+    /// Now [`Self::received_s`].
+    pub fn heard_s(&self) -> f64 {
+        self.received_s()
+    }
+}

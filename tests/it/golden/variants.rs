@@ -1,0 +1,112 @@
+//! Numbers each kind of command, so that the golden file has a sample of every one.
+
+use greenroom_domain::command::{Command, KeyStep, RecruitingCommand};
+use greenroom_domain::room::RoomCommand;
+
+use super::{application, candidate_profile, outbox, pipeline, schedule};
+
+const PROFILE: usize = 102;
+const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
+const SCHEDULE: usize = PIPELINE + pipeline::KINDS;
+const OUTBOX: usize = SCHEDULE + schedule::KINDS;
+const APPLICATION: usize = OUTBOX + outbox::KINDS;
+
+/// The number of kinds of command.
+pub(super) const KINDS: usize = APPLICATION + application::KINDS;
+
+/// A command's index. A new command fails to compile here, and then fails the test until it has a
+/// sample.
+pub(super) fn variant_index(command: &Command) -> usize {
+    match command {
+        Command::Found { .. } => 0,
+        Command::SetUp { .. } => 1,
+        Command::AddPerson { .. } => 2,
+        Command::ChangePerson { .. } => 3,
+        Command::RenewInvite { .. } => 4,
+        Command::AcceptInvite { .. } => 5,
+        Command::OpenSession { .. } => 6,
+        Command::RefreshSession { .. } => 7,
+        Command::CloseSession { .. } => 8,
+        Command::SetContext { .. } => 9,
+        Command::PutKit { .. } => 10,
+        Command::CreateInterview { .. } => 11,
+        Command::Share { .. } => 12,
+        Command::Unshare { .. } => 13,
+        Command::GiveFeedback { .. } => 14,
+        Command::Act { act, .. } => index_of_room_command(act),
+        Command::KeepAuthority { .. } => 25,
+        Command::InviteNode { .. } => 26,
+        Command::AdmitNode { .. } => 27,
+        Command::PlaceNode { .. } => 28,
+        Command::RetireNode { .. } => 29,
+        Command::Refound { .. } => 30,
+        Command::RaiseLevel { .. } => 31,
+        Command::LowerLevel { .. } => 32,
+        Command::KeepFilePart { .. } => 33,
+        Command::KeepCv { .. } => 34,
+        Command::PutCalibration { .. } => 37,
+        Command::ActivateCalibration { .. } => 38,
+        Command::SetRateLimits { .. } => 39,
+        Command::Welcome { .. } => 40,
+        Command::Consent { .. } => 42,
+        Command::SetRetention { .. } => 43,
+        Command::Hold { .. } => 44,
+        Command::Release { .. } => 45,
+        Command::Erase { .. } => 46,
+        Command::Expire(_) => 47,
+        Command::Witness { .. } => 48,
+        Command::ChangePassword { .. } => 49,
+        Command::BeginTotp { .. } => 50,
+        Command::ConfirmTotp { .. } => 51,
+        Command::DropTotp { .. } => 52,
+        Command::OpenSessionWith { .. } => 53,
+        Command::OpenToken { .. } => 54,
+        Command::RotateKey { .. } => 55,
+        Command::NextKey { step: KeyStep::Prepare { .. } } => 56,
+        Command::NextKey { step: KeyStep::Turn { .. } } => 57,
+        Command::NoteUses { .. } => 58,
+        Command::ChangeLocks(_) => 59,
+        Command::TurnBack(_) => 60,
+        Command::TellCareer(_) => 61,
+        Command::KeepReading(_) => 62,
+        Command::Hire(step) => super::hiring::variant_index(step),
+        Command::KeepMinute(_) => 84,
+        Command::Access(step) => super::access::variant_index(step),
+        Command::Batch(_) => 93,
+        Command::CheckContent(step) => super::content::variant_index(step),
+        Command::JobAd(step) => super::job_ads::variant_index(step),
+        Command::Recruit(step) => index_of_recruiting(step),
+        Command::Import(step) => super::imports::variant_index(step),
+    }
+}
+
+fn index_of_recruiting(step: &RecruitingCommand) -> usize {
+    match step {
+        RecruitingCommand::Kit(_) => 100,
+        RecruitingCommand::Transcript(_) => 101,
+        RecruitingCommand::Profile(step) => PROFILE + candidate_profile::variant_index(step),
+        RecruitingCommand::Pipeline(step) => PIPELINE + pipeline::variant_index(step),
+        RecruitingCommand::Schedule(step) => SCHEDULE + schedule::variant_index(step),
+        RecruitingCommand::Outbox(step) => OUTBOX + outbox::variant_index(step),
+        RecruitingCommand::Application(step) => APPLICATION + application::variant_index(step),
+    }
+}
+
+fn index_of_room_command(act: &RoomCommand) -> usize {
+    match act {
+        RoomCommand::Start {} => 15,
+        RoomCommand::Finish {} => 16,
+        RoomCommand::Cancel {} => 17,
+        RoomCommand::Ask { .. } => 18,
+        RoomCommand::Say { .. } => 19,
+        RoomCommand::Answer { .. } => 20,
+        RoomCommand::Note { .. } => 21,
+        RoomCommand::AddMember { .. } => 22,
+        RoomCommand::RemoveMember { .. } => 23,
+        RoomCommand::ReportReady { .. } => 24,
+        RoomCommand::Skip { .. } => 35,
+        RoomCommand::Lapse { .. } => 36,
+        RoomCommand::Next { .. } => 41,
+        RoomCommand::Correct { .. } => 83,
+    }
+}

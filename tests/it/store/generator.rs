@@ -1,0 +1,293 @@
+//! Generates random journals of commands.
+
+use greenroom_domain::career::Career;
+use greenroom_domain::command::{
+    CareerUpdate, ClockRewind, Command, ENVELOPE_VERSION, Envelope, IdempotencyKey, NewPerson,
+    RotatedKeys,
+};
+use greenroom_domain::event::AudioSpan;
+use greenroom_domain::file::NewFile;
+use greenroom_domain::fixed_point::Milli;
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::person::{CandidateContext, Role, Session};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use greenroom_store::schema;
+
+/// The random numbers for one command. They are small, so that commands touch the same rows.
+pub(super) type Draw = (u8, u8, u8, u8);
+
+/// The number of interviews, and of people who always exist, as a requester must.
+const FEW: u8 = 4;
+
+fn id<T: std::str::FromStr>(noun: u8, n: u8) -> T
+where
+    T::Err: std::fmt::Debug,
+{
+    format!("019a0b1c-2d3e-7f40-8a5b-6c7d8e9f{noun:02x}{n:02x}").parse().unwrap()
+}
+
+fn person(n: u8) -> PersonId {
+    id(1, n % FEW)
+}
+
+fn interview(n: u8) -> InterviewId {
+    id(2, n % FEW)
+}
+
+fn session(n: u8, at: Time) -> Session {
+    Session {
+        id: id(3, n),
+        person: person(n),
+        generation: 0,
+        created_at: at,
+        expires_at: at.plus_ms(i64::from(n) * 500),
+        revoked_at: None,
+    }
+}
+
+/// The n-th person. Only the first few make requests.
+fn new_person(n: u8, joined: bool, at: Time) -> Box<NewPerson> {
+    let roles = [Role::Admin, Role::Candidate, Role::Interviewer, Role::Observer];
+    Box::new(NewPerson {
+        id: id(1, n),
+        email: Email::parse("email", &format!("p{n}@example.org")).unwrap(),
+        display_name: format!("Person {n}"),
+        role: roles[usize::from(n % 4)],
+        password_hash: joined.then(|| "hash".to_owned()),
+        invite_expires_at: (!joined).then(|| at.plus_ms(20_000)),
+    })
+}
+
+/// A new interview whose owner and members always exist, as in a real request.
+fn create((_, a, b, c): Draw, at: Time) -> Command {
+    let question = |n: u8| Question {
+        id: id(4, (a % FEW) * 16 + n),
+        text: format!("Question {n}?"),
+        competency: None,
+        focus: vec!["night".to_owned()],
+        asked_seq: None,
+        answer_id: None,
+        skipped_seq: None,
+        asks: None,
+    };
+    let plan = InterviewPlan {
+        id: interview(a),
+        owner: person(0),
+        kind: if b % 2 == 0 { InterviewKind::Practice } else { InterviewKind::Live },
+        title: "Trial".to_owned(),
+        role: None,
+        mode: None,
+        kit_id: None,
+        auto_ask: b % 3 > 0,
+        created_at: at,
+        scheduled_at: (c % 4 == 0).then_some(at),
+    };
+    let part = if b % 2 == 0 { MemberRole::Candidate } else { MemberRole::Interviewer };
+    let members = vec![Member { person: person(0), part }];
+    Command::CreateInterview {
+        plan: Box::new(plan),
+        members,
+        questions: (0..c % 4).map(question).collect(),
+        kit: None,
+    }
+}
+
+/// Audio spans, some of them repeated.
+fn spoken(n: u8) -> AudioSpan {
+    let from_ms = u64::from(n % 32) * 1_000;
+    AudioSpan { listen: "voice".to_owned(), from_ms, to_ms: from_ms + 1_500, at: Time(0) }
+}
+
+fn room_command((_, a, b, c): Draw, n: u8) -> Command {
+    let question_id = id(4, (a % FEW) * 16 + c % 6);
+    let text = format!("Words {n}");
+    let part =
+        [MemberRole::Candidate, MemberRole::Interviewer, MemberRole::Observer][usize::from(c % 3)];
+    let act = match b % 14 {
+        0..=2 => RoomCommand::Start {},
+        3 => RoomCommand::Finish {},
+        4 if c % 4 == 0 => RoomCommand::Cancel {},
+        4 | 5 => RoomCommand::Ask { question_id: id(5, n), text },
+        6 if c % 7 == 0 => RoomCommand::Correct { seq: u64::from(c / 7), text },
+        6 => RoomCommand::Say {
+            question_id: (c % 2 == 0).then_some(question_id),
+            text,
+            words: None,
+            spoken: (c % 3 == 0).then(|| spoken(n)),
+        },
+        7 | 8 => RoomCommand::Answer {
+            answer_id: id(6, n),
+            question_id,
+            text,
+            words: None,
+            duration_s: Some(Milli(1_500)),
+            analysis: None,
+        },
+        9 => RoomCommand::Note { note_id: id(7, n), text, question_id: None },
+        10 | 11 => RoomCommand::AddMember { person: person(c), part },
+        12 => RoomCommand::RemoveMember { person: person(c) },
+        _ => RoomCommand::ReportReady { report: "{}".to_owned(), score: Some(Milli(n.into())) },
+    };
+    Command::Act { interview: interview(a), act: Box::new(act) }
+}
+
+fn command(draw: Draw, n: u8, at: Time) -> Command {
+    let (kind, a, b, c) = draw;
+    let expires_at = at.plus_ms(i64::from(c) * 300);
+    let text = || format!("Text {n}");
+    match kind % 32 {
+        0 => Command::AddPerson { person: new_person(a % (3 * FEW), b % 2 == 0, at) },
+        1 => Command::ChangePerson {
+            person: person(a),
+            display_name: (b % 2 == 0).then(text),
+            email: (c % 3 == 0).then(|| new_person(a % (3 * FEW), true, at).email),
+            role: (b % 3 == 0).then_some(Role::Manager),
+            disabled: (c % 2 == 0).then_some(c % 4 == 0),
+        },
+        2 => Command::RenewInvite { person: person(a), expires_at },
+        3 => Command::AcceptInvite {
+            person: person(a),
+            generation: u32::from(b % 3),
+            display_name: None,
+            password_hash: text(),
+            session: Session { person: person(a), ..session(n, at) },
+        },
+        4 => Command::OpenSession { session: session(n, at) },
+        5 => {
+            Command::RefreshSession { session: id(3, a), generation: u32::from(b % 2), expires_at }
+        }
+        6 => Command::CloseSession { session: id(3, a) },
+        7 if a % 2 == 0 => Command::TellCareer(Box::new(CareerUpdate {
+            person: person(b % 2),
+            career: Career { skills: vec![text()], ..Default::default() },
+        })),
+        7 => Command::SetContext {
+            person: person(0),
+            context: Box::new(CandidateContext { cv_text: text(), ..Default::default() }),
+        },
+        8 => Command::Share {
+            share: id(8, n),
+            interview: interview(a),
+            token_hash: format!("{n:064x}"),
+            expires_at,
+        },
+        9 => Command::Unshare { share: id(8, b), interview: interview(a) },
+        10 => Command::GiveFeedback {
+            feedback: id(9, n),
+            interview: interview(a),
+            accurate: b % 2 == 0,
+            note: None,
+        },
+        11 => create((kind, a, b, c), at),
+        // Only two people upload files, so that parts and their final command coincide.
+        12 => Command::KeepFilePart {
+            person: person(a % 2),
+            file: id(11, a % 2),
+            number: u32::from(c % 8 == 7),
+            content: "Q1Y6".to_owned(),
+        },
+        13 => {
+            let file = NewFile {
+                id: id(11, a % 2),
+                name: text(),
+                media_type: "text/plain".to_owned(),
+                bytes: 3,
+                sha256: String::new(),
+            };
+            Command::KeepCv { person: person(a % 2), file: Box::new(file), text: text() }
+        }
+        14..=19 => cluster_command(kind % 32, draw, n, at),
+        _ => room_command(draw, n),
+    }
+}
+
+/// Commands that change the membership or the schema version.
+fn cluster_command(kind: u8, (_, a, b, c): Draw, n: u8, at: Time) -> Command {
+    let (cluster, http) = (format!("10.0.0.{a}:1"), format!("http://10.0.0.{a}"));
+    let node = u64::from(b % 6);
+    match kind {
+        14 => Command::InviteNode { token: id(10, a % 8), expires_at: at.plus_ms(9_000) },
+        15 | 16 => {
+            let public_key = format!("{:064x}", b % 5);
+            Command::AdmitNode { token: id(10, a % 8), public_key, cluster, http }
+        }
+        17 => Command::PlaceNode { node, cluster, http },
+        18 if c % 3 > 0 => Command::RetireNode { node },
+        18 => Command::KeepAuthority {
+            certificate: "certificate".to_owned(),
+            key: "key".to_owned(),
+            node: 1,
+            public_key: format!("{n:064x}"),
+        },
+        _ if c % 4 > 0 => Command::RaiseLevel { to: u32::from(c).min(schema::NEWEST) },
+        _ if c % 8 > 0 => Command::LowerLevel { to: 1 },
+        _ if a % 3 == 0 => {
+            Command::TurnBack(ClockRewind { to: at.plus_ms(-60_000 * i64::from(b)) })
+        }
+        _ if a % 3 == 1 => Command::ChangeLocks(Box::new(RotatedKeys {
+            signing_key: format!("key {n}"),
+            link_key: format!("key {n}"),
+            site_key: "key".to_owned(),
+            site: id(0, n),
+        })),
+        _ => Command::Refound {
+            cluster_id: id(0, n),
+            reason: "recover".to_owned(),
+            loss: "nothing".to_owned(),
+        },
+    }
+}
+
+/// A journal that founds and sets up a cluster with interviews, followed by the random commands.
+pub(super) fn journal(draws: &[Draw]) -> Vec<Envelope> {
+    let start = Time(1_795_000_000_000);
+    let mut commands = vec![
+        Command::Found {
+            cluster_id: id(0, 0),
+            signing_key: "key".to_owned(),
+            link_key: "key".to_owned(),
+        },
+        Command::RaiseLevel { to: schema::NEWEST },
+        Command::SetUp {
+            organisation: "Lighthouse".to_owned(),
+            admin: new_person(0, true, start),
+            session: session(200, start),
+        },
+    ];
+    let joined = |n: u8| Command::AddPerson { person: new_person(n, n == 2, start) };
+    commands.extend((1..FEW).map(joined));
+    commands.extend((0..FEW).map(|n| create((11, n, n, n + 1), start)));
+    let fixed = commands.len();
+    let envelope = |(n, command): (usize, Command)| Envelope {
+        v: ENVELOPE_VERSION,
+        at: start.plus_ms(n as i64 * 1_000),
+        by: Some(person(0)),
+        request_id: None,
+        from: None,
+        once: None,
+        command,
+    };
+    let mut journal: Vec<Envelope> = commands.into_iter().enumerate().map(envelope).collect();
+    for (n, draw) in draws.iter().enumerate() {
+        let at = start.plus_ms((fixed + n) as i64 * 1_000);
+        // Create each interview once, because the proposer never reuses an id.
+        let command = match command(*draw, n as u8, at) {
+            Command::CreateInterview { .. } => room_command(*draw, n as u8),
+            command => command,
+        };
+        let key = draw.0 ^ draw.3;
+        journal.push(Envelope {
+            by: Some(person(if draw.1 % 5 == 0 { draw.2 } else { 0 })),
+            once: (key % 3 == 0).then(|| IdempotencyKey {
+                scope: "person".to_owned(),
+                key: format!("key {}", key % 8),
+                fingerprint: format!("{}", draw.2 % 2),
+            }),
+            ..envelope((fixed + n, command))
+        });
+    }
+    journal
+}
