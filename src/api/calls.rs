@@ -174,9 +174,10 @@ fn check_has_call(room: &Room) -> Result<(), Refusal> {
     if room.plan.kind != InterviewKind::Live {
         return Err(Refusal::conflict("only a live interview has a call"));
     }
-    match room.state.is_over() {
-        true => Err(Refusal::new(RefusalCode::RoomClosed, "the interview is over")),
-        false => Ok(()),
+    if room.state.is_over() {
+        Err(Refusal::new(RefusalCode::RoomClosed, "the interview is over"))
+    } else {
+        Ok(())
     }
 }
 

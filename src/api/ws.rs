@@ -143,12 +143,10 @@ async fn serve_socket(app: &SharedApp, context: SocketContext, socket: WebSocket
     let hello = match opening {
         TunnelOpening::Hello(hello) if !is_leader && !context.via_tunnel => hello,
         opening => {
-            let joined = match is_leader {
-                true => handshake(app, &context, opening, &mut sink).await,
-                false => {
-                    Err(reject(&mut sink, CloseReason::LeaderChanged, Some(reconnect_delay_ms()))
-                        .await)
-                }
+            let joined = if is_leader {
+                handshake(app, &context, opening, &mut sink).await
+            } else {
+                Err(reject(&mut sink, CloseReason::LeaderChanged, Some(reconnect_delay_ms())).await)
             };
             return match joined {
                 Ok(joined) => run_session(app, &context, joined, sink, stream).await,
@@ -234,9 +232,10 @@ async fn read_opening(
             return Err(Closed::Misused);
         }
     };
-    let opening = match context.via_tunnel {
-        true => tunnel_frames::opening(&text),
-        false => protocol::hello(&text).map(TunnelOpening::Hello),
+    let opening = if context.via_tunnel {
+        tunnel_frames::opening(&text)
+    } else {
+        protocol::hello(&text).map(TunnelOpening::Hello)
     };
     match opening {
         Ok(opening) => Ok((text, opening)),

@@ -101,9 +101,10 @@ async fn create(
     // The file may have been created during the download.
     check_free(file, force)?;
     backup::keep(&output, &unfinished.0, file).map_err(unwritable)?;
-    match json {
-        true => output::json(&json!({"file": file, "manifest": manifest}))?,
-        false => output::text(&facts(file, &manifest))?,
+    if json {
+        output::json(&json!({"file": file, "manifest": manifest}))?
+    } else {
+        output::text(&facts(file, &manifest))?
     }
     output::note(&format!(
         "The backup contains the cluster's keys: protect it like the data directory.\n`greenroom \
@@ -328,15 +329,14 @@ fn check_free(file: &Path, force: bool) -> Result<(), CliError> {
 
 fn unwritable(fault: Fault) -> CliError {
     let error = CliError::refused("the backup cannot be written").why(fault.to_string());
-    match fault.is_denied() {
-        true => {
-            let user = sudo_hint::user();
-            error.next(format!(
-                "choose a folder that {user} can write to, or create one:\nsudo install -d -m 700 \
-                 -o {user} FOLDER"
-            ))
-        }
-        false => error,
+    if fault.is_denied() {
+        let user = sudo_hint::user();
+        error.next(format!(
+            "choose a folder that {user} can write to, or create one:\nsudo install -d -m 700 \
+             -o {user} FOLDER"
+        ))
+    } else {
+        error
     }
 }
 

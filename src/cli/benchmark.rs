@@ -83,9 +83,10 @@ pub(super) async fn run(context: &GlobalOptions, args: BenchArgs) -> Result<(), 
     let stopped = cluster.stop().await;
     let (bytes, lines) = measured?;
     stopped?;
-    match args.json {
-        true => output::json(&document(&args, bytes, &lines)),
-        false => output::text(&page(bytes, &lines)),
+    if args.json {
+        output::json(&document(&args, bytes, &lines))
+    } else {
+        output::text(&page(bytes, &lines))
     }
 }
 

@@ -155,10 +155,7 @@ async fn activate(client: &NodeClient, version: &str, json: bool) -> Result<(), 
 }
 
 fn print_calibration(one: &Value, json: bool) -> Result<(), CliError> {
-    match json {
-        true => output::json(one),
-        false => output::text(&list(&json!({"items": [one]}))),
-    }
+    if json { output::json(one) } else { output::text(&list(&json!({"items": [one]}))) }
 }
 
 fn path(version: &str, rest: &str) -> String {

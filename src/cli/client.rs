@@ -68,9 +68,10 @@ impl NodeClient {
         trusted: Option<&Path>,
     ) -> Result<NodeClient, CliError> {
         let place = place(url)?;
-        let target = match place.secure {
-            true => NodeEndpoint::Tls(place.authority, trust(trusted)?),
-            false => NodeEndpoint::Tcp(place.authority),
+        let target = if place.secure {
+            NodeEndpoint::Tls(place.authority, trust(trusted)?)
+        } else {
+            NodeEndpoint::Tcp(place.authority)
         };
         Ok(NodeClient { target, token })
     }
@@ -237,10 +238,9 @@ impl NodeClient {
 /// Percent-encodes a query value.
 pub(super) fn query_value(text: &str) -> String {
     let plain = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'.' | b'_' | b'~');
-    let coded = text.bytes().map(|b| match plain(b) {
-        true => char::from(b).to_string(),
-        false => format!("%{b:02X}"),
-    });
+    let coded = text
+        .bytes()
+        .map(|b| if plain(b) { char::from(b).to_string() } else { format!("%{b:02X}") });
     coded.collect()
 }
 

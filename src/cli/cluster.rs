@@ -78,9 +78,10 @@ pub(super) async fn run(context: &GlobalOptions, command: ClusterCommand) -> Res
             let body = json!({"to": to});
             let client = context.client(&settings)?;
             let reply = client.post("/api/v1/admin/cluster/stepdown", &body).await?;
-            match json {
-                true => output::json(&reply),
-                false => output::text(&format!("node {} is now the leader\n", reply["leader"])),
+            if json {
+                output::json(&reply)
+            } else {
+                output::text(&format!("node {} is now the leader\n", reply["leader"]))
             }
         }
         ClusterCommand::Recover(args) => recover::run(&settings, &args),
@@ -100,9 +101,10 @@ async fn status(client: &NodeClient, json: bool) -> Result<(), CliError> {
         }
         Err(error) => return Err(error),
     };
-    match json {
-        true => output::json(&overview)?,
-        false => output::text(&page(&overview))?,
+    if json {
+        output::json(&overview)?
+    } else {
+        output::text(&page(&overview))?
     }
     failure.map_or(Ok(()), Err)
 }
@@ -143,12 +145,11 @@ async fn token(settings: &Settings, client: &NodeClient, json: bool) -> Result<(
     let of = |field: &str| reply[field].as_str().unwrap_or_default();
     let overview = client.get("/api/v1/admin/cluster").await?;
     if let Some(address) = loopback_address(&overview) {
-        let fix = match package_detection::runs(&settings.data_dir) {
-            true => "Set cluster_listen = \"0.0.0.0:8081\" and restart it",
-            false => {
-                "Start it with `greenroom serve --listen 0.0.0.0:8080`, or set an address with \
-                 --cluster-listen"
-            }
+        let fix = if package_detection::runs(&settings.data_dir) {
+            "Set cluster_listen = \"0.0.0.0:8081\" and restart it"
+        } else {
+            "Start it with `greenroom serve --listen 0.0.0.0:8080`, or set an address with \
+             --cluster-listen"
         };
         output::note(&format!(
             "No other machine can join yet: this node's cluster address is {address}, which is \
@@ -176,12 +177,13 @@ fn steps(settings: &Settings, url: &str, token: &str) -> String {
         lines.push(format!("curl --insecure --output {file} {url}/trust/greenroom.crt"));
         join += &format!(" --ca {file}");
     }
-    match package_detection::runs(&settings.data_dir) {
-        true => lines.extend([
+    if package_detection::runs(&settings.data_dir) {
+        lines.extend([
             format!("sudo -u greenroom {join}"),
             package_detection::start(&settings.data_dir),
-        ]),
-        false => lines.extend([join, "greenroom serve --listen 0.0.0.0:8080".to_owned()]),
+        ])
+    } else {
+        lines.extend([join, "greenroom serve --listen 0.0.0.0:8080".to_owned()])
     }
     lines.iter().map(|line| format!("  {line}\n")).collect()
 }
@@ -214,9 +216,10 @@ async fn join(
         ("node", node.to_string()),
         ("cluster", cluster_id.to_string()),
     ]))?;
-    let start = match package_detection::runs(&settings.data_dir) {
-        true => package_detection::start(&settings.data_dir),
-        false => "greenroom serve --listen 0.0.0.0:8080".to_owned(),
+    let start = if package_detection::runs(&settings.data_dir) {
+        package_detection::start(&settings.data_dir)
+    } else {
+        "greenroom serve --listen 0.0.0.0:8080".to_owned()
     };
     output::note(&format!("Start it with `{start}`: it will catch up and then become a voter."));
     Ok(())

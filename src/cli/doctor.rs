@@ -93,9 +93,10 @@ pub(super) async fn run(context: &GlobalOptions, args: DoctorArgs) -> Result<(),
             None => Vec::new(),
         };
         done.iter().for_each(|line| output::note(line));
-        match done.is_empty() {
-            true => output::note("There is nothing that can be fixed automatically."),
-            false => seen = run_checks(context).await,
+        if done.is_empty() {
+            output::note("There is nothing that can be fixed automatically.")
+        } else {
+            seen = run_checks(context).await
         }
     }
     let document = document(&seen.findings);
@@ -107,9 +108,10 @@ pub(super) async fn run(context: &GlobalOptions, args: DoctorArgs) -> Result<(),
             })?;
         output::note(&format!("Wrote {}. Review it before you send it.", file.display()));
     }
-    match args.json {
-        true => output::json(&document)?,
-        false => output::text(&page(&seen.findings, seen.took, args.all))?,
+    if args.json {
+        output::json(&document)?
+    } else {
+        output::text(&page(&seen.findings, seen.took, args.all))?
     }
     match count(&seen.findings, CheckStatus::Fail) {
         0 => Ok(()),

@@ -179,9 +179,10 @@ impl From<DirectoryError> for CliError {
             DirectoryError::InUse(_) => CliError::refused(what),
             DirectoryError::Others { owner, .. } => CliError::refused(what).next(as_user(&owner)),
             DirectoryError::Foreign { own, all, .. } => {
-                let fix = match all.exists() {
-                    true => format!("chown -R {own}:"),
-                    false => format!("install -d -m 700 -o {own}"),
+                let fix = if all.exists() {
+                    format!("chown -R {own}:")
+                } else {
+                    format!("install -d -m 700 -o {own}")
                 };
                 CliError::refused(what).next(format!("sudo {fix} {}", all.display()))
             }

@@ -121,9 +121,10 @@ pub(super) async fn run(context: &GlobalOptions, args: ImportArgs) -> Result<(),
             match outgoing(*kind, row, &survey) {
                 Ok(rows) => {
                     for row in rows {
-                        match args.owned_only && row.user_id.is_none() {
-                            true => sender.tally.skip("it has no owner", &place),
-                            false => sender.add(row, &place).await?,
+                        if args.owned_only && row.user_id.is_none() {
+                            sender.tally.skip("it has no owner", &place)
+                        } else {
+                            sender.add(row, &place).await?
                         }
                     }
                 }

@@ -26,9 +26,10 @@ pub(super) fn waits_for_name() -> bool {
 
 /// The command that starts a node on this directory.
 pub(super) fn start(data_dir: &Path) -> String {
-    match runs(data_dir) {
-        true => format!("sudo {SERVICE} start"),
-        false => format!("greenroom --data-dir {} serve", data_dir.display()),
+    if runs(data_dir) {
+        format!("sudo {SERVICE} start")
+    } else {
+        format!("greenroom --data-dir {} serve", data_dir.display())
     }
 }
 

@@ -111,9 +111,10 @@ pub(super) async fn run(context: &GlobalOptions, command: PersonCommand) -> Resu
         }
         PersonCommand::List { json } => {
             let people = all(&client).await?;
-            match json {
-                true => output::json(&json!({"items": people})),
-                false => output::text(&table(&people)),
+            if json {
+                output::json(&json!({"items": people}))
+            } else {
+                output::text(&table(&people))
             }
         }
         PersonCommand::ResetLink { person, json } => {
@@ -124,9 +125,10 @@ pub(super) async fn run(context: &GlobalOptions, command: PersonCommand) -> Resu
         PersonCommand::Erase { person, yes, json } => erase(&client, &person, yes, json).await,
         PersonCommand::Erased { json } => {
             let receipts = every(&client, "/api/v1/admin/erasures").await?;
-            match json {
-                true => output::json(&json!({"items": receipts})),
-                false => output::text(&receipts_table(&receipts)),
+            if json {
+                output::json(&json!({"items": receipts}))
+            } else {
+                output::text(&receipts_table(&receipts))
             }
         }
         PersonCommand::Change { person, email, name, role, json } => {
@@ -173,10 +175,7 @@ async fn erase(client: &NodeClient, person: &str, yes: bool, json: bool) -> Resu
     let is_for_person = |receipt: &&Value| receipt["person_id"] == id.to_string();
     let found = newest["items"].as_array().and_then(|receipts| receipts.iter().find(is_for_person));
     let receipt = found.cloned().unwrap_or_else(|| json!({"person_id": id.to_string()}));
-    match json {
-        true => output::json(&receipt),
-        false => output::text(&receipts_table(&[receipt])),
-    }
+    if json { output::json(&receipt) } else { output::text(&receipts_table(&[receipt])) }
 }
 
 fn receipts_table(receipts: &[Value]) -> String {

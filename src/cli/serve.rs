@@ -139,9 +139,12 @@ pub async fn check(settings: &Settings) -> Result<(), CliError> {
     wrong.extend(DataDir::check(&settings.data_dir).err().map(CliError::from));
     // A running node or systemd holds the ports, so then check only the addresses.
     let runs = DataDir::is_in_use(&settings.data_dir);
-    let free = |address: SocketAddr| match runs || is_held_by_systemd(address.port()) {
-        true => SocketAddr::new(address.ip(), 0),
-        false => address,
+    let free = |address: SocketAddr| {
+        if runs || is_held_by_systemd(address.port()) {
+            SocketAddr::new(address.ip(), 0)
+        } else {
+            address
+        }
     };
     wrong.extend(listeners::bind(free(settings.listen), "--listen").await.err());
     let nodes = cluster::listen_address(settings, settings.listen);
@@ -380,12 +383,11 @@ fn announce(running: &RunningNode, data_dir: &Path) -> Result<(), CliError> {
     if let Some(token) = &running.setup_token {
         let links = running.urls.iter().map(|url| format!("  {url}/setup#{token}\n"));
         let more = if links.len() > 1 { "one of these links" } else { "this link" };
-        let others = match running.address.ip().is_loopback() {
-            true => "It works on this machine only; use `--listen 0.0.0.0:8080` to allow others.\n",
-            false => {
-                "It works from any machine on your network (for a container, use its host's \
-                 address).\n"
-            }
+        let others = if running.address.ip().is_loopback() {
+            "It works on this machine only; use `--listen 0.0.0.0:8080` to allow others.\n"
+        } else {
+            "It works from any machine on your network (for a container, use its host's \
+             address).\n"
         };
         eprintln!(
             "\nThis Greenroom is new. Open {more} once to set it up:\n\n{}\n{others}The token is \

@@ -116,12 +116,13 @@ pub(super) async fn install(
         speech::install(&folder, file, sha256, source).map_err(refusal)?
     };
     let data_dir = settings.data_dir.display();
-    output::note(&match DataDir::is_in_use(&settings.data_dir) {
-        true => "The running node uses it from the next sentence on.".to_owned(),
-        false => format!(
+    output::note(&if DataDir::is_in_use(&settings.data_dir) {
+        "The running node uses it from the next sentence on.".to_owned()
+    } else {
+        format!(
             "No node is running on {data_dir}; the model is used at the next start. If your node \
-             has another data directory, install again with --data-dir."
-        ),
+         has another data directory, install again with --data-dir."
+        )
     });
     for line in remarks(settings, &installed) {
         output::note(line);

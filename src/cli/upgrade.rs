@@ -87,13 +87,14 @@ fn check(status: &Value) -> Result<(), CliError> {
             .why(obstacles.join("\n"))
             .next("upgrade each node to the new release, then check again"));
     }
-    output::note(&match status["waits"] == true {
-        true => format!(
+    output::note(&if status["waits"] == true {
+        format!(
             "Every node supports schema version {}; the current version is {}. Next: `greenroom \
-             upgrade finalize`.",
+         upgrade finalize`.",
             status["target"], status["level"]
-        ),
-        false => format!("The schema version is {}; there is nothing to do.", status["level"]),
+        )
+    } else {
+        format!("The schema version is {}; there is nothing to do.", status["level"])
     });
     Ok(())
 }
@@ -111,9 +112,10 @@ fn may_lose(status: &Value, yes: bool) -> Result<(), CliError> {
         .filter(|loss| loss["rows"] != 0)
         .map(|loss| format!("{} ({} rows)", word(&loss["what"]), loss["rows"]));
     let lost = lost.collect::<Vec<_>>().join("\n");
-    let (cost, lost) = match lost.is_empty() {
-        true => ("loses nothing", "the older schema can store all existing rows".into()),
-        false => ("destroys data", lost),
+    let (cost, lost) = if lost.is_empty() {
+        ("loses nothing", "the older schema can store all existing rows".into())
+    } else {
+        ("destroys data", lost)
     };
     let what = format!("going back to schema version {} {cost}; nothing was changed", undo["to"]);
     Err(CliError::refused(what).why(lost).next("make a backup, then add --yes"))

@@ -83,9 +83,10 @@ pub async fn llm(client: &LlmClient, limit: Duration) -> TestResult {
 
 /// An LLM error as admins see it.
 pub fn llm_failure(error: &LlmError) -> TestFailure {
-    match error.is_loading() {
-        true => TestFailure::loading(error.detail()),
-        false => TestFailure::new(error.detail(), error.advice()),
+    if error.is_loading() {
+        TestFailure::loading(error.detail())
+    } else {
+        TestFailure::new(error.detail(), error.advice())
     }
 }
 

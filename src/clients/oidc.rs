@@ -88,9 +88,10 @@ pub(crate) async fn check(provider: &OidcSettings) -> Result<String, String> {
             error_excerpt::of_text(&metadata.scopes.join(", "), &[])
         ));
     }
-    let open = match provider.issuer == GOOGLE && provider.allowed_domains.is_empty() {
-        true => "; set `allowed_domains`, or any Google account can sign in",
-        false => "",
+    let open = if provider.issuer == GOOGLE && provider.allowed_domains.is_empty() {
+        "; set `allowed_domains`, or any Google account can sign in"
+    } else {
+        ""
     };
     Ok(format!(
         "the issuer, signing keys and scopes are valid; only a sign-in tests the secret{open}"

@@ -85,9 +85,10 @@ pub(super) fn watch(
             let fresh = since.elapsed() < CONTACT_TIMEOUT;
             let location = match leader {
                 Some(leader) if leader == node => {
-                    match fresh || is_alone(&now) || has_majority(&now) {
-                        true => LeaderLocation::Here,
-                        false => LeaderLocation::Nowhere,
+                    if fresh || is_alone(&now) || has_majority(&now) {
+                        LeaderLocation::Here
+                    } else {
+                        LeaderLocation::Nowhere
                     }
                 }
                 Some(leader) if fresh || leader_contact.is_recent() => {

@@ -213,9 +213,10 @@ impl Replica {
         let own = self.inner.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let last = metrics.last_log_index.unwrap_or(0);
         let view = |node: query::node::StoredNode| {
-            let reported: Option<NodeInfo> = match node.id == self.node() {
-                true => Some(own.clone()),
-                false => self.inner.addresses.reported_info(node.id),
+            let reported: Option<NodeInfo> = if node.id == self.node() {
+                Some(own.clone())
+            } else {
+                self.inner.addresses.reported_info(node.id)
             };
             let role = if leader == Some(node.id) {
                 NodeRole::Leader
@@ -230,9 +231,10 @@ impl Replica {
             let matched = replication.map(|log_id| log_id.as_ref().map_or(0, |id| id.index));
             let heartbeat = metrics.heartbeat.as_ref().and_then(|all| all.get(&node.id));
             let contact = heartbeat.and_then(|at| at.as_ref());
-            let last_contact_ms = match node.id == self.node() && role == NodeRole::Leader {
-                true => Some(0),
-                false => contact.map(|at| at.elapsed().as_millis() as u64),
+            let last_contact_ms = if node.id == self.node() && role == NodeRole::Leader {
+                Some(0)
+            } else {
+                contact.map(|at| at.elapsed().as_millis() as u64)
             };
             let about = reported.clone();
             NodeView {

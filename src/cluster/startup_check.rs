@@ -127,10 +127,8 @@ pub(super) async fn ensure_snapshot<R: RaftRuntime>(
     let ensuring = async {
         let log_state = log.get_log_state().await?;
         let (applied, _) = machine.applied_state().await?;
-        let needed = match applied > log_state.last_log_id {
-            true => applied,
-            false => log_state.last_purged_log_id,
-        };
+        let needed =
+            if applied > log_state.last_log_id { applied } else { log_state.last_purged_log_id };
         if needed.is_none() {
             return Ok(());
         }

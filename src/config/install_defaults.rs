@@ -45,10 +45,8 @@ impl PublicSite {
         };
         let found = value::host(name).ok().map(|host| (host, HTTPS_PORT)).or_else(with_port);
         let (host, port) = found.filter(|(host, _)| is_usable_host(host)).ok_or_else(|| {
-            let letters = match name.is_ascii() {
-                true => "",
-                false => "; write non-ASCII names in their xn--… form",
-            };
+            let letters =
+                if name.is_ascii() { "" } else { "; write non-ASCII names in their xn--… form" };
             format!(
                 "`{name}` is not a valid host name: expected the part after https://, such as \
                  rooms.example.org, 10.0.0.1 or rooms.example.org:8443{letters}"
@@ -70,16 +68,17 @@ impl PublicSite {
             "Next: `greenroom serve`, or `sudo /usr/lib/greenroom/service restart` if it runs as \
              a service; then open {url}"
         );
-        let safe = match self.proxies.is_empty() {
-            true => format!(
+        let safe = if self.proxies.is_empty() {
+            format!(
                 "Browsers warn until they trust the certificate: configure your own in this file \
-                 instead of `tls.local_authority`, or install the one from \
-                 {url}/trust/greenroom.crt"
-            ),
-            false => format!(
+             instead of `tls.local_authority`, or install the one from \
+             {url}/trust/greenroom.crt"
+            )
+        } else {
+            format!(
                 "The proxy must forward {url} to port {PROXIED_PORT}, including WebSockets, with \
-                 X-Forwarded-For and X-Forwarded-Proto"
-            ),
+             X-Forwarded-For and X-Forwarded-Proto"
+            )
         };
         format!("{start}\n{safe}")
     }

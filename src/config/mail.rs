@@ -51,9 +51,10 @@ impl MailOAuth {
 /// no valid domain.
 pub fn with_ascii_domain(address: &str) -> Option<String> {
     let (local, domain) = address.rsplit_once('@')?;
-    match domain.is_ascii() {
-        true => Some(address.to_owned()),
-        false => Some(format!("{local}@{}", idna::domain_to_ascii_strict(domain).ok()?)),
+    if domain.is_ascii() {
+        Some(address.to_owned())
+    } else {
+        Some(format!("{local}@{}", idna::domain_to_ascii_strict(domain).ok()?))
     }
 }
 

@@ -230,9 +230,10 @@ impl CandidateDetailsPatch {
         if other.as_ref().is_some_and(|fields| fields.len() > FIELDS_MAX) {
             errors.push(wrong("other", format!("must have at most {FIELDS_MAX} fields")));
         }
-        match errors.is_empty() {
-            true => Ok(CandidateDetailsPatch { phone, location, source, links, other }),
-            false => Err(Refusal::fields(errors)),
+        if errors.is_empty() {
+            Ok(CandidateDetailsPatch { phone, location, source, links, other })
+        } else {
+            Err(Refusal::fields(errors))
         }
     }
 }
@@ -265,8 +266,9 @@ fn link(text: &str) -> Result<String, FieldError> {
 }
 
 fn shortened(text: &str, bytes_max: usize) -> String {
-    match text.len() <= bytes_max {
-        true => text.to_owned(),
-        false => format!("{}…", &text[..text.floor_char_boundary(bytes_max - '…'.len_utf8())]),
+    if text.len() <= bytes_max {
+        text.to_owned()
+    } else {
+        format!("{}…", &text[..text.floor_char_boundary(bytes_max - '…'.len_utf8())])
     }
 }

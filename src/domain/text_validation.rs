@@ -75,9 +75,10 @@ fn one_line(field: &str, text: &str) -> Result<(), FieldError> {
         let detail = format!("has an invisible {what} (U+{code:04X}); type it again without it");
         return Err(wrong(field, detail));
     }
-    match text.chars().any(is_visible) {
-        true => Ok(()),
-        false => Err(wrong(field, "must have a visible character")),
+    if text.chars().any(is_visible) {
+        Ok(())
+    } else {
+        Err(wrong(field, "must have a visible character"))
     }
 }
 

@@ -26,9 +26,10 @@ pub(super) fn render(report: &Report) -> String {
     );
     head(&mut out, report, heading);
     score(&mut out, report);
-    match labels::is_legacy(report) {
-        true => legacy_figures(&mut out, report),
-        false => scored_sections(&mut out, report),
+    if labels::is_legacy(report) {
+        legacy_figures(&mut out, report)
+    } else {
+        scored_sections(&mut out, report)
     }
     out.push_str(&format!(
         "<section class=\"keep\">\n<h2>What these numbers are not</h2>\n<p>{}</p>\n</section>\n\

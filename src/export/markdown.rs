@@ -24,9 +24,10 @@ pub(super) fn render(report: &Report) -> String {
         out.push_str(&format!("\n{}\n", safe(note)));
     }
     score(&mut out, report);
-    match labels::is_legacy(report) {
-        true => legacy_figures(&mut out, report),
-        false => scored_sections(&mut out, report),
+    if labels::is_legacy(report) {
+        legacy_figures(&mut out, report)
+    } else {
+        scored_sections(&mut out, report)
     }
     out.push_str(&format!("\n## What these numbers are not\n\n{}\n", safe(&report.limits)));
     out

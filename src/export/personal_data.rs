@@ -185,10 +185,8 @@ fn tables(
         *name == "interview" && rows.iter().any(|row| row["kind"] == "practice")
     };
     // A live interview's report is only for decision makers, after their own scorecards.
-    let report = match tables.iter().any(practice) {
-        true => query::report::body(db, interview)?,
-        false => None,
-    };
+    let report =
+        if tables.iter().any(practice) { query::report::body(db, interview)? } else { None };
     Ok((tables, report))
 }
 

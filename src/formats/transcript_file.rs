@@ -51,9 +51,10 @@ pub fn parse(text: &str, known: &[&str]) -> Result<Vec<TranscriptLine>, Transcri
     let text = text.replace("\r\n", "\n").replace('\u{feff}', "");
     let rows: Vec<&str> = text.split(['\n', '\r']).map(str::trim).collect();
     let has_header = rows.iter().find(|row| !row.is_empty()).is_some_and(|row| is_header(row));
-    let mut lines = match has_header || rows.iter().any(|row| cues::times(row).is_some()) {
-        true => cues::parse(&rows, has_header, known)?,
-        false => turns::parse(&rows, known),
+    let mut lines = if has_header || rows.iter().any(|row| cues::times(row).is_some()) {
+        cues::parse(&rows, has_header, known)?
+    } else {
+        turns::parse(&rows, known)
     };
     for line in &mut lines {
         (line.speaker, line.text) = (one_line(&line.speaker), one_line(&line.text));
@@ -86,9 +87,10 @@ fn timestamp(text: &str) -> Option<u64> {
         return None;
     }
     let is_unpadded = whole.find(':') == Some(1) && whole.matches(':').count() == 2;
-    let ms = match is_unpadded && fraction.len() < 3 {
-        true => number(fraction)?,
-        false => number(&format!("{fraction:0<3.3}"))?,
+    let ms = if is_unpadded && fraction.len() < 3 {
+        number(fraction)?
+    } else {
+        number(&format!("{fraction:0<3.3}"))?
     };
     let seconds = match whole.split(':').map(number).collect::<Option<Vec<u64>>>()?[..] {
         [minutes, seconds] if seconds <= 60 => minutes * 60 + seconds,

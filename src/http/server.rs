@@ -74,12 +74,13 @@ impl ListenerConfig {
         let to_https = https_redirect::router(public_url.clone(), port);
         let trusted = settings.trusted_proxies.clone();
         let guides = tls.as_ref().is_some_and(|tls| tls.authority().is_some());
-        let router = match guides || tls.is_none() && public_url.is_some() {
-            true => https_redirect::with_redirect(
+        let router = if guides || tls.is_none() && public_url.is_some() {
+            https_redirect::with_redirect(
                 routes.clone(),
                 HttpsGuide { tls: tls.clone(), public_url, trusted },
-            ),
-            false => routes.clone(),
+            )
+        } else {
+            routes.clone()
         };
         let plain = match settings.schemes() {
             ListenSchemes::Secure => to_https,

@@ -280,9 +280,10 @@ fn choose(settings: &Settings) -> Result<CertSetting, String> {
 /// Reads a file of limited size.
 fn read(path: &Path) -> Result<Vec<u8>, String> {
     let bytes = std::fs::metadata(path).and_then(|metadata| {
-        match metadata.len() > limit::TLS_FILE_BYTES_MAX {
-            true => Err(std::io::Error::other("the file is too large for a certificate or key")),
-            false => std::fs::read(path),
+        if metadata.len() > limit::TLS_FILE_BYTES_MAX {
+            Err(std::io::Error::other("the file is too large for a certificate or key"))
+        } else {
+            std::fs::read(path)
         }
     });
     bytes.map_err(|error| format!("cannot read {}: {error}", path.display()))

@@ -205,9 +205,10 @@ impl<T> WriteRequest<T> {
         let Some(key) = &self.key else { return Ok((work().await?, false)) };
         let fingerprint = key.fingerprint(app).await?;
         if let Some(cached) = app.keys.find(key.name(), Instant::now()) {
-            return match cached.fingerprint == fingerprint {
-                true => Ok((cached.body, true)),
-                false => Err(mismatch().into()),
+            return if cached.fingerprint == fingerprint {
+                Ok((cached.body, true))
+            } else {
+                Err(mismatch().into())
             };
         }
         // Results in the state always come from a command, so this is a different request.

@@ -205,9 +205,10 @@ impl Engine {
         let content = if is_foreign { subject.unchecked() } else { subject.check() };
         let weighs_content = self.calibration.weighs_content();
         let is_checked = weighs_content && content.has_reference && content.score.is_some();
-        let because = match is_foreign && weighs_content {
-            true => Some(NOT_ENGLISH.to_owned()),
-            false => insufficient_because(self.learned(), &whole, &input.answer, is_checked),
+        let because = if is_foreign && weighs_content {
+            Some(NOT_ENGLISH.to_owned())
+        } else {
+            insufficient_because(self.learned(), &whole, &input.answer, is_checked)
         };
         let scored = because.is_none();
         let weighed = self.weigh(&self.learned().grade(read), input.mode.as_deref());
@@ -360,9 +361,10 @@ fn insufficient_because(
         (Some(_), _) => hints::WORDS_MIN,
     };
     if fresh.len() < least {
-        let counted = match tokens.len() > fresh.len() {
-            true => "Words of the answer, repetition left out",
-            false => "Words of the answer",
+        let counted = if tokens.len() > fresh.len() {
+            "Words of the answer, repetition left out"
+        } else {
+            "Words of the answer"
         };
         return Some(format!("{counted}: {}; at least {least} are needed.", fresh.len()));
     }

@@ -357,9 +357,10 @@ impl Peer {
     }
 
     pub(super) fn quality(&self, now: Instant) -> Quality {
-        match self.is_connected() && now < self.last_received_at + limits::SILENCE_SHOWN {
-            true => self.uplink.quality().max(self.downlink.quality()),
-            false => Quality::Connecting,
+        if self.is_connected() && now < self.last_received_at + limits::SILENCE_SHOWN {
+            self.uplink.quality().max(self.downlink.quality())
+        } else {
+            Quality::Connecting
         }
     }
 }

@@ -116,9 +116,10 @@ impl AnswerAnalyser {
             let (words, duration_s) = if no_delivery { (None, None) } else { (words, duration_s) };
             // Below this schema version the cluster may have nodes that do not store `content`.
             let stores_content = query::schema_version::current(db)? >= RUBRICS;
-            let rubric = match stores_content {
-                true => rubrics.find(db, &room_snapshot, question_id)?.rubric(),
-                false => Rubric::default(),
+            let rubric = if stores_content {
+                rubrics.find(db, &room_snapshot, question_id)?.rubric()
+            } else {
+                Rubric::default()
             };
             let transcribed = question_context.is_transcribed(db)?;
             let input = input(db, question_context, text, words, duration_s)?;

@@ -357,9 +357,10 @@ fn open_writer(path: &Path) -> Result<Connection, Fault> {
 /// Raises a command's time to that of the previous one. A new leader's clock may be behind, and it
 /// may not have applied the preceding entries yet.
 fn not_before(newest_at: Time, envelope: &Envelope) -> Cow<'_, Envelope> {
-    match envelope.at < newest_at {
-        true => Cow::Owned(Envelope { at: newest_at, ..envelope.clone() }),
-        false => Cow::Borrowed(envelope),
+    if envelope.at < newest_at {
+        Cow::Owned(Envelope { at: newest_at, ..envelope.clone() })
+    } else {
+        Cow::Borrowed(envelope)
     }
 }
 

@@ -26,9 +26,10 @@ pub(crate) fn validate(method: &str, target: &str, reply: &Reply) -> Result<(), 
     }
     let content = response["content"].get(media_type);
     let content = content.ok_or_else(|| format!("media type {media_type:?} is not documented"))?;
-    match media_type.ends_with("json") {
-        true => check("body", &content["schema"], &reply.json()),
-        false => Ok(()),
+    if media_type.ends_with("json") {
+        check("body", &content["schema"], &reply.json())
+    } else {
+        Ok(())
     }
 }
 

@@ -145,9 +145,10 @@ pub(crate) async fn undo(
                 return Err(refusal.into());
             }
             Err(ApiError::Refused(refusal)) => {
-                return match is_half_undone(&app).await? {
-                    true => Ok(Reply::new(empty_log(&app).await?)),
-                    false => Err(refusal.into()),
+                return if is_half_undone(&app).await? {
+                    Ok(Reply::new(empty_log(&app).await?))
+                } else {
+                    Err(refusal.into())
                 };
             }
             done => done?,

@@ -180,9 +180,10 @@ pub(super) async fn view(
         .collect();
     let appointment = &invitation.stored.appointment;
     let round = position.as_ref().and_then(|stored| stored.round(appointment.round.as_deref()?));
-    let rendered_emails = match may_see_emails && !matches!(display, EmailDisplay::Omitted) {
-        true => Some(emails(app, base_url, (caller, display), &invitation, &sent).await?),
-        false => None,
+    let rendered_emails = if may_see_emails && !matches!(display, EmailDisplay::Omitted) {
+        Some(emails(app, base_url, (caller, display), &invitation, &sent).await?)
+    } else {
+        None
     };
     Ok(AppointmentResponse {
         interview_id: interview,

@@ -73,9 +73,10 @@ pub(super) async fn scoped(
     scopes: &[ProfileScope],
     change: ProfileCommand,
 ) -> Result<Command, ApiError> {
-    Ok(match app.has_schema(APPLICATIONS).await? {
-        true => ApplicationCommand::Scoped { scopes: scopes.to_vec(), change }.into(),
-        false => change.into(),
+    Ok(if app.has_schema(APPLICATIONS).await? {
+        ApplicationCommand::Scoped { scopes: scopes.to_vec(), change }.into()
+    } else {
+        change.into()
     })
 }
 

@@ -295,9 +295,10 @@ async fn form(
         let asked = position.is_some_and(|item| item.position.asks_demographics)
             && !query::position_access::is_unassigned(db, interview, person)?;
         let hidden = asked && query::guest_session::hides_demographics(db, person, guest_session)?;
-        let answers = match asked && !hidden {
-            true => query::guest_request::demographics(db, person)?,
-            false => Demographics::default(),
+        let answers = if asked && !hidden {
+            query::guest_request::demographics(db, person)?
+        } else {
+            Demographics::default()
         };
         Ok((asked, hidden, answers))
     };

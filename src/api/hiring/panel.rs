@@ -65,9 +65,10 @@ pub(super) fn check_size(panel: &BTreeSet<PersonId>) -> Result<(), FieldError> {
 }
 
 pub(super) fn check_lead(lead: PersonId, panel: &BTreeSet<PersonId>) -> Result<(), FieldError> {
-    match panel.contains(&lead) {
-        true => Ok(()),
-        false => Err(wrong("lead", "must be one of the interviewers")),
+    if panel.contains(&lead) {
+        Ok(())
+    } else {
+        Err(wrong("lead", "must be one of the interviewers"))
     }
 }
 

@@ -154,9 +154,12 @@ pub(super) async fn existing(
     id: PositionId,
 ) -> Result<StoredPosition, ApiError> {
     let viewer = viewer.id;
-    let read = move |db: &Connection| match query::position_access::manages(db, viewer, Some(id))? {
-        true => query::position::by_id(db, id),
-        false => Ok(None),
+    let read = move |db: &Connection| {
+        if query::position_access::manages(db, viewer, Some(id))? {
+            query::position::by_id(db, id)
+        } else {
+            Ok(None)
+        }
     };
     Ok(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("position"))?)
 }

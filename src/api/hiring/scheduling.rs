@@ -42,9 +42,10 @@ impl<'a> Invitations<'a> {
         interview: InterviewId,
         event: &str,
     ) -> Vec<Delivery> {
-        match self.are_automatic {
-            true => Vec::new(),
-            false => notification_log::email_deliveries(self.app, interview, event, people),
+        if self.are_automatic {
+            Vec::new()
+        } else {
+            notification_log::email_deliveries(self.app, interview, event, people)
         }
     }
 }
@@ -57,11 +58,12 @@ pub(super) async fn cancel_upcoming<T>(
     position: PositionId,
 ) -> Result<(), ApiError> {
     let now = app.replica.now();
-    let read = move |db: &query::Connection| match query::position::by_id(db, position)?
-        .is_some_and(|item| item.closed_at.is_none())
-    {
-        true => query::appointment::upcoming(db, position, now),
-        false => Ok(Vec::new()),
+    let read = move |db: &query::Connection| {
+        if query::position::by_id(db, position)?.is_some_and(|item| item.closed_at.is_none()) {
+            query::appointment::upcoming(db, position, now)
+        } else {
+            Ok(Vec::new())
+        }
     };
     for interview in app.replica.read(read).await? {
         match write.prepare(app, command(interview, RoomCommand::Cancel {})).await {

@@ -101,9 +101,10 @@ pub(crate) async fn add(
     // A refused request shows no link, so it must not be audited as if it had.
     let is_member = done.is_ok() || room.part(member.id) == Some(part);
     let is_replay = done.as_ref().is_ok_and(|done| done.is_replayed());
-    let link = match is_member {
-        true => link(&app, &write, (interview, is_replay), (&member, part)).await?,
-        false => None,
+    let link = if is_member {
+        link(&app, &write, (interview, is_replay), (&member, part)).await?
+    } else {
+        None
     };
     let mut body = MemberResponse {
         person_id: member.id,
@@ -123,9 +124,10 @@ pub(crate) async fn add(
         Err(ApiError::Refused(refusal))
             if refusal.code == RefusalCode::ConflictState && link.is_some() =>
         {
-            match room_of(&app, interview, caller).await?.part(member.id) == Some(part) {
-                true => Ok(Created::new(body)),
-                false => Err(refusal.into()),
+            if room_of(&app, interview, caller).await?.part(member.id) == Some(part) {
+                Ok(Created::new(body))
+            } else {
+                Err(refusal.into())
             }
         }
         Err(error) => Err(error),
@@ -173,10 +175,7 @@ async fn refuse_applicant(
         Ok(query::position_access::role(db, person, position)? == PositionRole::Applicant)
     };
     let detail = "this person has a conflict of interest in this position; choose another";
-    match app.replica.read(read).await? {
-        true => Err(Refusal::denied(detail).into()),
-        false => Ok(()),
-    }
+    if app.replica.read(read).await? { Err(Refusal::denied(detail).into()) } else { Ok(()) }
 }
 
 /// The path of the link for a member who cannot sign in. Showing it is audited, and API tokens are

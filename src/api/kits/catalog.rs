@@ -105,9 +105,10 @@ pub(crate) async fn show(
     Query(params): Query<KitQuery>,
 ) -> Result<Reply<KitResponse>, ApiError> {
     let (kit, built_in) = version(&app, &id, params.version, caller.person()?.role).await?;
-    let tag = match built_in {
-        true => Some(query::kit_tag::of_content(&json!(kit).to_string())),
-        false => tag_of(&app, id, kit.version).await?,
+    let tag = if built_in {
+        Some(query::kit_tag::of_content(&json!(kit).to_string()))
+    } else {
+        tag_of(&app, id, kit.version).await?
     };
     Ok(tagged(Reply::new(view(&kit, built_in)), tag))
 }

@@ -131,10 +131,7 @@ pub(crate) async fn set_context(
     let context = Box::new(context);
     let done = write.run(&app, async || Ok(Command::SetContext { person, context })).await?;
     // A replayed request returns the current context.
-    let context = match done.is_replayed() {
-        true => stored_context(&app, person).await?,
-        false => written,
-    };
+    let context = if done.is_replayed() { stored_context(&app, person).await? } else { written };
     Ok(done.reply(Json(context)))
 }
 

@@ -99,9 +99,12 @@ pub(crate) async fn list(
     let (paging, words) =
         (Paging::of(params.limit, params.cursor), SearchQuery::parse("q", &params.q)?);
     let (limit, after) = (paging.limit()?, paging.cursor::<PersonId>()?);
-    let read = move |db: &query::Connection| match words.is_empty() {
-        true => query::person::list(db, after, limit),
-        false => query::search::account_page(db, &words, after, limit),
+    let read = move |db: &query::Connection| {
+        if words.is_empty() {
+            query::person::list(db, after, limit)
+        } else {
+            query::search::account_page(db, &words, after, limit)
+        }
     };
     let people = app.replica.read(read).await?;
     Ok(Json(page(people.iter().map(view).collect(), limit, |item| item.id.to_string())))

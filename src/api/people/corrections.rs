@@ -34,12 +34,11 @@ pub(super) async fn authorize(
     }
     let read = move |db: &Connection| {
         let Some(before) = query::person::by_id(db, person)? else { return Ok(None) };
-        let is_correction = match is_admin {
-            true => {
-                query::candidate_profile::known(db)?
-                    && candidate_access::of(db, &Viewer::of(db, &caller)?, person)?.is_some()
-            }
-            false => candidate_access::may_correct(db, &caller, &before)?,
+        let is_correction = if is_admin {
+            query::candidate_profile::known(db)?
+                && candidate_access::of(db, &Viewer::of(db, &caller)?, person)?.is_some()
+        } else {
+            candidate_access::may_correct(db, &caller, &before)?
         };
         Ok(is_correction.then_some(before))
     };

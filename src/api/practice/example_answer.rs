@@ -118,9 +118,10 @@ async fn write_for(
     if written.text.contains("\"text\":") {
         return Err(ApiError::Down("the language model's response is not valid JSON".to_owned()));
     }
-    match written.text.trim().is_empty() {
-        true => Err(ApiError::Down("the language model's response is empty".to_owned())),
-        false => Ok(written),
+    if written.text.trim().is_empty() {
+        Err(ApiError::Down("the language model's response is empty".to_owned()))
+    } else {
+        Ok(written)
     }
 }
 

@@ -34,9 +34,12 @@ pub(crate) async fn run(
         let hides = |viewer| query::log_access::hides_delivery(db, &found, viewer);
         Ok(viewer.map(hides).transpose()? != Some(true))
     };
-    let command = async || match app.replica.read(is_visible).await? {
-        true => Ok(OutboxCommand::Retry { delivery }.into()),
-        false => Err(Refusal::not_found("delivery").into()),
+    let command = async || {
+        if app.replica.read(is_visible).await? {
+            Ok(OutboxCommand::Retry { delivery }.into())
+        } else {
+            Err(Refusal::not_found("delivery").into())
+        }
     };
     Ok(write.run(&app, command).await?.reply(Json(DeliveryRetryResponse { id: delivery })))
 }

@@ -12,15 +12,16 @@ pub(super) fn no_upgrade(app: &App, headers: &HeaderMap) -> Problem {
         // The client asked for a WebSocket, so a proxy removed the `Upgrade` header.
         app.notices.upgrade_lost();
     }
-    let (code, detail) = match app.notices.loses_upgrades() {
-        true => (
+    let (code, detail) = if app.notices.loses_upgrades() {
+        (
             "room.blocked",
             format!(
                 "The proxy in front of this server does not forward WebSockets, so rooms cannot \
-                 open. For nginx, an admin should add: {UPGRADE_LINES}"
+             open. For nginx, an admin should add: {UPGRADE_LINES}"
             ),
-        ),
-        false => ("input.invalid", "this path only accepts WebSocket connections".to_owned()),
+        )
+    } else {
+        ("input.invalid", "this path only accepts WebSocket connections".to_owned())
     };
     Problem::bare(StatusCode::UPGRADE_REQUIRED, code, &detail)
 }

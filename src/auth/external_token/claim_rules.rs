@@ -53,9 +53,10 @@ pub fn check_domain(claims: &ExternalClaims, rules: &ClaimRules<'_>) -> Result<(
             email.as_str().rsplit('@').next().unwrap_or_default().to_owned()
         }
     };
-    match rules.allowed_domains.iter().any(|allowed| allowed.to_lowercase() == domain) {
-        true => Ok(()),
-        false => Err(format!("the domain {domain:?} is not in `allowed_domains`")),
+    if rules.allowed_domains.iter().any(|allowed| allowed.to_lowercase() == domain) {
+        Ok(())
+    } else {
+        Err(format!("the domain {domain:?} is not in `allowed_domains`"))
     }
 }
 

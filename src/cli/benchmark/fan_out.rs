@@ -166,9 +166,10 @@ async fn listen(
             taken.push(since.elapsed().saturating_sub(sent_at));
         }
     }
-    match window.is_over() {
-        true => Ok(taken),
-        false => Err(CliError::unavailable("a room closed a listening socket")),
+    if window.is_over() {
+        Ok(taken)
+    } else {
+        Err(CliError::unavailable("a room closed a listening socket"))
     }
 }
 

@@ -327,9 +327,10 @@ impl BenchWriter for HttpWriter {
         let response = self.sender.send_request(request).await.map_err(|e| connection_error(&e))?;
         let status = response.status();
         response.into_body().collect().await.map_err(|e| connection_error(&e))?;
-        match status.is_success() {
-            true => Ok(()),
-            false => Err(CliError::fault(format!("a write failed with status {status}"))),
+        if status.is_success() {
+            Ok(())
+        } else {
+            Err(CliError::fault(format!("a write failed with status {status}")))
         }
     }
 }

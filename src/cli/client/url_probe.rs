@@ -159,9 +159,10 @@ impl ProbeTarget {
         trusted: Option<&Path>,
         request: Request<Body>,
     ) -> Result<Response<Bytes>, String> {
-        let trust = match self.place.secure {
-            true => trust(trusted).map_err(|error| error.to_string())?,
-            false => TrustRoots::MACHINE,
+        let trust = if self.place.secure {
+            trust(trusted).map_err(|error| error.to_string())?
+        } else {
+            TrustRoots::MACHINE
         };
         let response = HttpClient::tcp(trust, None).send(request).await;
         let response = response.map_err(|error| error.to_string())?;

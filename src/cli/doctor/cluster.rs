@@ -123,9 +123,10 @@ async fn clock_skew(id: u64, http: String, trusted: Option<PathBuf>) -> Option<(
 async fn ports(node: &NodeDiagnostics) -> CheckResult {
     let dialled = others(node, "address").into_iter().map(|(id, address)| lost(id, address));
     let lost: Vec<String> = join_all(dialled).await.into_iter().flatten().collect();
-    match lost.is_empty() {
-        true => CheckResult::ok("this node can reach all others"),
-        false => CheckResult::fail(format!("cannot connect to {}", lost.join(", ")), ADDRESSES),
+    if lost.is_empty() {
+        CheckResult::ok("this node can reach all others")
+    } else {
+        CheckResult::fail(format!("cannot connect to {}", lost.join(", ")), ADDRESSES)
     }
 }
 

@@ -152,9 +152,10 @@ fn free_space(root: &Path) -> CheckResult {
     let state = disk_space::file_bytes(&root.join("state.db")).unwrap_or_default();
     let wanted = state + limit::DISK_FREE_BYTES_MIN;
     let what = format!("{} free; the next snapshot needs {}", size(free), size(wanted));
-    match free < wanted {
-        true => CheckResult::fail(what, "free up space on this disk, or enlarge it"),
-        false => CheckResult::ok(what),
+    if free < wanted {
+        CheckResult::fail(what, "free up space on this disk, or enlarge it")
+    } else {
+        CheckResult::ok(what)
     }
 }
 

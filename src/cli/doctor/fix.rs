@@ -37,9 +37,10 @@ fn create_folder(folder: &Path, data_dir: &Path) -> io::Result<()> {
     DirBuilder::new().mode(0o700).create(folder)?;
     // The parent's owner may have swapped in a symbolic link, so do not follow links.
     let (created, data) = (std::fs::symlink_metadata(folder)?, std::fs::metadata(data_dir)?);
-    match created.uid() == data.uid() {
-        true => Ok(()),
-        false => lchown(folder, Some(data.uid()), Some(data.gid())),
+    if created.uid() == data.uid() {
+        Ok(())
+    } else {
+        lchown(folder, Some(data.uid()), Some(data.gid()))
     }
 }
 

@@ -113,9 +113,10 @@ impl NodeDiagnostics {
         if let Some(command) = worst["command"].as_str() {
             fix += &format!(" Run: {command}");
         }
-        match worst["level"] == "fail" {
-            true => CheckResult::fail(what, fix),
-            false => CheckResult::warn(what, fix),
+        if worst["level"] == "fail" {
+            CheckResult::fail(what, fix)
+        } else {
+            CheckResult::warn(what, fix)
         }
     }
 }

@@ -50,9 +50,10 @@ fn memory() -> CheckResult {
     let used = bytes("/sys/fs/cgroup/memory.current").unwrap_or_default();
     let free = most.map_or(free, |most| free.min(most.saturating_sub(used)));
     let what = format!("{} available", size(free));
-    match free < MEMORY_BYTES {
-        true => CheckResult::warn(what, "add memory, or reduce the load on this machine"),
-        false => CheckResult::ok(what),
+    if free < MEMORY_BYTES {
+        CheckResult::warn(what, "add memory, or reduce the load on this machine")
+    } else {
+        CheckResult::ok(what)
     }
 }
 
@@ -79,10 +80,9 @@ fn descriptors(pid: Option<i32>) -> CheckResult {
         return CheckResult::skipped("no running node to read the limit from");
     };
     let what = format!("the limit is {most}");
-    match most < FILES_WANTED {
-        true => {
-            CheckResult::warn(what, "set LimitNOFILE=65536 with `sudo systemctl edit greenroom`")
-        }
-        false => CheckResult::ok(what),
+    if most < FILES_WANTED {
+        CheckResult::warn(what, "set LimitNOFILE=65536 with `sudo systemctl edit greenroom`")
+    } else {
+        CheckResult::ok(what)
     }
 }

@@ -61,23 +61,25 @@ pub(super) fn run_checks(node: &NodeDiagnostics, results: &CheckResults) {
     let installed = env!("CARGO_PKG_VERSION");
     results.note(
         "403",
-        match runs == installed {
-            true => CheckResult::ok(format!("{runs} is running")),
-            false => CheckResult::warn(
+        if runs == installed {
+            CheckResult::ok(format!("{runs} is running"))
+        } else {
+            CheckResult::warn(
                 format!("{runs} is running, but {installed} is installed"),
                 "sudo systemctl restart greenroom",
-            ),
+            )
         },
     );
     results.note("404", node.warns("no upgrade is pending", |id| id == "upgrade.waits"));
     results.note(
         "406",
-        match report["set_up"] == true {
-            true => CheckResult::ok("it has an organisation and an admin"),
-            false => CheckResult::warn(
+        if report["set_up"] == true {
+            CheckResult::ok("it has an organisation and an admin")
+        } else {
+            CheckResult::warn(
                 "setup has not been completed",
                 "open the setup link that the node printed, or run `greenroom setup`",
-            ),
+            )
         },
     );
     let is_new = |id: &str| !CHECKED_SEPARATELY.contains(&id.split('.').next().unwrap_or(id));
@@ -100,9 +102,10 @@ fn readiness(report: &Value) -> CheckResult {
         let fix = "start the other nodes and check that they can reach each other (601 to 607)";
         return CheckResult::fail("it has no leader", fix);
     }
-    match report["leaves"] == true {
-        true => CheckResult::warn("it is leaving its cluster", log),
-        false => CheckResult::ok("it is serving requests"),
+    if report["leaves"] == true {
+        CheckResult::warn("it is leaving its cluster", log)
+    } else {
+        CheckResult::ok("it is serving requests")
     }
 }
 

@@ -137,15 +137,12 @@ async fn certified(
         }
     }
     let tls = &installation.settings.tls;
-    let fix = match tls.local_authority == Some(true) && tls.certificate_file.is_none() {
-        true => {
-            "sudo systemctl restart greenroom reissues the certificate for the current name. If \
-             that does not help, the name points to another server"
-        }
-        false => {
-            "serve a certificate chain that browsers trust (tls.certificate_file, or at the \
-             proxy), or let the node issue its own: tls.local_authority = true"
-        }
+    let fix = if tls.local_authority == Some(true) && tls.certificate_file.is_none() {
+        "sudo systemctl restart greenroom reissues the certificate for the current name. If \
+         that does not help, the name points to another server"
+    } else {
+        "serve a certificate chain that browsers trust (tls.certificate_file, or at the \
+         proxy), or let the node issue its own: tls.local_authority = true"
     };
     results.note("504", CheckResult::fail(untrusted, fix));
     None
@@ -165,9 +162,10 @@ fn certificate_expiry(target: &ProbeTarget, until: Option<i64>) -> CheckResult {
     };
     let days = (until - jiff::Timestamp::now().as_second()).div_euclid(DAY_SECONDS);
     let what = format!("it expires in {days} days");
-    match days < admin::CERTIFICATE_WARNING_DAYS {
-        true => CheckResult::warn(what, "renew it now, and check why automatic renewal failed"),
-        false => CheckResult::ok(what),
+    if days < admin::CERTIFICATE_WARNING_DAYS {
+        CheckResult::warn(what, "renew it now, and check why automatic renewal failed")
+    } else {
+        CheckResult::ok(what)
     }
 }
 

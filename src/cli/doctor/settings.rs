@@ -98,9 +98,10 @@ fn trial_settings(settings: &Settings) -> CheckResult {
         ("env is development", settings.environment == Environment::Development),
     ];
     let on: Vec<&str> = on.iter().filter(|(_, on)| *on).map(|(what, _)| *what).collect();
-    match on.is_empty() {
-        true => CheckResult::ok("none is enabled"),
-        false => CheckResult::warn(on.join(", "), "remove it from the settings and restart"),
+    if on.is_empty() {
+        CheckResult::ok("none is enabled")
+    } else {
+        CheckResult::warn(on.join(", "), "remove it from the settings and restart")
     }
 }
 

@@ -138,9 +138,10 @@ impl<R: Read> StoreScanner<R> {
         self.take()?;
         self.peek_token()?;
         let value = self.value()?;
-        let name = match name.is_complete() {
-            true => parse(&name.bytes),
-            false => Err("its name is too long".to_owned()),
+        let name = if name.is_complete() {
+            parse(&name.bytes)
+        } else {
+            Err("its name is too long".to_owned())
         };
         let value = match value.is_complete() {
             true if value.depth > limit::ROW_DEPTH_MAX => Err("it is nested too deeply".to_owned()),

@@ -64,9 +64,10 @@ impl HttpClient {
         let request = reqwest::Request::try_from(request)?;
         // Plain HTTP must work on a machine without any certificate authority.
         let secure_proxy = self.proxy.as_ref().is_some_and(|at| at.origin.starts_with("https:"));
-        let tls = match secure_proxy || request.url().scheme() == "https" {
-            true => self.trust.config().map(|config| ClientConfig::clone(&config)),
-            false => tls_config(RootCertStore::empty()),
+        let tls = if secure_proxy || request.url().scheme() == "https" {
+            self.trust.config().map(|config| ClientConfig::clone(&config))
+        } else {
+            tls_config(RootCertStore::empty())
         };
         let mut builder = reqwest::Client::builder()
             .tls_backend_preconfigured(

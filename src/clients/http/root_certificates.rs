@@ -33,9 +33,10 @@ impl TrustRoots {
             let certificate = certificate.map_err(|error| error.to_string())?;
             roots.add(certificate).map_err(|error| error.to_string())?;
         }
-        match roots.is_empty() {
-            true => Err("it contains no certificate".to_owned()),
-            false => Ok(TrustRoots(Some(Arc::new(tls_config(roots)?)))),
+        if roots.is_empty() {
+            Err("it contains no certificate".to_owned())
+        } else {
+            Ok(TrustRoots(Some(Arc::new(tls_config(roots)?))))
         }
     }
 

@@ -45,9 +45,10 @@ impl Dialect {
     /// The body of a chat completion request.
     pub(super) fn request(&self, model: &str, prompt: &LlmPrompt) -> Value {
         let message = |role, content: &str| json!({"role": role, "content": content});
-        let messages = match self.system_role {
-            true => vec![message("system", prompt.text), message("user", &prompt.material)],
-            false => vec![message("user", &format!("{}\n\n{}", prompt.text, prompt.material))],
+        let messages = if self.system_role {
+            vec![message("system", prompt.text), message("user", &prompt.material)]
+        } else {
+            vec![message("user", &format!("{}\n\n{}", prompt.text, prompt.material))]
         };
         let mut body = json!({"model": model, "messages": messages, "stream": false});
         body[self.limit_name] = json!(prompt.tokens_max + self.reasoning_tokens);

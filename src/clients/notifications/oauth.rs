@@ -139,8 +139,9 @@ fn service_account(path: &Path) -> Result<ServiceAccount, String> {
     let wrong = |why: &str| format!("{}: {why}", path.display());
     let text = std::fs::read_to_string(path).map_err(|error| wrong(&error.to_string()))?;
     let account = ServiceAccount::parse(&text).map_err(wrong)?;
-    match is_safe_url(&account.token_url) {
-        true => Ok(account),
-        false => Err(wrong("its token_uri is not an https address")),
+    if is_safe_url(&account.token_url) {
+        Ok(account)
+    } else {
+        Err(wrong("its token_uri is not an https address"))
     }
 }

@@ -105,9 +105,10 @@ impl SimLink {
     /// Most messages are quick; a few take so long that later ones overtake them.
     fn delay(&self) -> Duration {
         let rng = &self.world.rng;
-        match self.happens(50) {
-            true => rng.micros(50, 10_000 * self.world.conditions.delay_ms),
-            false => rng.micros(50, 1_000 * self.world.conditions.delay_ms),
+        if self.happens(50) {
+            rng.micros(50, 10_000 * self.world.conditions.delay_ms)
+        } else {
+            rng.micros(50, 1_000 * self.world.conditions.delay_ms)
         }
     }
 

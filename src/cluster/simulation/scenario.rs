@@ -61,9 +61,10 @@ pub(super) fn run(seed: u64, injected_bug: InjectedBug) -> SimReport {
 /// A directory in memory if possible, since durability is simulated anyway.
 fn folder() -> tempfile::TempDir {
     let memory = PathBuf::from("/dev/shm");
-    match memory.is_dir() {
-        true => tempfile::tempdir_in(memory).unwrap(),
-        false => tempfile::tempdir().unwrap(),
+    if memory.is_dir() {
+        tempfile::tempdir_in(memory).unwrap()
+    } else {
+        tempfile::tempdir().unwrap()
     }
 }
 

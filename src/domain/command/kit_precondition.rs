@@ -22,9 +22,10 @@ impl KitPrecondition {
     /// the version that it is based on. Publishing may name the draft that it replaces, which
     /// proves that nobody has saved or published since.
     pub fn holds(&self, published: Option<&str>, draft: Option<&str>) -> bool {
-        let (own, other) = match self.of_draft {
-            true => (draft, published.filter(|_| draft.is_none())),
-            false => (published, draft),
+        let (own, other) = if self.of_draft {
+            (draft, published.filter(|_| draft.is_none()))
+        } else {
+            (published, draft)
         };
         let names_own = |tag: &String| own.is_some_and(|own| tag == "*" || tag == own);
         let names_either = |tag: &String| names_own(tag) || other == Some(tag.as_str());

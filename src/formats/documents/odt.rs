@@ -36,9 +36,10 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         if let Ok(entry) = archive.by_name(name) {
             entry.take(XML_BYTES_MAX + 1).read_to_end(&mut xml).map_err(|_| broken(DAMAGED))?;
         }
-        match xml.len() as u64 > XML_BYTES_MAX {
-            true => Err(broken("is too large when it is unpacked")),
-            false => Ok(xml),
+        if xml.len() as u64 > XML_BYTES_MAX {
+            Err(broken("is too large when it is unpacked"))
+        } else {
+            Ok(xml)
         }
     };
     if String::from_utf8_lossy(&part("META-INF/manifest.xml")?).contains("encryption-data") {

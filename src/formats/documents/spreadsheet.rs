@@ -53,9 +53,10 @@ pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
     } else {
         workbook.read_xlsx(bytes)?;
     }
-    match workbook.sheets.is_empty() {
-        true => Err("this spreadsheet is empty; check that it is the right file".to_owned()),
-        false => Ok(workbook.sheets),
+    if workbook.sheets.is_empty() {
+        Err("this spreadsheet is empty; check that it is the right file".to_owned())
+    } else {
+        Ok(workbook.sheets)
     }
 }
 

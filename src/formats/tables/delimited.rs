@@ -151,9 +151,12 @@ fn quotation(mut text: &str) -> Option<(String, &str)> {
 
 /// A row as comma-separated text for a form field. `domain::csv` writes files for spreadsheets.
 pub fn row_text(row: &Row) -> String {
-    let quoted = |cell: &String| match cell.contains([',', '"', '\r', '\n']) {
-        true => format!("\"{}\"", cell.replace('"', "\"\"")),
-        false => cell.clone(),
+    let quoted = |cell: &String| {
+        if cell.contains([',', '"', '\r', '\n']) {
+            format!("\"{}\"", cell.replace('"', "\"\""))
+        } else {
+            cell.clone()
+        }
     };
     row.cells[..row.width()].iter().map(quoted).collect::<Vec<_>>().join(",")
 }

@@ -43,9 +43,10 @@ fn header(row: &str, is_wide: bool) -> Option<(&str, u64)> {
     let has_gap = name.ends_with(char::is_whitespace) || row[name.len()..].starts_with('\t');
     let name = name.trim();
     let name = labels::in_brackets(name).filter(|(_, rest)| rest.is_empty()).map_or(name, |n| n.0);
-    let is_header = match is_wide {
-        true => has_gap && labels::is_short(name),
-        false => labels::is_name(name) && !name.contains(':'),
+    let is_header = if is_wide {
+        has_gap && labels::is_short(name)
+    } else {
+        labels::is_name(name) && !name.contains(':')
     };
     is_header.then_some((name, from_ms))
 }

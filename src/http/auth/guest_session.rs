@@ -51,9 +51,10 @@ pub(crate) fn interview_segment(path: &str) -> Option<&str> {
 
 /// Refuses paths of other interviews. A percent-encoded id counts as another interview.
 pub(crate) fn check_path_in_interview(interview: InterviewId, path: &str) -> Result<(), Refusal> {
-    match interview_segment(path).is_none_or(|asked| asked.parse() == Ok(interview)) {
-        true => Ok(()),
-        false => Err(Refusal::not_found("interview")),
+    if interview_segment(path).is_none_or(|asked| asked.parse() == Ok(interview)) {
+        Ok(())
+    } else {
+        Err(Refusal::not_found("interview"))
     }
 }
 

@@ -83,9 +83,10 @@ async fn check(config: &GuardConfig, head: &GuardInput<'_>) -> Result<GuardResul
     if config.class == Some(RateClass::Auth) {
         config.app.refresh_keys().await?;
     }
-    let identified = match head.operator && bearer(head.headers).is_none() {
-        true => Ok((Caller::Operator, false)),
-        false => identify(&config.app, head.headers, config.permission).await,
+    let identified = if head.operator && bearer(head.headers).is_none() {
+        Ok((Caller::Operator, false))
+    } else {
+        identify(&config.app, head.headers, config.permission).await
     };
     // Count before refusing, so that guessing tokens or permissions is rate limited too.
     let known = identified.as_ref().ok().map(|(caller, _)| caller);

@@ -107,9 +107,10 @@ pub(crate) async fn forward_to_leader(
         };
     }
     let (head, body) = request.into_parts();
-    let pending_body = match body.is_end_stream() {
-        true => PendingBody::Whole(BufferedBody::default()),
-        false => PendingBody::Coming(body),
+    let pending_body = if body.is_end_stream() {
+        PendingBody::Whole(BufferedBody::default())
+    } else {
+        PendingBody::Coming(body)
     };
     PendingRequest { peers, body_bytes_max, keyed, vital, head, pending_body }.run(&app, next).await
 }

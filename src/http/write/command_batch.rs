@@ -48,9 +48,10 @@ impl StagedCommands {
     pub(super) fn around(&self, main: Command) -> Command {
         let before = std::mem::take(&mut *lock(&self.before));
         let after = std::mem::take(&mut *lock(&self.after));
-        match before.is_empty() && after.is_empty() {
-            true => main,
-            false => Command::Batch(Box::new(Batch { before, main, after })),
+        if before.is_empty() && after.is_empty() {
+            main
+        } else {
+            Command::Batch(Box::new(Batch { before, main, after }))
         }
     }
 }

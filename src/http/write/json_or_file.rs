@@ -47,9 +47,10 @@ async fn json_and_file(
     let media_type = request.headers().get(header::CONTENT_TYPE).and_then(|v| v.to_str().ok());
     if !media_type.is_some_and(|media| media.to_lowercase().starts_with("multipart/form-data")) {
         let write = unparsed(request, app).await?;
-        return match write.body.len() > limit::BODY_BYTES_MAX {
-            true => Err(body_read_error(true, limit::BODY_BYTES_MAX)),
-            false => Ok((write, None)),
+        return if write.body.len() > limit::BODY_BYTES_MAX {
+            Err(body_read_error(true, limit::BODY_BYTES_MAX))
+        } else {
+            Ok((write, None))
         };
     }
     let (mut parts, body) = request.into_parts();
@@ -84,9 +85,10 @@ async fn form(request: Request) -> Result<(Bytes, Upload), Refusal> {
         let name = field.file_name().unwrap_or_default().to_owned();
         let media_type = field.content_type().unwrap_or_default().to_ascii_lowercase();
         let bytes = field.bytes().await.map_err(broken)?;
-        let is_repeated = match is_options {
-            true => options.replace(bytes).is_some(),
-            false => file.replace(Upload { name, media_type, bytes }).is_some(),
+        let is_repeated = if is_options {
+            options.replace(bytes).is_some()
+        } else {
+            file.replace(Upload { name, media_type, bytes }).is_some()
         };
         if is_repeated {
             return Err(Refusal::field("file", "the form may contain one file and `options`"));

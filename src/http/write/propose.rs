@@ -38,9 +38,10 @@ impl<'a> Writer<'a> {
         Box::pin(async move {
             let Some(key) = self.key else { return Ok(None) };
             if let Some((fingerprint, outcome)) = stored_outcome(app, key).await? {
-                return match key.fingerprint(app).await? == fingerprint {
-                    true => Ok(Some(WriteOutcome { outcome, replayed: true })),
-                    false => Err(mismatch().into()),
+                return if key.fingerprint(app).await? == fingerprint {
+                    Ok(Some(WriteOutcome { outcome, replayed: true }))
+                } else {
+                    Err(mismatch().into())
                 };
             }
             // Results in memory never come from a command, so this is a different request.

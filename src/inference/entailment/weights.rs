@@ -114,9 +114,10 @@ impl WeightLoader<'_> {
     fn tensor(&self, name: &str, shape: &[usize]) -> Result<Vec<f32>, String> {
         let numbers = self.file.tensor(name, shape)?;
         // Half-precision infinity is decoded as 65536, and no trained weight comes near it.
-        match numbers.iter().all(|number| number.abs() < 65536.0) {
-            true => Ok(numbers),
-            false => Err(format!("{name} has values that are not finite")),
+        if numbers.iter().all(|number| number.abs() < 65536.0) {
+            Ok(numbers)
+        } else {
+            Err(format!("{name} has values that are not finite"))
         }
     }
 }

@@ -21,9 +21,10 @@ pub(super) const MANIFEST: &str = "model.json";
 /// Validates a SHA-256 and converts it to lower case.
 pub fn parse_sha256(text: &str) -> Result<String, ModelInstallError> {
     let sum = text.trim().to_ascii_lowercase();
-    match sum.len() == 64 && sum.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        true => Ok(sum),
-        false => Err(ModelInstallError::BadSum(text.to_owned())),
+    if sum.len() == 64 && sum.bytes().all(|digit| digit.is_ascii_hexdigit()) {
+        Ok(sum)
+    } else {
+        Err(ModelInstallError::BadSum(text.to_owned()))
     }
 }
 

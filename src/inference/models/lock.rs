@@ -46,9 +46,10 @@ impl Lock {
         })?;
         let lock = Lock { _file: lock_file(folder)?, folder: Some(outer), at: original.at };
         // An operator may have installed a model since the copy was decided.
-        match read_stamp(folder).is_some_and(|current| current >= *original) {
-            true => Err(ModelInstallError::Busy),
-            false => Ok(lock),
+        if read_stamp(folder).is_some_and(|current| current >= *original) {
+            Err(ModelInstallError::Busy)
+        } else {
+            Ok(lock)
         }
     }
 

@@ -166,9 +166,8 @@ impl RemoteTranscriber {
                 tracing::warn!(why, "the server at `speech.url` is busy");
             }
         }
-        result.map_err(|why| match is_busy {
-            true => RemoteSpeechError::Busy,
-            false => RemoteSpeechError::Broken(why),
+        result.map_err(|why| {
+            if is_busy { RemoteSpeechError::Busy } else { RemoteSpeechError::Broken(why) }
         })
     }
 
@@ -247,10 +246,10 @@ fn fields<'a>(
     if !options.before.is_empty() {
         fields.push(("prompt", &options.before));
     }
-    match timed {
-        true => fields
-            .extend([("response_format", "verbose_json"), ("timestamp_granularities[]", "word")]),
-        false => fields.push(("response_format", "json")),
+    if timed {
+        fields.extend([("response_format", "verbose_json"), ("timestamp_granularities[]", "word")])
+    } else {
+        fields.push(("response_format", "json"))
     }
     fields
 }

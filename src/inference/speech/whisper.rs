@@ -176,14 +176,10 @@ impl WhisperModel {
         if is_foreign || written.is_doubtful() {
             return Transcription { language, unclear: true, ..Transcription::default() };
         }
-        let words = match options.quick {
-            true => Vec::new(),
-            false => word_timestamps::words(
-                &self.tokens,
-                &written,
-                passage,
-                self.sizes.alignment_offset(),
-            ),
+        let words = if options.quick {
+            Vec::new()
+        } else {
+            word_timestamps::words(&self.tokens, &written, passage, self.sizes.alignment_offset())
         };
         let language = language.or_else(|| Some("en".to_owned()));
         Transcription { text, words, language, unclear: false }

@@ -81,8 +81,9 @@ pub(super) fn employer(document: &Document, stint: &CareerEntry) -> Vec<u32> {
     let capitals: Vec<u32> =
         own(words.clone()).flat_map(|at| names(document, at..at + 1)).collect();
     // "STUDIO KWARTEL"
-    match capitals.is_empty() {
-        true => own(words).flat_map(|at| stems(document, at..at + 1)).collect(),
-        false => capitals,
+    if capitals.is_empty() {
+        own(words).flat_map(|at| stems(document, at..at + 1)).collect()
+    } else {
+        capitals
     }
 }

@@ -112,9 +112,10 @@ impl<'a> ConflictResolver<'a> {
                 }
                 let is_mentioned = |value: &i64| sentence.numbers.binary_search(value).is_ok();
                 // Both numbers must be repeated. A reason alone does not explain them.
-                let explained = match a.values.is_empty() || b.values.is_empty() {
-                    false => a.values.iter().any(is_mentioned) && b.values.iter().any(is_mentioned),
-                    true => sentence.reasons,
+                let explained = if !(a.values.is_empty() || b.values.is_empty()) {
+                    a.values.iter().any(is_mentioned) && b.values.iter().any(is_mentioned)
+                } else {
+                    sentence.reasons
                 };
                 if explained {
                     state = ConflictState::Explained;

@@ -108,9 +108,10 @@ impl ContentTask {
     /// one that was left out.
     fn credit(&self, verdict: &EntailmentVerdict) -> i64 {
         let scaled = |log_odds: Milli| (log_odds.0.clamp(-SURE, SURE) + SURE) * 50_000 / SURE;
-        match self.can_be_contradicted {
-            true => (scaled(verdict.entailed) + scaled(-verdict.contradicted)) / 2,
-            false => scaled(verdict.entailed),
+        if self.can_be_contradicted {
+            (scaled(verdict.entailed) + scaled(-verdict.contradicted)) / 2
+        } else {
+            scaled(verdict.entailed)
         }
     }
 

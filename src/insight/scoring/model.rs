@@ -228,9 +228,12 @@ impl ScoringModels {
         let answer_outputs = self.answer.outputs(&matched);
         let (verdict, lacking) = self.second_stage(&answer_outputs, asked);
         let mut outputs = outputs.iter();
-        let label = |range| match document.is_repeat(range) {
-            true => StarPart::Other,
-            false => outputs.next().map_or(StarPart::Other, |outputs| self.label(outputs)),
+        let label = |range| {
+            if document.is_repeat(range) {
+                StarPart::Other
+            } else {
+                outputs.next().map_or(StarPart::Other, |outputs| self.label(outputs))
+            }
         };
         let labels = document.sentences.iter().map(label).collect();
         Predictions {
@@ -255,19 +258,17 @@ impl ScoringModels {
         answer_outputs: &ModelOutputs,
         asked: FeatureContext<'_>,
     ) -> (ModelOutputs, ModelOutputs) {
-        let verdict = match self.has_verdict() {
-            true => {
-                let found = feature_extraction::verdict(answer_outputs, asked, Features::default());
-                self.verdict.outputs(&self.verdict.see(&found))
-            }
-            false => *answer_outputs,
+        let verdict = if self.has_verdict() {
+            let found = feature_extraction::verdict(answer_outputs, asked, Features::default());
+            self.verdict.outputs(&self.verdict.see(&found))
+        } else {
+            *answer_outputs
         };
-        let lacking = match self.lacking.is_empty() {
-            true => answer_outputs.map(|answer_outputs| -answer_outputs),
-            false => {
-                let found = feature_extraction::lacking(answer_outputs, Features::default());
-                self.lacking.outputs(&self.lacking.see(&found))
-            }
+        let lacking = if self.lacking.is_empty() {
+            answer_outputs.map(|answer_outputs| -answer_outputs)
+        } else {
+            let found = feature_extraction::lacking(answer_outputs, Features::default());
+            self.lacking.outputs(&self.lacking.see(&found))
         };
         (verdict, lacking)
     }

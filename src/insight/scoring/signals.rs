@@ -290,9 +290,8 @@ impl SignalContext<'_> {
         let [wording, ..] = self.learned.grade(self.read).parts;
         // Quote only evidence that agrees with the value, not the worst words of a good answer.
         let shown = |adds: bool| self.rules < RulesVersion::Newest || adds == (wording >= 0);
-        let quotes_for = |adds: bool, rule: &str| match shown(adds) {
-            true => self.words("grade", adds, rule),
-            false => Vec::new(),
+        let quotes_for = |adds: bool, rule: &str| {
+            if shown(adds) { self.words("grade", adds, rule) } else { Vec::new() }
         };
         let evidence =
             [quotes_for(true, "wording.for"), quotes_for(false, "wording.against")].concat();

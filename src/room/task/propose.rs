@@ -77,10 +77,8 @@ impl RoomLoop {
     /// Such a refusal costs no log entry. A replay of an applied command is not refused.
     fn check_and_propose(&mut self, waiting: QueuedRequest, act: RoomCommand) {
         let by = acting_as(&self.room, waiting.by, &act);
-        let refused = match self.proposing.is_empty() {
-            true => decide(&self.room, Some(by), &act).err(),
-            false => None,
-        };
+        let refused =
+            if self.proposing.is_empty() { decide(&self.room, Some(by), &act).err() } else { None };
         match refused {
             None => self.propose(waiting, act),
             Some(refusal) => self.prepare_unless_replayed(waiting, async move {

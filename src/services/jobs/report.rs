@@ -139,14 +139,10 @@ async fn try_to_make(
         let replaces = rows.room.report_ready;
         let composed = compose(&engine.until(stop), rows);
         let (report, score) = (serde_json::to_string(&composed)?, composed.score);
-        Ok(Some(match replaces {
-            true => {
-                Command::CheckContent(Box::new(ContentCheck::Report { interview, report, score }))
-            }
-            false => Command::Act {
-                interview,
-                act: Box::new(RoomCommand::ReportReady { report, score }),
-            },
+        Ok(Some(if replaces {
+            Command::CheckContent(Box::new(ContentCheck::Report { interview, report, score }))
+        } else {
+            Command::Act { interview, act: Box::new(RoomCommand::ReportReady { report, score }) }
         }))
     };
     let built: Result<_, Fault> = builder.desk.compute_from(None, read, work).await?;

@@ -166,9 +166,10 @@ fn cancellation(
     let (now, data) = (app.replica.now(), invitation_data_for(db, delivery.interview)?);
     let is_member = |data: &&InvitationData| data.room.part(to.id).is_some() && !is_hidden;
     if let Some(data) = data.as_ref().filter(|data| data.is_cancelled()).filter(is_member) {
-        return Ok(match data.is_past(now) {
-            true => Err(TOO_LATE),
-            false => to_member(app, data, to, Purpose::Update),
+        return Ok(if data.is_past(now) {
+            Err(TOO_LATE)
+        } else {
+            to_member(app, data, to, Purpose::Update)
         });
     }
     // The person was removed, or the interview erased. Only what they were told is left.

@@ -176,10 +176,7 @@ impl InvitationData {
 
     fn last_purpose(&self, to: PersonId) -> Purpose {
         let sent = self.sent_invitations.get(&to).map(|sent| sent.kind == EmailKind::Update);
-        match sent.unwrap_or(self.stored.sequence > 0) {
-            true => Purpose::Update,
-            false => Purpose::Invitation,
-        }
+        if sent.unwrap_or(self.stored.sequence > 0) { Purpose::Update } else { Purpose::Invitation }
     }
 
     /// Renders an email for one member.
@@ -366,11 +363,10 @@ impl InvitationData {
 
 impl JoinLink {
     fn words(&self) -> [String; 2] {
-        let words = match self.is_personal {
-            true => {
-                "Join with your personal link. You do not need an account. Please do not share it:"
-            }
-            false => "Join the interview here:",
+        let words = if self.is_personal {
+            "Join with your personal link. You do not need an account. Please do not share it:"
+        } else {
+            "Join the interview here:"
         };
         [words.to_owned(), self.url.clone()]
     }

@@ -168,9 +168,10 @@ impl<'a> Profile<'a> {
     /// Creates the profile if there is none, and restarts its retention period.
     fn touch(&self) -> ApplyResult<()> {
         people::existing(self.db, self.person)?;
-        let row = match self.is_scoped {
-            true => "(person, scope, updated_at) VALUES (?1, ?2, ?3)",
-            false => "(person, updated_at) VALUES (?1, ?3)",
+        let row = if self.is_scoped {
+            "(person, scope, updated_at) VALUES (?1, ?2, ?3)"
+        } else {
+            "(person, updated_at) VALUES (?1, ?3)"
         };
         let mut upsert = self.db.prepare_cached(&format!(
             "INSERT INTO candidate_profile {row} ON CONFLICT DO UPDATE SET updated_at = ?3"
@@ -229,9 +230,10 @@ impl<'a> Profile<'a> {
         self.record(ProfileChange::CvUploaded)?;
         self.delete_cv()?;
         uploaded_files::complete(self.db, at, by, (self.person, APPLICATION_CV), file)?;
-        let row = match self.is_scoped {
-            true => "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)",
-            false => "VALUES (?1, ?4, ?5, ?6, ?7)",
+        let row = if self.is_scoped {
+            "VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)"
+        } else {
+            "VALUES (?1, ?4, ?5, ?6, ?7)"
         };
         for scope in &self.scopes {
             self.db.prepare_cached(&format!("INSERT INTO candidate_cv {row}"))?.execute(
@@ -270,9 +272,10 @@ impl<'a> Profile<'a> {
 fn check_correction(db: &Connection, envelope: &Envelope, person: PersonId) -> ApplyResult<()> {
     let (author, person) =
         (people::existing(db, author(envelope)?)?, people::existing(db, person)?);
-    match query::candidate_access::may_correct(db, &author, &person)? {
-        true => Ok(()),
-        false => Err(not_correctable().into()),
+    if query::candidate_access::may_correct(db, &author, &person)? {
+        Ok(())
+    } else {
+        Err(not_correctable().into())
     }
 }
 

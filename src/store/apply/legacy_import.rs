@@ -132,9 +132,10 @@ fn fill_in_email(
         return Ok(());
     }
     // Keep a name that the person has set.
-    let name = match person.display_name.starts_with(NO_NAME) {
-        true => &known.display_name,
-        false => &person.display_name,
+    let name = if person.display_name.starts_with(NO_NAME) {
+        &known.display_name
+    } else {
+        &person.display_name
     };
     db.prepare_cached("UPDATE person SET email = ?2, display_name = ?3 WHERE id = ?1")?
         .execute([&id.to_string(), known.email.as_str(), name])?;

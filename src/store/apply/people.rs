@@ -340,9 +340,10 @@ pub(super) fn insert_session(db: &Connection, session: &Session) -> ApplyResult<
 /// tokens have their own limit.
 fn end_unused(db: &Connection, new: &Session) -> ApplyResult<()> {
     // Opening one guest link many times must not end the session of another.
-    let rank = match query::position_access::known(db)? {
-        true => "row_number() OVER (PARTITION BY interview ORDER BY expires_at DESC, id DESC),",
-        false => "",
+    let rank = if query::position_access::known(db)? {
+        "row_number() OVER (PARTITION BY interview ORDER BY expires_at DESC, id DESC),"
+    } else {
+        ""
     };
     db.prepare_cached(&format!(
         "DELETE FROM session WHERE id IN (

@@ -126,8 +126,9 @@ fn line(input: &mut impl BufRead, bytes_max: u64) -> Result<Vec<u8>, BackupError
         return Ok(line);
     }
     let is_ours = line.starts_with(MAGIC.as_bytes()) || line.starts_with(b"{");
-    Err(BackupError::refused(match is_ours {
-        true => "it ends within its header",
-        false => "it is not a Greenroom backup",
+    Err(BackupError::refused(if is_ours {
+        "it ends within its header"
+    } else {
+        "it is not a Greenroom backup"
     }))
 }

@@ -180,9 +180,10 @@ fn references(db: &Connection) -> Result<String, String> {
         broken.take(PROBLEMS_MAX as usize).collect()
     };
     let broken = query().map_err(|error| error.to_string())?;
-    match broken.is_empty() {
-        true => Ok("all foreign keys are valid".to_owned()),
-        false => Err(broken.join("; ")),
+    if broken.is_empty() {
+        Ok("all foreign keys are valid".to_owned())
+    } else {
+        Err(broken.join("; "))
     }
 }
 

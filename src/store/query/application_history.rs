@@ -55,14 +55,11 @@ fn events(
     position: PositionId,
     person: PersonId,
 ) -> Result<Vec<ApplicationEvent>, Fault> {
-    let sql = match position_access::known(db)? {
-        true => {
-            "SELECT * FROM application_event WHERE person = ?1 AND position = ?2 ORDER BY number"
-        }
-        false => {
-            "SELECT 'added' AS kind, '' AS reason, NULL AS by, at FROM applicant
-             WHERE person = ?1 AND position = ?2"
-        }
+    let sql = if position_access::known(db)? {
+        "SELECT * FROM application_event WHERE person = ?1 AND position = ?2 ORDER BY number"
+    } else {
+        "SELECT 'added' AS kind, '' AS reason, NULL AS by, at FROM applicant
+         WHERE person = ?1 AND position = ?2"
     };
     let mut found: Vec<ApplicationEvent> = db
         .prepare_cached(sql)?

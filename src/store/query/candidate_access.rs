@@ -310,9 +310,10 @@ pub fn candidacies(
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
-    let approved = match position_access::known(db)? {
-        true => "a.position IS NOT NULL AND m.unassigned IS NULL",
-        false => "EXISTS (SELECT 1 FROM applicant WHERE position = a.position AND person = ?1)",
+    let approved = if position_access::known(db)? {
+        "a.position IS NOT NULL AND m.unassigned IS NULL"
+    } else {
+        "EXISTS (SELECT 1 FROM applicant WHERE position = a.position AND person = ?1)"
     };
     let found = db
         .prepare_cached(&format!(

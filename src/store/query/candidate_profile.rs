@@ -173,12 +173,11 @@ pub fn changes_in(
     if !known(db)? {
         return Ok(Vec::new());
     }
-    let applies = match position_access::known(db)? {
-        true => {
-            "?2 IS NULL OR scopes IS NULL OR EXISTS (SELECT 1 FROM json_each(scopes)
-                 WHERE value IN (SELECT value FROM json_each(?2)))"
-        }
-        false => "?2 IS ?2",
+    let applies = if position_access::known(db)? {
+        "?2 IS NULL OR scopes IS NULL OR EXISTS (SELECT 1 FROM json_each(scopes)
+             WHERE value IN (SELECT value FROM json_each(?2)))"
+    } else {
+        "?2 IS ?2"
     };
     let sql =
         format!("SELECT * FROM candidate_change WHERE person = ?1 AND ({applies}) ORDER BY number");

@@ -82,12 +82,13 @@ fn site(db: &Connection) -> Result<Option<SiteCaKey>, Fault> {
 /// Counts the credentials that are valid at a time.
 pub fn given_out(db: &Connection, now: Time) -> Result<CredentialCounts, Fault> {
     let count = |sql: &str| db.query_row(sql, [now.0], |row| row.get::<_, i64>(0));
-    let tokens = match schema_version::current(db)? < KEYS {
-        true => 0,
-        false => count(
+    let tokens = if schema_version::current(db)? < KEYS {
+        0
+    } else {
+        count(
             "SELECT count(*) FROM api_token AS t JOIN session AS s ON s.id = t.session
-             WHERE s.revoked_at IS NULL AND s.expires_at > ?1",
-        )?,
+         WHERE s.revoked_at IS NULL AND s.expires_at > ?1",
+        )?
     };
     let shares = count("SELECT count(*) FROM share WHERE revoked_at IS NULL AND expires_at > ?1")?;
     let invites = count(&format!(

@@ -233,15 +233,15 @@ pub fn decisions(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDe
 /// The kit pinned to a live interview. One from before pinning gets the newest stored version;
 /// built-in kits are left to the caller.
 pub fn kit(db: &Connection, interview: InterviewId) -> Result<Option<Kit>, Fault> {
-    let body: Option<String> = match known(db)? {
-        true => db
-            .prepare_cached(
-                "SELECT p.body FROM interview_kit AS i JOIN pinned_kit AS p ON p.sha256 = i.kit
-                 WHERE i.interview = ?1",
-            )?
-            .query_row([interview.to_string()], |row| row.get(0))
-            .optional()?,
-        false => None,
+    let body: Option<String> = if known(db)? {
+        db.prepare_cached(
+            "SELECT p.body FROM interview_kit AS i JOIN pinned_kit AS p ON p.sha256 = i.kit
+         WHERE i.interview = ?1",
+        )?
+        .query_row([interview.to_string()], |row| row.get(0))
+        .optional()?
+    } else {
+        None
     };
     if let Some(body) = body {
         return Ok(Some(serde_json::from_str(&body)?));

@@ -81,9 +81,10 @@ pub fn tokens(db: &Connection, person: PersonId, now: Time) -> Result<Vec<ApiTok
 }
 
 fn of_row(row: &rusqlite::Row<'_>, version: u32) -> Result<ApiToken, rusqlite::Error> {
-    let last_used_on = match version < SUCCESSORS {
-        true => None,
-        false => row.get::<_, Option<i64>>("last_used_on")?.map(Day),
+    let last_used_on = if version < SUCCESSORS {
+        None
+    } else {
+        row.get::<_, Option<i64>>("last_used_on")?.map(Day)
     };
     Ok(ApiToken {
         session: id(row, "session")?,
@@ -117,10 +118,7 @@ pub fn keys(db: &Connection) -> Result<Option<StoredKeys>, Fault> {
         .prepare_cached("SELECT public_key, until FROM former_key ORDER BY until DESC")?
         .query_map([], |row| Ok((row.get(0)?, time(row, "until")?)))?
         .collect::<Result<_, _>>()?;
-    let next = match version < SUCCESSORS {
-        true => None,
-        false => next(db)?,
-    };
+    let next = if version < SUCCESSORS { None } else { next(db)? };
     Ok(Some(StoredKeys { signing_key, made_at: made.map_or(founded, Time), former, next }))
 }
 

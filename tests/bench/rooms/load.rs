@@ -97,9 +97,10 @@ pub async fn deliver(
             let echo = (n == last).then(|| echoes.clone());
             listening.spawn(listen(stream, window, echo));
             let speaker = Speaker { n, sink, durable, window, echoes: echoes.clone() };
-            match n < SPEAKERS {
-                true => speaking.spawn(speaker.speak(pause)),
-                false => speaking.spawn(speaker.stay()),
+            if n < SPEAKERS {
+                speaking.spawn(speaker.speak(pause))
+            } else {
+                speaking.spawn(speaker.stay())
             };
         }
     }
@@ -111,9 +112,12 @@ pub async fn deliver(
     }
     while speaking.join_next().await.is_some() {}
     took.sort_unstable();
-    let at = |share: f64| match took.is_empty() {
-        true => f64::NAN,
-        false => f64::from(took[((took.len() - 1) as f64 * share) as usize]) / 1_000.0,
+    let at = |share: f64| {
+        if took.is_empty() {
+            f64::NAN
+        } else {
+            f64::from(took[((took.len() - 1) as f64 * share) as usize]) / 1_000.0
+        }
     };
     Measurement {
         per_second: frames as f64 / time.as_secs_f64(),
@@ -166,9 +170,10 @@ impl Speaker {
     fn frame(&self, number: u64) -> Value {
         let (n, filling) = (self.n, "w".repeat(PADDING));
         let words = format!("@{n}.{number}.{}.{filling}", self.window.began.elapsed().as_micros());
-        match self.durable {
-            true => json!({"type": "say", "id": format!("{n}.{number}"), "text": words}),
-            false => json!({"type": "partial", "text": words}),
+        if self.durable {
+            json!({"type": "say", "id": format!("{n}.{number}"), "text": words})
+        } else {
+            json!({"type": "partial", "text": words})
         }
     }
 }

@@ -71,9 +71,10 @@ pub(crate) fn safetensors(
     for (name, shape) in shapes {
         let start = data.len();
         for number in (0..shape.iter().product()).map(|at| value(&name, at)) {
-            match half {
-                true => data.extend(to_half(number).to_le_bytes()),
-                false => data.extend(number.to_le_bytes()),
+            if half {
+                data.extend(to_half(number).to_le_bytes())
+            } else {
+                data.extend(number.to_le_bytes())
             }
         }
         let dtype = if half { "F16" } else { "F32" };

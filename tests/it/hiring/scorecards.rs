@@ -173,9 +173,10 @@ async fn scorecards_are_revealed_to_each_interviewer_after_submitting() {
         (&ben, false, "open 1, closed 1, closed 0, closed 0"),
         (&ben, true, "open 2, open 2, open 2, open 2"),
     ] {
-        match submits {
-            false => who.api.put(&own, card(&COMPETENCIES, 4)).await.ok(200),
-            true => who.api.post(&format!("{own}/submit"), json!({})).await.ok(200),
+        if !submits {
+            who.api.put(&own, card(&COMPETENCIES, 4)).await.ok(200)
+        } else {
+            who.api.post(&format!("{own}/submit"), json!({})).await.ok(200)
         };
         let mut seen = Vec::new();
         for person in [&ann, &ben, &manager, &org.admin, &guest, &watcher, &other] {

@@ -222,10 +222,7 @@ async fn sockets_of_one_person_share_a_rate_limit() {
         for _ in 0..4 {
             let answer = |f: &Value| f["type"] == "pong" || f["code"] == "rate.limited";
             let frame = socket.find("an answer".to_owned(), answer).await;
-            match frame["type"] == "pong" {
-                true => passed += 1,
-                false => refused += 1,
-            }
+            if frame["type"] == "pong" { passed += 1 } else { refused += 1 }
         }
     }
     assert!(passed >= 32 && refused > 0, "{passed} passed, {refused} refused");

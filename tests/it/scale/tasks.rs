@@ -64,9 +64,10 @@ async fn closing_the_position_or_withdrawing_the_candidate_ends_every_task() {
         team.schedule(&candidate, "second", 3).await;
         assert_eq!(tasks(&team).await, ["interview", "card", "cards_missing", "decision"]);
         let (api, withdraw) = (&team.manager.api, format!("/candidates/{candidate}"));
-        match closes {
-            true => drop(api.post(&team.path("/close"), json!({})).await.ok(200)),
-            false => assert_eq!(api.delete(&team.path(&withdraw)).await.status, 204),
+        if closes {
+            drop(api.post(&team.path("/close"), json!({})).await.ok(200))
+        } else {
+            assert_eq!(api.delete(&team.path(&withdraw)).await.status, 204)
         }
         assert_eq!(tasks(&team).await, NONE);
         team.open_position().await;

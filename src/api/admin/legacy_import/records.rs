@@ -206,9 +206,10 @@ impl LegacyParser<'_> {
     }
 
     fn check_time(&self, name: &str, at: Time) -> Result<(), String> {
-        match at > self.now.plus_ms(bounds::AHEAD_MS) {
-            true => Err(format!("{name} is in the future")),
-            false => Ok(()),
+        if at > self.now.plus_ms(bounds::AHEAD_MS) {
+            Err(format!("{name} is in the future"))
+        } else {
+            Ok(())
         }
     }
 }

@@ -16,9 +16,10 @@ fn turns(c: char) -> bool {
 /// Replaces Arabic presentation forms with their base letters.
 pub(super) fn as_typed(text: &str) -> String {
     let drawn = |c: char| matches!(c, '\u{fb50}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}');
-    match text.contains(drawn) {
-        true => ComposingNormalizerBorrowed::new_nfkc().normalize(text).into_owned(),
-        false => text.to_owned(),
+    if text.contains(drawn) {
+        ComposingNormalizerBorrowed::new_nfkc().normalize(text).into_owned()
+    } else {
+        text.to_owned()
     }
 }
 

@@ -91,9 +91,10 @@ fn listed(line: usize, mailboxes: Vec<Mailbox>, whole: &str) -> Vec<ListedPerson
             _ => format!("\"{}\" <{address}>", name.replace('"', "\\\"")),
         };
         let person = ListedPerson::new(line, &text, &name, &address);
-        people.push(match has_lone_name && name.is_empty() {
-            true => person.rejected("the row has a second address; put each person on a new line"),
-            false => person,
+        people.push(if has_lone_name && name.is_empty() {
+            person.rejected("the row has a second address; put each person on a new line")
+        } else {
+            person
         });
     }
     match people.as_mut_slice() {

@@ -66,9 +66,10 @@ impl ListedPerson {
 
     /// The name, or else the part of the address before the @.
     pub fn display_name(&self) -> &str {
-        match self.name.is_empty() {
-            true => self.email.split('@').next().unwrap_or_default(),
-            false => &self.name,
+        if self.name.is_empty() {
+            self.email.split('@').next().unwrap_or_default()
+        } else {
+            &self.name
         }
     }
 
@@ -168,9 +169,10 @@ impl NameParts {
             (false, false) => (first, last),
         };
         let is_east_asian = |text: &str| text.chars().all(|c| c >= '\u{3040}');
-        match is_east_asian(&first) && is_east_asian(&last) {
-            true => format!("{last}{middle}{first}"),
-            false => format!("{first} {middle} {last}").trim().to_owned(),
+        if is_east_asian(&first) && is_east_asian(&last) {
+            format!("{last}{middle}{first}")
+        } else {
+            format!("{first} {middle} {last}").trim().to_owned()
         }
     }
 }

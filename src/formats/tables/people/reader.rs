@@ -101,9 +101,10 @@ impl ListReader<'_> {
             Some(name) => sheet_named(sheets, name)?,
             None => lists.first().copied().or(sheets.first()).ok_or("the workbook is empty")?,
         };
-        let mut list = match sheet.rows.iter().all(|row| row.filled().count() == 1) {
-            true => self.text(&delimited::text_of(&sheet.rows, single_cell))?,
-            false => self.read(sheet.rows.clone(), sheet.rows.iter().map(tabbed))?,
+        let mut list = if sheet.rows.iter().all(|row| row.filled().count() == 1) {
+            self.text(&delimited::text_of(&sheet.rows, single_cell))?
+        } else {
+            self.read(sheet.rows.clone(), sheet.rows.iter().map(tabbed))?
         };
         list.sheets = sheets.iter().map(|sheet| sheet.name.clone()).collect();
         list.sheet = Some(sheet.name.clone());

@@ -80,9 +80,10 @@ pub(super) fn parse_transcription(
         let segments = parsed.segments.into_iter().flatten();
         segments.flat_map(|segment| segment.words.into_iter().flatten()).collect()
     };
-    let pieces: Vec<TimedPiece> = match options.quick {
-        true => Vec::new(),
-        false => parsed.words.filter(|words| !words.is_empty()).unwrap_or_else(of_segments),
+    let pieces: Vec<TimedPiece> = if options.quick {
+        Vec::new()
+    } else {
+        parsed.words.filter(|words| !words.is_empty()).unwrap_or_else(of_segments)
     };
     let words = as_written(&text, pieces).into_iter().map(|piece| {
         let (from, to) = spoken(piece.start, piece.end, &passage.voiced);

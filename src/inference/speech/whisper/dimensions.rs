@@ -144,9 +144,8 @@ impl WhisperDimensions {
     /// The alignment heads. If none are known, all heads in the decoder's upper half, most of which
     /// attend to the word being generated.
     pub(super) fn alignment_heads(&self) -> Vec<HeadIndex> {
-        let known = self.known().map_or(&[][..], |known| match self.is_multilingual() {
-            true => known.others,
-            false => known.english,
+        let known = self.known().map_or(&[][..], |known| {
+            if self.is_multilingual() { known.others } else { known.english }
         });
         if !known.is_empty() {
             return known.to_vec();

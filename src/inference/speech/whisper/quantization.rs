@@ -78,10 +78,8 @@ impl GgmlType {
 fn read_block(bits: usize, lowest: bool, block: &[u8], out: &mut [f32; BLOCK]) {
     let scale = half([block[0], block[1]]);
     let middle = -(f32::from(1_u8 << (bits - 1))) * scale;
-    let (least, rest) = match lowest {
-        true => (half([block[2], block[3]]), &block[4..]),
-        false => (middle, &block[2..]),
-    };
+    let (least, rest) =
+        if lowest { (half([block[2], block[3]]), &block[4..]) } else { (middle, &block[2..]) };
     if bits == 8 {
         for (out, byte) in out.iter_mut().zip(rest) {
             *out = f32::from(byte.cast_signed()) * scale;

@@ -172,9 +172,12 @@ pub(super) fn for_achievement(line: &str) -> KitQuestion {
 fn fill((text, points): &Template, subject: &str) -> KitQuestion {
     // "Acme Ltd." at the end of a sentence has one full stop.
     let ending = format!("{}.", subject.trim_end_matches('.'));
-    let filled = |text: &str| match text.contains("{}.") {
-        true => text.replacen("{}.", &ending, 1),
-        false => text.replacen("{}", subject, 1),
+    let filled = |text: &str| {
+        if text.contains("{}.") {
+            text.replacen("{}.", &ending, 1)
+        } else {
+            text.replacen("{}", subject, 1)
+        }
     };
     KitQuestion {
         text: filled(text),

@@ -162,10 +162,7 @@ fn emit_context_features(
 
 /// The score margin for employment at that date, or for the duration being the whole employment.
 pub(super) fn employed(sums: &LabelScores, length: bool) -> i32 {
-    match length {
-        true => sums[5] - sums[4],
-        false => sums[1].max(sums[2]).max(sums[3]) - sums[0],
-    }
+    if length { sums[5] - sums[4] } else { sums[1].max(sums[2]).max(sums[3]) - sums[0] }
 }
 
 /// The best of being employed, joining and leaving, with its margin.

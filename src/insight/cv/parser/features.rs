@@ -107,9 +107,10 @@ impl CvPage<'_> {
     /// Emits the features for a segment that starts or ends at this unit.
     pub(super) fn edge(&self, at: usize, begins: bool, emit: EmitFeature<'_>) {
         let unit = &self.units[at];
-        let (side, neighbour, gap) = match begins {
-            true => ("begin", at.checked_sub(1), unit.gap),
-            false => ("end", Some(at + 1), self.gap(at + 1)),
+        let (side, neighbour, gap) = if begins {
+            ("begin", at.checked_sub(1), unit.gap)
+        } else {
+            ("end", Some(at + 1), self.gap(at + 1))
         };
         let next = self.word(neighbour);
         emit(format_args!("{side} {gap} {}{}", self.shape(neighbour), unit.shape));

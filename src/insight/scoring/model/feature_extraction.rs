@@ -141,9 +141,10 @@ pub(super) fn answer(
         let other = LABELS.len() - 1;
         let plays =
             |outputs: &&ModelOutputs| outputs[..other].iter().any(|one| *one > outputs[other]);
-        let (ending, end) = match asked.ends_last {
-            true => ("structure/last ", labels.last()),
-            false => ("structure/end ", labels.iter().rev().find(plays)),
+        let (ending, end) = if asked.ends_last {
+            ("structure/last ", labels.last())
+        } else {
+            ("structure/end ", labels.iter().rev().find(plays))
         };
         for (label, name) in LABELS.iter().enumerate().take(other) {
             let each = || labels.iter().map(|outputs| outputs[label]);

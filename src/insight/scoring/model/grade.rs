@@ -57,9 +57,10 @@ impl ScoringModels {
     /// kind of question, except with older weights.
     pub(crate) fn answers(&self, read: &Predictions) -> i64 {
         let answered_share = read.of("clear") + read.of("partial") / 2;
-        match self.thresholds.contains_key(OPEN_END) && self.is_off_topic(read) {
-            true => answered_share.min((OFF_TOPIC_GRADE_MAX - 1_000) / 4),
-            false => answered_share,
+        if self.thresholds.contains_key(OPEN_END) && self.is_off_topic(read) {
+            answered_share.min((OFF_TOPIC_GRADE_MAX - 1_000) / 4)
+        } else {
+            answered_share
         }
     }
 

@@ -76,9 +76,10 @@ pub(super) fn forms(entry: &str) -> VerbForms {
     let mut parts = entry.split(':');
     let first = parts.next().unwrap_or_default();
     let base = first.trim_end_matches('+');
-    let stem = match first.ends_with('+') {
-        true => format!("{base}{}", &base[base.len() - 1..]),
-        false => base.to_owned(),
+    let stem = if first.ends_with('+') {
+        format!("{base}{}", &base[base.len() - 1..])
+    } else {
+        base.to_owned()
     };
     let past = parts.next().map_or_else(|| regular_past(base, &stem), str::to_owned);
     let participle = parts.next().map_or_else(|| past.clone(), str::to_owned);

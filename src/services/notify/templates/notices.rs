@@ -22,9 +22,10 @@ pub(crate) fn cancellation_notice(
 ) -> (Notice, String) {
     let details = &invitation.details;
     let when = icalendar::in_zone(details.starts_at, &details.time_zone);
-    let message = match still_scheduled {
-        true => format!("You are no longer taking part in the interview on {when}."),
-        false => format!("The interview on {when} has been cancelled."),
+    let message = if still_scheduled {
+        format!("You are no longer taking part in the interview on {when}.")
+    } else {
+        format!("The interview on {when} has been cancelled.")
     };
     let event = CalendarInvite {
         uid: &icalendar::uid(interview),

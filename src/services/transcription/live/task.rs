@@ -291,9 +291,10 @@ impl SpeechLoop {
             PassageResult::Looked(Some(text)) => {
                 self.send_transcript(&range, &text, None, false).await;
                 let question_id = range.info.question_id;
-                let full_text = match self.answer_so_far.0 == question_id {
-                    true => format!("{} {text}", self.answer_so_far.1),
-                    false => text.clone(),
+                let full_text = if self.answer_so_far.0 == question_id {
+                    format!("{} {text}", self.answer_so_far.1)
+                } else {
+                    text.clone()
                 };
                 self.room_handle
                     .send_interim(InterimText { question_id, text, whole: full_text })
@@ -332,9 +333,10 @@ impl SpeechLoop {
             is_final,
             words,
         });
-        match is_final {
-            true => self.room_handle.reply(frame).await,
-            false => self.room_handle.send_ephemeral(FrameTopic::Heard, frame),
+        if is_final {
+            self.room_handle.reply(frame).await
+        } else {
+            self.room_handle.send_ephemeral(FrameTopic::Heard, frame)
         }
     }
 }

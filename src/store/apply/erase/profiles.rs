@@ -38,12 +38,10 @@ pub(in crate::apply) fn cv(
     if !has(db, "candidate_cv")? {
         return Ok(());
     }
-    let (in_scope, is_unused) = match is_scoped(db)? {
-        true => (
-            "coalesce(scope = ?2, 1)",
-            "id NOT IN (SELECT file FROM candidate_cv WHERE person = ?1)",
-        ),
-        false => ("?2 IS ?2", "1"),
+    let (in_scope, is_unused) = if is_scoped(db)? {
+        ("coalesce(scope = ?2, 1)", "id NOT IN (SELECT file FROM candidate_cv WHERE person = ?1)")
+    } else {
+        ("?2 IS ?2", "1")
     };
     let id = person.to_string();
     let rows = format!("DELETE FROM candidate_cv WHERE person = ?1 AND {in_scope}");

@@ -99,9 +99,12 @@ async fn each_rephrased_hint_is_validated_separately() {
     let hints = fixture.answer["analysis"]["hints"].as_array().unwrap();
     let ours: Vec<String> = hints.iter().map(|hint| text(&hint["text"])).collect();
     assert!(ours.len() >= 2, "{hints:?}");
-    let fine = |ours: &String| match ours.contains('?') {
-        true => "What would somebody else at the desk have seen?",
-        false => "Tell how the desk worked once the new order was there.",
+    let fine = |ours: &String| {
+        if ours.contains('?') {
+            "What would somebody else at the desk have seen?"
+        } else {
+            "Tell how the desk worked once the new order was there."
+        }
     };
     let mut theirs: Vec<&str> = ours.iter().map(fine).collect();
     let invented = format!("{} It fell by 30 percent.", theirs[1]);

@@ -37,9 +37,10 @@ fn error(status: u16, message: &str, param: Option<&str>) -> Response {
 }
 
 fn ollama(request: &Request) -> Response {
-    match request.json()["reasoning_effort"] == "none" {
-        true => answer(EXAMPLE),
-        false => completion(json!({"content": "", "reasoning": "Okay, the user"}), "length"),
+    if request.json()["reasoning_effort"] == "none" {
+        answer(EXAMPLE)
+    } else {
+        completion(json!({"content": "", "reasoning": "Okay, the user"}), "length")
     }
 }
 
@@ -51,9 +52,10 @@ fn vllm(request: &Request) -> Response {
             'medium' or 'high'\"}]";
         return Response::new(400, json!({"object": "error", "message": message}));
     }
-    match body["chat_template_kwargs"]["enable_thinking"] == false {
-        true => answer(EXAMPLE),
-        false => completion(json!({"content": null, "reasoning_content": "Okay"}), "length"),
+    if body["chat_template_kwargs"]["enable_thinking"] == false {
+        answer(EXAMPLE)
+    } else {
+        completion(json!({"content": null, "reasoning_content": "Okay"}), "length")
     }
 }
 

@@ -215,10 +215,7 @@ fn texts(object: &Map<String, Value>, name: &str) -> Result<Vec<String>, String>
         let text = item.as_str().filter(|text| text.len() <= limit::QUESTION_BYTES_MAX);
         text.map(|text| text.replace('\0', "")).ok_or_else(wrong)
     };
-    match items.len() > NAMED_MAX {
-        true => Err(wrong()),
-        false => items.iter().map(text).collect(),
-    }
+    if items.len() > NAMED_MAX { Err(wrong()) } else { items.iter().map(text).collect() }
 }
 
 fn questions(record: &Map<String, Value>) -> Result<Vec<LegacyQuestion>, String> {

@@ -79,9 +79,10 @@ pub(super) fn asked_more(
 ) -> Option<(String, bool)> {
     let (name, words) = around.more.get(at % around.more.len().max(1))?;
     let question = &row.question;
-    let question = match words.starts_with(char::is_lowercase) {
-        true => format!("{} and {words}", question.trim_end_matches(['.', '?'])),
-        false => format!("{question} {words}"),
+    let question = if words.starts_with(char::is_lowercase) {
+        format!("{} and {words}", question.trim_end_matches(['.', '?']))
+    } else {
+        format!("{question} {words}")
     };
     let is_clear = row.answered == "clear" && row.has.contains(name);
     (row.asks == QuestionType::Story && row.answered != "declined").then_some((question, is_clear))

@@ -43,10 +43,10 @@ pub(super) fn learn_verdict(
     let mut add = |at: usize, question: &Document, answered: &str| {
         let asked = known[at].asked(question, topics);
         let found = feature_extraction::verdict(&predicted[at], asked, Features::named());
-        let wanted = std::array::from_fn(|k| match k < GRADE && ANSWER_OUTPUTS[k] == answered {
-            true => 1_000,
-            false => 0,
-        });
+        let wanted =
+            std::array::from_fn(
+                |k| if k < GRADE && ANSWER_OUTPUTS[k] == answered { 1_000 } else { 0 },
+            );
         examples.add(found, wanted, known[at].row.counts);
     };
     for (at, known) in known.iter().enumerate() {
