@@ -47,7 +47,7 @@ fn modules_of_a_folder_import_each_other_without_cycles() {
 }
 
 #[test]
-fn dependencies_are_what_we_may_pass_on() {
+fn dependencies_have_allowed_licences_and_sources() {
     let rules = supply::rules(&tree::read(supply::RULES));
     let crates = supply::built(&rules);
     assert!(crates.len() > 100, "cargo names what is built: {}", crates.len());
@@ -57,17 +57,17 @@ fn dependencies_are_what_we_may_pass_on() {
 }
 
 #[test]
-fn pure_folders_touch_nothing_outside() {
+fn pure_modules_do_no_io() {
     each(purity::check);
 }
 
 #[test]
-fn nobody_works_on_a_text_with_a_reader_in_hand() {
+fn no_analysis_runs_while_a_database_reader_is_held() {
     each(readers::check);
 }
 
 #[test]
-fn every_file_says_what_it_is_for() {
+fn every_file_has_a_doc_comment() {
     each(shape::check_doc);
 }
 
@@ -87,7 +87,7 @@ fn files_stay_small() {
 }
 
 #[test]
-fn the_product_does_not_stop_on_a_whim() {
+fn the_product_panics_only_on_named_invariants() {
     each(shape::check_panics);
 }
 
@@ -97,7 +97,7 @@ fn nothing_is_left_unfinished() {
 }
 
 #[test]
-fn every_thing_lives_with_its_noun() {
+fn no_file_has_a_catch_all_name() {
     demand(places::check_names(&tree::files("src")));
 }
 
@@ -108,12 +108,12 @@ fn the_top_of_the_repository_holds_what_the_design_lists() {
 }
 
 #[test]
-fn deep_folders_explain_their_choices() {
+fn complex_crates_have_a_design_note() {
     demand(places::check_designs(&tree::files("src")));
 }
 
 #[test]
-fn the_built_page_asks_nobody_outside() {
+fn the_built_app_loads_nothing_from_other_origins() {
     for path in tree::files("assets/web/dist") {
         if web::is_text(&path) {
             demand(web::check(&path, &tree::read(&path)));

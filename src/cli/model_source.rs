@@ -29,7 +29,7 @@ pub(super) type OpenModelFile<'a> = &'a mut dyn FnMut(&'static str) -> io::Resul
 struct DownloadProgress {
     bytes: Option<u64>,
     done: u64,
-    told: u64,
+    reported: u64,
 }
 
 /// The last error of a transfer. It names the URL and the next step, which an `io::Error` cannot.
@@ -159,16 +159,16 @@ pub(super) fn download(
 
 impl DownloadProgress {
     fn new(bytes: Option<u64>) -> DownloadProgress {
-        DownloadProgress { bytes, done: 0, told: 0 }
+        DownloadProgress { bytes, done: 0, reported: 0 }
     }
 
     fn add(&mut self, bytes: u64) -> Option<String> {
         self.done += bytes;
         let step = self.bytes.map_or(STEP_BYTES, |all| all.div_ceil(10).max(1));
-        if self.done / step == self.told {
+        if self.done / step == self.reported {
             return None;
         }
-        self.told = self.done / step;
+        self.reported = self.done / step;
         Some(match self.bytes {
             Some(all) => format!("  {} of {}", output::size(self.done), output::size(all)),
             None => format!("  {}", output::size(self.done)),
@@ -211,11 +211,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tenth_has_one_line() {
-        let mut progress = DownloadProgress { bytes: Some(100_000_000), done: 0, told: 0 };
+    fn progress_prints_one_line_per_tenth() {
+        let mut progress = DownloadProgress { bytes: Some(100_000_000), done: 0, reported: 0 };
         let lines: Vec<String> = (0..100).filter_map(|_| progress.add(1_000_000)).collect();
         assert_eq!((lines.len(), lines[0].as_str()), (10, "  10 MB of 100 MB"));
-        let mut unknown = DownloadProgress { bytes: None, done: 0, told: 0 };
+        let mut unknown = DownloadProgress { bytes: None, done: 0, reported: 0 };
         assert_eq!(unknown.add(1), None);
         assert_eq!(unknown.add(STEP_BYTES).as_deref(), Some("  51 MB"));
     }

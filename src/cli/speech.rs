@@ -134,13 +134,13 @@ fn status(settings: &Settings, json: bool) -> Result<(), CliError> {
     let folder = speech::folder(&settings.data_dir);
     let current = speech::current(&folder);
     if json {
-        let desk = TranscriptionScheduler::new(&folder, &settings.speech)
-            .with_way_out(transcription::http_sender());
-        let mut told = about(&desk.state());
-        told["installed"] = json!(current.ok().flatten());
-        told["language"] = json!(settings.speech.language);
-        told["url"] = json!(settings.speech.url);
-        return output::json(&told);
+        let scheduler = TranscriptionScheduler::new(&folder, &settings.speech)
+            .with_http_client(transcription::http_sender());
+        let mut status = about(&scheduler.state());
+        status["installed"] = json!(current.ok().flatten());
+        status["language"] = json!(settings.speech.language);
+        status["url"] = json!(settings.speech.url);
+        return output::json(&status);
     }
     match current {
         Ok(Some(installed)) => {
@@ -206,7 +206,7 @@ async fn read(
             let speech = serve::speech::from(settings)?;
             let folder = speech::folder(&settings.data_dir);
             let scheduler = TranscriptionScheduler::new(&folder, &speech);
-            Transcriber::Remote(Box::new(scheduler.with_way_out(transcription::http_sender())))
+            Transcriber::Remote(Box::new(scheduler.with_http_client(transcription::http_sender())))
         }
     };
     let language = settings.speech.language.clone();
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_wrong_sum_on_the_command_line_is_a_usage_error_and_a_dead_line_is_not() {
+    fn a_malformed_checksum_is_a_usage_error_and_an_interrupted_download_is_not() {
         let broke = ModelInstallError::BrokeOff(std::io::Error::other("gone"));
         for (why, exit) in [
             (ModelInstallError::BadSum("12".to_owned()), ExitKind::Usage),

@@ -80,9 +80,9 @@ async fn announce_to(replica: &Replica, node: u64) -> Option<u64> {
     let dialer = replica.inner.dialer.get()?;
     match dialer.dial(node, PeerService::Presence).await {
         Ok(peer) => peer.leader,
-        Err(no_way) => {
+        Err(error) => {
             // Changes in reachability are logged elsewhere.
-            tracing::debug!(%no_way, "cannot announce this node's address to another node");
+            tracing::debug!(%error, "cannot announce this node's address to another node");
             None
         }
     }

@@ -326,8 +326,8 @@ impl Replica {
         let Some(dialer) = self.inner.dialer.get() else { return Err(Unavailable::NoLeader) };
         match dialer.dial(node, PeerService::Http).await {
             Ok(peer) => Ok(peer.way),
-            Err(no_way) => {
-                tracing::debug!(%no_way, "a request could not be forwarded");
+            Err(error) => {
+                tracing::debug!(%error, "a request could not be forwarded");
                 Err(Unavailable::NoLeader)
             }
         }

@@ -65,8 +65,8 @@ impl Replica {
             return Some(own_build());
         }
         let dialer = self.inner.dialer.get()?;
-        if let Err(no_way) = dialer.dial(node, PeerService::Presence).await {
-            tracing::info!(%no_way, "cannot query a member's version");
+        if let Err(error) = dialer.dial(node, PeerService::Presence).await {
+            tracing::info!(%error, "cannot query a member's version");
             return None;
         }
         // The handshake has updated the peer addresses.

@@ -2,11 +2,17 @@
 //! released names are in the root crate's `compat`. Use the new names.
 
 use crate::scheduler::TranscriptionScheduler;
-use crate::speech::vad::SpeechSegmenter;
+use crate::speech::remote::SendTranscription;
+use crate::speech::vad::{AudioProblem, SpeechSegmenter};
 use greenroom_runtime::pool::Requester;
 
 #[doc(hidden)]
 impl TranscriptionScheduler {
+    /// Now [`Self::with_http_client`].
+    pub fn with_way_out(self, send: SendTranscription) -> TranscriptionScheduler {
+        self.with_http_client(send)
+    }
+
     /// Now [`Self::is_remote`].
     pub fn is_outside(&self) -> bool {
         self.is_remote()
@@ -20,6 +26,11 @@ impl TranscriptionScheduler {
 
 #[doc(hidden)]
 impl SpeechSegmenter {
+    /// Now [`Self::problem`].
+    pub fn trouble(&self) -> Option<AudioProblem> {
+        self.problem()
+    }
+
     /// Now [`Self::received_s`].
     pub fn heard_s(&self) -> f64 {
         self.received_s()

@@ -125,7 +125,7 @@ impl TranscriptionScheduler {
 
     /// Adds an HTTP client, so that the remote server is used if one is configured. Without a
     /// client the local model is always used.
-    pub fn with_way_out(self, ask: SendTranscription) -> TranscriptionScheduler {
+    pub fn with_http_client(self, ask: SendTranscription) -> TranscriptionScheduler {
         match RemoteTranscriber::new(&self.settings, ask) {
             Some(remote) => {
                 let places = Pool::new(pools::SPEECH_OUTSIDE);

@@ -313,7 +313,7 @@ impl RoomLoop {
                     self.roster.send_reply(from, protocol::refused(Some(&id), &refusal));
                     return;
                 }
-                self.waiting.push_back(QueuedRequest { from, by, id, wish: Some(request) });
+                self.waiting.push_back(QueuedRequest { from, by, id, request: Some(request) });
                 self.pump();
             }
             ClientFrame::Partial { question_id, text } => {

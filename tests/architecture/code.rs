@@ -264,7 +264,7 @@ mod tests {
     }
 
     #[test]
-    fn test_code_is_told_apart() {
+    fn test_code_is_recognised() {
         let text = "fn a() {}\n#[cfg(test)]\nuse x::{y};\nfn b() {}\n#[cfg(test)]\nmod tests {\n\
             fn c() {}\n}\nfn d() {}\n";
         let code = Code::new("src/domain/x.rs", text);

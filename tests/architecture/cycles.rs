@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cycle_is_seen_however_it_is_written_and_told_once() {
+    fn a_cycle_in_any_notation_is_reported_once() {
         for files in [
             [("src/http/a.rs", "use super::b::X;"), ("src/http/b.rs", "use crate::a;")],
             [("src/http/a/x.rs", "use crate::b;"), ("src/http/b.rs", "use super::a::X;")],
@@ -131,7 +131,7 @@ mod tests {
     }
 
     #[test]
-    fn ways_in_one_direction_parents_and_tests_are_free() {
+    fn one_way_imports_parents_and_tests_are_allowed() {
         for files in [
             [("src/http/a.rs", "use super::b::X;"), ("src/http/b.rs", "use std::fmt;")],
             [("src/http/a.rs", "mod x; use x::Y;"), ("src/http/a/x.rs", "use super::Z;")],

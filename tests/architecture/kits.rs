@@ -116,7 +116,7 @@ mod tests {
     }
 
     #[test]
-    fn a_kit_that_breaks_a_rule_is_seen() {
+    fn a_kit_that_breaks_a_rule_is_reported() {
         assert_eq!(check("assets/kits/baker.toml", &kit()).len(), 0);
         assert_eq!(check("assets/kits/cook.toml", &kit()).len(), 1);
         for (from, to) in [

@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changes_additions_and_losses_are_seen() {
+    fn changed_added_and_removed_migrations_are_reported() {
         let file = |name: &str, text: &str| (name.to_owned(), sum(text));
         let before = [file("a.sql", "one"), file("b.sql", "two")];
         let kept = list(&before);
@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sum_is_that_of_the_standard() {
+    fn the_checksum_matches_the_standard_vector() {
         let known = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
         assert_eq!(sum("abc"), known);
     }

@@ -75,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_say_nothing_are_seen() {
+    fn catch_all_names_are_reported() {
         for wrong in ["src/utils.rs", "src/room/helpers/mod.rs", "src/http/types.rs"] {
             assert_eq!(check_names(&owned(&[wrong])).len(), 1, "{wrong}");
         }
@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn strangers_at_the_top_are_seen() {
+    fn unexpected_top_level_entries_are_reported() {
         let entries =
             owned(&["src", "Cargo.toml", ".ci", "greenroom-data", "notes.txt", "scripts"]);
         let found = check_top(&entries, "/target\n/greenroom-data\nnotes.txt\n");
@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_note_is_seen() {
+    fn a_missing_note_is_reported() {
         let paths = owned(&["src/store/DESIGN.md", "src/room/DESIGN.md", "src/insight/DESIGN.md"]);
         let found = check_designs(&paths);
         assert_eq!(found.len(), 1);

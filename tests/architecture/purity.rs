@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn what_reaches_outside_is_seen() {
+    fn impure_calls_and_floats_are_reported() {
         for text in [
             "use std::fs;",
             "use std::{collections::BTreeMap, time::Instant};",
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn tests_comments_and_the_file_of_decimals_are_free() {
+    fn tests_comments_and_the_fixed_point_module_are_exempt() {
         for (path, text) in [
             ("src/domain/room.rs", "#[cfg(test)]\nmod tests {\n    use std::fs;\n    f64::MAX;\n}"),
             ("src/domain/room.rs", "// std::fs::read and f64\nuse std::collections::BTreeMap;"),

@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn work_beside_a_reader_is_seen_and_work_after_it_is_not() {
+    fn analysis_is_reported_only_inside_a_read() {
         for text in [
             "let read = move |db: &query::Connection| { let a = rows(db)?; Ok(engine.job(&a)) };",
             "let read = |db: &query::Connection| Ok(engine.job(&rows(db)?));",

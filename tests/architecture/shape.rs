@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_without_purpose_is_seen() {
+    fn a_file_without_purpose_is_reported() {
         for wrong in ["", "fn a() {}", "//!\n", "//! \n", "\n//! Late.", "// No doc."] {
             assert_eq!(check_doc(&code(wrong)).len(), 1, "{wrong:?}");
         }
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_function_is_seen_and_a_closed_one_forgotten() {
+    fn only_long_functions_are_reported() {
         let function = |lines: usize| format!("fn a() {{\n{}}}\n", "    b();\n".repeat(lines - 2));
         assert!(check_functions(&code(&function(70).repeat(3))).is_empty());
         let found = check_functions(&code(&format!("{}{}", function(10), function(71))));
@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stop_without_a_reason_is_seen() {
+    fn a_panic_without_an_invariant_is_reported() {
         for wrong in [
             "a.unwrap();",
             "a\n    .unwrap();",
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_for_later_is_seen() {
+    fn unfinished_code_is_reported() {
         for wrong in [
             "todo!()",
             "dbg!(a);",

@@ -282,7 +282,7 @@ mod tests {
     }
 
     #[test]
-    fn bans_and_copies_are_seen() {
+    fn bans_and_copies_are_reported() {
         let rules = rules(include_str!("../../.cargo/deny.toml"));
         let fine: Vec<Crate> =
             rules.licenses.allow.iter().map(|licence| krate("a", "v1.0.0", licence)).collect();
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn other_sources_are_seen() {
+    fn other_sources_are_reported() {
         let rules = rules(include_str!("../../.cargo/deny.toml"));
         let lock = |source: &str, sum: &str| {
             format!("[[package]]\nname = \"a\"\nversion = \"1.0.0\"\n{source}\n{sum}\n")

@@ -221,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_outside_are_seen() {
+    fn external_urls_are_reported() {
         for wrong in [
             "fetch('https://example.org/x')",
             "@import url(//fonts.example.org/a.css);",
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn the_handbook_names_addresses_and_leads_to_none() {
+    fn the_handbook_may_name_urls_but_not_load_them() {
         let page = "assets/web/dist/help/proxy.html";
         assert!(check(page, "<p>\nhttps://rooms.example.org</p>").is_empty());
         let found = check(page, "<p>\n<a href=\"https://rooms.example.org\">there</a></p>");
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn inline_code_is_seen() {
+    fn inline_code_is_reported() {
         for wrong in [
             "<script>alert(1)</script>",
             "<style>p{}</style>",

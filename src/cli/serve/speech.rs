@@ -28,7 +28,7 @@ pub(crate) fn from(settings: &Settings) -> Result<SpeechSettings, CliError> {
 /// Builds the transcription scheduler, and logs problems that users would otherwise run into.
 pub(super) fn scheduler(settings: &Settings, speech: &SpeechSettings) -> TranscriptionScheduler {
     let scheduler = TranscriptionScheduler::new(&speech::folder(&settings.data_dir), speech);
-    let scheduler = scheduler.with_way_out(transcription::http_sender());
+    let scheduler = scheduler.with_http_client(transcription::http_sender());
     match scheduler.state() {
         TranscriberState::Ready { reader, multilingual: false }
             if speech.language.as_deref() != Some("en") =>

@@ -104,9 +104,9 @@ pub async fn serve_socket(
                 return;
             }
         };
-        let Some((upstream, seat)) = reached else { break };
+        let Some((upstream, leader)) = reached else { break };
         let (leader_sink, leader_stream) = upstream.split();
-        let changed = leader_changed(app.replica.watch_leader_location(), seat);
+        let changed = leader_changed(app.replica.watch_leader_location(), leader);
         let end = tokio::select! {
             end = pump_to_leader(stream, leader_sink, &resume) => end,
             end = pump_to_client(app, leader_stream, sink, &resume) => end,
@@ -122,12 +122,12 @@ pub async fn serve_socket(
             TunnelEnd::Moved if !lock(&resume).can_resume() => break,
             TunnelEnd::Moved => {}
         }
-        tracing::debug!(interview = %tunnel.interview, ?seat, "a tunnel is reconnecting to the \
+        tracing::debug!(interview = %tunnel.interview, ?leader, "a tunnel is reconnecting to the \
             leader");
         if lock(&resume).is_welcomed() {
             until = Instant::now() + Duration::from_millis(limit::REDIAL_MS);
         }
-        if !next_leader(&mut leaders, seat, RETRY, until).await {
+        if !next_leader(&mut leaders, leader, RETRY, until).await {
             break;
         }
     }
@@ -143,14 +143,14 @@ async fn connect_to_leader(
     until: Instant,
 ) -> Option<(LeaderSocket, LeaderLocation)> {
     loop {
-        let seat = *leaders.borrow_and_update();
-        if seat != LeaderLocation::Nowhere {
-            match dial(app, tunnel, seat).await {
-                Ok(upstream) => return Some((upstream, seat)),
-                Err(error) => tracing::debug!(%error, ?seat, "cannot open a tunnel"),
+        let leader = *leaders.borrow_and_update();
+        if leader != LeaderLocation::Nowhere {
+            match dial(app, tunnel, leader).await {
+                Ok(upstream) => return Some((upstream, leader)),
+                Err(error) => tracing::debug!(%error, ?leader, "cannot open a tunnel"),
             }
         }
-        if !next_leader(leaders, seat, RETRY, until).await {
+        if !next_leader(leaders, leader, RETRY, until).await {
             return None;
         }
     }

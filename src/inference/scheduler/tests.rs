@@ -50,8 +50,8 @@ fn mock_scheduler() -> (TranscriptionScheduler, mpsc::UnboundedReceiver<PendingT
         }
         .boxed()
     };
-    let scheduler =
-        TranscriptionScheduler::new(Path::new("nowhere"), &settings()).with_way_out(Arc::new(ask));
+    let scheduler = TranscriptionScheduler::new(Path::new("nowhere"), &settings())
+        .with_http_client(Arc::new(ask));
     (TranscriptionScheduler { places: Pool::new(pools::SPEECH), ..scheduler }, begun)
 }
 

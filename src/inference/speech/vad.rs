@@ -149,8 +149,8 @@ impl SpeechSegmenter {
     }
 
     /// The current problem with the audio, if any.
-    pub fn trouble(&self) -> Option<AudioProblem> {
-        self.watch.trouble()
+    pub fn problem(&self) -> Option<AudioProblem> {
+        self.watch.problem()
     }
 
     /// Adds samples from -1 to 1.

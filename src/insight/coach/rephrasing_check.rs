@@ -164,13 +164,12 @@ fn quotes_are_valid(wording: &str, answer: &str) -> bool {
 fn closed(text: &str, single: bool) -> Option<(&str, &str)> {
     text.char_indices().find_map(|(at, c)| {
         let left = &text[at + c.len_utf8()..];
-        let ends = match single {
+        let ends = if single {
             // Within a word it is an apostrophe.
-            true => {
-                let inside = left.chars().next().is_some_and(char::is_alphanumeric);
-                matches!(c, '\'' | '’' | '‘' | '›') && !inside
-            }
-            false => matches!(c, '"' | '”' | '“' | '»' | '«'),
+            let inside = left.chars().next().is_some_and(char::is_alphanumeric);
+            matches!(c, '\'' | '’' | '‘' | '›') && !inside
+        } else {
+            matches!(c, '"' | '”' | '“' | '»' | '«')
         };
         ends.then(|| (&text[..at], left))
     })

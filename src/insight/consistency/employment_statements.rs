@@ -10,10 +10,11 @@ use super::super::text::{Document, Punctuation};
 pub(super) fn is_one_event(document: &Document, mention: &EmployerMention) -> bool {
     const NEXT: WordList =
         WordList::of("after and because before but since so then until when where which while who");
-    let between = match mention.name.end < mention.time.start {
+    let between = if mention.name.end < mention.time.start {
         // A "since" directly before the time is part of it.
-        true => mention.name.end..mention.time.start - 1,
-        false => mention.time.end..mention.name.start,
+        mention.name.end..mention.time.start - 1
+    } else {
+        mention.time.end..mention.name.start
     };
     let ends = |at: usize| document.tokens[at].after >= Punctuation::Comma;
     let mut gap = between.start.saturating_sub(1)..between.end;

@@ -23,7 +23,7 @@ pub(super) struct QueuedRequest {
     pub(super) from: ConnectionId,
     pub(super) by: PersonId,
     pub(super) id: String,
-    pub(super) wish: Option<ClientRequest>,
+    pub(super) request: Option<ClientRequest>,
 }
 
 /// The result of preparing a request.
@@ -49,12 +49,12 @@ impl RoomLoop {
     pub(super) fn pump(&mut self) {
         while self.preparing.is_none() {
             let Some(next) = self.waiting.front() else { return };
-            let is_answer = matches!(next.wish, Some(ClientRequest::Answer { .. }));
+            let is_answer = matches!(next.request, Some(ClientRequest::Answer { .. }));
             if (is_answer || self.may_be_overtaken) && !self.proposing.is_empty() {
                 return;
             }
             let Some(mut waiting) = self.waiting.pop_front() else { return };
-            let Some(request) = waiting.wish.take() else { continue };
+            let Some(request) = waiting.request.take() else { continue };
             match room_command(request) {
                 answer @ RoomCommand::Answer { .. } => self.prepare(waiting, answer),
                 command => self.check_and_propose(waiting, self.as_planned(command)),

@@ -198,10 +198,11 @@ impl PoolState {
             self.turns.remove(turn);
             let queue = self.waiting.get_mut(&requester)?;
             let request = queue.pop_front()?;
-            match queue.is_empty() {
-                true => drop(self.waiting.remove(&requester)),
+            if queue.is_empty() {
+                self.waiting.remove(&requester);
+            } else {
                 // A requester with more waiters goes to the back.
-                false => self.turns.push_back(requester),
+                self.turns.push_back(requester);
             }
             return Some((requester, request));
         }

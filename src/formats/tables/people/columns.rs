@@ -33,11 +33,12 @@ pub(super) fn find_header(rows: &[Row]) -> Option<(usize, usize)> {
     let rated = rows.iter().enumerate().take(HEADER_ROWS_MAX).filter_map(|(index, row)| {
         let fields = row.filled().take(COLUMNS_MAX).filter_map(field_of).map(|(field, _)| field);
         let fields: BTreeSet<ColumnField> = fields.filter(|field| *field != Other).collect();
-        let is_header = match index < first_data {
+        let is_header = if index < first_data {
             // One word above wider rows is a title.
-            true => !fields.is_empty() && (row.filled().count() > 1 || data_cells == 1),
+            !fields.is_empty() && (row.filled().count() > 1 || data_cells == 1)
+        } else {
             // The lines above a report's header may have its author's address.
-            false => fields.len() > 1 && fields.contains(&Email) && !row_has_address(row),
+            fields.len() > 1 && fields.contains(&Email) && !row_has_address(row)
         };
         is_header.then_some((index, fields.len()))
     });

@@ -29,7 +29,7 @@ fn names(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
+fn a_complete_model_replaces_the_previous_one() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
     assert_eq!(current(&folder).unwrap(), None);
@@ -52,7 +52,7 @@ fn a_model_is_in_use_once_it_is_whole_and_replaces_the_one_before() {
 }
 
 #[test]
-fn whatever_is_no_whole_model_changes_nothing() {
+fn an_invalid_file_changes_nothing() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
     let used = install(&folder, &synthetic::model()[..], None, "used").unwrap();
@@ -81,7 +81,7 @@ fn whatever_is_no_whole_model_changes_nothing() {
 }
 
 #[test]
-fn a_source_that_breaks_off_and_a_second_installation_are_told() {
+fn an_interrupted_or_concurrent_installation_is_an_error() {
     struct Broken;
     impl Read for Broken {
         fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
@@ -102,7 +102,7 @@ fn a_source_that_breaks_off_and_a_second_installation_are_told() {
 }
 
 #[test]
-fn what_somebody_has_changed_by_hand_is_named() {
+fn a_damaged_manifest_or_model_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let folder = folder(dir.path());
     let installed = install(&folder, &synthetic::model()[..], None, "x").unwrap();

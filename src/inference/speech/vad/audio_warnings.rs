@@ -165,7 +165,7 @@ impl AudioMonitor {
         };
     }
 
-    pub(super) fn trouble(&self) -> Option<AudioProblem> {
+    pub(super) fn problem(&self) -> Option<AudioProblem> {
         let had_voice = self.voice.frames > 0;
         let believed = if had_voice { DEAD_AFTER_VOICE_SECONDS } else { DEAD_SECONDS };
         if self.same >= believed * u64::from(self.rate) {

@@ -62,7 +62,7 @@ fn audio_problems(pcm: &[i16]) -> Vec<Option<AudioProblem>> {
         .chunks(1_600)
         .map(|piece| {
             segmenter.hear(piece);
-            segmenter.trouble()
+            segmenter.problem()
         })
         .collect();
     problems.dedup();

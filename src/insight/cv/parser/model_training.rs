@@ -34,7 +34,7 @@ struct EntryLabel {
 pub struct LabelledCv {
     /// The name of its layout.
     pub name: String,
-    told: Vec<EntryLabel>,
+    entries: Vec<EntryLabel>,
     text: String,
 }
 
@@ -48,12 +48,12 @@ pub fn parse(file: &str) -> Result<Vec<LabelledCv>, String> {
     for line in file.split_inclusive('\n') {
         if let Some(name) = line.strip_prefix("### ") {
             let name = name.trim().to_owned();
-            found.push(LabelledCv { name, told: Vec::new(), text: String::new() });
+            found.push(LabelledCv { name, entries: Vec::new(), text: String::new() });
         } else if let Some(cv) = found.last_mut() {
             match line.strip_prefix("= ") {
                 Some(label) => {
                     let wrong = || format!("{}: invalid label line: {}", cv.name, line.trim_end());
-                    cv.told.push(EntryLabel::parse(label.trim_end()).ok_or_else(wrong)?);
+                    cv.entries.push(EntryLabel::parse(label.trim_end()).ok_or_else(wrong)?);
                 }
                 None => cv.text.push_str(line),
             }
@@ -116,8 +116,9 @@ pub fn learn(cvs: &[LabelledCv]) -> String {
     let read = |cv: &LabelledCv| Document::read(&lexicon, &cv.text);
     let documents: Vec<Document> = cvs.iter().map(read).collect();
     let pages: Vec<CvPage<'_>> = documents.iter().map(CvPage::read).collect();
-    let stages =
-        |(page, cv): (&CvPage<'_>, &LabelledCv)| label_alignment::stages(page, &lexicon, &cv.told);
+    let stages = |(page, cv): (&CvPage<'_>, &LabelledCv)| {
+        label_alignment::stages(page, &lexicon, &cv.entries)
+    };
     let stages: Vec<_> = pages.iter().zip(cvs).map(stages).collect();
     let truths =
         pages.iter().zip(&stages).map(|(page, stages)| label_alignment::pieces(page, stages));
@@ -146,9 +147,9 @@ pub fn judge(cvs: &[LabelledCv]) -> CvEvaluation {
         let document = Document::read(&lexicon, &cv.text);
         let found = super::read(&document);
         let mut read: Vec<String> = found.iter().map(|found| line(&document, found)).collect();
-        judged.told += cv.told.len();
+        judged.told += cv.entries.len();
         judged.read += read.len();
-        for label in &cv.told {
+        for label in &cv.entries {
             let label = label.line(&lexicon);
             match read.iter().position(|read| *read == label) {
                 Some(at) => {

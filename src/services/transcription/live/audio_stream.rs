@@ -191,8 +191,8 @@ impl AudioStream {
     }
 
     /// The problem with the audio signal, if any.
-    pub(super) fn trouble(&self) -> Option<AudioProblem> {
-        self.segmenter.trouble()
+    pub(super) fn problem(&self) -> Option<AudioProblem> {
+        self.segmenter.problem()
     }
 
     /// Computes a passage's range so that rounding never makes two passages overlap.

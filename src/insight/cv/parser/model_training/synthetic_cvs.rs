@@ -40,7 +40,7 @@ struct CvGenerator<'a> {
     /// Start of the last generated entry, in months since year 0. Entries go back in time.
     month: u64,
     stage: EntryLabel,
-    told: Vec<EntryLabel>,
+    entries: Vec<EntryLabel>,
 }
 
 /// Generates CVs from a grammar, adding names and sentences from the labelled CVs.
@@ -63,10 +63,10 @@ pub fn made(grammar: &str, labelled: &[LabelledCv]) -> Result<Vec<LabelledCv>, S
             upper_case_headings,
             month: NOW,
             stage,
-            told: labels,
+            entries: labels,
         };
         let text = writer.expand("cv", DEPTH_MAX)?;
-        Ok(LabelledCv { name: format!("made {number}"), told: writer.told, text })
+        Ok(LabelledCv { name: format!("made {number}"), entries: writer.entries, text })
     };
     (0..CVS).map(one).collect()
 }
@@ -100,7 +100,7 @@ fn rules(grammar: &str, labelled: &[LabelledCv]) -> HashMap<String, GrammarRule>
     }
     let plain = |words: &&str| !words.contains(['{', '}']);
     for cv in labelled {
-        for label in &cv.told {
+        for label in &cv.entries {
             let names = match label.kind {
                 CareerStageKind::Work => ["labelled title", "labelled employer"],
                 CareerStageKind::Study => ["labelled degree", "labelled school"],
@@ -151,7 +151,7 @@ impl<'a> CvGenerator<'a> {
                     if name == "post" { CareerStageKind::Work } else { CareerStageKind::Study };
                 let next =
                     EntryLabel { employer: self.stage.employer.clone(), ..EntryLabel::default() };
-                self.told.push(EntryLabel { kind, ..std::mem::replace(&mut self.stage, next) });
+                self.entries.push(EntryLabel { kind, ..std::mem::replace(&mut self.stage, next) });
             }
             _ => return self.follow(name, depth),
         }
@@ -226,7 +226,7 @@ mod tests {
         let all = made(grammar, &[]).unwrap();
         let tabs = |cv: &LabelledCv| cv.text.matches('\t').count();
         assert!(all.iter().all(|cv| tabs(cv) != 1) && all.iter().any(|cv| tabs(cv) == 2));
-        let [_, second] = &all[0].told[..] else { panic!("{:?}", all[0]) };
+        let [_, second] = &all[0].entries[..] else { panic!("{:?}", all[0]) };
         assert_eq!(second.employer.as_deref(), Some("Oak Ward"));
         let (year, month) = second.begun.as_ref().unwrap().split_once('-').unwrap();
         assert!(all[0].text.ends_with(&format!("{month}/{year}\n")), "{:?}", all[0]);
@@ -252,6 +252,6 @@ mod tests {
         let labelled =
             super::super::parse(include_str!("../../../../../assets/careers/pages-1.txt"));
         let all = made(grammar, &labelled.unwrap()).unwrap();
-        assert!(all.iter().all(|cv| !cv.told.is_empty()));
+        assert!(all.iter().all(|cv| !cv.entries.is_empty()));
     }
 }

@@ -76,7 +76,7 @@ impl SpeechLoop {
         let transcribing = self.active.iter().find(|active| active.is_final);
         let since = transcribing.map(|active| active.since).or(queued_since);
         let behind_s = since.map_or(0, |since| since.elapsed().as_secs());
-        let problem = self.audio_stream.as_ref().and_then(AudioStream::trouble);
+        let problem = self.audio_stream.as_ref().and_then(AudioStream::problem);
         let now = SpeakerStatus {
             behind_s: if behind_s < BEHIND_SECONDS_MIN { 0 } else { behind_s },
             advice: problem.map(|issue| (issue.code(), issue.advice())).or(self.advice),
