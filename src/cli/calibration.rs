@@ -43,7 +43,7 @@ pub enum CalibrationCommand {
     },
     /// Train the answer model on a folder of labelled answers and print its weights; needs no node
     Learn {
-        /// Folder with files in the format of assets/reading
+        /// Folder with files in the format of tests/training/answers
         folder: PathBuf,
         /// Hold out one of five folds of questions (0 to 4) for evaluation
         #[arg(long, value_name = "FIFTH")]
@@ -52,7 +52,7 @@ pub enum CalibrationCommand {
     },
     /// Train the CV parser on labelled CVs and print its weights; needs no node
     Careers {
-        /// Files in the format of assets/careers
+        /// Files in the format of tests/training/cvs
         #[arg(required = true)]
         files: Vec<PathBuf>,
         /// List the errors of the built-in weights on these files instead
@@ -212,7 +212,7 @@ fn training_data_error(path: &Path, why: String, form: &str) -> CliError {
 fn careers(files: &[PathBuf], judge: bool) -> Result<(), CliError> {
     let (mut cvs, mut tenures, mut grammar) = (Vec::new(), String::new(), String::new());
     for path in files {
-        let wrong = |why| training_data_error(path, why, "assets/careers/README.md");
+        let wrong = |why| training_data_error(path, why, "tests/training/cvs/README.md");
         let text = std::fs::read_to_string(path).map_err(|error| wrong(error.to_string()))?;
         match path.extension().and_then(|of| of.to_str()) {
             Some("tsv") => tenures += &text,
@@ -229,7 +229,8 @@ fn careers(files: &[PathBuf], judge: bool) -> Result<(), CliError> {
         ));
         return Ok(());
     }
-    let wrong = |why| CliError::refused(why).next("assets/careers/README.md describes the format");
+    let wrong =
+        |why| CliError::refused(why).next("tests/training/cvs/README.md describes the format");
     let tenures = career_training::learn_stays(&tenures).map_err(wrong)?;
     if !grammar.is_empty() {
         cvs.extend(career_training::made(&grammar, &cvs).map_err(wrong)?);
@@ -238,7 +239,8 @@ fn careers(files: &[PathBuf], judge: bool) -> Result<(), CliError> {
 }
 
 fn learn(folder: &Path, without: Option<u64>) -> Result<(), CliError> {
-    let wrong = |path: &Path, why| training_data_error(path, why, "assets/reading/README.md");
+    let wrong =
+        |path: &Path, why| training_data_error(path, why, "tests/training/answers/README.md");
     let listed = std::fs::read_dir(folder).map_err(|error| wrong(folder, error.to_string()))?;
     let mut paths: Vec<PathBuf> = listed.flatten().map(|entry| entry.path()).collect();
     paths.sort_unstable();

@@ -26,7 +26,7 @@ def learn(greenroom):
     MODELS.mkdir(parents=True, exist_ok=True)
     for n in FIFTHS:
         with open(MODELS / f"{n}.tsv", "wb") as file:
-            command = [greenroom, "calibration", "learn", ROOT / "assets/reading", "--without", str(n)]
+            command = [greenroom, "calibration", "learn", ROOT / "tests/training/answers", "--without", str(n)]
             subprocess.run(command, stdout=file, check=True)
 
 

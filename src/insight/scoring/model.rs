@@ -2,7 +2,7 @@
 //! sentence's role, whether the question was answered, and a grade from 1 to 5.
 //!
 //! They are linear models over words, word classes and numeric features. Their integer weights are
-//! in a readable file, which `training` trains from the data in `assets/reading`.
+//! in a readable file, which `training` trains from the data in `tests/training/answers`.
 //!
 //! **Invariant:** every prediction is an integer sum over the text's features, so it is the same on
 //! every machine.

@@ -72,7 +72,7 @@ fn story_hints_apply_only_to_story_questions() {
 /// On labelled training answers, the rules fire on some and have few false positives.
 #[test]
 fn each_rule_fires_on_some_answers_and_is_mostly_correct() {
-    let text = include_str!("../../../../assets/reading/not-quite.txt");
+    let text = include_str!("../../../../tests/training/answers/not-quite.txt");
     let mut counts = std::collections::BTreeMap::<&str, [usize; 2]>::new();
     for row in text.split("\n\n").filter(|row| row.starts_with("# story")) {
         let mut lines = row.lines();

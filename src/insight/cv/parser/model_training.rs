@@ -38,7 +38,7 @@ pub struct LabelledCv {
     text: String,
 }
 
-/// Parses a file of labelled CVs in the format of `assets/careers/README.md`.
+/// Parses a file of labelled CVs in the format of `tests/training/cvs/README.md`.
 ///
 /// # Errors
 ///

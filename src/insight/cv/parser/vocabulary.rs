@@ -11,7 +11,7 @@ use crate::text::{Document, Punctuation};
 /// Words with their category letters. Lower case marks a job, firm, school, degree or place; upper
 /// case marks a heading's section.
 static WORDS: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| {
-    include_str!("../../../../assets/careers/words.tsv")
+    include_str!("../../../../assets/weights/words.tsv")
         .lines()
         .filter_map(|line| line.split_once('\t'))
         .collect()

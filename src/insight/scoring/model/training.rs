@@ -92,7 +92,7 @@ fn learn(
     let mut known: Vec<ParsedExample<'_>> =
         rows.iter().map(|row| ParsedExample::new(&lexicon, row)).collect();
     let mut file =
-        String::from("# Made by the lab from assets/reading; nobody edits it by hand.\n");
+        String::from("# Made by the lab from tests/training/answers; nobody edits it by hand.\n");
     learn_questions(&lexicon, rows, questions, &mut file);
     let topics = embeddings::learn(&known, &mut file);
     file.push_str("[say]\n");

@@ -2,7 +2,7 @@
 //!
 //! Written training CVs are tidy, and there are few per layout. The grammar adds uninformative
 //! names, unknown towns, and departments where an employer could be. Its format is described in
-//! `assets/careers/README.md`.
+//! `tests/training/cvs/README.md`.
 
 use std::collections::HashMap;
 
@@ -246,11 +246,11 @@ mod tests {
     #[test]
     fn built_in_grammar_generates_cvs() {
         let grammar = concat!(
-            include_str!("../../../../../assets/careers/layouts.rules"),
-            include_str!("../../../../../assets/careers/names.rules")
+            include_str!("../../../../../tests/training/cvs/layouts.rules"),
+            include_str!("../../../../../tests/training/cvs/names.rules")
         );
         let labelled =
-            super::super::parse(include_str!("../../../../../assets/careers/pages-1.txt"));
+            super::super::parse(include_str!("../../../../../tests/training/cvs/pages-1.txt"));
         let all = made(grammar, &labelled.unwrap()).unwrap();
         assert!(all.iter().all(|cv| !cv.entries.is_empty()));
     }

@@ -1,5 +1,5 @@
 //! Parses training data: answers and their labels. The bundled data is model-written and
-//! model-labelled. `assets/reading/README.md` describes the format.
+//! model-labelled. `tests/training/answers/README.md` describes the format.
 
 use greenroom_domain::analysis::{QuestionType, StarPart};
 
