@@ -1,11 +1,8 @@
-//! Build script. Rebuilds the web app and the handbook, which the binary embeds, if their sources
-//! changed.
+//! Builds the web app and the handbook, which the binary embeds, and passes on the commit id.
 //!
-//! A stamp file with the sources' hash is kept in `node_modules`, so an unchanged app costs nothing
-//! and this script never writes a file that it watches. `GREENROOM_UI=skip` embeds a placeholder
-//! page, for work on the server alone.
-//!
-//! It also passes the commit id to the compiler.
+//! Each step runs only if its inputs changed. Their hash is kept in `node_modules`, so this script
+//! never writes a file that it watches. `GREENROOM_UI=skip` builds neither, for work on the server
+//! alone.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -13,31 +10,27 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+const WEB: &str = "assets/web";
+const PACKAGES: [&str; 2] = ["package.json", "package-lock.json"];
+const APP: [&str; 7] =
+    ["build", "public", "src", "index.html", "svelte.config.js", "tsconfig.json", "vite.config.ts"];
+
+/// The handbook's contents, which links to every page.
+const INDEX: &str = "docs/handbook/index.md";
+
 fn main() {
     commit();
-    let web = PathBuf::from("assets/web");
-    let dist = web.join("dist");
+    let dist = Path::new(WEB).join("dist");
+    let built = dist.join("index.html").exists();
     println!("cargo::rerun-if-env-changed=GREENROOM_UI");
-    let sources = sources(&[&web, Path::new("assets/help"), Path::new("docs")]);
-    for path in sources.keys() {
-        println!("cargo::rerun-if-changed={}", path.display());
-    }
-    println!("cargo::rerun-if-changed={}", web.join("src").display());
-    println!("cargo::rerun-if-changed=docs");
     if std::env::var("GREENROOM_UI").as_deref() == Ok("skip") {
-        if !dist.join("index.html").exists() {
+        if !built {
             write_stub(&dist);
         }
         return;
     }
-    let stamp = web.join("node_modules").join(".greenroom-stamp");
-    let hash = hash(&sources);
-    let built = dist.join("index.html").exists();
-    if built && fs::read_to_string(&stamp).is_ok_and(|stored| stored == hash) {
-        return;
-    }
-    match build(&web) {
-        Ok(()) => fs::write(&stamp, hash).expect("the stamp of the web app can be written"),
+    match build(&dist) {
+        Ok(()) => {}
         Err(why) if built => {
             println!("cargo::warning=the web app is older than its sources: {why}");
         }
@@ -46,6 +39,56 @@ fn main() {
              Install Node 20.19 or newer, or set GREENROOM_UI=skip to build the server alone."
         ),
     }
+}
+
+/// Runs the steps that are out of date. Each one also follows any step before it.
+fn build(dist: &Path) -> Result<(), String> {
+    let web = Path::new(WEB);
+    let packages = watch(PACKAGES.map(|name| web.join(name)));
+    let app = watch(APP.map(|name| web.join(name)));
+    let handbook = watch(handbook_sources());
+    // The placeholder page comes without the handbook.
+    let mut stale = !dist.join("help").exists();
+    for (name, hash, arguments) in [
+        ("packages", packages, &["ci", "--no-audit", "--no-fund"][..]),
+        ("app", app, &["run", "build:app"]),
+        ("handbook", handbook, &["run", "build:handbook"]),
+    ] {
+        let stamp = web.join(format!("node_modules/.greenroom-{name}"));
+        let changed = !fs::read_to_string(&stamp).is_ok_and(|stored| stored == hash);
+        stale |= changed;
+        if changed || (stale && name != "packages") {
+            npm(web, arguments)?;
+            fs::write(&stamp, hash).map_err(|error| format!("{}: {error}", stamp.display()))?;
+        }
+    }
+    Ok(())
+}
+
+/// The handbook's contents, the pages that it lists, and their style and script.
+fn handbook_sources() -> Vec<PathBuf> {
+    let index = fs::read_to_string(INDEX).unwrap_or_default();
+    let links = index.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+    let pages = links.map(|link| Path::new(INDEX).with_file_name(link));
+    pages.filter(|page| page.is_file()).chain([INDEX.into(), "assets/help".into()]).collect()
+}
+
+/// Has Cargo watch these files and folders, and returns the hash of their contents.
+fn watch(paths: impl IntoIterator<Item = PathBuf>) -> String {
+    let mut waiting: Vec<PathBuf> = paths.into_iter().collect();
+    for path in &waiting {
+        println!("cargo::rerun-if-changed={}", path.display());
+    }
+    let mut files = BTreeMap::new();
+    while let Some(path) = waiting.pop() {
+        match fs::read_dir(&path) {
+            Ok(entries) => waiting.extend(entries.flatten().map(|entry| entry.path())),
+            Err(_) => drop(files.insert(path.clone(), fs::read(&path).ok())),
+        }
+    }
+    let mut hasher = DefaultHasher::new();
+    files.hash(&mut hasher);
+    format!("{:016x}", hasher.finish())
 }
 
 /// Sets `BUILD_COMMIT` for `--version`: `SOURCE_COMMIT` if the builder set it, else the checked-out
@@ -81,39 +124,6 @@ fn checked_out() -> Option<String> {
 fn git(arguments: &[&str]) -> Option<String> {
     let output = Command::new("git").args(arguments).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
-}
-
-/// Every source file of the web app and the handbook, with its content.
-fn sources(folders: &[&Path]) -> BTreeMap<PathBuf, Vec<u8>> {
-    let mut found = BTreeMap::new();
-    let mut folders: Vec<PathBuf> = folders.iter().map(|folder| folder.into()).collect();
-    while let Some(folder) = folders.pop() {
-        let Ok(entries) = fs::read_dir(&folder) else { continue };
-        for entry in entries.flatten() {
-            let path = entry.path();
-            let name = entry.file_name();
-            if name == "node_modules" || name == "dist" {
-                continue;
-            }
-            if path.is_dir() {
-                folders.push(path);
-            } else if let Ok(content) = fs::read(&path) {
-                found.insert(path, content);
-            }
-        }
-    }
-    found
-}
-
-fn hash(sources: &BTreeMap<PathBuf, Vec<u8>>) -> String {
-    let mut hasher = DefaultHasher::new();
-    sources.hash(&mut hasher);
-    format!("{:016x}", hasher.finish())
-}
-
-fn build(web: &Path) -> Result<(), String> {
-    npm(web, &["ci", "--no-audit", "--no-fund"])?;
-    npm(web, &["run", "build"])
 }
 
 fn npm(web: &Path, arguments: &[&str]) -> Result<(), String> {

@@ -1,8 +1,8 @@
 // Writes a .br and a .gz beside every text file of dist, so that the server compresses nothing at
-// run time.
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+// run time. Files that have not changed keep theirs.
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gunzipSync, gzipSync } from 'node:zlib';
 
 const DIST = new URL('../dist/', import.meta.url).pathname;
 const TEXT = /\.(html|js|css|svg|webmanifest|json|txt)$/;
@@ -15,6 +15,7 @@ let brotli = 0;
 for (const file of files(DIST)) {
   if (!TEXT.test(file) || statSync(file).size < WORTHWHILE_BYTES) continue;
   const body = readFileSync(file);
+  if (existsSync(`${file}.gz`) && gunzipSync(readFileSync(`${file}.gz`)).equals(body)) continue;
   const gz = gzipSync(body, { level: 9 });
   const br = brotliCompressSync(body, {
     params: {
@@ -22,8 +23,8 @@ for (const file of files(DIST)) {
       [constants.BROTLI_PARAM_SIZE_HINT]: body.length,
     },
   });
-  writeFileSync(`${file}.gz`, gz);
   writeFileSync(`${file}.br`, br);
+  writeFileSync(`${file}.gz`, gz);
   plain += body.length;
   gzip += gz.length;
   brotli += br.length;

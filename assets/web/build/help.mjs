@@ -1,7 +1,7 @@
 // Writes the handbook's pages into dist/help, in the look of the app: plain files, with one small script for search
 // and copying.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { preprocessCSS, resolveConfig } from 'vite';
 import { address, escaped, handbook } from './handbook.mjs';
 
@@ -28,6 +28,12 @@ const sections = pages.slice(1).flatMap(({ name, label, group, sections }) =>
   })),
 );
 writeFileSync(new URL('help/search.json', DIST), JSON.stringify(sections));
+// Remove what an earlier build wrote and this one did not.
+const current = [style, script, '/help/search.json', ...pages.map(({ name }) => `/help/${name}.html`)];
+for (const path of readdirSync(DIST, { recursive: true })) {
+  const stale = /^(help\/|assets\/help-)/.test(path) && !current.includes(`/${path.replace(/\.(br|gz)$/, '')}`);
+  if (stale) rmSync(new URL(path, DIST));
+}
 console.log(`handbook: ${pages.length} pages, ${sections.length} sections`);
 
 // Under a name that changes with the content, so that browsers may keep it.
