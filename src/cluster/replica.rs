@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicI64;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
+use futures_util::future::BoxFuture;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::Refusal;
@@ -121,7 +122,16 @@ impl Replica {
     }
 
     /// Like [`Replica::open`], for a node that shares its models with the others.
-    pub async fn open_with_models(
+    ///
+    /// An `async fn` is compiled in the crate that polls it. The box keeps openraft's code here.
+    pub fn open_with_models(
+        options: ReplicaOptions,
+        models: Option<Arc<dyn ModelFiles>>,
+    ) -> BoxFuture<'static, Result<Replica, Fault>> {
+        Box::pin(Replica::start(options, models))
+    }
+
+    async fn start(
         options: ReplicaOptions,
         models: Option<Arc<dyn ModelFiles>>,
     ) -> Result<Replica, Fault> {

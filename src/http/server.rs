@@ -105,13 +105,13 @@ pub async fn tcp(listener: TcpListener, config: ListenerConfig, mut stop: watch:
                 // Over a limit, drop the connection at once, so that the client can retry.
                 let Ok(permit) = permits.clone().try_acquire_owned() else { continue };
                 let Ok(counted) = config.crowd.enter(address.ip()) else { continue };
-                tokio::spawn(handshake(
+                spawn_connection(
                     stream,
                     address,
                     config.clone(),
                     stop.clone(),
                     (permit, counted.into()),
-                ));
+                );
             }
             Err(error) => back_off(&error).await,
         }
@@ -175,6 +175,18 @@ pub fn bind_unix(path: &Path) -> Result<UnixListener, Fault> {
         Ok(listener)
     };
     bind().map_err(|e| Fault::new(format!("cannot open {}", path.display()), e))
+}
+
+/// Not async, so that the connection's code is compiled here and not in the crate that polls
+/// [`tcp`], which is optimised for size.
+fn spawn_connection(
+    stream: TcpStream,
+    address: SocketAddr,
+    config: ListenerConfig,
+    stop: watch::Receiver<bool>,
+    permits: ConnectionPermits,
+) {
+    tokio::spawn(handshake(stream, address, config, stop, permits));
 }
 
 /// Detects whether a new connection uses TLS, then serves it.
