@@ -5,7 +5,7 @@
 // cargo-cyclonedx and cargo-about describe the crates (packaging/tools.sh installs them). This adds
 // what they cannot see: the bundled C libraries and the npm packages in the web app.
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -72,10 +72,13 @@ function cComponents(target) {
 function crateSbom(target) {
   const options = ['--format', 'json', '--spec-version', '1.5', '--no-build-deps'];
   cargo('cyclonedx', ...options, '--target', target, '--override-filename', 'sbom.cdx');
-  // The tool writes beside Cargo.toml, and names the root package by its path.
+  // The tool writes beside every Cargo.toml, and names the root package by its path.
   const file = join(ROOT, 'sbom.cdx.json');
   const sbom = JSON.parse(readFileSync(file, 'utf8').replaceAll(/path\+file:[^#"]*#/g, ''));
   rmSync(file);
+  for (const member of readdirSync(join(ROOT, 'src'), { withFileTypes: true })) {
+    if (member.isDirectory()) rmSync(join(ROOT, 'src', member.name, 'sbom.cdx.json'), { force: true });
+  }
   // It also lists optional dependencies that are not compiled.
   const tree = ['tree', '--locked', '--target', target, '--edges', 'normal', '--prefix', 'none'];
   const compiled = new Set(cargo(...tree).match(/^\S+ v\S+/gm));

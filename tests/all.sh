@@ -17,8 +17,9 @@
 #   packages    install, upgrade, roll back and remove the packages; needs root or sudo
 #   gates       accuracy, behaviour, stress, security cases, sizes and a soak (tests/gates)
 #
-# A failed step does not stop the others. The last lines list each step's result and every check
-# that this machine could not run. The output of each step is kept in target/steps.
+# A failed step does not stop the others. The last lines list each step's result (ok, FAIL, skipped,
+# or partial if it skipped some checks) and every check that this machine could not run.
+# The output of each step is kept in target/steps.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tests/install.sh
@@ -34,6 +35,10 @@ binary_steps=(eval rust browser schema handbook packages gates)
 binary=$PWD/target/debug/greenroom
 logs=target/steps
 FAILURE_LINES=30
+# A step that could check nothing exits with this code, as in Automake.
+SKIPPED=77
+# How tests report a check that they could not run. node:test marks those with a small hyphen.
+SKIP_LINE='^ *(skipped:|﹣) '
 
 # Whether any of these steps is selected.
 wanted() {
@@ -54,8 +59,8 @@ install_toolchain() {
   install_python
   if wanted format && ! cargo fmt --version >/dev/null 2>&1; then rustup component add rustfmt; fi
   if ! cargo clippy -V >/dev/null 2>&1; then rustup component add clippy; fi
-  # Clippy compiles our own crate, so one build gives both the binaries and the lints. A separate
-  # `cargo clippy` would check every dependency and the crate a second time.
+  # Clippy compiles our own crates, so one build gives both the binaries and the lints. A separate
+  # `cargo clippy` would check every dependency and those crates a second time.
   RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver 2>/dev/null || command -v clippy-driver)
   export RUSTC_WORKSPACE_WRAPPER
   cargo --version
@@ -82,24 +87,29 @@ step_install() {
 }
 
 # build.rs installs and builds the web app. `cargo build` would resolve other features than the
-# tests do and compile the crate a second time, so the binary always comes from `cargo test`.
+# tests do and compile every crate a second time, so the binary always comes from `cargo test`.
 step_build() {
   if wanted rust; then cargo test --no-run; else cargo test --no-run --test architecture; fi
 }
 
-step_format() { cargo fmt --check; }
+step_format() { cargo fmt --all --check; }
 
 step_lint() {
   bash tests/lint.sh
   python3 -m unittest discover --start-directory tests/lint
 }
 
-# Cargo repeats the warnings of targets that are built already, and builds the benchmarks.
+# Cargo repeats the warnings of targets that are built already, and builds the benchmarks. Every
+# Clippy release adds lints, so only warnings from the version in Cargo.toml fail the step.
 step_clippy() {
-  local output status=0
+  local output status=0 version
   output=$(cargo test --no-run --all-targets 2>&1) || status=$?
   printf '%s\n' "$output"
-  [ "$status" = 0 ] && ! grep -q '^warning' <<<"$output"
+  if [ "$status" != 0 ] || ! grep -q '^warning' <<<"$output"; then return "$status"; fi
+  version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+  if [[ $(rustc --version) == "rustc $version."* ]]; then return 1; fi
+  echo "skipped: the warnings in $logs/clippy.log are from a newer Rust than $version"
+  return "$SKIPPED"
 }
 
 step_web() {
@@ -151,9 +161,13 @@ in_order() {
     started=$SECONDS result=ok
     set +e
     (set -e && "step_$step") 2>&1 </dev/null | tee "$logs/$step.log"
-    [ "${PIPESTATUS[0]}" = 0 ] || result=FAIL
+    case ${PIPESTATUS[0]} in
+      0) if grep -qE "$SKIP_LINE" "$logs/$step.log"; then result=partial; fi ;;
+      "$SKIPPED") result=skipped ;;
+      *) result=FAIL ;;
+    esac
     set -e
-    printf '%-5s %-10s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
+    printf '%-7s %-10s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
   done
 }
 
@@ -171,14 +185,14 @@ finish() {
   local step
   printf '\n== Results (%ss)\n' "$SECONDS"
   cat "$logs/results"
-  grep -E '^ *(skipped|SKIPPED): |^\*\*\* ADVISORIES' "$logs"/*.log | sort -u || true
+  grep -E "$SKIP_LINE" "$logs"/*.log | sort -u || true
   # A CI service may show only the end of the output, so the causes are repeated there.
   for step in rust browser; do
     grep -s -A "$FAILURE_LINES" -m 1 -E '^(failures:|✖ failing tests:)$' "$logs/$step.log" |
       cut -c 1-240 || true
   done
   if grep -q '^FAIL' "$logs/results"; then fail "a step failed; its output is in $logs"; fi
-  echo "All passed"
+  echo "No check failed"
 }
 
 selected=("$@")
@@ -198,8 +212,9 @@ install_toolchain
 side_by_side "format build" "install lint"
 if grep -qE '^FAIL +(build|install) ' "$logs/results"; then finish; fi
 side_by_side "clippy" "web eval advisories"
-# The Rust tests use every core, and the gates measure time and its growth, so both run alone.
-in_order rust
-side_by_side "browser" "schema handbook packages"
+# The Rust tests use every core, the browser speaks in real time, and the gates measure the growth
+# of processor time, so each runs alone.
+in_order rust browser
+side_by_side "schema" "handbook packages"
 in_order gates
 finish

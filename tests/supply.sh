@@ -2,17 +2,16 @@
 # Known faults in what others wrote: cargo-deny with the public database of advisories. Licences, bans and sources are
 # asked too; without cargo-deny, `tests/architecture/supply.rs` has asked them already.
 #
-# Usage: supply.sh            skips, and says so, where the tool or its database cannot be had
+# Usage: supply.sh            exits with 77 (skipped) where the tool or its database cannot be had
 #        supply.sh --must     fails there: the nightly run has a network
 set -euo pipefail
 cd "$(dirname "$0")/.."
 rules=.cargo/deny.toml
 
 without() {
-  printf '\n*** ADVISORIES WERE NOT CHECKED: %s.\n' "$1" >&2
-  printf '*** Whether a dependency has a known fault is not known from this run; the nightly run asks.\n' >&2
+  echo "skipped: known vulnerabilities in dependencies, because $1"
   [ "${must:-}" = yes ] && exit 1
-  exit 0
+  exit 77
 }
 
 must=no

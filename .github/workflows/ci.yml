@@ -26,10 +26,12 @@ jobs:
         with:
           persist-credentials: false
 
-      - name: Rust stable
+      # The version in Cargo.toml, so that a new Clippy fails no unrelated change.
+      - name: Rust
         run: |
-          rustup toolchain install stable --profile minimal --component clippy,rustfmt
-          rustup default stable
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
+          rustup default "$version"
           echo "RUST_RELEASE=$(rustc --version | cut -d ' ' -f 2)" >> "$GITHUB_ENV"
 
       - uses: actions/setup-node@v6

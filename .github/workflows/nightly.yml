@@ -81,10 +81,12 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
 
-      - name: Half an hour at the stated load
+      - name: Ratios of times, and half an hour at the stated load
         run: |
           cargo build --release
-          GREENROOM_BIN=target/release/greenroom bash tests/gates/run.sh soak --minutes 30
+          export GREENROOM_BIN=target/release/greenroom
+          bash tests/gates/run.sh stress
+          bash tests/gates/run.sh soak --minutes 30
 
       - uses: actions/upload-artifact@v7
         if: always()
@@ -92,39 +94,6 @@ jobs:
           name: soak
           path: target/gates/report.*
           retention-days: 90
-
-  # A debug build reads slower than people talk, so the tests of a change leave this out.
-  speech:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@v6
-        with:
-          persist-credentials: false
-
-      - name: Rust stable
-        run: |
-          rustup toolchain install stable --profile minimal
-          rustup default stable
-
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 20
-
-      - name: Build
-        run: cargo build --release --locked
-
-      # The recordings come out of packages. Without them, or without the model, the tests skip themselves,
-      # which is no success here.
-      - name: People who speak, in a browser
-        shell: bash
-        run: |
-          sudo apt-get update -qq
-          npm ci --prefix tests/browser --no-audit --no-fund --silent
-          CHROMIUM_BIN=$(command -v chromium || command -v google-chrome)
-          export CHROMIUM_BIN GREENROOM_BIN="$PWD/target/release/greenroom"
-          node --test --test-reporter=spec --test-timeout=240000 tests/browser/speech.test.mjs | tee target/speech.log
-          grep -q 'skipped 0$' target/speech.log
 
   advisories:
     runs-on: ubuntu-24.04

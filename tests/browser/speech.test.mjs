@@ -43,7 +43,7 @@ let understood = '';
 
 before(async () => {
   await prepare();
-  if (silent) return console.error(`\nSKIPPED: nobody speaks in this run, for ${silent}\n`);
+  if (silent) return console.error(`skipped: speech in a browser, because ${silent}`);
   await server.start();
   const token = server.setupLink().split('#').at(-1);
   const account = { display_name: 'Amara Osei', email: 'amara@example.org', password: PASSWORD };
@@ -69,11 +69,6 @@ after(async () => {
 
 // A model, two voices, and a program that reads as fast as people talk.
 async function prepare() {
-  // Known without a download of 150 MB.
-  if (server.binary.includes('/debug/')) {
-    silent = 'a debug build reads slower than people talk; name an optimised one in GREENROOM_BIN';
-    return;
-  }
   let file;
   try {
     // The smallest model spells the same words differently from one playback to the next.
@@ -99,7 +94,7 @@ async function prepare() {
   for (const node of [server, ...others]) await greenroom(node, 'speech', 'install', file);
   const { took_s, audio_s } = JSON.parse(await greenroom(server, 'speech', 'read', parts[0].file));
   if (took_s > audio_s) {
-    silent = `this build needs ${took_s} s for ${audio_s} s of speech; name an optimised one`;
+    silent = `this build needs ${took_s} s for ${audio_s} s of speech`;
   }
 }
 

@@ -6,6 +6,8 @@ const THRESHOLDS = fileURLToPath(new URL('./thresholds.json', import.meta.url));
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 export const OUT = `${ROOT}target/gates/`;
 
+export const isDebugBuild = () => /\/debug\//.test(process.env.GREENROOM_BIN ?? '');
+
 const BOUNDS = {
   most: [(value, bound) => value <= bound, 'at most'],
   least: [(value, bound) => value >= bound, 'at least'],
@@ -48,7 +50,14 @@ export class Gate {
   skip(suite, id, why) {
     this.asked.add(`${suite}.${id}`);
     const what = `not measured: ${why}`;
-    this.add({ suite, id, what, value: null, bound: null, ok: true, why: null });
+    this.measures.push({ suite, id, what, value: null, bound: null, ok: true, why: null });
+    console.log(`skipped: ${suite}.${id}, because ${why}`);
+  }
+
+  // A ratio of wall-clock times. Only an optimised build is judged by it.
+  timing(suite, id, value, what) {
+    if (!isDebugBuild()) return this.measure(suite, id, value, what);
+    this.skip(suite, id, `a debug build is not judged by time (it measured ${shown(value)})`);
   }
 
   add(measure) {

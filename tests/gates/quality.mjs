@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { behaviour } from './behaviour.mjs';
-import { OUT, ROOT } from './gate.mjs';
+import { isDebugBuild, OUT, ROOT } from './gate.mjs';
 import { keep, pages } from './promises.mjs';
 import { Site } from './site.mjs';
 import { soak } from './soak.mjs';
@@ -163,7 +163,7 @@ const megabytes = (file) => statSync(file).size / 1e6;
 
 export function sizes(gate, { packages }) {
   const binary = process.env.GREENROOM_BIN;
-  if (/\/debug\//.test(binary)) {
+  if (isDebugBuild()) {
     gate.skip('quality', 'binary_megabytes', 'a debug build is no size that anybody installs');
   } else {
     gate.measure('quality', 'binary_megabytes', megabytes(binary), 'megabytes of the program');

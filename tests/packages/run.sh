@@ -13,7 +13,7 @@ fi
 obstacle=$(machine_obstacle)
 if [ -n "$obstacle" ]; then
   echo "skipped: $obstacle"
-  exit 0
+  exit 77
 fi
 
 name=rooms.example.org email=ada@example.org password="a bridge over four rivers"
