@@ -3,6 +3,7 @@
 
 mod close_reason;
 mod origin_check;
+mod ticket_check;
 mod upgrade_error;
 mod writer;
 
@@ -23,7 +24,6 @@ use greenroom_domain::limit;
 use greenroom_domain::person::Session;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
-use greenroom_http::auth::caller::login;
 use greenroom_http::auth::session_expiry::session_expires;
 use greenroom_http::connection::info::ConnectionInfo;
 use greenroom_http::connection::request_info::{RequestId, ThroughPeer};
@@ -44,6 +44,8 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::transcription::live::SocketSpeech;
 use origin_check::check_origin;
 pub(crate) use origin_check::path;
+pub(crate) use ticket_check::is_barred;
+use ticket_check::signed_in;
 use upgrade_error::no_upgrade;
 
 use crate::interview_context::interview_id;
@@ -314,31 +316,6 @@ async fn handshake(
             let why = reason(&last).unwrap_or(Closed::Left);
             send(sink, last).await;
             Err(why)
-        }
-    }
-}
-
-/// Whether the interview has been hidden from a ticket's holder since the ticket was issued.
-pub(crate) async fn is_barred(app: &SharedApp, holder: &TicketHolder) -> bool {
-    let TicketHolder { interview, person, .. } = *holder;
-    let read = move |db: &_| {
-        greenroom_store::query::position_access::hides_interview(db, interview, person)
-    };
-    app.replica.read(read).await.unwrap_or_else(|fault| {
-        tracing::error!(%fault, "cannot check the access to a room");
-        true
-    })
-}
-
-/// Returns the session behind a ticket, or `None` if it has ended, since a ticket can outlive a
-/// sign-out. `Some(None)` means that the ticket was issued without a session.
-async fn signed_in(app: &SharedApp, holder: &TicketHolder) -> Option<Option<Session>> {
-    let Some(session) = holder.session else { return Some(None) };
-    match login(app, session).await {
-        Ok(stored_session) => stored_session.map(|(_, session)| Some(session)),
-        Err(fault) => {
-            tracing::error!(%fault, "cannot look up a session");
-            None
         }
     }
 }

@@ -56,9 +56,13 @@ pub fn set_version(version: &'static str) {
     VERSION.get_or_init(|| version);
 }
 
+fn version() -> &'static str {
+    VERSION.get().copied().unwrap_or(env!("CARGO_PKG_VERSION"))
+}
+
 /// Interview rooms with live, explainable intelligence.
 #[derive(Parser)]
-#[command(name = "greenroom", version = VERSION.get().copied().unwrap_or(env!("CARGO_PKG_VERSION")))]
+#[command(name = "greenroom", version = version())]
 #[command(arg_required_else_help = true, max_term_width = 100)]
 #[command(after_help = "Exit codes: 0 success, 1 refused, 2 usage or settings error, 3 \
      unavailable (try again), 4 internal error.")]

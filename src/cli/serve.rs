@@ -25,11 +25,9 @@ use greenroom_room::hub::RoomSettings;
 use greenroom_runtime::telemetry::metrics::Metrics;
 use greenroom_services::app::{App, AppParts, SharedApp};
 use greenroom_services::content;
-use greenroom_services::jobs::abandoned_interviews::{self, AbandonTimeouts};
-use greenroom_services::jobs::backup::{self, Backups};
-use greenroom_services::jobs::{
-    erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage,
-};
+use greenroom_services::jobs::abandoned_interviews::AbandonTimeouts;
+use greenroom_services::jobs::backup::Backups;
+use greenroom_services::jobs::{report, token_usage};
 use greenroom_services::models::SharedModels;
 use greenroom_services::notify::outbox;
 use greenroom_store::Fault;
@@ -42,6 +40,7 @@ use tokio::task::JoinHandle;
 use super::exit::CliError;
 
 mod cluster;
+mod jobs;
 mod listeners;
 pub(super) mod llm;
 mod media;
@@ -228,14 +227,12 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(outbox::run(app.clone()));
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
-    spawn_background_jobs(&app, to_report, timeouts, backups);
+    jobs::spawn(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
 }
 
 /// Starts the content worker. Returns the queue of interviews that need a report.
-fn queue_reports(
-    app: &SharedApp,
-) -> tokio::sync::mpsc::Receiver<greenroom_domain::id::InterviewId> {
+fn queue_reports(app: &SharedApp) -> mpsc::Receiver<InterviewId> {
     let (finished, to_report) = report::channel();
     tokio::spawn(content::worker::run(app.clone(), finished.clone()));
     app.hub.on_finished(Box::new(move |interview| {
@@ -273,15 +270,6 @@ async fn open_replica(
     Ok(Replica::open_with_models(options, Some(models)).await?)
 }
 
-/// The dependencies of the report job.
-fn report_builder(app: &SharedApp) -> report::ReportBuilder {
-    report::ReportBuilder {
-        engine: Engine::clone(&app.engine),
-        desk: app.analyst.desk.clone(),
-        kits: Arc::new(app.kits.clone()),
-    }
-}
-
 /// Builds the rate limiter, and warns at every start if it is disabled.
 fn limiter(settings: &Settings) -> Limiter {
     if !settings.rate_limit_enabled {
@@ -294,23 +282,6 @@ fn limiter(settings: &Settings) -> Limiter {
         window_seconds: window.unwrap_or(60),
     });
     Limiter::new(settings.rate_limit_enabled, policy)
-}
-
-/// Starts the background jobs.
-fn spawn_background_jobs(
-    app: &SharedApp,
-    to_report: mpsc::Receiver<InterviewId>,
-    timeouts: AbandonTimeouts,
-    backups: Arc<Backups>,
-) {
-    let (replica, data_dir) = (app.replica.clone(), app.directory.root().to_owned());
-    tokio::spawn(metrics_history::run(replica.clone(), app.metrics.clone(), data_dir));
-    tokio::spawn(report::run(replica.clone(), report_builder(app), to_report));
-    tokio::spawn(abandoned_interviews::run(replica.clone(), timeouts));
-    tokio::spawn(retention::run(replica.clone()));
-    tokio::spawn(key_rotation::run(replica.clone()));
-    tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
-    tokio::spawn(backup::run(backups));
 }
 
 impl RunningNode {

@@ -131,8 +131,8 @@ impl ClusterServer {
         let own_id = self.dialer.node;
         if hello.wire != WIRE_VERSION {
             let detail = format!(
-                "node {own_id} uses version {WIRE_VERSION} of the cluster protocol, but you use {}; \
-                 run the same release of Greenroom on both",
+                "node {own_id} uses version {WIRE_VERSION} of the cluster protocol, but you use \
+                 {}; run the same release of Greenroom on both",
                 hello.wire
             );
             return Some((RefusedCode::Wire, detail));

@@ -158,18 +158,15 @@ impl Replica {
         let mut log = LogAdapter::new(journal.clone());
         log.set_write_quota(write_quota.clone());
         let growth = log.growth();
-        let disk_monitor = DiskMonitor::new(directory.root());
         startup_check::ensure_snapshot(&mut log, &mut machine).await?;
         store_recovery::note_unsynced(&directory.state())?;
-        let config = Arc::new(timing::config(election)?);
         let dialer = Arc::new(OnceLock::new());
         let peers = RaftClients { dialer: dialer.clone() };
-        let raft = Raft::new(node, config, peers, log, machine)
+        let raft = Raft::new(node, Arc::new(timing::config(election)?), peers, log, machine)
             .await
             .map_err(|e| Fault::new("cannot start Raft", e))?;
-        let schema_version = greenroom_store::schema::NEWEST;
         let version = env!("CARGO_PKG_VERSION").to_owned();
-        let about = NodeInfo { address, http, version, level: schema_version };
+        let about = NodeInfo { address, http, version, level: greenroom_store::schema::NEWEST };
         let leader_contact = LeaderContact::new();
         let inner = ReplicaInner {
             addresses: PeerAddresses::new(state.clone(), &identity.peers),
@@ -182,6 +179,7 @@ impl Replica {
             leader_contact,
             raft,
             state,
+            disk_monitor: DiskMonitor::new(directory.root()),
             models: ModelStore::new(directory.clone(), models),
             directory,
             node,
@@ -189,7 +187,6 @@ impl Replica {
             metrics,
             proposal_pool: Pool::new(pools::PROPOSALS),
             readers: Pool::new(pools::READERS),
-            disk_monitor,
             clock: ClusterClock::new(clock),
             write_quota,
             journal: Mutex::new(Some(journal)),

@@ -35,8 +35,8 @@ const RECOVERY_SECONDS: u64 = 60;
 const QUORUM_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The operator's options when this node cannot recover by itself.
-const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
-     node, empty this data directory and join again; on a single node: restore the newest \
+const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on \
+     another node, empty this data directory and join again; on a single node: restore the newest \
      backup";
 
 /// Opens the state and journal. A damaged state is quarantined and starts empty.
@@ -83,8 +83,8 @@ fn check(state: &StateDb, journal: &Journal, snapshots: &Path) -> Result<(), Fau
     if last.max(snapshotted) < applied && has_single_voter(membership.as_deref())? {
         return Err(Fault::damaged(format!(
             "the state has the first {applied} entries of the log, but the journal only {last}: \
-             it has lost acknowledged writes; {RECOVERY_HINT}, or keep the state's data with `greenroom \
-             cluster recover`"
+             it has lost acknowledged writes; {RECOVERY_HINT}, or keep the state's data with \
+             `greenroom cluster recover`"
         )));
     }
     Ok(())

@@ -186,19 +186,7 @@ fn in_room(actor: Actor, action: RoomPermission, room: &Room) -> Result<(), Refu
     let absent = || Refusal::not_found("interview");
     let person = actor.person.ok_or_else(absent)?;
     let Some(part) = room.part(person) else {
-        return match action {
-            // Non-members must not learn that it exists.
-            _ if !actor.oversees(room) => Err(absent()),
-            RoomPermission::See
-            | RoomPermission::SeePlanned
-            | RoomPermission::SeeConsents
-            | RoomPermission::SeeKit
-            | RoomPermission::Arrange
-            | RoomPermission::ReadReport => Ok(()),
-            _ => Err(Refusal::denied(
-                "only a member of this interview can do this; you have read-only access",
-            )),
-        };
+        return as_non_member(actor, action, room);
     };
     let owner = room.is_owner(person);
     let practice = room.plan.kind == InterviewKind::Practice;
@@ -252,6 +240,22 @@ fn in_room(actor: Actor, action: RoomPermission, room: &Room) -> Result<(), Refu
     let part = part.as_str();
     let detail = format!("only {whose} of this interview can do this; you are its {part}");
     Err(Refusal::denied(detail))
+}
+
+fn as_non_member(actor: Actor, action: RoomPermission, room: &Room) -> Result<(), Refusal> {
+    match action {
+        // Non-members must not learn that it exists.
+        _ if !actor.oversees(room) => Err(Refusal::not_found("interview")),
+        RoomPermission::See
+        | RoomPermission::SeePlanned
+        | RoomPermission::SeeConsents
+        | RoomPermission::SeeKit
+        | RoomPermission::Arrange
+        | RoomPermission::ReadReport => Ok(()),
+        _ => Err(Refusal::denied(
+            "only a member of this interview can do this; you have read-only access",
+        )),
+    }
 }
 
 #[cfg(test)]

@@ -85,8 +85,8 @@ pub fn page(record: &Value) -> String {
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta http-equiv=\"Content-Security-Policy\" \
          content=\"default-src 'none'; style-src 'unsafe-inline'\">\n\
-         <title>{candidate_name} · {title}</title>\n<style>\n{STYLE}</style>\n</head>\n<body>\n<main>\n\
-         <header>\n<h1>{candidate_name}</h1>\n<p>{title}</p>\n</header>\n"
+         <title>{candidate_name} · {title}</title>\n<style>\n{STYLE}</style>\n</head>\n\
+         <body>\n<main>\n<header>\n<h1>{candidate_name}</h1>\n<p>{title}</p>\n</header>\n"
     );
     for interview in list(&record["interviews"]) {
         section(&mut out, interview);

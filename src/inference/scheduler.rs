@@ -184,7 +184,8 @@ impl TranscriptionScheduler {
         self.read_with_terms(requester, passage, options, "").await
     }
 
-    /// Like [`Self::read`], with a prompt from [`crate::speech::terms::prompt`]. A preview ignores it.
+    /// Like [`Self::read`], with a prompt from [`crate::speech::terms::prompt`]. A preview ignores
+    /// it.
     pub async fn read_with_terms(
         &self,
         requester: Requester,

@@ -321,7 +321,8 @@ mod tests {
         for (manifest, wanted) in [
             ("[workspace.dependencies]\na = \"1\"\nb = { version = \"2\" }", 0),
             ("[workspace.dependencies]\na = \"*\"", 1),
-            ("[build-dependencies]\na = { path = \"../a\" }", 1),
+            ("[workspace.dependencies]\na = { git = \"https://example.org/a\" }", 1),
+            ("[workspace.dependencies]\na = { path = \"src/a\" }", 0),
         ] {
             assert_eq!(check_wildcards(manifest).len(), wanted, "{manifest}");
         }

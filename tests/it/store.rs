@@ -165,7 +165,8 @@ proptest! {
         let round_tripped: Vec<Envelope> =
             serde_json::from_str(&serde_json::to_string(&journal).unwrap()).unwrap();
         let (_four, copy) = fresh();
-        prop_assert_eq!(&apply(&copy, &round_tripped, &mut cuts.iter().copied().cycle()), &outcomes);
+        let applied = apply(&copy, &round_tripped, &mut cuts.iter().copied().cycle());
+        prop_assert_eq!(&applied, &outcomes);
         prop_assert_eq!(&dump(copy.path()), &rows);
         // A snapshot restores the same rows, into an empty state or over a used one.
         let (folder, empty) = fresh();

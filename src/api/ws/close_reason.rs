@@ -30,5 +30,6 @@ pub(super) fn reason(outgoing: &OutgoingFrame) -> Option<Closed> {
 /// Records a frame that was refused before it reached the room.
 pub(super) fn record_refusal(app: &App, connection: &RoomConnection, code: RefusalCode) {
     app.metrics.refusal(code);
-    tracing::debug!(request_id = %connection.connection(), code = code.as_str(), "a frame was refused");
+    let request_id = connection.connection();
+    tracing::debug!(%request_id, code = code.as_str(), "a frame was refused");
 }

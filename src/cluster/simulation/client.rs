@@ -10,6 +10,7 @@ use greenroom_domain::command::{
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::time::Time;
+use greenroom_store::Fault;
 use greenroom_store::query;
 use openraft::ReadPolicy;
 use openraft::errors::{ClientWriteError, RaftError};
@@ -139,7 +140,7 @@ async fn read_room(world: &Arc<SimWorld>) {
 }
 
 /// The texts said in the room, in order.
-pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, greenroom_store::Fault> {
+pub(super) fn texts(db: &query::Connection) -> Result<Vec<String>, Fault> {
     let events = query::event::after(db, ROOM, 1, 10_000)?;
     let text = |data: &str| -> Option<String> {
         let data: serde_json::Value = serde_json::from_str(data).ok()?;
@@ -208,7 +209,7 @@ pub(super) async fn write(world: &Arc<SimWorld>, request: SimWrite) -> Option<Co
 /// Performs a linearizable read on a random node.
 async fn read<T: Send + 'static>(
     world: &Arc<SimWorld>,
-    run_query: impl FnOnce(&query::Connection) -> Result<T, greenroom_store::Fault> + Send + 'static,
+    run_query: impl FnOnce(&query::Connection) -> Result<T, Fault> + Send + 'static,
 ) -> Option<T> {
     world.sleep(world.rng.micros(20, 3_000)).await;
     let id = world.rng.pick(&world.running_ids())?;

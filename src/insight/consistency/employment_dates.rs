@@ -167,10 +167,9 @@ impl EmploymentDates {
                 let (names, span) = (names.clone(), document.span(words));
                 claims.push(DateClaim { names, employer_names, what, plain, promotions, span });
             };
-            match now(document, place) {
-                Some(true) => add_claim(DateClaimKind::Still, place, true),
-                Some(false) => add_claim(DateClaimKind::Gone, place, true),
-                None => {}
+            if let Some(is_there) = now(document, place) {
+                let what = if is_there { DateClaimKind::Still } else { DateClaimKind::Gone };
+                add_claim(what, place, true);
             }
             for (time, what) in times {
                 let length = matches!(what, DateClaimKind::For(_));
@@ -187,21 +186,20 @@ impl EmploymentDates {
                     if own { parser::classify_tenure(document, &mention) } else { TenureClaim::Not }
                 };
                 let tenure_claim = plain.unwrap_or_else(weighed);
-                let mut add_claim = |what, time| add_claim(what, time, plain.is_some());
-                match (tenure_claim, *what) {
-                    (TenureClaim::There, what @ DateClaimKind::In(_)) => add_claim(what, time),
+                let what = match (tenure_claim, *what) {
+                    (TenureClaim::There, what @ DateClaimKind::In(_)) => what,
                     // "I left X, where I had begun in 2012" describes two events.
                     (TenureClaim::Began | TenureClaim::Left, _)
-                        if !is_one_event(document, &mention) => {}
-                    (TenureClaim::Began, DateClaimKind::In(date)) => {
-                        add_claim(DateClaimKind::Began(date), time)
+                        if !is_one_event(document, &mention) =>
+                    {
+                        continue;
                     }
-                    (TenureClaim::Left, DateClaimKind::In(date)) => {
-                        add_claim(DateClaimKind::Left(date), time)
-                    }
-                    (TenureClaim::Stayed, what) => add_claim(what, time),
-                    _ => {}
-                }
+                    (TenureClaim::Began, DateClaimKind::In(date)) => DateClaimKind::Began(date),
+                    (TenureClaim::Left, DateClaimKind::In(date)) => DateClaimKind::Left(date),
+                    (TenureClaim::Stayed, what) => what,
+                    _ => continue,
+                };
+                add_claim(what, time, plain.is_some());
             }
         }
         claims

@@ -1,9 +1,9 @@
 //! CV parser. Extracts jobs and studies with title, employer and dates.
 //!
 //! CV layouts vary too much for rules, so words are tagged by a linear model trained on
-//! model-written, model-labelled CVs (`tests/training/cvs`). Its features are the word, its neighbours,
-//! the punctuation and the line's position. `entry_builder` and `title_employer_pairing` then
-//! assign titles and employers to dates.
+//! model-written, model-labelled CVs (`tests/training/cvs`). Its features are the word, its
+//! neighbours, the punctuation and the line's position. `entry_builder` and
+//! `title_employer_pairing` then assign titles and employers to dates.
 
 mod employment_classifier;
 mod entry_builder;

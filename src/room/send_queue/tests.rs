@@ -115,7 +115,8 @@ proptest! {
         }
         received.extend(drain_some(&outbox, &mut reader));
         prop_assert!(received.is_sorted());
-        let durable: Vec<usize> = received.iter().copied().filter(|n| !ephemeral.contains(n)).collect();
+        let durable: Vec<usize> =
+            received.iter().copied().filter(|n| !ephemeral.contains(n)).collect();
         prop_assert_eq!(durable, accepted);
     }
 }

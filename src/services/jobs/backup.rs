@@ -287,7 +287,8 @@ impl Backups {
             let file = backup_file.path.display().to_string();
             return Err(MakeBackupError::Unverified { file, why: verdict.failures() });
         }
-        tracing::info!(file = %backup_file.path.display(), bytes = backup_file.bytes, "a backup was made");
+        let bytes = backup_file.bytes;
+        tracing::info!(file = %backup_file.path.display(), bytes, "a backup was made");
         Ok(backup_file)
     }
 

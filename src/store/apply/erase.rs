@@ -1,8 +1,8 @@
 //! Erasure: deletes a person's data, or whole interviews, from every table.
 //!
 //! Rows about the person are deleted. In rows that others still need, the text is replaced by
-//! [`ERASED_TEXT`]. Rows that hold only an id stay: the audit log, who asked a question, who wrote a kit.
-//! Submitted scorecards and decisions stay too (`anonymise`).
+//! [`ERASED_TEXT`]. Rows that hold only an id stay: the audit log, who asked a question, who wrote
+//! a kit. Submitted scorecards and decisions stay too (`anonymise`).
 //!
 //! **Invariant:** it works on every schema version, because it also scrubs older backups
 //! (`backup::shelf`).

@@ -8,9 +8,9 @@ use rusqlite::{Connection, OptionalExtension, Row, params};
 use crate::Fault;
 
 /// What an operator can do about a corrupt journal.
-const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on another \
-     node, empty this data directory and join again; on a single node: run `greenroom cluster \
-     recover` to continue from the state, or restore the newest backup";
+const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on \
+     another node, empty this data directory and join again; on a single node: run `greenroom \
+     cluster recover` to continue from the state, or restore the newest backup";
 
 /// A fault that describes the journal's corruption and the next step.
 pub(super) fn damage(what: &str) -> Fault {

@@ -1,7 +1,7 @@
 //! Frames for as long as one likes: `cargo +nightly fuzz run --fuzz-dir tests/fuzz frame`.
 //!
-//! What has to hold of a frame that is taken is asked in `tests/it/rooms/fuzzed_frames.rs`, which reads
-//! the same corpus. A find goes into the corpus as `good-…` or `bad-…`.
+//! What has to hold of a frame that is taken is asked in `tests/it/rooms/fuzzed_frames.rs`, which
+//! reads the same corpus. A find goes into the corpus as `good-…` or `bad-…`.
 
 #![no_main]
 

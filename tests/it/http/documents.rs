@@ -342,17 +342,7 @@ async fn malicious_documents_are_rejected_with_a_reason_and_change_nothing() {
     }
     let bomb = bomb.finish().unwrap().into_inner();
     refused(api, "h.docx", &bomb, "too large").await;
-    let (declared_size, small) = ((300_u32 << 20).to_le_bytes(), 1_000_u32.to_le_bytes());
-    let mut understated = bomb.clone();
-    let offsets: Vec<usize> = understated
-        .windows(4)
-        .enumerate()
-        .filter(|(_, w)| *w == declared_size)
-        .map(|(n, _)| n)
-        .collect();
-    assert!(!offsets.is_empty());
-    offsets.iter().for_each(|offset| understated[*offset..offset + 4].copy_from_slice(&small));
-    let reply = upload(api, "i.docx", "", &understated).send().await;
+    let reply = upload(api, "i.docx", "", &with_understated_size(&bomb)).send().await;
     reply.refused(422, "input.unreadable");
     let nested = [vec![b'<'; 0], "<a>".repeat(100_000).into_bytes()].concat();
     refused(api, "j.docx", &docx(&nested), "nested").await;
@@ -383,4 +373,19 @@ async fn malicious_documents_are_rejected_with_a_reason_and_change_nothing() {
     // The bomb alone is 300 MiB.
     let grown = org.node.peak_kib() - before;
     assert!(grown < 128 << 10, "at some moment the node held {grown} KiB more");
+}
+
+/// The bomb, declaring 1,000 bytes instead of its 300 MiB.
+fn with_understated_size(bomb: &[u8]) -> Vec<u8> {
+    let (declared_size, small) = ((300_u32 << 20).to_le_bytes(), 1_000_u32.to_le_bytes());
+    let mut understated = bomb.to_vec();
+    let offsets: Vec<usize> = understated
+        .windows(4)
+        .enumerate()
+        .filter(|(_, w)| *w == declared_size)
+        .map(|(n, _)| n)
+        .collect();
+    assert!(!offsets.is_empty());
+    offsets.iter().for_each(|offset| understated[*offset..offset + 4].copy_from_slice(&small));
+    understated
 }

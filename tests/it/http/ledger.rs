@@ -21,8 +21,9 @@ async fn contradictions_stay_in_the_ledger_until_resolved() {
     let context = json!({"cv_text": CV, "job_description": JOB});
     person.api.put("/api/v1/me/context", context).await.ok(200);
     let practice = fixtures::started(&person.api).await;
-    let statement = "I led a team of twelve nurses on that ward. I changed the way we do wound care and \
-        laid the dressings out the evening before. In the end it took 20 minutes instead of 35.";
+    let statement = "I led a team of twelve nurses on that ward. I changed the way we do wound \
+        care and laid the dressings out the evening before. In the end it took 20 minutes instead \
+        of 35.";
     let answer = fixtures::answer(&person.api, &practice, 0, statement).await;
     let conflict = &answer["analysis"]["conflicts"][0];
     assert_eq!(

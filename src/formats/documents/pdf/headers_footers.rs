@@ -3,8 +3,8 @@
 
 use super::reading_order::TextRow;
 
-/// Up to `LINES` lines at each end of a page are a margin, if they are `GAP_MIN` font sizes from the
-/// next line.
+/// Up to `LINES` lines at each end of a page are a margin, if they are `GAP_MIN` font sizes from
+/// the next line.
 const LINES: usize = 2;
 const GAP_MIN: f32 = 2.2;
 

@@ -15,8 +15,8 @@ struct VoicedPosition {
     stretch: usize,
 }
 
-/// The words with their timestamps. No word extends across a pause. `alignment_offset` is the offset of the
-/// model's attention from the speech, in positions.
+/// The words with their timestamps. No word extends across a pause. `alignment_offset` is the
+/// offset of the model's attention from the speech, in positions.
 pub(super) fn words(
     tokens: &WhisperTokens,
     written: &DecodedText,

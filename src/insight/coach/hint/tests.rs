@@ -100,9 +100,9 @@ fn each_rule_fires_on_some_answers_and_is_mostly_correct() {
 #[test]
 fn only_a_question_about_a_decision_asks_for_alternatives() {
     let asked = Some("Which decision about the queue was hard, and what did you choose?");
-    let answer = "I decided to move the queue. It was hard because it was late, and I was tired, and \
-        the others had gone home. I moved it in March and it was done in the same night, and my \
-        manager was glad that it was over, and so was I.";
+    let answer = "I decided to move the queue. It was hard because it was late, and I was tired, \
+        and the others had gone home. I moved it in March and it was done in the same night, and \
+        my manager was glad that it was over, and so was I.";
     assert!(all_rules(asked, answer, 3).contains(&"coach.no_alternative"));
     assert!(
         !all_rules(Some("How did you move the queue?"), answer, 3)

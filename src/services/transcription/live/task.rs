@@ -133,6 +133,7 @@ impl SpeechLoop {
         loop {
             self.advance().await;
             let busy = self.audio_stream.is_some() || self.active.is_some();
+            let has_room = self.jobs.len() < limit::SPEECH_JOBS_MAX;
             tokio::select! {
                 biased;
                 why = ended(&mut self.ends) => {
@@ -140,7 +141,7 @@ impl SpeechLoop {
                     self.stop(&why).await;
                 }
                 done = read(&mut self.active) => self.take(done).await,
-                message = self.messages.recv(), if self.jobs.len() < limit::SPEECH_JOBS_MAX => match message {
+                message = self.messages.recv(), if has_room => match message {
                     Some(message) => self.hear(message).await,
                     None => return,
                 },

@@ -31,8 +31,9 @@ pub(super) struct AugmentPhrases {
 }
 
 impl TrainingData {
-    /// Adds a file of answers with the sample weight `counts`. Unless `measures_precision` is set, they are not
-    /// used for thresholds, because deliberately hard examples would distort precision.
+    /// Adds a file of answers with the sample weight `counts`. Unless `measures_precision` is set,
+    /// they are not used for thresholds, because deliberately hard examples would distort
+    /// precision.
     ///
     /// # Errors
     ///

@@ -102,6 +102,16 @@ pub(super) fn learn(
         }
     }
     learn_because(known, file);
+    learn_grade_errors(known, predicted, (verdicts, bonuses), file);
+}
+
+/// Writes, for each type of question, the error that eight of ten grades stay within.
+fn learn_grade_errors(
+    known: &[ParsedExample<'_>],
+    predicted: &[ModelOutputs],
+    (verdicts, bonuses): (&[ModelOutputs], [VerdictBonus; ANSWERED]),
+    file: &mut String,
+) {
     file.push_str("[apart]\n");
     for asks in QuestionType::ALL {
         let of = known.iter().zip(predicted.iter().zip(verdicts));

@@ -1,0 +1,37 @@
+//! Starts a node's background jobs.
+
+use std::sync::Arc;
+
+use greenroom_domain::id::InterviewId;
+use greenroom_insight::Engine;
+use greenroom_services::app::SharedApp;
+use greenroom_services::jobs::abandoned_interviews::{self, AbandonTimeouts};
+use greenroom_services::jobs::backup::{self, Backups};
+use greenroom_services::jobs::{erasure_cleanup, key_rotation, metrics_history, report, retention};
+use tokio::sync::mpsc;
+
+/// Starts the background jobs.
+pub(super) fn spawn(
+    app: &SharedApp,
+    to_report: mpsc::Receiver<InterviewId>,
+    timeouts: AbandonTimeouts,
+    backups: Arc<Backups>,
+) {
+    let (replica, data_dir) = (app.replica.clone(), app.directory.root().to_owned());
+    tokio::spawn(metrics_history::run(replica.clone(), app.metrics.clone(), data_dir));
+    tokio::spawn(report::run(replica.clone(), report_builder(app), to_report));
+    tokio::spawn(abandoned_interviews::run(replica.clone(), timeouts));
+    tokio::spawn(retention::run(replica.clone()));
+    tokio::spawn(key_rotation::run(replica.clone()));
+    tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
+    tokio::spawn(backup::run(backups));
+}
+
+/// The dependencies of the report job.
+fn report_builder(app: &SharedApp) -> report::ReportBuilder {
+    report::ReportBuilder {
+        engine: Engine::clone(&app.engine),
+        desk: app.analyst.desk.clone(),
+        kits: Arc::new(app.kits.clone()),
+    }
+}
