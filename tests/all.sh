@@ -129,6 +129,8 @@ step_advisories() { bash tests/supply.sh; }
 # lines are kept. The gates read the log.
 step_rust() {
   local end='failures:$|test result:'
+  # Two tests per core, because many wait for a timeout or an election.
+  export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$((2 * $(nproc)))}
   cargo test --no-fail-fast -- --show-output |
     sed -uE "/^successes:\$/,/^($end)/{/^(skipped:|$end)/!d}" | tee target/gates/rust.log
 }
@@ -212,9 +214,8 @@ install_toolchain
 side_by_side "format build" "install lint"
 if grep -qE '^FAIL +(build|install) ' "$logs/results"; then finish; fi
 side_by_side "clippy" "web eval advisories"
-# The Rust tests use every core, the browser speaks in real time, and the gates measure the growth
-# of processor time, so each runs alone.
+# The Rust tests use every core and the browser speaks in real time, so each runs alone. The gates
+# mostly wait for their soak.
 in_order rust browser
-side_by_side "schema" "handbook packages"
-in_order gates
+side_by_side "gates" "schema handbook packages"
 finish
