@@ -1,9 +1,10 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
+use greenroom_domain::time::Time;
+
 use crate::cluster_secrets::Secrets;
 use crate::error::SecretsError;
-use greenroom_domain::time::Time;
 
 #[doc(hidden)]
 impl Secrets {

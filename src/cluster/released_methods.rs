@@ -1,14 +1,15 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
+use greenroom_store::Fault;
+use tokio::sync::watch;
+
 use crate::clock::ClockAnomaly;
 use crate::error::Unavailable;
 use crate::leader_location::LeaderLocation;
 use crate::peer_server::PeerHttpHandler;
 use crate::replica::Replica;
 use crate::schema_version::UpgradeStatus;
-use greenroom_store::Fault;
-use tokio::sync::watch;
 
 #[doc(hidden)]
 impl Replica {

@@ -1,5 +1,5 @@
 //! The HTTP layer: connections, TLS, authentication, rate limits, bodies, errors and forwarding to
-//! the leader. The handlers are in `api`, which this module does not import.
+//! the leader. The handlers are in the `api` crate.
 
 pub mod auth;
 pub mod connection;

@@ -1,10 +1,11 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
+use greenroom_runtime::pool::Requester;
+
 use crate::scheduler::TranscriptionScheduler;
 use crate::speech::remote::SendTranscription;
 use crate::speech::vad::{AudioProblem, SpeechSegmenter};
-use greenroom_runtime::pool::Requester;
 
 #[doc(hidden)]
 impl TranscriptionScheduler {

@@ -1,14 +1,13 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
-use crate::frame_rate_limit::FrameLimiter;
-use crate::hub::RoomConnection;
-use crate::send_queue::EnqueueError;
-use crate::send_queue::FrameTopic;
-use crate::send_queue::SendQueue;
-use crate::speech_channel::{InterimText, SpeechHandle};
 use std::sync::Arc;
 use std::time::Instant;
+
+use crate::frame_rate_limit::FrameLimiter;
+use crate::hub::RoomConnection;
+use crate::send_queue::{EnqueueError, FrameTopic, SendQueue};
+use crate::speech_channel::{InterimText, SpeechHandle};
 
 #[doc(hidden)]
 impl RoomConnection {

@@ -1,9 +1,7 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
-use crate::pool::fair_queue::Pool;
-use crate::pool::fair_queue::PoolFull;
-use crate::pool::fair_queue::PoolPermit;
+use crate::pool::fair_queue::{Pool, PoolFull, PoolPermit};
 use crate::pool::requester::Requester;
 
 #[doc(hidden)]

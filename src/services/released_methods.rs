@@ -1,10 +1,10 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
-use crate::jobs::backup::BackupStatus;
-use crate::jobs::backup::Backups;
 use greenroom_store::Fault;
 use greenroom_store::backup::directory::BackupFile;
+
+use crate::jobs::backup::{BackupStatus, Backups};
 
 #[doc(hidden)]
 impl Backups {

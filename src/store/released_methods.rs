@@ -1,10 +1,11 @@
 //! The released names of methods. Rust allows them only in the crate of their type; all other
 //! released names are in the root crate's `compat`. Use the new names.
 
+use std::path::PathBuf;
+
 use crate::Fault;
 use crate::data_dir::DataDir;
 use crate::state::StateDb;
-use std::path::PathBuf;
 
 #[doc(hidden)]
 impl DataDir {

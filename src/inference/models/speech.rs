@@ -8,6 +8,7 @@ mod from_publisher;
 use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
+pub use from_publisher::install_published;
 use greenroom_config::models::Stamp;
 use greenroom_domain::time::Time;
 use serde::{Deserialize, Serialize};
@@ -16,8 +17,6 @@ use super::disk::{MANIFEST, parse_sha256, receive, sync_folder, verify, write_ma
 use super::error::ModelInstallError;
 use super::lock::Lock;
 use crate::speech::whisper::{self, WhisperInfo, WhisperModel};
-
-pub use from_publisher::install_published;
 
 /// The installed model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

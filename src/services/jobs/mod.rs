@@ -1,5 +1,5 @@
-//! Background jobs: reports, exports, backups, abandoned interviews, document parsing, retention,
-//! scrubbing after erasure and personal data export.
+//! Background jobs: reports, backups, abandoned interviews, retention, cleanup after erasure, key
+//! rotation and usage records.
 
 pub mod abandoned_interviews;
 pub mod backup;
