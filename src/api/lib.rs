@@ -33,5 +33,5 @@ use greenroom_services::app::SharedApp;
 
 /// Builds the router for the API and the web app.
 pub fn router(app: &SharedApp) -> Routes {
-    router::router(app, routes::table(), assets::serve)
+    router::router(app, routes::table(), axum::routing::any(assets::serve))
 }
