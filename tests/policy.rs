@@ -294,3 +294,14 @@ fn text_without_evidence_barely_raises_the_score() {
     assert!(gained * 10 <= praised, "praise raises {gained} of {praised}");
     assert!(apart * 20 <= talked, "small talk moves {apart} of {talked}");
 }
+
+#[test]
+fn a_signal_at_its_best_costs_no_points() {
+    for text in TEXTS.iter() {
+        let analysis = analyse(text, None);
+        for driver in analysis.drivers.iter().filter(|driver| driver.points < Milli::ZERO) {
+            let value = analysis.signals.get(&driver.signal).and_then(|signal| signal.value);
+            assert!(value < Some(Milli::whole(100)), "{}: {driver:?}", text.id);
+        }
+    }
+}

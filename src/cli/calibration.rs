@@ -274,7 +274,7 @@ pub(super) fn read(path: &Path) -> Result<(Weights, String), CliError> {
     let wrong = |why: String| {
         CliError::refused(format!("{} is not a calibration", path.display()))
             .why(why)
-            .next("`greenroom calibration show core-11` prints one to start from")
+            .next("`greenroom calibration show core-12` prints one to start from")
     };
     let mut text = String::new();
     let file = File::open(path).map_err(|error| wrong(error.to_string()))?;
@@ -395,7 +395,7 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("own.toml");
         let core = greenroom_insight::calibration::built_in::NEWEST;
-        std::fs::write(&path, core.replace("\"core-11\"", "\"own-1\"")).unwrap();
+        std::fs::write(&path, core.replace("\"core-12\"", "\"own-1\"")).unwrap();
         check(&path, false).unwrap();
         std::fs::write(&path, core.replacen("weight = 100", "weight = 900", 1)).unwrap();
         let error = check(&path, false).unwrap_err();

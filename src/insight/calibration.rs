@@ -62,6 +62,9 @@ struct SignalWeight {
     name: String,
     /// The percentage of the model's contribution that counts.
     weight: i64,
+    /// The signal's value from which it costs no points.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    good: Option<u16>,
     why: String,
 }
 
@@ -186,6 +189,24 @@ impl Calibration {
         let mixed: Vec<&ModeOverlay> =
             mode.map(|mode| modes::mixed(&self.file.mode, mode).collect()).unwrap_or_default();
         modes::shifted(&self.file.signal, &mixed)
+    }
+
+    /// Drops what a good signal takes from a grade. Contributions are relative to a typical answer,
+    /// so even a signal at its maximum can fall short.
+    pub(super) fn spare_good_signals(
+        &self,
+        mut grade: PredictedGrade,
+        value: impl Fn(&str) -> Option<Milli>,
+    ) -> PredictedGrade {
+        for (name, part) in ATTRIBUTED_SIGNALS.iter().zip(&mut grade.parts) {
+            let signal = self.file.signal.iter().find(|signal| signal.name == *name);
+            let Some(good) = signal.and_then(|signal| signal.good) else { continue };
+            // Values are shown as whole numbers.
+            if *part < 0 && value(name).is_some_and(|is| is.0 + 500 >= i64::from(good) * 1_000) {
+                *part = 0;
+            }
+        }
+        grade
     }
 
     /// Converts a grade to a score with its drivers.

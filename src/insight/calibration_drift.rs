@@ -355,7 +355,7 @@ mod tests {
     #[test]
     fn weight_drift_is_reported_per_signal_and_adds_up() {
         let engine = Engine::built_in();
-        let text = built_in::NEWEST.replace("\"core-11\"", "\"own-1\"").replacen(
+        let text = built_in::NEWEST.replace("\"core-12\"", "\"own-1\"").replacen(
             "name = \"structure\"\nweight = 100",
             "name = \"structure\"\nweight = 150",
             1,

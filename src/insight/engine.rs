@@ -211,7 +211,7 @@ impl Engine {
             insufficient_because(self.learned(), &whole, &input.answer, is_checked)
         };
         let scored = because.is_none();
-        let weighed = self.weigh(&self.learned().grade(read), input.mode.as_deref());
+        let weighed = self.weigh(&whole.grade(self), input.mode.as_deref());
         let weighed = self.calibration.with_content(weighed, &content);
         let answered = if is_foreign { Responsiveness::default() } else { self.answered(&whole) };
         let sentences = signals::label_sentences(reading, &read.labels);
@@ -256,7 +256,7 @@ impl Engine {
         if language_detection::is_foreign(&whole.reading.document) {
             return None;
         }
-        let form = self.weigh(&self.learned().grade(&whole.read), None).score;
+        let form = self.weigh(&whole.grade(self), None).score;
         ContentTask::new(&whole.subject(lexicon, input), form)
     }
 
@@ -282,9 +282,9 @@ impl Engine {
         self.calibration.weigh(grade, mode)
     }
 
-    /// The grade of an answer, before any calibration.
+    /// The grade of an answer, before its signals are weighted.
     pub(super) fn grade(&self, input: &AnswerInput) -> PredictedGrade {
-        self.learned().grade(&self.call().read(input).read)
+        self.call().read(input).grade(self)
     }
 
     /// Only the contradictions with earlier texts, without a full analysis.
@@ -330,6 +330,11 @@ impl ParsedAnswer {
         let (question, answer) = (self.question.as_ref(), &self.reading.document);
         let (rubric, declared, asks) = (&input.rubric, input.asks, self.read.asks);
         ContentSubject { lexicon, rubric, question, answer, declared, asks }
+    }
+
+    fn grade(&self, engine: &Engine) -> PredictedGrade {
+        let grade = engine.learned().grade(&self.read);
+        engine.calibration.spare_good_signals(grade, |name| self.measured(engine).value(name))
     }
 
     fn measured<'a>(&'a self, engine: &'a Engine) -> SignalContext<'a> {

@@ -295,14 +295,14 @@ async fn calibrations_are_validated_imported_compared_and_rolled_back() {
     let page = out(&assert_exit(&mut calibration(&["list"]), 0));
     let lines: Vec<&str> = page.lines().collect();
     assert!(lines[1].starts_with("core-2 "), "{page}");
-    assert!(lines[10].starts_with("core-11  active "), "{page}");
-    assert!(lines[11].starts_with("core-1 "), "{page}");
-    assert!(lines[12].starts_with("house-1 "), "{page}");
+    assert!(lines[11].starts_with("core-12  active "), "{page}");
+    assert!(lines[12].starts_with("core-1 "), "{page}");
+    assert!(lines[13].starts_with("house-1 "), "{page}");
     let candidate = org.person("candidate").await;
     crate::fixtures::reported(&candidate.api).await;
-    let page = out(&assert_exit(&mut calibration(&["drift", "core-11", "house-1"]), 0));
+    let page = out(&assert_exit(&mut calibration(&["drift", "core-12", "house-1"]), 0));
     assert!(page.contains("structure            100 -> 150"), "{page}");
-    let json = out(&assert_exit(&mut calibration(&["drift", "core-11", "house-1", "--json"]), 0));
+    let json = out(&assert_exit(&mut calibration(&["drift", "core-12", "house-1", "--json"]), 0));
     let drift: Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&drift["answers"], &drift["to"]["version"]), (&json!(1), &json!("house-1")));
     assert_exit(&mut calibration(&["activate", "house-1"]), 0);
@@ -311,7 +311,7 @@ async fn calibrations_are_validated_imported_compared_and_rolled_back() {
         crate::fixtures::calibration("house-1")
     );
     let page = out(&assert_exit(&mut calibration(&["rollback"]), 0));
-    assert!(page.contains("core-11  active"), "{page}");
+    assert!(page.contains("core-12  active"), "{page}");
     assert_exit(&mut calibration(&["activate", "house-9"]), 1);
 }
 

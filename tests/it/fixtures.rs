@@ -102,6 +102,6 @@ pub(crate) fn calibration(version: &str) -> String {
         text.replacen(&format!("{name}100"), &format!("{name}{weight}"), 1)
     };
     let core = greenroom_insight::calibration::built_in::NEWEST;
-    let own = core.replace("\"core-11\"", &format!("\"{version}\""));
+    let own = core.replace("\"core-12\"", &format!("\"{version}\""));
     weigh(weigh(own, "structure", 150), "specificity", 50)
 }

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 use super::Calibration;
 
 /// The calibration that a new organisation starts with.
-pub const NEWEST: &str = include_str!("../../../assets/calibration/core-11.toml");
+pub const NEWEST: &str = include_str!("../../../assets/calibration/core-12.toml");
 
 /// The fallback if no usable calibration was activated. An upgrade from `core-1` lands here.
 pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml");
@@ -15,7 +15,7 @@ pub const UNCHOSEN: &str = include_str!("../../../assets/calibration/core-2.toml
 pub const DEFAULT: &str = UNCHOSEN;
 
 /// All built-in calibrations that this engine supports, oldest first.
-pub const ALL: [&str; 10] = [
+pub const ALL: [&str; 11] = [
     UNCHOSEN,
     include_str!("../../../assets/calibration/core-3.toml"),
     include_str!("../../../assets/calibration/core-4.toml"),
@@ -25,6 +25,7 @@ pub const ALL: [&str; 10] = [
     include_str!("../../../assets/calibration/core-8.toml"),
     include_str!("../../../assets/calibration/core-9.toml"),
     include_str!("../../../assets/calibration/core-10.toml"),
+    include_str!("../../../assets/calibration/core-11.toml"),
     NEWEST,
 ];
 

@@ -16,7 +16,7 @@ fn comments_and_white_space_do_not_change_the_hash_and_values_do() {
     let core = id(CORE);
     assert_eq!(core.len(), 64);
     assert_eq!(core, id(&format!("# a remark\n\n{}", CORE.replace(" = ", "   =  "))));
-    assert_ne!(core, id(&CORE.replacen("version = \"core-11\"", "version = \"core-11b\"", 1)));
+    assert_ne!(core, id(&CORE.replacen("version = \"core-12\"", "version = \"core-12b\"", 1)));
     assert_ne!(core, id(&CORE.replacen("weight = 100", "weight = 99", 1)));
 }
 
@@ -24,11 +24,11 @@ fn comments_and_white_space_do_not_change_the_hash_and_values_do() {
 fn invalid_files_are_rejected_with_the_violated_rule() {
     refused("weight = 100", "weight = 301", "weight: 0 to 300");
     refused("weight = 100", "weight = -1", "weight: 0 to 300");
-    refused("engine = 3", "engine = 1", "begin with core-11");
+    refused("engine = 3", "engine = 1", "begin with core-12");
     refused("engine = 3", "", "engine: missing");
     refused("reading = \"reading-9\"", "reading = \"reading-0\"", "there is no reading-0");
-    refused("version = \"core-11\"", "version = \"\"", "version");
-    refused("version = \"core-11\"", "version = \"core-11\"\nsurprise = 1", "surprise");
+    refused("version = \"core-12\"", "version = \"\"", "version");
+    refused("version = \"core-12\"", "version = \"core-12\"\nsurprise = 1", "surprise");
     refused("name = \"structure\"", "name = \"causal\"", "each of");
     refused("modes = \"modes-2\"", "modes = \"modes-0\"", "there is no list modes-0");
     let own = |shift: &str, kind: &str| {
@@ -50,7 +50,7 @@ fn invalid_files_are_rejected_with_the_violated_rule() {
 fn calibration_for_another_engine_is_rejected_with_a_next_step() {
     let old = include_str!("../../../assets/calibration/core-1.toml");
     let error = Calibration::parse(old).expect_err("measures other things").to_string();
-    assert!(error.contains("written for 1") && error.contains("core-11"), "{error}");
+    assert!(error.contains("written for 1") && error.contains("core-12"), "{error}");
 }
 
 /// A file's own mode replaces the listed mode with the same id, and no other.

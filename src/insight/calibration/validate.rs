@@ -15,7 +15,7 @@ pub(super) fn engine(file: &toml::Table) -> Result<(), String> {
         Some(engine) if (i64::from(oldest)..=i64::from(newest)).contains(&engine) => Ok(()),
         Some(engine) => Err(format!(
             "engine: written for {engine}, but this engine is {newest} and measures different \
-             signals; begin with core-11"
+             signals; begin with core-12"
         )),
         None => Err(format!("engine: missing; this engine is {newest}")),
     }

@@ -139,9 +139,13 @@ impl SignalContext<'_> {
     /// A signal's live value, if it has a meter. No other signal is computed.
     pub(crate) fn meter(&self, name: &str) -> Option<Milli> {
         let words = self.reading.document.tokens.len();
+        (words > 0 && live(self.read.asks).contains(&name)).then(|| self.value(name))?
+    }
+
+    /// The value of a signal that a grade is attributed to.
+    pub(crate) fn value(&self, name: &str) -> Option<Milli> {
         match name {
-            _ if words == 0 || !live(self.read.asks).contains(&name) => None,
-            "length_words" => Some(Milli::whole(words as i64)),
+            "length_words" => Some(Milli::whole(self.reading.document.tokens.len() as i64)),
             _ => self.content(name).value,
         }
     }

@@ -31,7 +31,7 @@ async fn calibration_applies_from_activation_and_can_be_rolled_back() {
     let mut org = Org::start().await;
     let person = org.person("candidate").await;
     let (version, usual) = score_new_answer(&person.api).await;
-    assert_eq!(version, "core-11");
+    assert_eq!(version, "core-12");
     let stored = fixtures::reported(&person.api).await;
     let report = person.api.get(&fixtures::path(&stored, "/report")).await.ok(200);
 
@@ -41,7 +41,7 @@ async fn calibration_applies_from_activation_and_can_be_rolled_back() {
     assert_eq!(added["weights"]["structure"], 150);
     assert_eq!(added["by"], json!(org.admin.id));
     assert!(added["golden"].as_array().unwrap().len() >= 20);
-    assert_eq!(score_new_answer(&person.api).await.0, "core-11", "it is not in force yet");
+    assert_eq!(score_new_answer(&person.api).await.0, "core-12", "it is not in force yet");
     assert_eq!(activate(admin, "house-1").await["active"], true);
     let (version, other) = score_new_answer(&person.api).await;
     assert_eq!(version, "house-1");
@@ -67,16 +67,16 @@ async fn calibration_applies_from_activation_and_can_be_rolled_back() {
         versions,
         [
             "core-2", "core-3", "core-4", "core-5", "core-6", "core-7", "core-8", "core-9",
-            "core-10", "core-11", "core-1", "house-1"
+            "core-10", "core-11", "core-12", "core-1", "house-1"
         ]
     );
-    activate(admin, "core-11").await;
+    activate(admin, "core-12").await;
     let (version, back) = score_new_answer(&person).await;
-    assert_eq!((version.as_str(), back), ("core-11", usual));
+    assert_eq!((version.as_str(), back), ("core-12", usual));
     let list = admin.get(PATH).await.ok(200);
     let then: Vec<&Value> =
         list["activations"].as_array().unwrap().iter().map(|one| &one["version"]).collect();
-    assert_eq!(then, ["core-11", "house-1", "core-11"]);
+    assert_eq!(then, ["core-12", "house-1", "core-12"]);
 }
 
 #[tokio::test]
@@ -90,11 +90,11 @@ async fn calibrations_are_immutable_and_invalid_ones_are_rejected_with_the_rule(
     let other = fixtures::calibration("house-1").replacen("weight = 50", "weight = 51", 1);
     post("house-1", other).await.refused(409, "conflict.state");
     let toml = greenroom_insight::calibration::built_in::NEWEST.to_owned();
-    post("core-11", toml.clone()).await.refused(409, "conflict.state");
+    post("core-12", toml.clone()).await.refused(409, "conflict.state");
     let wrong = post("house-2", toml.clone()).await.refused(400, "input.invalid");
     assert_eq!(wrong["errors"][0]["field"], "version");
     let heavy = toml.replacen("weight = 100", "weight = 301", 1);
-    let wrong = post("core-11", heavy).await.refused(400, "input.invalid");
+    let wrong = post("core-12", heavy).await.refused(400, "input.invalid");
     assert!(text(&wrong["errors"][0]["detail"]).contains("weight: 0 to 300"), "{wrong}");
     post("house-3", "no toml at all = [".to_owned()).await.refused(400, "input.invalid");
     admin.get(&format!("{PATH}/house-9")).await.refused(404, "not_found");
@@ -127,10 +127,10 @@ async fn drift_says_what_would_change_over_stored_answers() {
     }
     let practice = fixtures::started(&person.api).await;
     fixtures::answer(&person.api, &practice, 0, "Patience, I think.").await;
-    let drift = admin.get(&format!("{PATH}/house-1/drift?against=core-11")).await.ok(200);
+    let drift = admin.get(&format!("{PATH}/house-1/drift?against=core-12")).await.ok(200);
     assert_eq!(
         (&drift["from"]["version"], &drift["to"]["version"]),
-        (&json!("core-11"), &json!("house-1"))
+        (&json!("core-12"), &json!("house-1"))
     );
     assert_eq!((&drift["answers"], &drift["scored"]), (&json!(4), &json!(3)));
     assert_eq!(drift["truncated"], false);
@@ -152,7 +152,7 @@ async fn drift_says_what_would_change_over_stored_answers() {
     // The drift report contains no individual's score or text.
     assert!(!drift.to_string().contains("parcels"), "{drift}");
 
-    let same = admin.get(&format!("{PATH}/core-11/drift")).await.ok(200);
+    let same = admin.get(&format!("{PATH}/core-12/drift")).await.ok(200);
     assert_eq!((&same["changed_bands"], &same["golden"]), (&json!(0), &json!([])));
     let path = format!("{PATH}/house-1/drift?against=house-9");
     admin.get(&path).await.refused(404, "not_found");

@@ -96,7 +96,7 @@ fn mixed_calibrations_are_noted() {
     items[0].analysis.calibration.version = "older".to_owned();
     let report = report(items);
     assert!(report.calibration_note.is_some());
-    assert_eq!(report.calibration.expect("answers").version, "core-11");
+    assert_eq!(report.calibration.expect("answers").version, "core-12");
 }
 
 #[test]
