@@ -23,3 +23,9 @@ pub use transcript_import::{ImportedLine, TranscriptImport};
 pub use variants::Command;
 pub use {access::AccessCommand, envelope::*, hiring::*, outcome::*, payloads::*};
 pub use {candidate_profile::*, outbox::*, pipeline::*, recruiting::*, schedule::*};
+
+impl From<crate::practice::PracticeCommand> for Command {
+    fn from(step: crate::practice::PracticeCommand) -> Command {
+        Command::Practice(Box::new(step))
+    }
+}

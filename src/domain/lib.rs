@@ -25,6 +25,7 @@ pub mod kit;
 pub mod llm_review;
 pub mod metrics_sample;
 pub mod person;
+pub mod practice;
 pub mod privacy;
 pub mod rate_policy;
 

@@ -69,6 +69,9 @@ pub const RECRUITING: u32 = 16;
 /// The schema version that ties a candidate's data to their application, and adds hiring teams.
 pub const APPLICATIONS: u32 = 17;
 
+/// The schema version that adds practice styles, claimed key points and the organisation's purpose.
+pub const PRACTICES: u32 = 18;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -116,6 +119,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::Access(_) | Command::Witness { what: LinkView | ModelInstall, .. } => ACCESS,
         Command::CheckContent(_) => RUBRICS,
         Command::JobAd(_) => JOB_ADS,
+        Command::Practice(_) => PRACTICES,
         Command::Recruit(step) => needed_by_recruiting(step),
         Command::Witness { what: AuditedAction::SignInFailed, .. } => SUCCESSORS,
         Command::Consent { .. }

@@ -154,6 +154,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0017_applications.down.sql")),
         about: "restricted positions, a CV and details per application, application history",
     },
+    Migration {
+        name: "0018_practices",
+        sql: include_str!("../../migrations/state/0018_practices.sql"),
+        down: Some(include_str!("../../migrations/state/0018_practices.down.sql")),
+        about: "mock interviews, claimed key points, the organisation's purpose",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An

@@ -55,6 +55,7 @@ impl Command {
             | Command::KeepReading(_)
             | Command::CheckContent(_)
             | Command::JobAd(_)
+            | Command::Practice(_)
             | Command::KeepFilePart { .. }
             | Command::KeepCv { .. }
             | Command::PutKit { .. }

@@ -160,6 +160,8 @@ pub enum Command {
     CheckContent(Box<ContentCheck>),
     /// Changes a person's job ads, or ties a practice to one.
     JobAd(Box<crate::job_ad::JobAdCommand>),
+    /// Changes a practice's style or claimed points, or the organisation's purpose.
+    Practice(Box<crate::practice::PracticeCommand>),
     /// Changes candidate profiles, pipelines, schedules or the outbox.
     Recruit(Box<RecruitingCommand>),
     /// Stores one chunk of a file; the first chunk begins an upload.

@@ -53,6 +53,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::KeepReading(_)
         | Command::CheckContent(_)
         | Command::JobAd(_)
+        | Command::Practice(_)
         | Command::PutCalibration { .. }
         | Command::KeepMinute(_)
         | Command::Import(_) => standalone(db, envelope)?,
@@ -166,6 +167,7 @@ fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
         Command::KeepReading(read) => llm_reviews::store(db, envelope, read),
         Command::CheckContent(step) => content_checks::apply(db, step),
         Command::JobAd(step) => job_ads::apply(db, envelope, step),
+        Command::Practice(step) => super::practices::apply(db, envelope, step),
         Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
         _ => Err(no_handler()),

@@ -23,7 +23,9 @@ use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBO
 pub(super) const ERASED_TEXT: &str = "[erased]";
 
 /// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const INTERVIEW_TABLES: [&str; 25] = [
+const INTERVIEW_TABLES: [&str; 27] = [
+    "point_claim",
+    "practice_style",
     "scorecard_reminder",
     "decision_email",
     "job_practice",

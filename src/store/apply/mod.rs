@@ -35,6 +35,7 @@ mod outbox;
 mod people;
 mod pipeline;
 mod pipeline_index;
+mod practices;
 mod privacy;
 mod room_cache;
 mod rooms;

@@ -21,10 +21,35 @@ pub struct PendingCheck {
     pub person: PersonId,
 }
 
-/// The oldest pending answers. With `practice_only`, those of live interviews are left out.
+/// The answers of one interview that no model has checked.
+#[derive(Clone, Debug, Default)]
+pub struct UncheckedAnswers {
+    /// Those that a model is about to check.
+    pub pending: Vec<AnswerId>,
+    /// Whether there are others. They are checked only on request.
+    pub has_others: bool,
+}
+
+/// Whether check `c` of interview `i` is due: it is newer than `?1`, and does not change a practice
+/// that was finished before there was a model, at `?2`. A request for a check renews `c.at`.
+const IS_DUE: &str = "(c.at > ?1 AND (i.kind = 'live' OR i.finished_at IS NULL
+    OR max(i.finished_at, c.at) >= ?2))";
+
+/// [`pending_since`], for a model that was always there.
 pub fn pending(
     db: &Connection,
     now: Time,
+    practice_only: bool,
+) -> Result<Vec<PendingCheck>, Fault> {
+    pending_since(db, now, Time(0), practice_only)
+}
+
+/// The oldest pending answers for a model that has been there `since`. With `practice_only`, those
+/// of live interviews are left out.
+pub fn pending_since(
+    db: &Connection,
+    now: Time,
+    since: Time,
     practice_only: bool,
 ) -> Result<Vec<PendingCheck>, Fault> {
     if schema_version::current(db)? < RUBRICS {
@@ -32,22 +57,50 @@ pub fn pending(
     }
     let max = limit::CONTENT_QUEUE_LOOKAHEAD as i64;
     let found = db
-        .prepare_cached(
+        .prepare_cached(&format!(
             "SELECT c.answer, c.interview, a.person FROM content_check AS c
              CROSS JOIN answer AS a ON a.id = c.answer
              CROSS JOIN interview AS i ON i.id = c.interview
-             WHERE c.analysis IS NULL AND c.at > ?1 AND (i.kind = 'practice' OR NOT ?2)
-             ORDER BY c.at LIMIT ?3",
+             WHERE c.analysis IS NULL AND {IS_DUE} AND (i.kind = 'practice' OR NOT ?3)
+             ORDER BY c.at LIMIT ?4",
+        ))?
+        .query_map(
+            params![now.0 - limit::CONTENT_PENDING_MS, since.0, practice_only, max],
+            |row| {
+                let (answer, interview) = (id(row, "answer")?, id(row, "interview")?);
+                Ok(PendingCheck { answer, interview, person: id(row, "person")? })
+            },
         )?
-        .query_map(params![now.0 - limit::CONTENT_PENDING_MS, practice_only, max], |row| {
-            let (answer, interview) = (id(row, "answer")?, id(row, "interview")?);
-            Ok(PendingCheck { answer, interview, person: id(row, "person")? })
-        })?
         .collect::<Result<_, _>>()?;
     Ok(found)
 }
 
-/// Whether an answer still waits for its check.
+/// An interview's unchecked answers, for a model that has been there `since`.
+pub fn unchecked(
+    db: &Connection,
+    interview: InterviewId,
+    now: Time,
+    since: Time,
+) -> Result<UncheckedAnswers, Fault> {
+    let mut found = UncheckedAnswers::default();
+    if schema_version::current(db)? < RUBRICS {
+        return Ok(found);
+    }
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT c.answer, {IS_DUE} FROM content_check AS c JOIN interview AS i ON i.id = c.interview
+         WHERE c.interview = ?3 AND c.analysis IS NULL"
+    ))?;
+    let values = params![now.0 - limit::CONTENT_PENDING_MS, since.0, interview.to_string()];
+    for row in statement.query_map(values, |row| Ok((id(row, "answer")?, row.get(1)?)))? {
+        match row? {
+            (answer, true) => found.pending.push(answer),
+            (_, false) => found.has_others = true,
+        }
+    }
+    Ok(found)
+}
+
+/// Whether an answer is queued for a check. [`unchecked`] also knows when the model came.
 pub fn is_pending(db: &Connection, answer: AnswerId, now: Time) -> Result<bool, Fault> {
     let sql = "SELECT EXISTS (SELECT 1 FROM content_check
                WHERE answer = ?1 AND analysis IS NULL AND at > ?2)";

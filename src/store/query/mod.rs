@@ -37,6 +37,7 @@ pub mod pipeline;
 pub mod pipeline_index;
 pub mod position;
 pub mod position_access;
+pub mod practice;
 pub mod privacy;
 pub mod quota_checks;
 pub mod reminders;

@@ -4,7 +4,7 @@
 //! here: secrets, and what other people wrote.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, RECRUITING};
+use greenroom_domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, PRACTICES, RECRUITING};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Row, ToSql};
@@ -98,7 +98,7 @@ const PROFILE: [(&str, &str, u32); 7] = [
 const COMMENTS: &str = "candidate-comments";
 
 /// An interview's sections: the person's own content, and what all members can see.
-const INTERVIEW: [(&str, &str, u32); 10] = [
+const INTERVIEW: [(&str, &str, u32); 12] = [
     ("interview", "SELECT * FROM interview WHERE id = ?1 AND ?2 = ?2", 1),
     (
         "members",
@@ -130,6 +130,8 @@ const INTERVIEW: [(&str, &str, u32); 10] = [
         greenroom_domain::schema_version::RUBRICS,
     ),
     ("job", "SELECT * FROM job_practice WHERE interview = ?1 AND ?2 = ?2", JOB_ADS),
+    ("style", "SELECT * FROM practice_style WHERE interview = ?1 AND ?2 = ?2", PRACTICES),
+    ("claims", "SELECT * FROM point_claim WHERE interview = ?1 AND ?2 = ?2 ORDER BY at", PRACTICES),
     ("notes", "SELECT * FROM note WHERE interview = ?1 AND by = ?2 ORDER BY at", 1),
     ("shares", "SELECT * FROM share WHERE interview = ?1 AND by = ?2 ORDER BY created_at", 1),
 ];

@@ -420,6 +420,7 @@ fn all_commands() -> Vec<Command> {
     commands.extend(super::schedule::commands());
     commands.extend(super::outbox::commands());
     commands.extend(super::application::commands());
+    commands.extend(super::practices::commands());
     commands
 }
 

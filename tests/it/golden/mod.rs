@@ -17,6 +17,7 @@ mod job_ads;
 mod kit_precondition;
 mod outbox;
 mod pipeline;
+mod practices;
 mod schedule;
 mod transcript_import;
 mod variants;

@@ -3,16 +3,17 @@
 use greenroom_domain::command::{Command, KeyStep, RecruitingCommand};
 use greenroom_domain::room::RoomCommand;
 
-use super::{application, candidate_profile, outbox, pipeline, schedule};
+use super::{application, candidate_profile, outbox, pipeline, practices, schedule};
 
 const PROFILE: usize = 102;
 const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
 const SCHEDULE: usize = PIPELINE + pipeline::KINDS;
 const OUTBOX: usize = SCHEDULE + schedule::KINDS;
 const APPLICATION: usize = OUTBOX + outbox::KINDS;
+const PRACTICE: usize = APPLICATION + application::KINDS;
 
 /// The number of kinds of command.
-pub(super) const KINDS: usize = APPLICATION + application::KINDS;
+pub(super) const KINDS: usize = PRACTICE + practices::KINDS;
 
 /// A command's index. A new command fails to compile here, and then fails the test until it has a
 /// sample.
@@ -75,6 +76,7 @@ pub(super) fn variant_index(command: &Command) -> usize {
         Command::Batch(_) => 93,
         Command::CheckContent(step) => super::content::variant_index(step),
         Command::JobAd(step) => super::job_ads::variant_index(step),
+        Command::Practice(step) => PRACTICE + practices::variant_index(step),
         Command::Recruit(step) => index_of_recruiting(step),
         Command::Import(step) => super::imports::variant_index(step),
     }

@@ -1,0 +1,94 @@
+//! How a person practises, what they claim to have said, and what the organisation is set up for.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::id::{AnswerId, InterviewId};
+use super::job_ad::JobPractice;
+
+/// When a practice gives feedback.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum PracticeStyle {
+    /// After each answer.
+    Coached,
+    /// At the end, after a timed and spoken interview.
+    Mock,
+}
+
+/// What the organisation uses Greenroom for. It chooses the navigation, and refuses nothing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Purpose {
+    /// Practising for interviews.
+    Practice,
+    /// Interviewing candidates.
+    Hiring,
+    /// Both.
+    #[default]
+    Both,
+}
+
+/// The commands of schema version [`super::schema_version::PRACTICES`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum PracticeCommand {
+    /// Sets the organisation's purpose.
+    SetPurpose {
+        /// The purpose.
+        purpose: Purpose,
+    },
+    /// Gives a new practice its style.
+    SetStyle {
+        /// The practice.
+        interview: InterviewId,
+        /// The style.
+        style: PracticeStyle,
+    },
+    /// Ties a new practice to the ad of an earlier one, even if that ad has been deleted.
+    CopyJob {
+        /// The new practice.
+        interview: InterviewId,
+        /// The earlier one.
+        from: InterviewId,
+        /// The questions of the new one.
+        practice: JobPractice,
+    },
+    /// Records that the person says they made a key point, or takes that back.
+    Claim {
+        /// The practice.
+        interview: InterviewId,
+        /// The answer.
+        answer: AnswerId,
+        /// The index of the key point.
+        point: u32,
+        /// False takes the claim back.
+        claimed: bool,
+    },
+    /// Queues the answers of a practice that no model has checked.
+    RequestCheck {
+        /// The practice.
+        interview: InterviewId,
+    },
+}
+
+impl PracticeStyle {
+    /// The value stored in the database.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            PracticeStyle::Coached => "coached",
+            PracticeStyle::Mock => "mock",
+        }
+    }
+}
+
+impl Purpose {
+    /// The value stored in the database.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Purpose::Practice => "practice",
+            Purpose::Hiring => "hiring",
+            Purpose::Both => "both",
+        }
+    }
+}

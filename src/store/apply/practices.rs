@@ -1,0 +1,49 @@
+//! Applies the commands on a practice's style and claimed points, and the organisation's purpose.
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::practice::PracticeCommand;
+use greenroom_domain::refusal::Refusal;
+use rusqlite::{Connection, params};
+
+use super::ApplyResult;
+use crate::audit;
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    step: &PracticeCommand,
+) -> ApplyResult<CommandOutcome> {
+    let at = envelope.at.0;
+    let changed = match step {
+        PracticeCommand::SetPurpose { purpose } => {
+            audit::record(db, envelope, "purpose.set", purpose.as_str())?;
+            db.execute("UPDATE cluster SET purpose = ?1", [purpose.as_str()])?
+        }
+        PracticeCommand::SetStyle { interview, style } => db.execute(
+            "INSERT OR REPLACE INTO practice_style (interview, style)
+             SELECT id, ?2 FROM interview WHERE id = ?1",
+            params![interview.to_string(), style.as_str()],
+        )?,
+        PracticeCommand::CopyJob { interview, from, practice } => db.execute(
+            "INSERT INTO job_practice (interview, job_ad, ad_text, body)
+             SELECT ?1, job_ad, ad_text, ?3 FROM job_practice WHERE interview = ?2",
+            [interview.to_string(), from.to_string(), serde_json::to_string(practice)?],
+        )?,
+        PracticeCommand::Claim { interview, answer, point, claimed } => db.execute(
+            "INSERT OR REPLACE INTO point_claim (interview, answer, point, claimed, at)
+             SELECT interview, id, ?3, ?4, ?5 FROM answer WHERE interview = ?1 AND id = ?2",
+            params![interview.to_string(), answer.to_string(), point, claimed, at],
+        )?,
+        PracticeCommand::RequestCheck { interview } => {
+            db.execute(
+                "UPDATE content_check SET at = ?2 WHERE interview = ?1 AND analysis IS NULL",
+                params![interview.to_string(), at],
+            )?;
+            return Ok(CommandOutcome::Done);
+        }
+    };
+    match changed {
+        0 => Err(Refusal::not_found("practice").into()),
+        _ => Ok(CommandOutcome::Done),
+    }
+}
