@@ -19,7 +19,7 @@ use topic::Topic;
 
 use super::BankQuestion;
 use crate::cv::profile::lines::Lines;
-use crate::cv::profile::{Requirement, RequirementWeight, job_description};
+use crate::cv::profile::{JobProfile, Requirement, RequirementWeight, job_description};
 use crate::engine::Engine;
 use crate::text::Document;
 use crate::text::language_detection::is_foreign;
@@ -56,6 +56,7 @@ struct Candidate {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Group {
     BuiltIn,
+    Added,
     Template(std::mem::Discriminant<Subject>),
 }
 
@@ -73,41 +74,115 @@ const CONDITIONS: &str = "right to work|authorized to work|authorised to work|el
     driving record|own transport*|lift|lifting|lbs|pounds|stamina|physically|dexterity|\
     weekend*|overtime|long hours|relocat*|commute|travel|vaccin*|other duties|extra duties|\
     duties as assigned|high school|ged|available to|our values|our mission|our culture|\
-    company values|company's values|company polic*|\
-    experience is not required|experience not required";
+    company values|company's values|company polic*";
+
+/// A line that waives something asks for nothing, unless it still prefers it.
+const WAIVED: &str = "not required|not necessary|not needed|not essential|isn't required|\
+    isn't necessary|no experience|no prior experience|no previous experience|don't need|\
+    do not need";
+const PREFERRED: &str =
+    "prefer*|desirable|advantage*|a plus|an asset|bonus|helpful|ideally|nice to";
 
 /// A length of service. By itself it is a condition too.
 const SERVICE: &str = "year|years|years'|year's|yrs|month|months|months'";
+
+/// What a line gains because the person added it.
+const ADDED: i32 = 40;
+
+/// Bytes of a line that can be asked about.
+pub const LINE_BYTES_MAX: usize = templates::QUOTE_BYTES_MAX;
+
+/// An ad with a possible question for each line that can be asked about.
+struct ReadAd {
+    document: Document,
+    job: JobProfile,
+    candidates: Vec<Candidate>,
+}
+
+impl ReadAd {
+    fn of(engine: &Engine, sources: &Sources<'_>) -> ReadAd {
+        let document = Document::read(engine.lexicon(), sources.ad);
+        if is_foreign(&document) {
+            return ReadAd { document, job: JobProfile::default(), candidates: Vec::new() };
+        }
+        let ad = job_description::read(engine.lexicon(), engine.skills(), sources.ad);
+        let all = Lines::read(&document);
+        let (whole, employer) = (all.words(&(0..document.tokens.len())), Employer::of(&all));
+        let requirements = ad.job.requirements.iter().map(|line| match line.weight {
+            RequirementWeight::Must => (line, Reason::Requirement),
+            RequirementWeight::Nice => (line, Reason::Preferred),
+        });
+        let library = built_in::Library::for_ad(sources, &whole);
+        let lines = requirements.chain(ad.duties.iter().map(|line| (line, Reason::Duty)));
+        let candidates = lines
+            .filter_map(|(line, reason)| candidate(engine, &library, &employer, line, reason))
+            .collect();
+        ReadAd { document, job: ad.job, candidates }
+    }
+}
+
+/// The lines of an ad that can be asked about, each once: its requirements, then its duties.
+pub fn requirements(engine: &Engine, sources: &Sources<'_>) -> Vec<(String, Reason)> {
+    let mut lines: Vec<(String, Reason)> = Vec::new();
+    for Candidate { question, .. } in ReadAd::of(&engine.call(), sources).candidates {
+        if lines.iter().all(|(line, _)| *line != question.quote) {
+            lines.push((question.quote, question.reason));
+        }
+    }
+    lines
+}
 
 /// The questions for an ad, in the order in which to ask them. Empty if the ad is not in English or
 /// has no requirement or duty to ask about.
 pub fn choose(engine: &Engine, sources: &Sources<'_>) -> Vec<JobQuestion> {
     let engine = &engine.call();
-    let document = Document::read(engine.lexicon(), sources.ad);
-    if is_foreign(&document) {
-        return Vec::new();
+    arrange(engine, sources, ReadAd::of(engine, sources))
+}
+
+/// Like [`choose`], for these lines only. Those that the ad does not have are asked about first.
+pub fn choose_for(engine: &Engine, sources: &Sources<'_>, lines: &[String]) -> Vec<JobQuestion> {
+    let engine = &engine.call();
+    let mut ad = ReadAd::of(engine, sources);
+    ad.candidates.retain(|found| lines.contains(&found.question.quote));
+    for line in lines {
+        if ad.candidates.iter().all(|found| found.question.quote != *line) {
+            ad.candidates.push(added(engine, sources, line));
+        }
     }
-    let ad = job_description::read(engine.lexicon(), engine.skills(), sources.ad);
-    let all = Lines::read(&document);
-    let (whole, employer) = (all.words(&(0..document.tokens.len())), Employer::of(&all));
-    let requirements = ad.job.requirements.iter().map(|line| match line.weight {
-        RequirementWeight::Must => (line, Reason::Requirement),
-        RequirementWeight::Nice => (line, Reason::Preferred),
-    });
-    let library = built_in::Library::for_ad(sources, &whole);
-    let lines = requirements.chain(ad.duties.iter().map(|line| (line, Reason::Duty)));
-    let candidates = lines.filter_map(|(line, reason)| {
-        let mut found = candidate(engine, &library, &employer, line, reason)?;
-        let repeats = sources.asked_before.iter().filter(|quote| **quote == line.text).count();
-        found.rank -= ASKED_BEFORE * repeats as i32;
-        Some(found)
-    });
-    let chosen = best(candidates.collect()).into_iter().map(|one| (one.question, one.topic));
+    arrange(engine, sources, ad)
+}
+
+/// The question for a line that the person added. It is asked whatever it says.
+fn added(engine: &Engine, sources: &Sources<'_>, line: &str) -> Candidate {
+    let ad = format!("Requirements:\n- {line}");
+    let mut found = ReadAd::of(engine, &Sources { ad: &ad, ..*sources }).candidates.into_iter();
+    let found = found.find(|found| !found.question.question.text.starts_with(templates::CITES_AD));
+    let (question, origin, group) = match found {
+        Some(Candidate { question, group, .. }) => (question.question, question.origin, group),
+        None => (templates::for_added(line), Origin::Template, Group::Added),
+    };
+    let question = for_quote(question, Reason::Requirement, line, origin);
+    Candidate {
+        question,
+        group,
+        topic: Topic::of(engine, line),
+        rank: weight(Reason::Requirement) + ADDED,
+    }
+}
+
+/// Chooses among the questions on an ad, and mixes in those on the CV.
+fn arrange(engine: &Engine, sources: &Sources<'_>, ad: ReadAd) -> Vec<JobQuestion> {
+    let ReadAd { document, job, mut candidates } = ad;
+    for found in &mut candidates {
+        let repeats = sources.asked_before.iter().filter(|quote| **quote == found.question.quote);
+        found.rank -= ASKED_BEFORE * repeats.count() as i32;
+    }
+    let chosen = best(candidates).into_iter().map(|one| (one.question, one.topic));
     let (mut questions, topics): (Vec<_>, Vec<_>) = chosen.unzip();
     if questions.is_empty() {
         return questions;
     }
-    let mut claims = cv_claims::questions(engine, sources, &ad.job, &document, &topics).into_iter();
+    let mut claims = cv_claims::questions(engine, sources, &job, &document, &topics).into_iter();
     questions.truncate(QUESTIONS_MAX - claims.len());
     // An interview opens with the current post; the other claims alternate with the ad.
     let mut mixed = Vec::from_iter(claims.next());
@@ -128,7 +203,9 @@ fn candidate(
     let document = Document::read(engine.lexicon(), &line.text);
     let lines = Lines::read(&document);
     let words = lines.words(&(0..document.tokens.len()));
-    let is_unsuitable = words.has(CONDITIONS) || line.text.len() > templates::QUOTE_BYTES_MAX;
+    let is_waived = words.has(WAIVED) && !words.has(PREFERRED);
+    let is_unsuitable =
+        words.has(CONDITIONS) || is_waived || line.text.len() > templates::QUOTE_BYTES_MAX;
     if is_unsuitable || document.tokens.is_empty() {
         return None;
     }
@@ -162,18 +239,21 @@ fn candidate(
         return None;
     }
     let topic = Topic::of(engine, about);
-    let weight = match reason {
-        Reason::Requirement => 30,
-        Reason::Duty => 26,
-        _ => 18,
-    };
-    let rank = weight + fit + i32::from(!line.skills.is_empty());
+    let rank = weight(reason) + fit + i32::from(!line.skills.is_empty());
     Some(Candidate {
         question: for_quote(question, reason, &line.text, origin),
         group,
         topic,
         rank,
     })
+}
+
+fn weight(reason: Reason) -> i32 {
+    match reason {
+        Reason::Requirement => 30,
+        Reason::Duty => 26,
+        _ => 18,
+    }
 }
 
 /// Takes the best candidate again and again. Ties go to the earlier line.

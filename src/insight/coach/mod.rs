@@ -6,7 +6,9 @@
 mod follow_up;
 mod hint;
 pub mod job_questions;
+pub mod nearest_kit;
 mod next_question;
+pub mod practice_plan;
 pub mod rephrasing_check;
 
 pub use hint::{HintSeverity, LiveHint, PartialAnswer, ShownHint, next_hint, pause_ms};

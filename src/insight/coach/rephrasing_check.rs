@@ -95,6 +95,11 @@ pub fn check(original: &OriginalWording<'_>, wording: &str) -> Result<(), Wordin
     }
 }
 
+/// Whether a text has a number or a name that is in no source.
+pub fn adds_number_or_name(text: &str, sources: &[&str]) -> bool {
+    !within(text, sources, numbers) || !names_are_known(text, sources)
+}
+
 /// The code point range of a verbatim, whole-word quote in a text.
 pub fn place_of(quote: &str, text: &str) -> Option<(usize, usize)> {
     let quote = quote.trim();

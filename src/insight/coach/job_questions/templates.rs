@@ -8,6 +8,9 @@ use super::requirement_phrase::Subject;
 /// Bytes of a line that a question may quote. A longer one is a paragraph.
 pub(super) const QUOTE_BYTES_MAX: usize = 400;
 
+/// How the templates begin that attribute their line to the ad.
+pub(super) const CITES_AD: &str = "The ad says";
+
 /// A question, then each point with its follow-up question. `{}` stands for the subject.
 type Template = (&'static str, [(&'static str, &'static str); 3]);
 
@@ -154,6 +157,12 @@ pub(super) fn for_ad(subject: &Subject, line: &str) -> KitQuestion {
         Subject::Qualification => fill(&QUALIFICATION, line),
         Subject::Other => fill(&OTHER, line),
     }
+}
+
+/// The question about a line that the person added, and that fits no other template.
+pub(super) fn for_added(line: &str) -> KitQuestion {
+    let text = "The job calls for “{}”. Tell me about a time that shows this in your own work.";
+    fill(&(text, OTHER.1), line)
 }
 
 /// The question about a post, given as "ROLE at EMPLOYER".

@@ -29,6 +29,9 @@ pub(crate) struct Line {
 /// Bullets that also separate items within one line.
 const BULLETS: &str = "•·▪◦●○■□‣⁃∙►▶➢➤✓✔✅☑\u{f0b7}\u{f0a7}";
 
+/// What follows the full stop within the name of a degree.
+const DEGREE_ENDINGS: [&str; 7] = ["tech", "sc", "eng", "ed", "com", "phil", "pharm"];
+
 /// Characters of a line that was probably wrapped, if the next one begins in lower case.
 const WRAPPED_CHARS_MIN: u32 = 55;
 
@@ -135,10 +138,18 @@ impl<'a> Lines<'a> {
         }
     }
 
-    /// "B.S. in biology" and "C# and .NET" go on.
+    /// "B.S. in biology", "Ph.D.", "B.Tech. Computer Science" and "C# and .NET" go on.
     fn ends_sentence(&self, next: usize) -> bool {
         let (last, following) = (&self.document.tokens[next - 1], &self.document.tokens[next]);
+        let (before, after) = (self.document.fold_at(next - 1), self.document.fold_at(next));
+        let is_in_degree = self.gap(next) == ['.'] && matches!(after, "d" | "phil")
+            || DEGREE_ENDINGS.contains(&before)
+                && self.gap(next - 1) == ['.']
+                && next > 1
+                && self.document.fold_at(next - 2).len() == 1
+            || before == "ph";
         last.after >= Punctuation::Stop
+            && !is_in_degree
             && self.signs_after(next - 1).iter().any(|c| ".!?".contains(*c))
             && (last.to - last.from > 1 || last.number)
             && !self.chars[following.from as usize].is_lowercase()
