@@ -8,12 +8,12 @@ use greenroom_domain::id::AnswerId;
 use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::permission::{CardPermission, RoomPermission};
 use greenroom_domain::refusal::Refusal;
-use greenroom_feedback::{Feedback, decide, withhold_credit};
+use greenroom_feedback::{Feedback, decide_with_claims, withhold_credit};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_room::attempts::QuestionAttempts;
 use greenroom_services::app::SharedApp;
-use greenroom_services::content::{llm, local_model};
+use greenroom_services::content::{checker_since, local_model};
 use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -57,12 +57,14 @@ pub(crate) async fn show(
     }
     let not_found = || Refusal::not_found("answer");
     let answer: AnswerId = answer.parse().map_err(|_| not_found())?;
-    let has_checker =
-        local_model::installed(&app).is_some() || (is_practice && llm(&app).is_some());
+    let since =
+        checker_since(&app).filter(|_| is_practice || local_model::installed(&app).is_some());
     let (analyser, now) = (app.analyst.clone(), app.replica.now());
     let read = move |db: &query::Connection| {
         // First, so that a check that ends between the two reads is still reported as pending.
-        let pending = has_checker && query::content_check::is_pending(db, answer, now)?;
+        let unchecked =
+            since.map(|since| query::content_check::unchecked(db, interview, now, since));
+        let pending = unchecked.transpose()?.is_some_and(|all| all.pending.contains(&answer));
         let mut answers = query::interview::answers(db, interview)?;
         let active = analyser.calibrations.in_force(db)?;
         QuestionAttempts::load(db, interview)?
@@ -71,14 +73,19 @@ pub(crate) async fn show(
             return Ok(None);
         };
         let question = analyser.rubrics.find(db, &room, found.question_id)?;
-        Ok(Some((found.analysis, question, pending)))
+        let claims = query::practice::claims(db, interview, answer)?;
+        Ok(Some((found.analysis, question, pending, claims)))
     };
-    let (analysis, question, pending) = app.replica.read(read).await?.ok_or_else(not_found)?;
+    let (analysis, question, pending, claims) =
+        app.replica.read(read).await?.ok_or_else(not_found)?;
     let mut content = analysis.as_ref().and_then(|item| item.content.clone()).unwrap_or_default();
     if !is_practice {
         (content.score, content.red_flags) = (None, Vec::new());
     }
-    let feedback = analysis.as_ref().filter(|_| is_practice).map(decide);
+    let feedback = analysis
+        .as_ref()
+        .filter(|_| is_practice)
+        .map(|analysis| decide_with_claims(analysis, &claims));
     if is_practice {
         withhold_credit(&mut content);
     }

@@ -2,6 +2,7 @@
 
 mod llm_questions;
 pub(crate) mod practices;
+pub(crate) mod requirements;
 
 use axum::Json;
 use axum::extract::{Path, State};

@@ -51,6 +51,7 @@ const REQUEST_BODIES: &[AddSchema] = &[
     add_schema::<calibrations::CalibrationBody>,
     add_schema::<share_links::ShareBody>,
     add_schema::<rate_limits::LimitsBody>,
+    add_schema::<super::admin::purpose::PurposeBody>,
     add_schema::<account_security::PasswordBody>,
     add_schema::<account_security::ProofBody>,
     add_schema::<api_tokens::TokenBody>,

@@ -10,6 +10,7 @@ mod job_ads;
 mod models;
 mod people;
 mod pipeline;
+mod practices;
 mod schedule;
 mod services;
 mod transcripts;
@@ -39,6 +40,7 @@ pub(crate) fn table() -> Vec<Route> {
     table.extend(interview_routes());
     table.extend(report_routes());
     table.extend(feedback::table());
+    table.extend(practices::table());
     table.extend(model_routes());
     table.extend(speech_routes());
     table.extend(job_ads::table());
@@ -59,6 +61,7 @@ pub(crate) fn table() -> Vec<Route> {
 pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     candidates::BODIES,
     pipeline::BODIES,
+    practices::BODIES,
     schedule::BODIES,
     imports::BODIES,
     services::BODIES,

@@ -1,13 +1,20 @@
 //! The feedback on a practice, as the opening of its Markdown and HTML exports.
 
-use greenroom_feedback::review::{PracticeReview, ReviewedAnswer, ReviewedPointStatus};
+use greenroom_feedback::review::{
+    PointTotals, PracticeReview, ReviewedAnswer, ReviewedPointStatus,
+};
 
 use super::escape::{html, markdown};
 
 /// The summary line of a practice.
 pub(super) fn headline(review: &PracticeReview) -> String {
     match review.summary.totals {
-        Some(totals) => format!("{} of {} key points confirmed.", totals.confirmed, totals.points),
+        Some(PointTotals { confirmed, claimed: 0, points }) => {
+            format!("{confirmed} of {points} key points confirmed.")
+        }
+        Some(PointTotals { confirmed, claimed, points }) => {
+            format!("{confirmed} of {points} key points confirmed, {claimed} by own claim.")
+        }
         None => "Content not checked, so there is no grade.".to_owned(),
     }
 }
@@ -21,10 +28,13 @@ fn lines(answer: &ReviewedAnswer) -> Vec<(&'static str, String)> {
     let next = if feedback.next.kind.is_warning() { "Warning" } else { "Next step" };
     lines.push((next, feedback.next.text.clone()));
     let open = if feedback.band.is_some() { "Not confirmed" } else { "Key points" };
-    for (title, is_confirmed) in [("Confirmed", true), (open, false)] {
-        let points = answer.points.iter();
-        let points =
-            points.filter(|point| (point.status == ReviewedPointStatus::Confirmed) == is_confirmed);
+    let group = |status| match status {
+        ReviewedPointStatus::Confirmed => "Confirmed",
+        ReviewedPointStatus::Claimed => "Own claim",
+        ReviewedPointStatus::Contradicted | ReviewedPointStatus::Open => open,
+    };
+    for title in ["Confirmed", "Own claim", open] {
+        let points = answer.points.iter().filter(|point| group(point.status) == title);
         let labels: Vec<&str> = points.map(|point| point.label.as_str()).collect();
         if !labels.is_empty() {
             lines.push((title, format!("{}.", labels.join(". "))));

@@ -132,8 +132,23 @@ const WORDING_HINTS: [&str; 2] = ["wording.repeated", "wording.filler"];
 
 /// The feedback on an analysed answer.
 pub fn decide(analysis: &Analysis) -> Feedback {
+    decide_with_claims(analysis, &[])
+}
+
+/// The feedback on an answer, with the key points that the person says they made. Those count for
+/// the band and the next step of a checked answer. They earn no praise, and outweigh no warning.
+pub fn decide_with_claims(analysis: &Analysis, claims: &[usize]) -> Feedback {
     let mut content = analysis.content.clone().unwrap_or_default();
     withhold_credit(&mut content);
+    let praise = praise(&content);
+    if is_checked(&content) {
+        let points = content.points.iter_mut().enumerate();
+        for (_, point) in points.filter(|(at, _)| claims.contains(at)) {
+            if point.status == PointStatus::Unknown {
+                point.status = PointStatus::Covered;
+            }
+        }
+    }
     let confirmed = content.points.iter().filter(|point| is_confirmed(point)).count();
     let next = warning(analysis, &content)
         .or_else(|| {
@@ -150,7 +165,7 @@ pub fn decide(analysis: &Analysis) -> Feedback {
         _ if 2 * confirmed >= content.points.len() => Some(Band::Good),
         _ => Some(Band::Developing),
     };
-    Feedback { band, praise: band.and_then(|_| praise(&content)), next }
+    Feedback { band, praise: band.and(praise), next }
 }
 
 /// Takes the confirmed points from an answer with a warning. A reckless plan can entail a point

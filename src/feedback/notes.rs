@@ -1,4 +1,4 @@
-//! The coaching notes of the built-in kits, from `assets/coaching`.
+//! The coaching notes of the built-in questions, from `assets/coaching`.
 //!
 //! They are found by the text of a key point. A copy of a built-in question therefore keeps them
 //! until its points are reworded, and stored kits need no field for them.
@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use greenroom_domain::content_check::Content;
-use greenroom_formats::kits;
+use greenroom_formats::kits::{self, question_bank};
 use serde::Deserialize;
 
 macro_rules! files {
@@ -37,6 +37,9 @@ const FILES: &[(&str, &str)] = files! {
     "teacher"
 };
 
+const BANK: &str = include_str!("../../assets/coaching/question-bank.toml");
+const TEMPLATES: &str = include_str!("../../assets/coaching/job-templates.toml");
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct NotesFile {
@@ -48,6 +51,9 @@ struct NotesFile {
 #[serde(deny_unknown_fields)]
 pub(crate) struct QuestionNotes {
     id: String,
+    /// The key points of a template, where `{}` stands for any words.
+    #[serde(default)]
+    looks_for: Vec<String>,
     /// A harder question, for after a complete answer.
     pub(crate) stretch: String,
     /// One for each key point.
@@ -81,32 +87,87 @@ static NOTES: LazyLock<BTreeMap<Vec<String>, QuestionNotes>> = LazyLock::new(|| 
     let kits = kits::built_in();
     let mut all = BTreeMap::new();
     for (id, text) in FILES {
-        let file: NotesFile = toml::from_str(text).expect("invariant: a test reads every file");
         let questions = kits.iter().filter(|kit| kit.id == *id).flat_map(|kit| &kit.questions);
-        for notes in file.questions {
+        for notes in read(text) {
             let question = questions.clone().find(|question| question.id == notes.id);
             all.extend(question.map(|question| (question.looks_for.clone(), notes)));
         }
     }
+    let bank = question_bank::bank();
+    for notes in read(BANK) {
+        let question = bank.iter().find(|question| question.id == notes.id);
+        all.extend(question.map(|question| (question.looks_for.clone(), notes)));
+    }
     all
 });
+
+static TEMPLATE_NOTES: LazyLock<Vec<QuestionNotes>> = LazyLock::new(|| read(TEMPLATES));
+
+fn read(file: &str) -> Vec<QuestionNotes> {
+    toml::from_str::<NotesFile>(file).expect("invariant: a test reads every file").questions
+}
+
+/// Whether a key point is this one of a template.
+fn fits(template: &str, point: &str) -> bool {
+    match template.split_once("{}") {
+        Some((start, end)) => point.starts_with(start) && point.ends_with(end),
+        None => template == point,
+    }
+}
 
 /// The notes on the question that has these key points.
 pub(crate) fn of(content: &Content) -> Option<&'static QuestionNotes> {
     let points: Vec<String> = content.points.iter().map(|point| point.text.clone()).collect();
-    if points.is_empty() { None } else { NOTES.get(&points) }
+    let is_template = |notes: &&QuestionNotes| {
+        notes.looks_for.len() == points.len()
+            && notes.looks_for.iter().zip(&points).all(|(template, point)| fits(template, point))
+    };
+    NOTES.get(&points).or_else(|| TEMPLATE_NOTES.iter().find(is_template))
 }
 
 /// The notes on one key point of a question, or on the only point of its follow-up.
 pub(crate) fn of_point(content: &Content, point: usize) -> Option<&'static PointNotes> {
     let [only] = &content.points[..] else { return of(content)?.points.get(point) };
-    let mut all = NOTES.iter().flat_map(|(points, notes)| points.iter().zip(&notes.points));
-    all.find(|(text, _)| **text == only.text).map(|(_, notes)| notes)
+    let all = NOTES.iter().chain(TEMPLATE_NOTES.iter().map(|notes| (&notes.looks_for, notes)));
+    let mut all = all.flat_map(|(points, notes)| points.iter().zip(&notes.points));
+    all.find(|(text, _)| fits(text, &only.text)).map(|(_, notes)| notes)
 }
 
 #[cfg(test)]
 mod tests {
+    use greenroom_domain::content_check::{PointStatus, RubricPoint};
+    use greenroom_insight::Engine;
+    use greenroom_insight::coach::job_questions::{Sources, choose};
+
     use super::*;
+
+    fn id_of_notes(looks_for: &[String]) -> &'static str {
+        let point = |text: &String| RubricPoint::new(text, PointStatus::Unknown, None);
+        let content =
+            Content { points: looks_for.iter().map(point).collect(), ..Content::default() };
+        let notes = of(&content).unwrap_or_else(|| panic!("{looks_for:?}"));
+        assert_eq!(notes.points.len(), looks_for.len());
+        &notes.id
+    }
+
+    #[test]
+    fn every_question_of_the_bank_and_every_job_template_has_notes() {
+        for question in question_bank::bank() {
+            assert_eq!(id_of_notes(&question.looks_for), question.id);
+        }
+        let ad = "Your tasks\n- Plan the shifts of twelve pickers\n\nRequirements\n\
+            - Experience in stock control\n- Good Excel skills\n- Knowledge of customs law\n\
+            - A degree in logistics\n- A calm manner on busy days";
+        let cv = "Experience\nShift leader, Northwind Logistics, 2019 - 2023\n\
+            - Cut picking errors by 40% in one year\n\nSkills: Excel, SAP";
+        let sources =
+            [Sources { ad, ..Sources::default() }, Sources { ad, cv, ..Sources::default() }];
+        let questions = sources.iter().flat_map(|sources| choose(&Engine::built_in(), sources));
+        let used: Vec<&str> = questions.map(|one| id_of_notes(&one.question.looks_for)).collect();
+        for notes in TEMPLATE_NOTES.iter() {
+            assert!(used.contains(&notes.id.as_str()), "{}: {used:?}", notes.id);
+        }
+    }
 
     #[test]
     fn every_point_and_red_flag_of_the_built_in_kits_has_notes() {

@@ -5,12 +5,13 @@ use greenroom_domain::content_check::{CheckMethod, Content, PointStatus};
 use greenroom_domain::id::{AnswerId, InterviewId, QuestionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::practice::PracticeStyle;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::QuestionText;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::decide::{Feedback, NextKind, decide, withhold_credit};
+use crate::decide::{Feedback, NextKind, decide_with_claims, withhold_credit};
 use crate::{notes, wording};
 
 /// More things to work on would not be remembered.
@@ -23,6 +24,9 @@ pub struct PracticeReview {
     pub interview_id: InterviewId,
     /// Its title.
     pub title: String,
+    /// Null if it was created without one.
+    #[schema(required)]
+    pub style: Option<PracticeStyle>,
     /// Its state.
     pub state: InterviewState,
     /// The kit that its questions came from.
@@ -44,6 +48,11 @@ pub struct PracticeReview {
     /// What the answers add up to.
     #[serde(flatten)]
     pub summary: ReviewSummary,
+    /// The totals of the last finished practice with the same kit and title.
+    #[schema(required)]
+    pub previous: Option<PointTotals>,
+    /// Whether it has unchecked answers that a model would check on request.
+    pub can_check: bool,
 }
 
 /// What the answers of a practice add up to.
@@ -64,8 +73,10 @@ pub struct ReviewSummary {
 /// The key points of the answers whose content was checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 pub struct PointTotals {
-    /// How many were confirmed.
+    /// How many were confirmed or claimed.
     pub confirmed: usize,
+    /// How many of those are the person's own claim.
+    pub claimed: usize,
     /// How many there are.
     pub points: usize,
 }
@@ -102,7 +113,7 @@ pub struct ReviewedAnswer {
     pub feedback: Feedback,
     /// The question's key points.
     pub points: Vec<ReviewedPoint>,
-    /// How many of them were confirmed.
+    /// How many of them were confirmed or claimed.
     pub confirmed: usize,
     /// An example answer.
     #[schema(required)]
@@ -159,6 +170,8 @@ pub struct ReviewedPoint {
 pub enum ReviewedPointStatus {
     /// The answer makes it.
     Confirmed,
+    /// The person says that they made it.
+    Claimed,
     /// The answer seems to say the opposite.
     Contradicted,
     /// Nothing was found, or nothing was checked.
@@ -179,6 +192,8 @@ pub struct AnswerToReview {
     pub analysis: Analysis,
     /// The question's rubric; empty if the reader may not see it.
     pub rubric: KitQuestion,
+    /// The key points that the person says they made.
+    pub claims: Vec<usize>,
     /// Its follow-up.
     pub follow_up: Option<ReviewedFollowUp>,
     /// Whether a model is still checking it.
@@ -189,8 +204,9 @@ impl From<AnswerToReview> for ReviewedAnswer {
     fn from(stored: AnswerToReview) -> ReviewedAnswer {
         let mut content = stored.analysis.content.clone().unwrap_or_default();
         withhold_credit(&mut content);
-        let points = points(&content);
-        let is_confirmed = |point: &&ReviewedPoint| point.status == ReviewedPointStatus::Confirmed;
+        let feedback = decide_with_claims(&stored.analysis, &stored.claims);
+        let points =
+            points(&content, if feedback.next.kind.is_warning() { &[] } else { &stored.claims });
         let KitQuestion { example, reference, red_flags, .. } = stored.rubric;
         let saying = |flag: &String| format!("Saying “{}”.", wording::without_stop(flag));
         let mistakes = match notes::of(&content) {
@@ -204,8 +220,8 @@ impl From<AnswerToReview> for ReviewedAnswer {
             text: stored.text,
             pending: stored.pending,
             method: content.method,
-            feedback: decide(&stored.analysis),
-            confirmed: points.iter().filter(is_confirmed).count(),
+            feedback,
+            confirmed: points.iter().filter(|point| point.is_made()).count(),
             points,
             example: example.or(reference),
             mistakes,
@@ -215,7 +231,14 @@ impl From<AnswerToReview> for ReviewedAnswer {
     }
 }
 
-fn points(content: &Content) -> Vec<ReviewedPoint> {
+impl ReviewedPoint {
+    /// Whether it was confirmed or claimed.
+    pub fn is_made(&self) -> bool {
+        matches!(self.status, ReviewedPointStatus::Confirmed | ReviewedPointStatus::Claimed)
+    }
+}
+
+fn points(content: &Content, claims: &[usize]) -> Vec<ReviewedPoint> {
     let points = content.points.iter().enumerate();
     let reviewed = points.map(|(at, point)| ReviewedPoint {
         label: notes::of_point(content, at)
@@ -225,6 +248,7 @@ fn points(content: &Content) -> Vec<ReviewedPoint> {
         status: match point.status {
             PointStatus::Covered => ReviewedPointStatus::Confirmed,
             PointStatus::Contradicted => ReviewedPointStatus::Contradicted,
+            PointStatus::Unknown if claims.contains(&at) => ReviewedPointStatus::Claimed,
             PointStatus::Unknown => ReviewedPointStatus::Open,
         },
         from: point.from,
@@ -239,7 +263,9 @@ impl ReviewSummary {
     pub fn of(answers: &[ReviewedAnswer]) -> ReviewSummary {
         let mut done: Vec<&ReviewedAnswer> = answers.iter().filter(|one| !one.pending).collect();
         let checked = done.iter().filter(|one| one.feedback.band.is_some());
+        let points = checked.clone().flat_map(|one| &one.points);
         let totals = PointTotals {
+            claimed: points.filter(|point| point.status == ReviewedPointStatus::Claimed).count(),
             confirmed: checked.clone().map(|one| one.confirmed).sum(),
             points: checked.map(|one| one.points.len()).sum(),
         };

@@ -24,6 +24,7 @@ use greenroom_cluster::Replica;
 use greenroom_config::cidr::IpNetwork;
 use greenroom_domain::kit::Kit;
 use greenroom_domain::limit::{self, pools};
+use greenroom_domain::time::Time;
 use greenroom_export::personal_data::DataExporter;
 use greenroom_inference::scheduler::TranscriptionScheduler;
 use greenroom_insight::Engine;
@@ -144,6 +145,7 @@ pub struct App {
     pub recording_imports: recording_imports::RecordingImports,
     /// This node's in-memory idempotency state.
     pub keys: Arc<IdempotencyKeys>,
+    pub(crate) started_at: Time,
     set_up: AtomicBool,
     stopping: watch::Sender<bool>,
 }
@@ -238,6 +240,7 @@ impl App {
             analyst: analyser,
             media: OnceLock::new(),
             consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
+            started_at: parts.replica.now(),
             replica: parts.replica,
             tickets: TicketStore::new(),
             passwords: Passwords::new(),

@@ -11,6 +11,7 @@ pub(crate) mod health;
 pub(crate) mod legacy_import;
 pub(crate) mod metrics_history;
 pub(crate) mod overview;
+pub(crate) mod purpose;
 pub(crate) mod rate_limits;
 pub(crate) mod retention;
 mod sign_in_notices;

@@ -6,9 +6,11 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
+use greenroom_config::models::ModelKind;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope, NewPerson};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Role;
+use greenroom_domain::practice::{PracticeCommand, Purpose};
 use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode};
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_http::error::ApiError;
@@ -32,18 +34,45 @@ pub(crate) struct SetupBody {
     email: String,
     display_name: String,
     password: String,
+    /// Defaults to `both`.
+    #[serde(default)]
+    purpose: Option<Purpose>,
 }
 
 /// Whether the first-run setup is still to be done.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SetupStatusResponse {
     needed: bool,
+    /// The models that an admin can install afterwards. Empty once setup is complete.
+    models: Vec<OfferedModel>,
+}
+
+/// A recommended model.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct OfferedModel {
+    /// `speech` or `content`.
+    kind: &'static str,
+    name: &'static str,
+    licence: &'static str,
+    /// The size of the download.
+    bytes: u64,
 }
 
 pub(crate) async fn show(
     State(app): State<SharedApp>,
 ) -> Result<Json<SetupStatusResponse>, ApiError> {
-    Ok(Json(SetupStatusResponse { needed: !app.check_set_up().await? }))
+    let needed = !app.check_set_up().await?;
+    let offer = |kind: ModelKind| {
+        let model = kind.recommended();
+        OfferedModel {
+            kind: kind.as_str(),
+            name: model.name,
+            licence: model.licence,
+            bytes: model.bytes,
+        }
+    };
+    let models = ModelKind::ALL.into_iter().filter(|_| needed).map(offer).collect();
+    Ok(Json(SetupStatusResponse { needed, models }))
 }
 
 pub(crate) async fn create(
@@ -52,7 +81,12 @@ pub(crate) async fn create(
 ) -> Result<Created<SignInResponse>, ApiError> {
     // Setup happens once, so all callers share one scope of idempotency keys.
     let write = write.under(&app, "setup".to_owned())?;
-    let done = write.run(&app, async || command(&app, &write.body).await).await?;
+    let set_up = async || {
+        let purpose = write.body.purpose;
+        write.staged.after(purpose.map(|purpose| PracticeCommand::SetPurpose { purpose }.into()));
+        command(&app, &write.body).await
+    };
+    let done = write.run(&app, set_up).await?;
     app.mark_set_up();
     match &done.outcome {
         CommandOutcome::SignedIn { person, session } => {

@@ -2,27 +2,31 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_cluster::fresh;
 use greenroom_domain::career::Career;
 use greenroom_domain::command::{Command, CommandOutcome};
-use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::{InterviewPlan, Question};
 use greenroom_domain::job_ad::{JobAd, JobAdCommand, JobPractice, JobQuestion, Origin, Reason};
+use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::practice::PracticeStyle;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::WriteRequest;
 use greenroom_insight::StopSignal;
-use greenroom_insight::coach::job_questions::{Sources, choose};
+use greenroom_insight::coach::job_questions::{Sources, choose, choose_for};
+use greenroom_insight::coach::nearest_kit::nearest;
+use greenroom_insight::coach::practice_plan::Planner;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{find, job_ad_id, llm_questions, nothing_to_ask};
+use super::{find, job_ad_id, llm_questions, nothing_to_ask, requirements};
 use crate::interview_context::{interview_id, room_of};
 use crate::me::account::check_mode;
+use crate::practice::start;
 
 /// Options of a practice for a job ad.
 #[derive(Deserialize, ToSchema)]
@@ -35,6 +39,14 @@ pub(crate) struct NewJobPractice {
     /// The scoring mode.
     #[serde(default)]
     mode: Option<String>,
+    /// With a style, the practice opens and closes with common questions, and has a situational and
+    /// a factual question of the nearest kit. Those are not listed in the response.
+    #[serde(default)]
+    style: Option<PracticeStyle>,
+    /// The lines to ask about: some from `GET …/requirements`, verbatim, and your own, which come
+    /// first. All lines of the ad if left out.
+    #[serde(default)]
+    requirements: Option<Vec<String>>,
 }
 
 /// A practice for a job ad. Start it with `POST /api/v1/interviews/{id}/start`.
@@ -100,34 +112,35 @@ pub(crate) async fn create(
         let ad = find(&app, person, job_ad).await?;
         let engine = app.active_engine().await?;
         let mode = check_mode(engine.calibration(), write.body.mode.as_deref())?;
-        let mut questions = choose_questions(&app, person, ad.clone()).await?;
+        let lines = write.body.requirements.as_deref().map(requirements::checked).transpose()?;
+        let mut questions = choose_questions(&app, person, ad.clone(), lines).await?;
+        let mut all: Vec<KitQuestion> = questions.iter().map(|one| one.question.clone()).collect();
+        if write.body.style.is_some() {
+            let answered = start::answered_lately(&app, person).await?;
+            let kit = nearest(&app.kits, &ad.title, &ad.text);
+            all = Planner { kits: &app.kits, answered: &answered }.for_job(&mut questions, kit);
+        }
+        // Found before the LLM rewrites any.
+        let places: Vec<Option<usize>> =
+            all.iter().map(|one| questions.iter().position(|own| own.question == *one)).collect();
         let llm = app.chat.as_ref().filter(|_| write.body.use_llm);
         if let Some(llm) = llm {
             llm_questions::tailor(llm, &engine, &ad.title, &mut questions).await;
         }
-        let plan = InterviewPlan {
-            id: InterviewId(fresh()),
-            owner: person,
-            kind: InterviewKind::Practice,
-            title: ad.title.clone(),
-            role: Some(ad.title),
-            mode,
-            kit_id: None,
-            auto_ask: true,
-            created_at: app.replica.now(),
-            scheduled_at: None,
-        };
-        let planned = questions.iter_mut().map(assign_id).collect();
+        let plan =
+            InterviewPlan { mode, ..start::plan(&app, person, ad.title.clone(), Some(ad.title)) };
+        let planned = all.iter().zip(places).map(|(built_in, place)| match place {
+            Some(at) => assign_id(&mut questions[at]),
+            None => start::question(built_in),
+        });
+        let planned = planned.collect();
         let practice = JobPractice { job_ad, questions, llm: llm.map(|llm| llm.model.clone()) };
         let attach = JobAdCommand::AttachPractice { interview: plan.id, person, practice };
         write.staged.after([Command::JobAd(Box::new(attach))]);
-        let members = vec![Member { person, part: MemberRole::Candidate }];
-        Ok(Command::CreateInterview {
-            plan: Box::new(plan),
-            members,
-            questions: planned,
-            kit: None,
-        })
+        if let Some(style) = write.body.style {
+            write.staged.after(start::set_style(&app, plan.id, style).await?);
+        }
+        Ok(start::create_command(plan, planned))
     };
     let done = write.run(&app, command).await?;
     let CommandOutcome::Interview { interview } = done.outcome else {
@@ -150,6 +163,7 @@ async fn choose_questions(
     app: &SharedApp,
     person: PersonId,
     ad: JobAd,
+    lines: Option<Vec<String>>,
 ) -> Result<Vec<JobQuestion>, ApiError> {
     let (shared, job_ad) = (app.clone(), ad.id);
     let read = move |db: &query::Connection| {
@@ -168,7 +182,11 @@ async fn choose_questions(
             kits: &shared.kits,
             bank: &shared.bank,
         };
-        choose(&shared.engine.until(stop), &sources)
+        let engine = shared.engine.until(stop);
+        match &lines {
+            Some(lines) => choose_for(&engine, &sources, lines),
+            None => choose(&engine, &sources),
+        }
     };
     let questions = app.analyst.desk.compute_from(Some(person), read, work).await?;
     if questions.is_empty() { Err(nothing_to_ask().into()) } else { Ok(questions) }
@@ -176,18 +194,9 @@ async fn choose_questions(
 
 /// Gives a question its id, and returns it as the interview stores it.
 fn assign_id(chosen: &mut JobQuestion) -> Question {
-    let id = QuestionId(fresh());
-    chosen.question.id = id.to_string();
-    Question {
-        id,
-        text: chosen.question.text.clone(),
-        competency: None,
-        focus: chosen.question.focus.clone(),
-        asked_seq: None,
-        answer_id: None,
-        skipped_seq: None,
-        asks: chosen.question.asks,
-    }
+    let question = start::question(&chosen.question);
+    chosen.question.id = question.id.to_string();
+    question
 }
 
 async fn stored(app: &SharedApp, interview: InterviewId) -> Result<JobPracticePlan, ApiError> {

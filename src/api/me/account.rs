@@ -6,6 +6,7 @@ use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::person::CandidateContext;
+use greenroom_domain::practice::Purpose;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation;
 use greenroom_http::auth::caller::Caller;
@@ -47,6 +48,7 @@ pub(crate) struct MeResponse {
     account: AccountResponse,
     #[schema(required)]
     organisation: Option<String>,
+    purpose: Purpose,
     /// Whether two-factor authentication is on.
     second_factor: bool,
     /// Whether an LLM is configured to write example answers.
@@ -79,13 +81,15 @@ pub(crate) async fn show(
 ) -> Result<Json<MeResponse>, ApiError> {
     let person = caller.person()?;
     let id = person.id;
-    let read =
-        move |db: &query::Connection| Ok((query::cluster::identity(db)?, query::totp::of(db, id)?));
-    let (identity, totp) = app.replica.read(read).await?;
+    let read = move |db: &query::Connection| {
+        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, query::totp::of(db, id)?))
+    };
+    let (identity, purpose, totp) = app.replica.read(read).await?;
     let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
         organisation: identity.and_then(|identity| identity.organisation),
+        purpose,
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         model_answers: app.chat.is_some(),
         careful_reader: reviewer.map(|llm| llm.model.clone()),

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 /// The paginated lists.
-const LISTS: [&str; 18] = [
+const LISTS: [&str; 19] = [
     "/api/v1/interviews",
     "/api/v1/interviews/{id}/notes",
     "/api/v1/interviews/{id}/readings",
@@ -16,6 +16,7 @@ const LISTS: [&str; 18] = [
     "/api/v1/auth/oidc",
     "/api/v1/me/feedback",
     "/api/v1/me/ledger",
+    "/api/v1/me/practices",
     "/api/v1/me/sessions",
     "/api/v1/me/tokens",
     "/api/v1/admin/backups",

@@ -13,10 +13,13 @@ use greenroom_domain::kit::KitQuestion;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{Room, RoomCommand, follow_up_id};
+use greenroom_feedback::{NextKind, decide, in_own_words};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, Either};
 use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_insight::coach::practice_plan::CLOSING;
 use greenroom_insight::coach::probe_after;
+use greenroom_insight::coach::rephrasing_check::OriginalWording;
 use greenroom_room::attempts::{POINT, QuestionAttempts, RETRY};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
@@ -24,7 +27,7 @@ use greenroom_store::query::interview::StoredAnswer;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::answer_in;
+use super::{answer_in, llm_follow_up};
 use crate::interview_context::{interview_id, room_for};
 
 /// The result of the person's self-check.
@@ -116,29 +119,52 @@ async fn ask_question<T>(
     Ok(done.reply(Json(body)))
 }
 
-/// The follow-up from the rubric, or the coach's for a question whose rubric has none.
+/// The follow-up from the rubric, or the coach's for a question whose rubric has none. In a
+/// practice with a style, the rubric's is fitted to the answer.
 async fn choose(
     app: &SharedApp,
     room: Room,
     answer: StoredAnswer,
     ticked: &[usize],
 ) -> Result<Option<(String, QuestionReason)>, ApiError> {
-    let (rubrics, asked) = (app.analyst.rubrics.clone(), answer.question_id);
+    let (rubrics, asked, answer_id) = (app.analyst.rubrics.clone(), answer.question_id, answer.id);
+    let (interview, was_asked) = (room.plan.id, room.question(follow_up_id(asked)).is_some());
     let read = move |db: &query::Connection| {
-        let is_follow_up = QuestionAttempts::load(db, room.plan.id)?.is_follow_up(asked);
-        Ok((is_follow_up, rubrics.find(db, &room, asked)?))
+        let is_follow_up = QuestionAttempts::load(db, interview)?.is_follow_up(asked);
+        let claims = query::practice::claims(db, interview, answer_id)?;
+        let has_style = query::practice::style(db, interview)?.is_some();
+        Ok((is_follow_up, rubrics.find(db, &room, asked)?, claims, has_style))
     };
-    let (is_follow_up, question) = app.replica.read(read).await?;
+    let (is_follow_up, question, claims, has_style) = app.replica.read(read).await?;
     let Some(analysis) = answer.analysis.as_ref().filter(|_| !is_follow_up) else {
         return Ok(None);
     };
     if question.follow_up(0).is_none() {
         return Ok(probe_after(asked, &answer.question, &answer.text, analysis));
     }
-    Ok(open_point(&question, &answer, ticked).and_then(|point| {
-        let text = "An interviewer might ask this next.".to_owned();
-        let because = QuestionReason { rule: format!("{POINT}{point}"), text, about: Some(asked) };
-        Some((question.follow_up(point)?.to_owned(), because))
+    let point = open_point(&question, &answer, &[ticked, &claims].concat());
+    let Some((point, standard)) = point.and_then(|at| Some((at, question.follow_up(at)?))) else {
+        return Ok(None);
+    };
+    let because =
+        |text: String| QuestionReason { rule: format!("{POINT}{point}"), text, about: Some(asked) };
+    let usual = because("An interviewer might ask this next.".to_owned());
+    // The interview ends with the person's questions, and another language is not understood.
+    let kind = decide(analysis).next.kind;
+    if has_style && (question.id == CLOSING || kind == NextKind::Language) {
+        return Ok(None);
+    }
+    if !has_style || was_asked || matches!(kind, NextKind::Relevance | NextKind::More) {
+        return Ok(Some((standard.to_owned(), usual)));
+    }
+    let text = in_own_words(&answer.text, analysis, point, standard);
+    let original =
+        OriginalWording { text: &text, answer: &answer.text, question: &answer.question };
+    Ok(Some(match llm_follow_up::write(app, &original, &question.looks_for[point]).await {
+        Some((written, model)) => {
+            (written, because(format!("Written for your answer by {model}.")))
+        }
+        None => (text, usual),
     }))
 }
 

@@ -1,13 +1,19 @@
 //! Practice handlers: CV, coach, progress and examples.
 
 pub(crate) mod coach;
+pub(crate) mod corrections;
 pub mod cv;
 pub(crate) mod example_answer;
 pub(crate) mod follow_up;
+pub(crate) mod history;
+pub(crate) mod improved_answer;
+pub(crate) mod kit_list;
+mod llm_follow_up;
 pub(crate) mod llm_hint_rewording;
 pub mod llm_review;
 pub(crate) mod progress;
 pub(crate) mod review;
+pub(crate) mod start;
 
 use greenroom_domain::id::{AnswerId, InterviewId};
 use greenroom_domain::refusal::Refusal;

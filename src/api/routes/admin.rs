@@ -5,7 +5,7 @@ use greenroom_http::router::{Route, delete, get, post, put};
 
 use crate::admin::{
     audit, backups, calibrations, cluster, config_warnings, doctor, features, legacy_import,
-    metrics_history, overview, rate_limits, retention, signing_keys, stats, upgrade,
+    metrics_history, overview, purpose, rate_limits, retention, signing_keys, stats, upgrade,
 };
 
 pub(super) fn table() -> Vec<Route> {
@@ -51,6 +51,8 @@ fn operator_routes() -> Vec<Route> {
         get("/api/v1/admin/limits", Operate, rate_limits::show, "Get the rate limits"),
         put("/api/v1/admin/limits", Operate, rate_limits::replace, "Update the rate limits")
             .takes("LimitsBody"),
+        put("/api/v1/admin/purpose", Operate, purpose::replace, "Choose practice, hiring or both")
+            .takes("PurposeBody"),
         get("/api/v1/admin/backup", Operate, backups::download, "Download a backup")
             .node_local()
             .in_person(),

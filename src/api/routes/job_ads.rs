@@ -3,7 +3,7 @@
 use greenroom_domain::permission::Permission::Person;
 use greenroom_http::router::{Route, delete, get, patch, post};
 
-use crate::job_ads::{self, practices};
+use crate::job_ads::{self, practices, requirements};
 
 pub(super) fn table() -> Vec<Route> {
     vec![
@@ -13,6 +13,12 @@ pub(super) fn table() -> Vec<Route> {
         patch("/api/v1/me/job-ads/{id}", Person, job_ads::rename, "Change a job ad's title")
             .takes("JobAdChange"),
         delete("/api/v1/me/job-ads/{id}", Person, job_ads::remove, "Delete a job ad"),
+        get(
+            "/api/v1/me/job-ads/{id}/requirements",
+            Person,
+            requirements::show,
+            "List the lines of a job ad that can be asked about",
+        ),
         post(
             "/api/v1/me/job-ads/{id}/practices",
             Person,

@@ -20,7 +20,7 @@ use greenroom_store::query::content_check::PendingCheck;
 use super::llm_judge;
 use super::local_model::{self, LocalModel};
 use crate::app::{App, SharedApp};
-use crate::content::llm;
+use crate::content::{checker_since, llm};
 use crate::jobs::report;
 
 /// The pause when the queue is empty. A check takes about a second, so this adds little.
@@ -51,16 +51,16 @@ pub async fn run(app: SharedApp, reports: report::ReportQueue) {
             model.unload();
         }
         let has_model = local_model::installed(&app).is_some();
-        if app.replica.leader_location() != LeaderLocation::Here
-            || !(has_model || llm(&app).is_some())
-        {
+        let is_leader = app.replica.leader_location() == LeaderLocation::Here;
+        let Some(since) = checker_since(&app).filter(|_| is_leader) else {
             tokio::time::sleep(IDLE).await;
             continue;
-        }
+        };
         let now = app.replica.now();
-        let queue =
-            app.replica.read(move |db| query::content_check::pending(db, now, !has_model)).await;
-        let queue = queue.unwrap_or_else(|fault| {
+        let read = move |db: &query::Connection| {
+            query::content_check::pending_since(db, now, since, !has_model)
+        };
+        let queue = app.replica.read(read).await.unwrap_or_else(|fault| {
             tracing::error!(%fault, "pending content checks could not be read");
             Vec::new()
         });

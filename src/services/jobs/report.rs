@@ -218,6 +218,8 @@ fn coverage_targets(engine: &Engine, rows: &ReportSources) -> Vec<CoverageTarget
 fn compose(engine: &Engine, rows: ReportSources) -> Report {
     let targets = coverage_targets(engine, &rows);
     let ReportSources { room, answers, attempts, job_practice, .. } = rows;
+    let replies = answers.iter().filter(|answer| attempts.point(answer.question_id).is_some());
+    let replies: Vec<String> = replies.map(|reply| reply.id.to_string()).collect();
     let unanswered = room
         .questions
         .iter()
@@ -251,8 +253,22 @@ fn compose(engine: &Engine, rows: ReportSources) -> Report {
         questions_unanswered: unanswered,
     };
     let mut report = engine.report(&input, &targets);
+    if !replies.is_empty() {
+        score_without(&mut report, &input, &replies);
+    }
     if let Some(practice) = job_practice {
         job_coverage::revise(engine, &mut report.coverage, &practice, &room, &input.answers);
     }
     report
+}
+
+/// Scores a report without the replies to follow-up questions. Each already counts towards the
+/// answer that it follows, and one line can be a complete reply.
+fn score_without(report: &mut Report, input: &ReportInput, replies: &[String]) {
+    let mut input = input.clone();
+    input.answers.retain(|answer| !replies.contains(&answer.answer_id));
+    let Report { in_words, score, baseline, drivers, strengths, risks, .. } =
+        greenroom_insight::reports::report::build(&input);
+    (report.in_words, report.score, report.baseline) = (in_words, score, baseline);
+    (report.drivers, report.strengths, report.risks) = (drivers, strengths, risks);
 }

@@ -9,7 +9,7 @@ use crate::api::text;
 use crate::fixtures;
 use crate::org::{Org, shared};
 
-async fn review(practice: &Practice) -> Value {
+pub(super) async fn review(practice: &Practice) -> Value {
     practice.api.get(&fixtures::path(&practice.interview, "/review")).await.ok(200)
 }
 
@@ -33,7 +33,7 @@ async fn the_room_the_report_its_exports_and_the_command_line_agree() {
     practice.report(|_| true).await;
     let own = review(&practice).await;
     assert_eq!(own["answers"][0]["feedback"], feedback);
-    assert_eq!(own["totals"], json!({"confirmed": 2, "points": 2}));
+    assert_eq!(own["totals"], json!({"confirmed": 2, "claimed": 0, "points": 2}));
     for format in ["md", "html"] {
         let path = fixtures::path(&practice.interview, &format!("/export?format={format}"));
         let file = practice.api.get(&path).await.text();

@@ -2,7 +2,9 @@
 
 pub(crate) mod tiny;
 
+mod corrections;
 mod feedback;
+mod full_practice;
 mod install;
 mod model;
 mod nodes;

@@ -20,7 +20,16 @@ impl Practice {
     pub(super) async fn start(api: &Api, kit: &str) -> Practice {
         let body = json!({"kind": "practice", "kit_id": kit});
         let created = api.post("/api/v1/interviews", body).await.ok(201);
-        let interview = api.post(&fixtures::path(&created, "/start"), json!({})).await.ok(200);
+        Practice::begin(api, &created).await
+    }
+
+    /// Starts a practice with a style.
+    pub(super) async fn styled(api: &Api, body: Value) -> Practice {
+        Practice::begin(api, &api.post("/api/v1/me/practices", body).await.ok(201)).await
+    }
+
+    pub(super) async fn begin(api: &Api, created: &Value) -> Practice {
+        let interview = api.post(&fixtures::path(created, "/start"), json!({})).await.ok(200);
         Practice { api: api.clone(), interview }
     }
 
@@ -156,25 +165,10 @@ async fn the_local_model_checks_answers_and_a_follow_up_counts_toward_the_rubric
     practice.finish().await;
     let report = practice.report(|_| true).await;
     assert_eq!(report["answers"][0]["analysis"], after["analysis"]);
+    assert_eq!(report["score"], after["analysis"]["score"], "the reply counts once");
     assert_eq!(report["coverage"][0]["status"], "met");
     org.person("admin").await;
     practice.api.delete("/api/v1/me").await.ok(200);
-}
-
-#[tokio::test]
-async fn a_pending_check_survives_a_crash_and_updates_a_finished_report() {
-    let mut org = Org::start().await;
-    let mut practice = Practice::start(&org.admin.api, &publish(&org).await).await;
-    practice.answer_first(&format!("{} I fed the {AGREES}.", fixtures::ANSWER)).await;
-    practice.finish().await;
-    let before = practice.report(|_| true).await;
-    org.crash();
-    install(&org);
-    practice.api = org.admin.api.clone();
-    let is_checked =
-        |report: &Value| report["answers"][0]["analysis"]["content"]["method"] == "model";
-    assert!(!is_checked(&before));
-    assert!(practice.report(is_checked).await["score"].as_f64() > before["score"].as_f64());
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
 //! Tests of the optional LLM, against a mock server.
 
+mod coaching;
 mod job_ads;
 mod llm_mock;
 mod rephrase;

@@ -35,6 +35,7 @@ mod outbound_proxy;
 mod people;
 mod permissions;
 mod progress;
+mod purpose;
 mod raw;
 mod readiness;
 mod replays;

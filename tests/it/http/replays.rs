@@ -22,7 +22,8 @@ const KEY: &str = "the same key for everybody";
 const OTHER_PASSWORD: &str = "another sentence that nobody guesses";
 
 /// Routes that ignore the key, with the reason from the OpenAPI document.
-const UNKEYED: [(&str, &str); 18] = [
+const UNKEYED: [(&str, &str); 19] = [
+    ("/api/v1/interviews/{id}/answers/{answer_id}/improved", "it writes nothing"),
     ("/api/v1/admin/services/test", "it writes nothing"),
     ("/api/v1/admin/imports", "what came over before does not come again"),
     ("/api/v1/speech", "it writes nothing"),
@@ -47,7 +48,8 @@ const UNKEYED: [(&str, &str); 18] = [
 ];
 
 /// Routes that need their own node, and are tested separately.
-const NEEDS_OWN_NODE: [&str; 5] = [
+const NEEDS_OWN_NODE: [&str; 6] = [
+    "/api/v1/interviews/{id}/check",
     "/api/v1/setup",
     "/api/v1/interviews/{id}/recording/import",
     "/api/v1/admin/upgrade/undo",
@@ -230,6 +232,10 @@ async fn account_case(org: &Org, path: &str) -> Option<Case> {
         "/api/v1/me/job-ads/{id}/practices" => {
             let path = format!("{}/practices", job_ads::save(&someone.api, job_ads::AD).await);
             Case::new(&someone.api, &path, none).other(json!({"use_llm": true}))
+        }
+        "/api/v1/me/practices" => {
+            let body = |style| json!({"style": style, "kit_id": "sales"});
+            Case::new(&someone.api, path, body("coached")).other(body("mock")).watch(path)
         }
         "/api/v1/interviews" => {
             let body = |title| json!({"kind": "practice", "title": title, "questions": ["Why?"]});

@@ -1,0 +1,94 @@
+//! The requirements that were read in a job ad, and the person's choice among them.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::job_ad::Reason;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::{limit, text_validation};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_insight::StopSignal;
+use greenroom_insight::coach::job_questions::{LINE_BYTES_MAX, Sources, requirements};
+use greenroom_insight::coach::nearest_kit::nearest;
+use greenroom_services::app::SharedApp;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::{find, job_ad_id};
+
+/// All requirements and duties that an ad can have, and twenty of the person's own.
+const ITEMS_MAX: usize = 2 * limit::REQUIREMENTS_MAX + 20;
+
+/// What a practice for a job ad can ask about.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct JobAdRequirements {
+    /// Conditions such as a driving licence are left out.
+    items: Vec<JobAdRequirement>,
+    /// The built-in kit that adds situational and factual questions.
+    #[schema(required)]
+    kit: Option<NearestKit>,
+    /// The most lines that a practice takes.
+    items_max: usize,
+}
+
+/// A line of a job ad.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct JobAdRequirement {
+    text: String,
+    kind: JobAdRequirementKind,
+}
+
+/// How a job ad lists a line.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum JobAdRequirementKind {
+    Requirement,
+    Preferred,
+    Duty,
+}
+
+/// The built-in kit that is nearest to a job.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct NearestKit {
+    id: String,
+    title: String,
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<JobAdRequirements>, ApiError> {
+    let (person, shared) = (caller.person()?.id, app.clone());
+    let ad = find(&app, person, job_ad_id(&id)?).await?;
+    let work = move |stop: &StopSignal| {
+        let sources =
+            Sources { ad: &ad.text, kits: &shared.kits, bank: &shared.bank, ..Sources::default() };
+        let items = requirements(&shared.engine.until(stop), &sources).into_iter().map(item);
+        let kit = nearest(&shared.kits, &ad.title, &ad.text)
+            .map(|kit| NearestKit { id: kit.id.clone(), title: kit.title.clone() });
+        JobAdRequirements { items: items.collect(), kit, items_max: ITEMS_MAX }
+    };
+    Ok(Json(app.analyst.desk.compute(Some(person), work).await?))
+}
+
+fn item((text, reason): (String, Reason)) -> JobAdRequirement {
+    let kind = match reason {
+        Reason::Preferred => JobAdRequirementKind::Preferred,
+        Reason::Duty => JobAdRequirementKind::Duty,
+        _ => JobAdRequirementKind::Requirement,
+    };
+    JobAdRequirement { text, kind }
+}
+
+/// The lines that a person chose, each on one line.
+pub(super) fn checked(lines: &[String]) -> Result<Vec<String>, Refusal> {
+    if !(1..=ITEMS_MAX).contains(&lines.len()) {
+        return Err(Refusal::field("requirements", format!("choose 1 to {ITEMS_MAX} lines")));
+    }
+    let check = |(n, line): (usize, &String)| {
+        let line = text_validation::prose(&format!("requirements[{n}]"), line, LINE_BYTES_MAX)?;
+        Ok(line.split_whitespace().collect::<Vec<_>>().join(" "))
+    };
+    lines.iter().enumerate().map(check).collect()
+}

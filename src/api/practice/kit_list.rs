@@ -1,0 +1,78 @@
+//! The kits that a person can start a practice with.
+
+use axum::Json;
+use axum::extract::State;
+use greenroom_domain::kit::Kit;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_insight::coach::nearest_kit::keywords;
+use greenroom_insight::coach::practice_plan::{COMMON_KIT, Planner};
+use greenroom_services::app::SharedApp;
+use greenroom_services::content::checker_since;
+use greenroom_store::query;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// An answer, its feedback and a follow-up question.
+const MINUTES_PER_QUESTION: usize = 3;
+
+/// All kits that you can practise with.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PracticeKitList {
+    /// The common questions, the organisation's kits, then the other built-in ones.
+    items: Vec<PracticeKit>,
+    /// Whether a model checks the content of answers.
+    checks_content: bool,
+    /// The LLM that improves an answer on request; null if the server has none.
+    #[schema(required)]
+    llm: Option<String>,
+}
+
+/// A kit, with the size of a practice from `POST /api/v1/me/practices`.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PracticeKit {
+    id: String,
+    title: String,
+    description: String,
+    /// Job titles and other search words, in lower case.
+    keywords: Vec<String>,
+    built_in: bool,
+    questions: usize,
+    minutes: usize,
+}
+
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    caller: Caller,
+) -> Result<Json<PracticeKitList>, ApiError> {
+    let role = caller.person()?.role;
+    let read = move |db: &query::Connection| {
+        let kits = query::kit::list(db)?.into_iter();
+        kits.map(|kit| Ok((query::kit::is_seen_by(db, &kit, role)?, kit))).collect()
+    };
+    let own: Vec<(bool, Kit)> = app.replica.read(read).await?;
+    // A kit of the organisation hides a built-in one with its id.
+    let built_in = app.kits.iter().filter(|kit| own.iter().all(|(_, own)| own.id != kit.id));
+    let visible = own.iter().filter(|(is_seen, _)| *is_seen).map(|(_, kit)| view(&app, kit, false));
+    let mut items: Vec<_> = visible.chain(built_in.map(|kit| view(&app, kit, true))).collect();
+    items.sort_by_key(|kit| kit.id != COMMON_KIT);
+    Ok(Json(PracticeKitList {
+        items,
+        checks_content: checker_since(&app).is_some(),
+        llm: app.chat.as_ref().map(|llm| llm.model.clone()),
+    }))
+}
+
+fn view(app: &SharedApp, kit: &Kit, built_in: bool) -> PracticeKit {
+    let questions = Planner { kits: &app.kits, answered: &[] }.for_kit(kit).len();
+    let known = keywords(&kit.id).iter().filter(|_| built_in).cloned();
+    PracticeKit {
+        id: kit.id.clone(),
+        title: kit.title.clone(),
+        description: kit.description.clone(),
+        keywords: known.chain([kit.role.to_lowercase()]).collect(),
+        built_in,
+        questions,
+        minutes: (questions * MINUTES_PER_QUESTION).next_multiple_of(5),
+    }
+}

@@ -1,0 +1,202 @@
+//! Creates a coached practice or a mock interview: with a kit, or for one question to retry.
+
+use axum::Json;
+use axum::extract::State;
+use greenroom_cluster::fresh;
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
+use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::kit::KitQuestion;
+use greenroom_domain::limit;
+use greenroom_domain::permission::RoomPermission;
+use greenroom_domain::person::Person;
+use greenroom_domain::practice::{PracticeCommand, PracticeStyle};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::PRACTICES;
+use greenroom_domain::text_validation::in_one_line;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::WriteRequest;
+use greenroom_insight::coach::practice_plan::Planner;
+use greenroom_room::attempts::QuestionAttempts;
+use greenroom_room::view::InterviewView;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::answer_in;
+use crate::interview_context::{interview_id, room_for};
+use crate::interviews::crud::view_after;
+use crate::kits::catalog;
+
+/// Answers whose questions are asked last: about six practices.
+const ANSWERS_REMEMBERED: usize = 100;
+
+/// A new practice. Give either `kit_id` or `retry`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NewPractice {
+    style: PracticeStyle,
+    /// Up to five of its questions are asked, between the usual opening and closing questions.
+    #[serde(default)]
+    kit_id: Option<String>,
+    #[serde(default)]
+    retry: Option<AnswerToRetry>,
+}
+
+/// An answer whose question is asked again, as a practice of its own.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AnswerToRetry {
+    #[schema(format = "uuid")]
+    interview_id: String,
+    #[schema(format = "uuid")]
+    answer_id: String,
+}
+
+pub(crate) async fn create(
+    State(app): State<SharedApp>,
+    write: WriteRequest<NewPractice>,
+) -> Result<Created<InterviewView>, ApiError> {
+    let person = write.caller.person()?;
+    let command = async || {
+        let (plan, questions) = match (&write.body.kit_id, &write.body.retry) {
+            (Some(kit), None) => with_kit(&app, person, kit).await?,
+            (None, Some(answer)) => to_retry(&app, &write, answer).await?,
+            _ => return Err(Refusal::field("kit_id", "give either kit_id or retry").into()),
+        };
+        write.staged.after(set_style(&app, plan.id, write.body.style).await?);
+        Ok(create_command(plan, questions))
+    };
+    let done = write.run(&app, command).await?;
+    let CommandOutcome::Interview { interview } = done.outcome else {
+        return Err(Refusal::not_found("interview").into());
+    };
+    Ok(done.reply(Json(view_after(&app, interview, person.id, 0).await?)))
+}
+
+async fn with_kit(
+    app: &SharedApp,
+    person: &Person,
+    kit_id: &str,
+) -> Result<(InterviewPlan, Vec<Question>), ApiError> {
+    let unknown = || Refusal::field("kit_id", "no such kit; GET /api/v1/me/practice-kits");
+    let kit = catalog::find_storable(app, kit_id, person.role).await?.ok_or_else(unknown)?;
+    let answered = answered_lately(app, person.id).await?;
+    let chosen = Planner { kits: &app.kits, answered: &answered }.for_kit(&kit);
+    let questions = chosen.iter().map(|one| Question {
+        competency: kit.questions.contains(one).then(|| one.competency.clone()),
+        ..question(one)
+    });
+    let questions = questions.collect();
+    let plan =
+        InterviewPlan { kit_id: Some(kit.id), ..plan(app, person.id, kit.title, Some(kit.role)) };
+    Ok((plan, questions))
+}
+
+async fn to_retry(
+    app: &SharedApp,
+    write: &WriteRequest<NewPractice>,
+    retry: &AnswerToRetry,
+) -> Result<(InterviewPlan, Vec<Question>), ApiError> {
+    let (from, person) = (interview_id(&retry.interview_id)?, write.caller.person()?.id);
+    let room = room_for(app, from, person, RoomPermission::Coach).await?;
+    let answer = answer_in(app, from, &retry.answer_id).await?;
+    let read = move |db: &query::Connection| {
+        Ok((QuestionAttempts::load(db, from)?, query::job_ad::practice(db, from)?))
+    };
+    let (attempts, job) = app.replica.read(read).await?;
+    let original = room.question(attempts.original(answer.question_id));
+    let Some(original) = original.filter(|_| !attempts.is_follow_up(answer.question_id)) else {
+        return Err(Refusal::field("retry", "retry the question that this one follows up").into());
+    };
+    let id = QuestionId(fresh());
+    let asked =
+        Question { id, asked_seq: None, answer_id: None, skipped_seq: None, ..original.clone() };
+    let InterviewPlan { kit_id, role, mode, .. } = room.plan.clone();
+    let plan = InterviewPlan { kit_id, mode, ..plan(app, person, title_of(&asked.text), role) };
+    if let Some(mut practice) = job {
+        practice.questions.retain(|one| one.question.text == asked.text);
+        if let [only] = &mut practice.questions[..] {
+            only.question.id = id.to_string();
+            write
+                .staged
+                .after([PracticeCommand::CopyJob { interview: plan.id, from, practice }.into()]);
+        }
+    }
+    Ok((plan, vec![asked]))
+}
+
+/// A question as the title of a practice.
+fn title_of(question: &str) -> String {
+    let mut title = in_one_line(question);
+    if title.len() > limit::NAME_BYTES_MAX {
+        title.truncate(title.floor_char_boundary(limit::NAME_BYTES_MAX - '…'.len_utf8()));
+        title.push('…');
+    }
+    title
+}
+
+/// The questions that a person last answered, newest first.
+pub(crate) async fn answered_lately(
+    app: &SharedApp,
+    person: PersonId,
+) -> Result<Vec<String>, ApiError> {
+    let read = move |db: &query::Connection| {
+        query::practice::answered_questions(db, person, ANSWERS_REMEMBERED)
+    };
+    Ok(app.replica.read(read).await?)
+}
+
+/// The command that stores a style. A practice without one is coached, so that style also works
+/// before an upgrade is finalized.
+pub(crate) async fn set_style(
+    app: &SharedApp,
+    interview: InterviewId,
+    style: PracticeStyle,
+) -> Result<Option<Command>, ApiError> {
+    let is_stored = style == PracticeStyle::Mock || app.has_schema(PRACTICES).await?;
+    Ok(is_stored.then(|| PracticeCommand::SetStyle { interview, style }.into()))
+}
+
+/// The plan of a new practice that asks its questions automatically.
+pub(crate) fn plan(
+    app: &SharedApp,
+    owner: PersonId,
+    title: String,
+    role: Option<String>,
+) -> InterviewPlan {
+    InterviewPlan {
+        id: InterviewId(fresh()),
+        owner,
+        kind: InterviewKind::Practice,
+        title,
+        role,
+        mode: None,
+        kit_id: None,
+        auto_ask: true,
+        created_at: app.replica.now(),
+        scheduled_at: None,
+    }
+}
+
+/// A question with a new id, as an interview stores it.
+pub(crate) fn question(chosen: &KitQuestion) -> Question {
+    Question {
+        id: QuestionId(fresh()),
+        text: chosen.text.clone(),
+        competency: None,
+        focus: chosen.focus.clone(),
+        asked_seq: None,
+        answer_id: None,
+        skipped_seq: None,
+        asks: chosen.asks,
+    }
+}
+
+/// The command that creates a practice.
+pub(crate) fn create_command(plan: InterviewPlan, questions: Vec<Question>) -> Command {
+    let members = vec![Member { person: plan.owner, part: MemberRole::Candidate }];
+    Command::CreateInterview { plan: Box::new(plan), members, questions, kit: None }
+}

@@ -1,0 +1,154 @@
+//! Practices with a style: their questions, follow-ups, retries and history.
+
+use serde_json::{Value, json};
+
+use super::feedback::review;
+use super::practice::{Practice, install, publish};
+use super::tiny::AGREES;
+use crate::api::{Api, items, text};
+use crate::fixtures;
+use crate::job_ads::{AD, CV, column, save};
+use crate::org::{Org, shared};
+
+const PRACTICES: &str = "/api/v1/me/practices";
+
+fn questions(practice: &Practice) -> Vec<String> {
+    column(&practice.interview["questions"], "text")
+}
+
+fn assert_opens_and_closes(questions: &[String]) {
+    let [first, second, .., last] = questions else { panic!("{questions:?}") };
+    assert!(first.starts_with("Tell me about yourself") && second.starts_with("Why do you want"));
+    assert_eq!(last, "What questions do you have for us?");
+}
+
+fn has(questions: &[String], words: &str) -> bool {
+    questions.iter().any(|question| question.contains(words))
+}
+
+/// Starts a practice for an ad.
+async fn for_ad(api: &Api, ad: &str, body: Value) -> Practice {
+    let plan = api.post(&format!("{ad}/practices"), body).await.ok(201);
+    let path = format!("/api/v1/interviews/{}", text(&plan["interview_id"]));
+    Practice::begin(api, &api.get(&path).await.ok(200)).await
+}
+
+#[tokio::test]
+async fn every_kit_opens_and_closes_as_an_interview_does_and_has_search_words() {
+    let api = shared().await.person("observer").await.api;
+    let kits = items(&api.get("/api/v1/me/practice-kits").await.ok(200));
+    assert_eq!(kits[0]["id"], "common-questions");
+    for kit in kits.iter().filter(|kit| kit["built_in"] == true) {
+        let practice =
+            Practice::styled(&api, json!({"style": "coached", "kit_id": kit["id"]})).await;
+        let mut asked = questions(&practice);
+        assert_opens_and_closes(&asked);
+        asked.sort();
+        asked.dedup();
+        assert_eq!((asked.len(), &kit["questions"]), (8, &json!(8)), "{}", kit["id"]);
+        assert!(kit["keywords"].as_array().unwrap().len() > 5, "{}", kit["id"]);
+    }
+    for body in [json!({"style": "mock"}), json!({"style": "mock", "kit_id": "none"})] {
+        assert_eq!(api.post(PRACTICES, body).await.wrong_fields("input.invalid"), ["kit_id"]);
+    }
+}
+
+#[tokio::test]
+async fn the_next_practice_asks_other_questions_and_follow_ups_quote_the_person() {
+    let api = shared().await.person("candidate").await.api;
+    let body = json!({"style": "mock", "kit_id": "nurse-or-carer"});
+    let first = Practice::styled(&api, body.clone()).await;
+    assert!(has(&questions(&first), "Suppose") && has(&questions(&first), "signs of a stroke"));
+    let mut follow_ups = Vec::new();
+    for question in first.interview["questions"].as_array().unwrap() {
+        let answer = first.answer(question, fixtures::ANSWER).await;
+        follow_ups.push(api.post(&format!("{answer}/follow-up"), json!({})).await.json());
+    }
+    assert_eq!(follow_ups[7]["question_id"], Value::Null, "the interview has ended");
+    let follow_up = text(&follow_ups[2]["text"]);
+    let quote = follow_up.strip_prefix("You said “").unwrap().split(['”', '…']).next().unwrap();
+    assert!(fixtures::ANSWER.contains(quote) && quote.split(' ').count() <= 14, "{follow_up}");
+    assert_eq!(review(&first).await["style"], "mock");
+
+    let second = questions(&Practice::styled(&api, body).await);
+    assert_eq!(second.iter().filter(|text| !questions(&first).contains(text)).count(), 4);
+}
+
+#[tokio::test]
+async fn a_job_practice_asks_about_the_chosen_lines_the_cv_and_the_nearest_kit() {
+    let api = shared().await.person("candidate").await.api;
+    api.put("/api/v1/me/context", json!({"cv_text": CV})).await.ok(200);
+    let ad = "Graduate Intensive Care Nurse\n\nRequirements\n- Experience with ventilated patients\n\
+        - A Ph.D. or B.Sc. Nursing degree\n- Experience in research is not required\n\
+        - Knowledge of infection control\n- A valid driving licence";
+    let ad = save(&api, ad).await;
+    let read = api.get(&format!("{ad}/requirements")).await.ok(200);
+    let lines = column(&read["items"], "text");
+    let expected = [
+        "Experience with ventilated patients",
+        "A Ph.D. or B.Sc. Nursing degree",
+        "Knowledge of infection control",
+    ];
+    assert_eq!(
+        (lines, &read["kit"]["id"]),
+        (expected.map(String::from).into(), &json!("nurse-or-carer"))
+    );
+
+    let chosen = json!([expected[0], "Night shifts at weekends"]);
+    let practice = for_ad(&api, &ad, json!({"style": "coached", "requirements": chosen})).await;
+    let asked = questions(&practice);
+    assert_opens_and_closes(&asked);
+    assert!(asked[2].starts_with("The job calls for “Night shifts at weekends”"), "{asked:?}");
+    for words in ["ventilated", "picking errors", "Suppose you are giving", "signs of a stroke"] {
+        assert!(has(&asked, words), "{words}: {asked:?}");
+    }
+    assert_eq!(asked.len(), 8, "{asked:?}");
+    for wrong in [json!([]), json!([" "]), json!(["a".repeat(401)])] {
+        let reply = api.post(&format!("{ad}/practices"), json!({"requirements": wrong})).await;
+        assert!(reply.wrong_fields("input.invalid")[0].starts_with("requirements"));
+    }
+}
+
+#[tokio::test]
+async fn a_job_question_can_be_retried_with_its_key_points_after_the_ad_is_deleted() {
+    let org = shared().await;
+    let api = org.person("candidate").await.api;
+    let ad = save(&api, AD).await;
+    let practice = for_ad(&api, &ad, json!({})).await;
+    practice.answer_first(fixtures::ANSWER).await;
+    let first = review(&practice).await;
+    assert_eq!(first["answers"][0]["points"][0]["label"], "Show hands-on experience");
+    assert_eq!(api.delete(&ad).await.status, 204);
+
+    let retry = json!({"interview_id": first["interview_id"], "answer_id": first["answers"][0]["answer_id"]});
+    let body = json!({"style": "coached", "retry": retry});
+    assert_eq!(org.admin.api.post(PRACTICES, body.clone()).await.status, 404);
+    let again = Practice::styled(&api, body).await;
+    assert_eq!(questions(&again), questions(&practice)[..1]);
+    again.answer_first(fixtures::ANSWER).await;
+    assert_eq!(review(&again).await["answers"][0]["points"], first["answers"][0]["points"]);
+}
+
+#[tokio::test]
+async fn the_history_offers_a_weak_question_until_it_is_answered_well() {
+    let org = Org::start().await;
+    install(&org);
+    let (api, kit) = (&org.admin.api, publish(&org).await);
+    let practise = async |words: &str| {
+        let practice = Practice::start(api, &kit).await;
+        practice.checked(&practice.answer_first(words).await).await;
+        practice.finish().await;
+        review(&practice).await
+    };
+    let weak = practise(fixtures::ANSWER).await;
+    let history = api.get(PRACTICES).await.ok(200);
+    assert_eq!(column(&history["retry"], "question"), [fixtures::QUESTIONS[0]]);
+    assert_eq!(history["items"][0]["totals"], weak["totals"]);
+
+    let strong = practise(&format!("{} I fed the {AGREES}.", fixtures::ANSWER)).await;
+    assert_eq!((&weak["previous"], &strong["previous"]), (&Value::Null, &weak["totals"]));
+    assert_eq!(api.get(PRACTICES).await.ok(200)["retry"], json!([]));
+    let next = text(&api.get(&format!("{PRACTICES}?limit=1")).await.ok(200)["next"]);
+    let rest = api.get(&format!("{PRACTICES}?cursor={next}")).await.ok(200);
+    assert_eq!(column(&rest["items"], "id"), [text(&weak["interview_id"])]);
+}

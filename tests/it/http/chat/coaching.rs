@@ -1,0 +1,59 @@
+//! The LLM's follow-up questions and improved answers, which keep to what the person said.
+
+use serde_json::json;
+
+use super::llm_mock::Model;
+use super::with;
+use crate::api::{Api, text};
+use crate::fixtures;
+use crate::org::shared;
+
+const SAID: &str = "Last year a customer wanted to cancel her contract. I called her the same day \
+    and asked what had gone wrong. We changed the delivery day, and she stayed with us.";
+
+/// The path of an answer in a new coached practice.
+async fn answered(api: &Api) -> String {
+    let body = json!({"style": "coached", "kit_id": "sales"});
+    let practice = api.post("/api/v1/me/practices", body).await.ok(201);
+    api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+    let answer = text(&fixtures::answer(api, &practice, 0, SAID).await["answer_id"]);
+    fixtures::path(&practice, &format!("/answers/{answer}"))
+}
+
+#[tokio::test]
+async fn a_follow_up_is_written_for_the_answer_unless_it_invents_something() {
+    let model = Model::start().await;
+    let org = with(&model, &["GREENROOM_CHAT_REPHRASE=true".to_owned()]).await;
+    for (written, is_used) in [
+        ("You said “she stayed with us”. What does that tell me about your work?", true),
+        ("You said “she doubled her order”. How did that happen?", false),
+        ("You called her from Leeds. Why?", false),
+        ("You said “I called her”. Are you married?", false),
+    ] {
+        model.respond_with(&json!({"question": written}).to_string());
+        let path = format!("{}/follow-up", answered(&org.admin.api).await);
+        let asked = text(&org.admin.api.post(&path, json!({})).await.ok(201)["text"]);
+        assert!(asked.starts_with("You said “") && (asked == written) == is_used, "{asked}");
+    }
+}
+
+#[tokio::test]
+async fn an_answer_is_sent_only_on_request_and_improved_without_new_facts() {
+    let model = Model::start().await;
+    let org = with(&model, &[]).await;
+    let (api, answer) = (&org.admin.api, answered(&org.admin.api).await);
+    api.post(&format!("{answer}/follow-up"), json!({})).await.ok(201);
+    assert_eq!(model.request_count(), 0);
+
+    let sound = "A customer wanted to cancel her contract last year. I called her and asked what \
+        had gone wrong. [Say what you learned.]";
+    let path = format!("{answer}/improved");
+    model.respond_with(&json!({"text": format!("{sound} Sales rose by 30%.")}).to_string());
+    assert_eq!(api.post(&path, json!({})).await.ok(200), json!({"text": sound, "model": "tiny"}));
+    model.respond_with(&json!({"text": "I negotiated a national framework deal."}).to_string());
+    assert_eq!(api.post(&path, json!({})).await.status, 503);
+
+    let without = shared().await.person("candidate").await.api;
+    let path = format!("{}/improved", answered(&without).await);
+    assert_eq!(without.post(&path, json!({})).await.status, 503);
+}
