@@ -10,6 +10,7 @@
   import { plain, t } from '../strings.ts';
   import { content } from '../strings/content.ts';
   import AnalysisView from './AnalysisView.svelte';
+  import Columns from './Columns.svelte';
   import Conflicts from './Conflicts.svelte';
   import Coverage from './Coverage.svelte';
   import Delivery from './Delivery.svelte';
@@ -109,7 +110,7 @@
   {#if isFormer}
     <Former {report} />
   {:else}
-    <div class="columns">
+    <Columns>
       <section class="card stack" aria-labelledby="risks">
         <h2 id="risks">{reportText.report.risks}</h2>
         <Findings
@@ -130,7 +131,7 @@
           onpick={pickFinding}
         />
       </section>
-    </div>
+    </Columns>
 
     {#if report.conflicts.length > 0}
       <section class="card stack" aria-labelledby="conflicts">
@@ -225,18 +226,6 @@
   }
   .note {
     flex-basis: 100%;
-  }
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
-    gap: var(--s5);
-    align-items: start;
-  }
-  /* Paper is narrower than the screen for which the columns were made, and its letters are smaller. */
-  @media print {
-    .columns {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
   }
   .report {
     gap: var(--s5);

@@ -3,6 +3,7 @@
   import { type Report, SIGNALS } from '../api/types.ts';
   import Meter from '../parts/Meter.svelte';
   import { reportText } from '../strings/report.ts';
+  import Columns from './Columns.svelte';
   import { calibrationLine, isMeter } from './figures.ts';
   import Timeline from './Timeline.svelte';
   import Waterfall from './Waterfall.svelte';
@@ -23,7 +24,7 @@
 </script>
 
 <div class="stack wide">
-  <div class="columns">
+  <Columns>
     {#if report.score !== null && report.baseline !== null}
       <section class="card stack" aria-labelledby="reasons">
         <div class="stack tight">
@@ -46,7 +47,7 @@
         {#each signals as [signal, value] (signal)}<Meter {signal} {value} closed />{/each}
       </div>
     </section>
-  </div>
+  </Columns>
   {#if report.timeline.length > 0}
     <section class="card stack" aria-labelledby="timeline">
       <h2 id="timeline">{reportText.report.timeline}</h2>
@@ -57,17 +58,6 @@
 </div>
 
 <style>
-  .columns {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
-    gap: var(--s5);
-    align-items: start;
-  }
-  @media print {
-    .columns {
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-  }
   .signals {
     display: flex;
     flex-direction: column;
