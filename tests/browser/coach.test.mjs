@@ -1,5 +1,4 @@
-// The practice coach: a practice without a plan is led question by question, with hints while the
-// answer is written and a follow-up where it lacked something.
+// The practice room: a practice that the coach leads, a coached one and a typed mock interview.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
@@ -14,6 +13,7 @@ const GROUP =
 const server = new Server();
 let browser;
 let page;
+let key;
 
 before(async () => {
   await server.start();
@@ -26,7 +26,8 @@ after(async () => {
 });
 
 const button = (name) => page.getByRole('button', { name, exact: true });
-const answerBox = () => page.getByLabel('Your answer', { exact: true });
+const answerBox = () => page.getByRole('textbox', { name: 'Your answer' });
+const progress = (number) => page.getByText(new RegExp(`^Question ${number} of \\d+$`));
 
 async function call(method, path, body, token) {
   const headers = { 'Content-Type': 'application/json' };
@@ -45,7 +46,7 @@ test('a practice is led by the coach', async () => {
     email: PERSON.email,
     password: PERSON.password,
   });
-  const key = login.access_token;
+  key = login.access_token;
   await call('PUT', '/api/v1/me/context', { assist_intensity: 3 }, key);
   const practice = await call('POST', '/api/v1/interviews', { kind: 'practice', title: 'Open' }, key);
 
@@ -58,22 +59,27 @@ test('a practice is led by the coach', async () => {
 
   // Nothing is planned: the person asks for the first question and reads why it is this one.
   await button('Next question').waitFor();
-  await browser.look(page, 'coach-none-planned');
+  await browser.accessible(page, 'no question');
   await button('Next question').click();
   const because = page.locator('[data-because]');
   await because.waitFor();
   assert.equal(await because.getAttribute('data-because'), 'next.bank');
   const first = await page.locator('h2.question').textContent();
 
-  // A hint comes while the answer is written, and moves nothing on the page.
+  // Live feedback is off until it is asked for, and then waits for a few sentences.
   const place = page.locator('[data-hint-place]');
+  assert.equal(await place.count(), 0);
+  await button('Live feedback').click();
+  await answerBox().fill('We moved it');
+  await page.getByText('Appears after a few sentences').waitFor();
   assert.equal(await place.getAttribute('aria-live'), 'polite');
-  const before = await button('Submit answer').boundingBox();
+  const before = await button('Done').boundingBox();
   await answerBox().fill(GROUP);
+  await page.getByRole('meter').first().waitFor();
   const hint = place.locator('[data-rule]');
   await hint.waitFor();
   assert.equal(await hint.getAttribute('data-rule'), 'coach.no_own_action');
-  const moved = (await button('Submit answer').boundingBox()).y - before.y;
+  const moved = (await button('Done').boundingBox()).y - before.y;
   assert.equal(moved, 0, 'the hint moved the buttons');
   await browser.look(page, 'coach-hint');
   await button('Dismiss').click();
@@ -82,13 +88,12 @@ test('a practice is led by the coach', async () => {
   assert.equal(await answerBox().inputValue(), GROUP);
 
   // The follow-up asks for a key point of the question, and is not followed up itself.
-  await button('Submit answer').click();
+  await button('Done').click();
   await button('Continue').click();
   await page.locator('[data-because^="rubric."]').waitFor();
-  assert.equal((await page.locator('[data-progress]').textContent()).trim(), 'Follow-up question');
-  await browser.look(page, 'coach-follow-up');
+  await page.getByText('Follow-up question').waitFor();
   await answerBox().fill('I moved the desk myself, and the queue fell from 40 minutes to 15 minutes.');
-  await button('Submit answer').click();
+  await button('Done').click();
   await button('Continue').click();
   await page.locator('[data-because="next.bank"]').waitFor();
   assert.notEqual(await page.locator('h2.question').textContent(), first);
@@ -96,5 +101,90 @@ test('a practice is led by the coach', async () => {
   // By address again: the reason is part of the room, not of this page.
   await page.reload();
   await page.locator('[data-because="next.bank"]').waitFor();
+  assert.deepEqual(browser.trouble, []);
+});
+
+async function openPractice(style) {
+  const body = { style, kit_id: 'customer-support' };
+  const practice = await call('POST', '/api/v1/me/practices', body, key);
+  await page.goto(`${server.url}/rooms/${practice.id}`);
+  return practice;
+}
+
+test('feedback and claims survive a reload, and a second tab follows', async () => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const isOnScreen = async (name) => {
+    const { y, height } = await button(name).boundingBox();
+    return y >= 0 && y + height <= page.viewportSize().height;
+  };
+  await openPractice('coached');
+  await answerBox().fill(GROUP.repeat(4));
+  await page.getByRole('link', { name: 'Set it up in Administration' }).waitFor();
+  assert.doesNotMatch(await page.locator('main').innerText(), /sudo/);
+  await page.evaluate(() => window.scrollTo(0, 0));
+  assert.ok(await isOnScreen('Done'));
+  await button('Done').click();
+
+  const claims = page.getByRole('button', { name: /^I said this/ });
+  const claimed = page.locator('[data-point="claimed"]');
+  await claims.first().waitFor();
+  assert.ok(await isOnScreen('Continue'));
+  await page.route('**/claims/*', (route) => route.fulfill({ status: 500 }), { times: 1 });
+  await claims.first().click();
+  await page.locator('[data-key-points]').getByRole('alert').waitFor();
+  assert.equal(await claimed.count(), 0);
+  await claims.first().click();
+  await claimed.getByText('You marked this').waitFor();
+  await page.reload();
+  await claimed.getByRole('button', { name: /^Undo/ }).click();
+  await claimed.waitFor({ state: 'detached' });
+  await progress(1).waitFor();
+  assert.equal(await page.locator('[data-band]').count(), 0);
+
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await other.locator('[data-feedback]').waitFor();
+  await button('Continue').click();
+  await answerBox().fill('Typed in the first tab');
+  const hasDraft = () => document.querySelector('textarea')?.value === 'Typed in the first tab';
+  await other.waitForFunction(hasDraft);
+  await other.close();
+
+  await button('Finish').click();
+  await page.getByRole('dialog').getByText('will be included').waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Finish' }).click();
+  await page.getByText(/^Coached practice ·/).waitFor();
+  await page.getByText('Typed in the first tab').waitFor({ state: 'attached' });
+});
+
+test('a typed mock interview is timed, follows up and gives feedback only at the end', async () => {
+  await page.clock.install();
+  const { questions } = await openPractice('mock');
+  await page.getByText('You type your answers.').waitFor();
+  await browser.accessible(page, 'the lobby of a mock interview');
+  await button('Start interview').click();
+  await page.getByRole('timer').waitFor();
+  for (let number = 1; number <= 2; number += 1) {
+    await progress(number).waitFor();
+    await button('Skip').click();
+  }
+  await progress(3).waitFor();
+  await answerBox().fill(GROUP);
+  await page.clock.fastForward('05:00');
+  await page.getByText('Time is up').waitFor();
+  await page.reload();
+  await button('Resume interview').click();
+  assert.equal(await answerBox().inputValue(), GROUP);
+  await answerBox().press('Control+Enter');
+  await page.getByText('Follow-up question').waitFor();
+  assert.equal(await page.locator('[data-feedback]').count(), 0);
+  await answerBox().fill('I moved the desk myself.');
+  await button('Done').click();
+  for (let number = 4; number <= questions.length; number += 1) {
+    await progress(number).waitFor();
+    await button('Skip').click();
+  }
+  await page.getByText(/^Mock interview ·/).waitFor();
+  assert.equal(await page.locator('article').count(), 1);
   assert.deepEqual(browser.trouble, []);
 });

@@ -1,5 +1,4 @@
-// What insight shows outside of a practice: progress, facts, the interviewers' side, calibrations;
-// and the ways into a practice without a kit.
+// Facts, an improved answer and a retry, the interviewers' side, and calibrations.
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
@@ -12,6 +11,7 @@ const ANSWER =
   'Our shop was slow because every page asked the database forty times. I measured it for a week, ' +
   'then at Lighthouse Works I led a team of seven people and we moved the hot queries. The page went from 900 ' +
   'to 200 milliseconds, and I learned to measure before I change anything.';
+const IMPROVED = 'Our shop was slow. I measured it for a week, then I led a team of seven people.';
 const CV =
   'Amara Osei\n\nExperience\n\nLighthouse Works, Backend engineer, 2019 to 2023\nLed a team of four people ' +
   'that moved the hot queries of the shop\n\nSkills\nRust, SQL, Redis\n';
@@ -37,8 +37,7 @@ async function call(method, path, body, token) {
 
 // A server that speaks the protocol of language models, and writes one text.
 async function startModel() {
-  const text = 'I would begin with what I measured. I led a team of seven people.';
-  const written = JSON.stringify({ text, quotes: ['I led a team of seven people', 'never said'] });
+  const written = JSON.stringify({ text: IMPROVED });
   const choices = [{ message: { role: 'assistant', content: written } }];
   model = createServer((request, response) => {
     request.resume();
@@ -95,31 +94,6 @@ after(async () => {
   model?.close();
 });
 
-test('progress is empty at first, then a line with a table and directions', async () => {
-  const token = await invited('candidate', 'Noor');
-  const page = await signedIn('noor@example.org', '/progress');
-  await page.getByText('Nothing to show yet').waitFor();
-  await browser.look(page, 'progress-empty');
-  const ids = [];
-  for (const title of ['One', 'Two', 'Three']) ids.push(await practised(token, title));
-  const feedback = { accurate: false, note: 'My result was counted twice.' };
-  let points = [];
-  while (points.length < 3) {
-    points = (await call('GET', '/api/v1/me/progress', undefined, token)).points;
-  }
-  await call('POST', `/api/v1/interviews/${ids[0]}/feedback`, feedback, token);
-  await page.reload();
-  await page.getByRole('img', { name: /Line chart of 3 scores/ }).waitFor();
-  await page.getByRole('link', { name: 'Three' }).waitFor();
-  const row = page.getByRole('row', { name: /Ownership/ }).first();
-  assert.match(await row.textContent(), /Steady/);
-  await page.getByText('You rated 0 of 1 as accurate.').waitFor();
-  await page.getByText('My result was counted twice.').waitFor();
-  await browser.look(page, 'progress');
-  await page.getByRole('link', { name: 'Three' }).click();
-  await page.waitForURL(`${server.url}/reports/${ids[2]}`);
-});
-
 test('facts show what does not fit together, the CV and the job', async () => {
   const token = await invited('candidate', 'Ines');
   const page = await signedIn('ines@example.org', '/facts');
@@ -138,43 +112,34 @@ test('facts show what does not fit together, the CV and the job', async () => {
   await browser.look(page, 'facts');
 });
 
-test('a practice begins with own questions, or with the coach, and shows an example', async () => {
-  await invited('candidate', 'Juno');
-  const page = await signedIn('juno@example.org', '/');
-  const start = page.getByRole('button', { name: 'Start practice' });
-  await page.getByLabel('Your own questions').check();
-  await start.click();
-  await page.getByText('Enter at least one question.').waitFor();
-  await page.getByLabel('Questions, one per line').fill('Why us?\n\n  Why now?\n');
-  await browser.look(page, 'start-own');
-  await start.click();
+test('an answer is improved by a language model, and tried again', async () => {
+  const token = await invited('candidate', 'Juno');
+  const body = { kind: 'practice', questions: ['Why us?', 'Why now?'] };
+  const { id } = await call('POST', '/api/v1/interviews', body, token);
+  await call('POST', `/api/v1/interviews/${id}/start`, {}, token);
+  const page = await signedIn('juno@example.org', `/rooms/${id}`);
   await page.getByRole('heading', { name: 'Why us?' }).waitFor();
-  await page.getByLabel('Your answer', { exact: true }).fill(ANSWER);
-  await page.getByRole('button', { name: 'Submit answer' }).click();
-  await page.getByRole('button', { name: 'Generate a sample answer' }).click();
-  const example = page.locator('[data-model-answer]');
-  await example.getByText('I would begin with what I measured.').waitFor();
-  assert.equal(await example.locator('li').count(), 1, 'a quote that was never said is dropped');
-  await example.getByText('A language model wrote this example').waitFor();
-  await browser.look(page, 'model-answer');
+  await page.getByRole('textbox', { name: 'Your answer' }).fill(ANSWER);
+  await page.getByRole('button', { name: 'Done' }).click();
+  await page.getByRole('button', { name: 'Improve my answer' }).click();
+  const improved = page.locator('[data-improved]');
+  await improved.getByRole('heading', { name: 'Your answer, improved' }).waitFor();
+  await improved.getByText(IMPROVED).waitFor();
+  await improved.getByText('Rewritten by a language model (small)').waitFor();
+  await browser.look(page, 'improved-answer');
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.getByRole('heading', { name: 'Why us?', exact: true }).waitFor();
-  const box = page.getByLabel('Your answer', { exact: true });
+  const box = page.getByRole('textbox', { name: 'Your answer' });
   assert.equal(await box.inputValue(), ANSWER, 'there is something to begin from');
   await browser.look(page, 'room-again');
   await box.fill('I want to come because you measure before you change anything, and so do I.');
-  await page.getByRole('button', { name: 'Submit answer' }).click();
+  await page.getByRole('button', { name: 'Done' }).click();
   await page.getByRole('tabpanel').getByText('I want to come because').waitFor();
   await page.getByRole('tab', { name: 'Previous attempt' }).click();
   await page.getByRole('tabpanel').getByText(ANSWER).waitFor();
   await browser.look(page, 'room-attempts');
   await page.getByRole('button', { name: 'Continue' }).click();
   await page.getByRole('heading', { name: 'Why now?' }).waitFor();
-
-  await page.goto(`${server.url}/`);
-  await page.getByLabel('Let the coach choose').check();
-  await start.click();
-  await page.locator('[data-because]').waitFor();
 });
 
 test('interviewers see their side of a live interview, with the questions to look at', async () => {
@@ -205,17 +170,17 @@ test('interviewers see their side of a live interview, with the questions to loo
 
 test('an admin takes a calibration in, sees what it changes, and puts it in force', async () => {
   const page = await signedIn(ADMIN, '/calibrations');
-  await page.getByRole('heading', { name: 'core-11 is active' }).waitFor();
+  await page.getByRole('heading', { name: 'core-12 is active' }).waitFor();
   await browser.look(page, 'calibrations');
   await page.getByRole('button', { name: 'Add a version' }).click();
   const dialog = page.getByRole('dialog');
   const text = dialog.getByLabel('Source (TOML)');
   const toml = await text.inputValue();
   await dialog.getByLabel('Version').fill('house-1');
-  await text.fill(toml.replace('version = "core-11"', 'version = "house-1"').slice(0, -400));
+  await text.fill(toml.replace('version = "core-12"', 'version = "house-1"').slice(0, -400));
   await dialog.getByRole('button', { name: 'Validate and add' }).click();
   await dialog.locator('[aria-invalid="true"]').waitFor();
-  await text.fill(toml.replace('version = "core-11"', 'version = "house-1"'));
+  await text.fill(toml.replace('version = "core-12"', 'version = "house-1"'));
   await dialog.getByRole('button', { name: 'Validate and add' }).click();
   const row = page.locator('[data-version="house-1"]');
   await row.waitFor();

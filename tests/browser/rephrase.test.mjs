@@ -105,26 +105,22 @@ test('a follow-up comes in other words too, and only if they hold', async () => 
   await page.getByLabel('Email').fill(PERSON.email);
   await page.getByLabel('Password', { exact: true }).fill(PERSON.password);
   await button('Sign in').click();
-  await button('Next question').click();
+  await button('Continue').click();
 
-  const words = page.locator('[data-hint-place] [data-source="model"]');
+  const words = page.locator('[data-source="model"]');
   await words.waitFor();
   const told = await words.textContent();
   assert.ok(told.includes(THEIRS) && told.includes('language model (tiny)'), told);
   const ours = await page.locator('h2.question').textContent();
   assert.ok(ours.startsWith('Which part') && !ours.includes(THEIRS), ours);
   await browser.look(page, 'rephrased');
-  const before = await button('Submit answer').boundingBox();
-  await button('Dismiss').click();
-  await words.waitFor({ state: 'detached' });
-  assert.equal((await button('Submit answer').boundingBox()).y, before.y, 'it moved the buttons');
 
   // A figure that nobody gave: the page shows our own words alone.
   written = 'Did it save 40 parcels a day? And who could tell?';
   const other = await answered(key);
   await page.goto(`${server.url}/rooms/${other.id}`);
   const answer = page.waitForResponse((response) => response.url().endsWith('/rephrase'));
-  await button('Next question').click();
+  await button('Continue').click();
   const refused = await (await answer).json();
   assert.deepEqual([refused.source, refused.reason], ['local', 'number']);
   await page.locator('[data-because="probe.own_part"]').waitFor();
@@ -152,7 +148,7 @@ test('so do the hints after an answer, each for itself', async () => {
   const answer = page.waitForResponse((response) =>
     /\/answers\/[^/]+\/rephrase$/.test(response.url()),
   );
-  await button('Submit answer').click();
+  await button('Done').click();
   const { hints } = await (await answer).json();
   assert.deepEqual(hints.slice(0, 2).map((hint) => hint.source), ['model', 'local']);
   const shown = page.locator('[data-feedback] [data-next]');
@@ -168,7 +164,7 @@ test('so do the hints after an answer, each for itself', async () => {
   await browser.look(page, 'rephrased-hints');
   // Nothing of it comes again after a reload: only our own words are kept.
   await page.reload();
-  await button('Finish').waitFor();
+  await shown.waitFor();
   assert.equal(await page.locator('[data-source="model"]').count(), 0);
   assert.equal(asked, 3);
   assert.deepEqual(browser.trouble, []);

@@ -10,6 +10,9 @@ const GOOD = 'I listened to her 🙂 and said that I was sorry.';
 const RISKY = 'I would just reset it for them.';
 const ANSWER = `${GOOD} ${RISKY} Then I called the warehouse and found the parcel.`;
 const WARNING = 'Check who is calling before you change an account.';
+const GERMAN =
+  'Eine Kundin war sehr verärgert, weil ihre Bestellung nicht angekommen war. Ich habe ihr ' +
+  'zugehört, mich entschuldigt und dann das Lager angerufen, um das Paket zu finden.';
 const AD = 'Warehouse supervisor\n\nRequirements\n- 3 years of experience in stock control';
 
 const server = new Server();
@@ -38,6 +41,7 @@ async function openReport(id, text) {
 
 function grade(review, pending) {
   const [answer] = review.answers;
+  if (!answer) return review;
   const to = Array.from(GOOD).length;
   const next = { kind: 'red_flag', text: WARNING, from: to + 1, to: to + 1 + RISKY.length };
   Object.assign(answer.points[0], { status: 'confirmed', from: 0, to });
@@ -46,7 +50,8 @@ function grade(review, pending) {
   return {
     ...review,
     pending: Number(pending),
-    totals: { confirmed: 1, points: answer.points.length },
+    totals: { confirmed: 1, claimed: 0, points: answer.points.length },
+    previous: { confirmed: 0, claimed: 0, points: answer.points.length },
     work_on: [{ kind: 'red_flag', text: WARNING, detail: '', answer_id: answer.answer_id }],
     weakest: answer.answer_id,
   };
@@ -82,7 +87,7 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   await page.goto(`${server.url}/rooms/${practice.id}`);
   await button('Start').click();
   await page.getByRole('textbox', { name: 'Your answer' }).fill(ANSWER);
-  await button('Submit answer').click();
+  await button('Done').click();
   await page.getByRole('progressbar', { name: 'Checking your answer' }).waitFor();
   assert.equal(await page.locator('[data-band], [data-next], mark').count(), 0);
 
@@ -92,7 +97,7 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   await page.locator('[data-next="red_flag"]').getByText(WARNING).waitFor();
   assert.deepEqual(await page.locator('mark.good').allTextContents(), [GOOD]);
   assert.deepEqual(await page.locator('mark.warning').allTextContents(), [RISKY]);
-  assert.equal(await page.locator('[data-score], [data-key-points] input').count(), 0);
+  assert.equal(await page.locator('[data-score], [data-key-points] button').count(), 0);
   await browser.look(page, 'review-warning');
   await page.getByRole('tab', { name: 'Your answer' }).press('ArrowRight');
   await page.getByRole('tabpanel', { name: 'Example answer' }).waitFor();
@@ -100,23 +105,43 @@ test('a checked answer shows its grade and warning, and the report offers a retr
   await button('Finish').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finish' }).click();
   await page.locator('[data-totals]').waitFor();
+  await page.getByText('1 more than last time').waitFor();
   await browser.look(page, 'review-report');
   await page.getByRole('button', { name: WARNING }).click();
   await page.locator('article mark.warning').waitFor();
   await browser.look(page, 'review-report-open');
   await button('Retry your weakest answer').click();
-  await page.getByText('Question 1 of 1').waitFor();
+  await page.getByText('Question 1 of 1', { exact: true }).waitFor();
   await page.getByRole('heading', { name: question }).waitFor();
 });
 
 test('a practice for a job ad is repeated with that ad', async () => {
   const ad = await call('/me/job-ads', { text: AD });
   const { interview_id } = await call(`/me/job-ads/${ad.id}/practices`, {});
-  await openReport(interview_id, ANSWER);
+  await openReport(interview_id, '');
   await button('Practise again').click();
   await page.waitForURL('**/rooms/*');
   const id = page.url().split('/').at(-1);
   assert.equal((await call(`/interviews/${id}/job`)).job_ad_id, ad.id);
+});
+
+test('the owner can have a report checked, and another language gets no scores', async () => {
+  const { id } = await call('/interviews', { kind: 'practice', kit_id: 'customer-support' });
+  const review = () => call(`/interviews/${id}/review`);
+  await page.route(`**/${id}/review`, async (route) => {
+    await route.fulfill({ json: { ...(await review()), can_check: true } });
+  });
+  await page.route(`**/${id}/check`, async (route) => {
+    await route.fulfill({ status: 202, json: grade(await review(), false) });
+  });
+  await openReport(id, GERMAN);
+  await page.locator('article summary').first().click();
+  await page.locator('[data-next="language"]').waitFor();
+  await page.locator('[data-key-points]').waitFor();
+  await page.getByRole('heading', { name: 'Example answer' }).waitFor();
+  assert.equal(await page.getByText('How this was scored').count(), 0);
+  await button('Check my answers').click();
+  await page.locator('[data-totals]').waitFor();
 });
 
 test('a practice without answers says so, and can be repeated', async () => {

@@ -136,8 +136,9 @@ async function mouth({ sound }, node = server) {
   return browser;
 }
 
-async function inRoom(browser, name, id) {
+async function inRoom(browser, name, id, initScript) {
   const page = await browser.person();
+  if (initScript) await page.addInitScript(initScript);
   await page.goto(`${browser.origin}/signin?next=/rooms/${id}`);
   await page.getByLabel('Email').fill(people[name].email);
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
@@ -147,7 +148,7 @@ async function inRoom(browser, name, id) {
 }
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
-const answerBox = (page) => page.getByLabel('Your answer', { exact: true });
+const answerBox = (page) => page.getByRole('textbox', { name: 'Your answer' });
 
 // Waits until a text has what was said to its end, apart from what a model mishears.
 async function comes(read, { text }) {
@@ -166,14 +167,14 @@ async function comes(read, { text }) {
 
 async function speak(page) {
   await button(page, 'Start').click();
-  await button(page, 'Speak your answer').click();
+  await button(page, 'Speak').click();
   await page.locator('[data-speech="listening"]').waitFor();
   await coming(page);
 }
 
 // Words that are being said, and may still change.
 function coming(page) {
-  const there = () => document.querySelector('[data-coming] p')?.textContent;
+  const there = () => document.querySelector('[data-coming]')?.textContent;
   return page.waitForFunction(there, undefined, { timeout: SPOKEN_MS });
 }
 
@@ -192,19 +193,43 @@ async function written(id, text) {
 const newPractice = (question) =>
   call('POST', '/api/v1/interviews', { kind: 'practice', questions: [question] }, people.Sam.token);
 
-spoken('a spoken answer becomes text, and its report has the pace and the pauses', async () => {
+// The machine has no voices, so this one records its texts and ends each when the test says so.
+function installVoice() {
+  window.spokenAloud = [];
+  window.SpeechSynthesisUtterance = function (text) {
+    this.text = text;
+  };
+  speechSynthesis.getVoices = () => [{ localService: true, lang: 'en-GB' }];
+  speechSynthesis.speak = (utterance) => window.spokenAloud.push(utterance);
+}
+
+spoken('a mock interview is done by voice, and its report has the audio and the pace', async () => {
   const browser = await mouth(austen);
-  const { id } = await newPractice('Tell me about somebody whom you know well.');
-  const page = await inRoom(browser, 'Sam', id);
-  await speak(page);
+  // A retry is the one mock interview with a single question.
+  const question = 'Tell me about somebody whom you know well.';
+  const post = (path, body) => call('POST', `/api/v1${path}`, body, people.Sam.token);
+  const earlier = await newPractice(question);
+  await post(`/interviews/${earlier.id}/start`, {});
+  const answer = { question_id: earlier.questions[0].question_id, text: 'My sister.' };
+  const { answer_id } = await post(`/interviews/${earlier.id}/answers`, answer);
+  const retry = { interview_id: earlier.id, answer_id };
+  const { id } = await post('/me/practices', { style: 'mock', retry });
+  const page = await inRoom(browser, 'Sam', id, installVoice);
+  // A follow-up would play the recording a second time. The typed mock interview has one.
+  await page.route('**/follow-up', (route) => route.fulfill({ json: { question_id: null } }));
+  await button(page, 'Start interview').click();
+  await page.waitForFunction((text) => window.spokenAloud.at(-1)?.text === text, question);
+  assert.equal(await page.locator('[data-speech="off"]').count(), 1);
+  await page.evaluate(() => window.spokenAloud.at(-1).onend());
+  await coming(page);
   await browser.look(page, 'speech-practice');
   await comes(() => answerBox(page).inputValue(), austen);
-  // Still listening: the answer waits for the last words, and nobody has to press a key before.
-  await button(page, 'Submit answer').click();
-  await page.getByRole('heading', { name: 'Feedback on your answer' }).waitFor();
-  await button(page, 'Finish').click();
-  await button(page.getByRole('dialog'), 'Finish').click();
+  await page.locator('[data-countdown]').waitFor();
   await page.waitForURL('**/reports/*');
+  await page.locator('article summary').first().click();
+  await page.getByText(/^0:3\d\s· \d+ words a minute$/).waitFor();
+  await button(page, 'Listen').click();
+  await button(page, 'Stop').click();
   await page.locator('[data-report-scores]').getByText('How this was scored').click();
   const facts = page.getByRole('region', { name: 'Delivery' });
   await facts.getByText(/^\d+ per minute$/).waitFor();
@@ -229,7 +254,7 @@ spoken('nobody is told to talk before the microphone gives sound', async () => {
     };
   });
   await button(page, 'Start').click();
-  await button(page, 'Speak your answer').click();
+  await button(page, 'Speak').click();
   await page.waitForFunction(() => window.wake);
   await page.locator('[data-speech="asking"]').getByText('Starting the microphone').waitFor();
   await page.evaluate(() => window.wake());
@@ -251,7 +276,7 @@ spoken('a node killed while somebody talks costs no word', async () => {
   await browser.look(page, 'speech-interrupted');
   await server.start();
   await comes(() => answerBox(page).inputValue(), austen);
-  await button(page, 'Stop').click();
+  await button(page, 'Pause').click();
   await page.locator('[data-speech="off"]').waitFor();
   const text = await answerBox(page).inputValue();
   assert.notEqual(understood, '', 'the answer before was not understood');
@@ -311,10 +336,11 @@ spoken('a leader killed while somebody talks to another node costs no word', asy
   await speak(page);
   await server.kill();
   await comes(() => answerBox(page).inputValue(), dickens);
-  await button(page, 'Stop').click();
-  await page.locator('[data-speech="off"]').waitFor();
+  // Done waits for the last words, so the microphone need not be paused first.
+  await button(page, 'Done').click();
+  await button(page, 'Listen').waitFor();
   await server.start();
-  await written(id, await answerBox(page).inputValue());
+  await written(id, (await page.getByRole('tabpanel').locator('p').first().innerText()).trim());
   assert.deepEqual(browser.trouble, []);
 });
 

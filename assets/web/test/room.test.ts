@@ -4,14 +4,12 @@ import { test } from 'node:test';
 import type { RoomEvent } from '../src/api/types.ts';
 import { backoffMs, FLOOR_MS, MAX_MS } from '../src/room/backoff.ts';
 import {
-  byQuestion,
   current,
   empty,
   fold,
   inOrder,
   mainQuestions,
   open,
-  practised,
   unanswered,
 } from '../src/room/fold.ts';
 import { Drafts, Outbox, OUTBOX_MAX } from '../src/room/outbox.ts';
@@ -94,10 +92,6 @@ test('a follow-up comes before the question that is open, once', () => {
   view = fold(view, answer(5, 'p1')) ?? view;
   assert.equal(open(view)?.question_id, 'q2');
   assert.equal(mainQuestions(view).length, 2, 'a follow-up does not count toward progress');
-  assert.deepEqual(
-    byQuestion(view).map((line) => line.question_id),
-    ['q1', 'q1', 'p1', 'p1', 'q2'],
-  );
 });
 
 // Said at `second` of the minute; its text came later.
@@ -126,21 +120,6 @@ test('what is spoken stands where it was said, with whoever said it, and can be 
     ],
   );
   assert.equal(view.lines.length, 4, 'a correction is no line of its own');
-});
-
-test('in a practice what was spoken stands in the answer only, and stays if there is none', () => {
-  const texts = (): string[] => practised(view).map((line) => line.text);
-  let view = empty();
-  for (const event of [ask(1, 'q1'), spoken(2, 'q1', 'aloud', '01')])
-    view = fold(view, event) ?? view;
-  assert.deepEqual(texts(), ['q1?'], 'it stands in the box');
-  view = fold(view, answer(3, 'q1')) ?? view;
-  assert.deepEqual(texts(), ['q1?', 'words']);
-  const data = { question_id: 'q2' };
-  const skip: RoomEvent = { seq: 6, at: AT, by: 'me', kind: 'question.skipped', data };
-  for (const event of [ask(4, 'q2'), spoken(5, 'q2', 'half', '02'), skip])
-    view = fold(view, event) ?? view;
-  assert.deepEqual(texts(), ['q1?', 'words', 'q2?', 'half']);
 });
 
 test('an event that came before changes nothing, a gap is told', () => {

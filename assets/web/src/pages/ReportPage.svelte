@@ -17,10 +17,11 @@
   import MarkdownDialog from '../report/MarkdownDialog.svelte';
   import { hasReview } from '../report/figures.ts';
   import ShareDialog from '../report/ShareDialog.svelte';
-  import { dateAndLength } from '../review/heading.ts';
+  import { subtitle } from '../review/heading.ts';
   import { ReviewLoader } from '../review/loader.svelte.ts';
   import PracticeReport from '../review/PracticeReport.svelte';
   import PractiseNext from '../review/PractiseNext.svelte';
+  import { session } from '../session.svelte.ts';
   import { reportText } from '../strings/report.ts';
   import { reviewText } from '../strings/review.ts';
   import { t } from '../strings.ts';
@@ -46,6 +47,7 @@
   const loader = new ReviewLoader();
   let review = $derived(loader.review);
   let startProblem = $state('');
+  let isOwn = $derived(interview === null || interview.owner === session.me?.id);
   let isReviewed = $derived(report !== null && hasReview(report));
   let title = $derived(name ? reportText.report.titleOf(name) : reportText.report.title);
 
@@ -108,7 +110,7 @@
   <PageHead
     title={isReviewed ? name : title}
     documentTitle={title}
-    {...report ? { about: review ? dateAndLength(review) : date(report.finished_at) } : {}}
+    {...report ? { about: review ? subtitle(review) : date(report.finished_at) } : {}}
   >
     {#if report}
       <button class="button" type="button" onclick={() => (sharing = true)}>{reportText.report.share}</button>
@@ -126,7 +128,7 @@
           {#if isReviewed}<Print look="item" />{/if}
         {/snippet}
       </Menu>
-      {#if review}
+      {#if review && isOwn}
         {@const mode = report.mode ?? ''}
         <PractiseNext {review} {mode} onproblem={(text) => (startProblem = text)} />
       {:else if !isReviewed}
@@ -141,7 +143,9 @@
     <Notice kind="bad" text={startProblem || loader.problem} />
   {/if}
   {#if report && review}
-    <PracticeReport {review} {report} {readings}><Feedback interview={id} /></PracticeReport>
+    <PracticeReport {review} {report} {readings} own={isOwn ? loader : null}>
+      <Feedback interview={id} />
+    </PracticeReport>
   {:else if isReviewed}
     {#if !loader.problem}<p class="soft" role="status">{t.loading}</p>{/if}
   {:else if report}

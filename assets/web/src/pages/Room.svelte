@@ -6,7 +6,6 @@
   import type { Interview } from '../api/types.ts';
   import { register } from '../commands.svelte.ts';
   import { announce } from '../parts/announce.svelte.ts';
-  import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Lazy from '../parts/Lazy.svelte';
@@ -17,7 +16,6 @@
   import { go } from '../router.svelte.ts';
   import { session } from '../session.svelte.ts';
   import { isUnread } from '../speech/unread.ts';
-  import { speech } from '../strings/speech.ts';
   import { t } from '../strings.ts';
   import { names, roomOf } from '../strings/visit.ts';
   import RoomFacts from '../visit/RoomFacts.svelte';
@@ -25,7 +23,6 @@
   let { id }: { id: string } = $props();
   const room = new Room(untrack(() => id));
 
-  let finishing = $state(false);
   // The candidate of a live interview does not want their words kept.
   let declined = $state(false);
   let view = $derived(room.view);
@@ -40,11 +37,14 @@
   let over = $derived(
     view.state === 'finished' || (room.link.state === 'ended' && room.link.why === 'finished'),
   );
-  // Only as much help as the person wants: none, the first hint, or all.
-  const HINTS = { 1: 0, 2: 1, 3: Infinity } as const;
-  let hintsMax = $state<number>(HINTS[2]);
-  // What the lobby promises: speaking, where the server and the browser can listen.
-  let words = $derived(room.listening.available ? speech : t.room);
+  // A practice has the whole window, with its own top bar.
+  let practises = $derived(
+    view.kind === 'practice' &&
+      view.members.length > 0 &&
+      !view.watches &&
+      view.state !== 'cancelled' &&
+      (room.link.state !== 'ended' || over),
+  );
 
   // Managers and admins may read an interview that they are not a member of, without a socket.
   let entered = $state(!decides(session.me?.role));
@@ -70,13 +70,6 @@
     let alive = true;
     stillHere = () => alive;
     if (!entered) void checkMembership();
-    void api.context().then(
-      (context) => {
-        hintsMax = HINTS[context.assist_intensity] ?? HINTS[2];
-        room.hinted = hintsMax > 0;
-      },
-      () => undefined,
-    );
     const forget = register([
       { id: 'answer', label: t.keys.answer, keys: ['a'], run: toAnswer },
       {
@@ -94,14 +87,12 @@
     };
   });
   const loadConsole = () => import('../rating/Console.svelte');
-  const loadPractice = () => import('../room/Practice.svelte');
   const loadDuring = () => import('../visit/During.svelte');
   // Fetched in the lobby, so that an outage or an upgrade cannot block the start of the interview.
   $effect(() => {
     if (view.state !== 'lobby' && view.state !== 'scheduled') return;
-    if (view.title === '' || view.watches) return;
-    const live = view.asks ? loadConsole : loadDuring;
-    void (view.kind === 'live' ? live() : loadPractice()).catch(() => undefined);
+    if (view.kind !== 'live' || view.watches) return;
+    void (view.asks ? loadConsole() : loadDuring()).catch(() => undefined);
   });
   // The events of an interview that is over begin it once more as they are replayed: it stays over.
   let ended = $state(false);
@@ -112,7 +103,6 @@
   let asked = false;
   $effect(() => {
     if (view.state === 'cancelled' || !over) return;
-    finishing = false;
     // Only a practice ends with a report.
     if (view.kind === 'live') return;
     if (view.report_ready) return go(`/reports/${id}`, { replace: true });
@@ -130,165 +120,90 @@
   function toAnswer(): void {
     document.querySelector<HTMLElement>('textarea[name="answer"]')?.focus();
   }
-  function finish(): void {
-    finishing = false;
-    room.finish();
-  }
 </script>
 
 <svelte:window
   onbeforeunload={(event) => isUnread(room.listening.phase, room.link) && event.preventDefault()}
 />
 
-<div class="stack wide" data-room>
-  {#if entered || !outside}
-    <PageHead title={heading} modest>
-      {#if view.kind === 'live' && !ended}<RoomFacts {room} />{/if}
-    </PageHead>
-  {/if}
-  {#if entered && room.link.state !== 'ended' && !over}<Banner {room} />{/if}
-  {#if entered && view.kind === 'live' && room.link.state !== 'ended' && !ended}
-    <Lazy load={() => import('../call/CallEntry.svelte')}>
-      {#snippet children(CallEntry)}<CallEntry {room} />{/snippet}
-    </Lazy>
-  {/if}
+{#if practises}
+  <Lazy load={() => import('../practice/PracticeRoom.svelte')}>
+    {#snippet children(PracticeRoom)}<PracticeRoom {room} {title} {over} />{/snippet}
+  </Lazy>
+{:else}
+  <div class="stack wide" data-room>
+    {#if entered || !outside}
+      <PageHead title={heading} modest>
+        {#if view.kind === 'live' && !ended}<RoomFacts {room} />{/if}
+      </PageHead>
+    {/if}
+    {#if entered && room.link.state !== 'ended' && !over}<Banner {room} />{/if}
+    {#if entered && view.kind === 'live' && room.link.state !== 'ended' && !ended}
+      <Lazy load={() => import('../call/CallEntry.svelte')}>
+        {#snippet children(CallEntry)}<CallEntry {room} />{/snippet}
+      </Lazy>
+    {/if}
 
-  {#if !entered && outside}
-    {@const interview = outside}
-    <Lazy load={() => import('../rating/Overview.svelte')}>
-      {#snippet children(Overview)}<Overview {interview} onchange={checkMembership} />{/snippet}
-    </Lazy>
-  {:else if trouble}
-    <Notice kind="warn" text={trouble}>
-      <button class="button" type="button" onclick={checkMembership}>{t.retry}</button>
-      <a class="button" href="/">{t.missing.home}</a>
-    </Notice>
-  {:else if room.link.state === 'ended' && room.link.why !== 'finished'}
-    <Notice kind="warn" text={t.link[room.link.why]}>
-      {#if room.link.why === 'session_ended'}
-        <a class="button" href="/signin?next=/rooms/{id}">{t.nav.signIn}</a>
-      {:else}
+    {#if !entered && outside}
+      {@const interview = outside}
+      <Lazy load={() => import('../rating/Overview.svelte')}>
+        {#snippet children(Overview)}<Overview {interview} onchange={checkMembership} />{/snippet}
+      </Lazy>
+    {:else if trouble}
+      <Notice kind="warn" text={trouble}>
+        <button class="button" type="button" onclick={checkMembership}>{t.retry}</button>
         <a class="button" href="/">{t.missing.home}</a>
-      {/if}
-    </Notice>
-  {:else if view.kind === 'live' && (ended || over || view.state === 'cancelled')}
-    <Lazy load={() => import('../visit/After.svelte')}>
-      {#snippet children(After)}<After {id} {room} />{/snippet}
-    </Lazy>
-  {:else if view.state === 'cancelled'}
-    <Notice text={t.room.cancelled}><a class="button" href="/">{t.missing.home}</a></Notice>
-  {:else if over}
-    <section class="card stack centre" aria-labelledby="making">
-      <h2 id="making">{t.room.making}</h2>
-      <p class="soft">{t.room.makingAbout}</p>
-      <p><a class="button" href="/reports/{id}">{t.room.toReport}</a></p>
-    </section>
-  {:else if view.state === 'live' && view.asks}
-    <Lazy load={loadConsole}>
-      {#snippet children(Console)}<Console {room} />{/snippet}
-    </Lazy>
-  {:else if view.state === 'live' && view.watches}
-    <Lazy load={() => import('../rating/Observing.svelte')}>
-      {#snippet children(Observing)}<Observing {room} />{/snippet}
-    </Lazy>
-  {:else if view.state === 'live' && view.kind === 'live'}
-    <Lazy load={loadDuring}>
-      {#snippet children(During)}<During {id} {room} bind:declined />{/snippet}
-    </Lazy>
-  {:else if view.state === 'live'}
-    <Lazy load={loadPractice}>
-      {#snippet children(Practice)}
-        <Practice {room} {hintsMax} onfinish={() => (finishing = true)} />
-      {/snippet}
-    </Lazy>
-  {:else if view.title === '' && view.questions.length === 0}
-    <p class="soft" role="status">{t.link.connecting}</p>
-  {:else if view.asks || view.watches}
-    <Lazy load={() => import('../visit/Panel.svelte')}>
-      {#snippet children(Panel)}<Panel {id} {room} here={room.here} />{/snippet}
-    </Lazy>
-  {:else if view.kind === 'live'}
-    <Lazy load={() => import('../visit/Welcome.svelte')}>
-      {#snippet children(Welcome)}<Welcome {id} {room} here={room.here} bind:declined />{/snippet}
-    </Lazy>
-  {:else}
-    <section class="card lobby" aria-labelledby="lobby">
-      <h2 id="lobby">{t.room.lobbyTitle}</h2>
-      <p class="soft">{words.lobbyAbout(view.questions.length)}</p>
-      <ul>
-        {#each words.lobbyPoints as point (point)}<li>{point}</li>{/each}
-      </ul>
-      {#if session.me?.careful_reader}<p>{t.model.announced(session.me.careful_reader)}</p>{/if}
-      {#if room.refusal}<Notice kind="bad" text={room.refusal} />{/if}
-      <div>
-        <button
-          class="button primary big"
-          type="button"
-          aria-disabled={room.starting}
-          onclick={() => !room.starting && room.start()}
-        >
-          {room.starting ? t.room.starting : t.room.start}
-        </button>
-      </div>
-    </section>
-  {/if}
-</div>
-
-<Modal bind:open={finishing} title={t.room.finishTitle}>
-  {#if room.left.length > 0}
-    <p>{t.room.finishUnanswered(room.left.length)}</p>
-    <ul class="left">
-      {#each room.left as question (question.question_id)}<li>{question.text}</li>{/each}
-    </ul>
-  {:else}
-    <p>{t.room.finishAll}</p>
-  {/if}
-  <p class="soft small">{t.room.finishNote}</p>
-  {#snippet acts()}
-    <button class="button" type="button" onclick={() => (finishing = false)}>{t.room.goOn}</button>
-    <button class="button primary" type="button" onclick={finish}>{t.room.finish}</button>
-  {/snippet}
-</Modal>
+      </Notice>
+    {:else if room.link.state === 'ended' && room.link.why !== 'finished'}
+      <Notice kind="warn" text={t.link[room.link.why]}>
+        {#if room.link.why === 'session_ended'}
+          <a class="button" href="/signin?next=/rooms/{id}">{t.nav.signIn}</a>
+        {:else}
+          <a class="button" href="/">{t.missing.home}</a>
+        {/if}
+      </Notice>
+    {:else if view.kind === 'live' && (ended || over || view.state === 'cancelled')}
+      <Lazy load={() => import('../visit/After.svelte')}>
+        {#snippet children(After)}<After {id} {room} />{/snippet}
+      </Lazy>
+    {:else if view.state === 'cancelled'}
+      <Notice text={t.room.cancelled}><a class="button" href="/">{t.missing.home}</a></Notice>
+    {:else if over}
+      <section class="card stack centre" aria-labelledby="making">
+        <h2 id="making">{t.room.making}</h2>
+        <p class="soft">{t.room.makingAbout}</p>
+        <p><a class="button" href="/reports/{id}">{t.room.toReport}</a></p>
+      </section>
+    {:else if view.state === 'live' && view.asks}
+      <Lazy load={loadConsole}>
+        {#snippet children(Console)}<Console {room} />{/snippet}
+      </Lazy>
+    {:else if view.state === 'live' && view.watches}
+      <Lazy load={() => import('../rating/Observing.svelte')}>
+        {#snippet children(Observing)}<Observing {room} />{/snippet}
+      </Lazy>
+    {:else if view.state === 'live' && view.kind === 'live'}
+      <Lazy load={loadDuring}>
+        {#snippet children(During)}<During {id} {room} bind:declined />{/snippet}
+      </Lazy>
+    {:else if view.members.length === 0}
+      <p class="soft" role="status">{t.link.connecting}</p>
+    {:else if view.asks || view.watches}
+      <Lazy load={() => import('../visit/Panel.svelte')}>
+        {#snippet children(Panel)}<Panel {id} {room} here={room.here} />{/snippet}
+      </Lazy>
+    {:else}
+      <Lazy load={() => import('../visit/Welcome.svelte')}>
+        {#snippet children(Welcome)}<Welcome {id} {room} here={room.here} bind:declined />{/snippet}
+      </Lazy>
+    {/if}
+  </div>
+{/if}
 
 <style>
-  .lobby {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s5);
-    max-width: 44rem;
-    margin-inline: auto;
-    padding: clamp(1.5rem, 5vw, 3rem);
-  }
-  .lobby h2 {
-    font-size: var(--head-1);
-  }
-  .lobby ul {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s3);
-  }
-  .lobby li {
-    position: relative;
-    max-width: 60ch;
-    padding-inline-start: 1.75rem;
-  }
-  .lobby li::before {
-    content: '✓';
-    position: absolute;
-    inset-inline-start: 0;
-    color: var(--accent);
-    font-weight: 700;
-  }
   .centre {
     align-items: center;
     padding-block: var(--s7);
     text-align: center;
-  }
-  .left {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s2);
-    padding-inline-start: 1.25rem;
-    list-style: disc;
   }
 </style>

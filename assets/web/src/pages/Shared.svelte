@@ -53,7 +53,7 @@
       {#if report}<Print />{/if}
     </PageHead>
     {#if report && loader.review}
-      <PracticeReport review={loader.review} {report} shared />
+      <PracticeReport review={loader.review} {report} />
     {:else if loader.problem}
       <Notice kind="bad" text={loader.problem} />
     {:else if report && !isReviewed}

@@ -5,11 +5,15 @@
   import type { Analysis, Reading } from '../api/types.ts';
   import Lazy from '../parts/Lazy.svelte';
   import Careful from '../report/Careful.svelte';
+  import { session } from '../session.svelte.ts';
   import { reviewText as s } from '../strings/review.ts';
   import AnswerTabs from './AnswerTabs.svelte';
   import BandBadge from './BandBadge.svelte';
   import Disclosure from './Disclosure.svelte';
   import Icon from './Icon.svelte';
+  import ImprovedAnswer from './ImprovedAnswer.svelte';
+  import type { ReviewLoader } from './loader.svelte.ts';
+  import MarkedText from './MarkedText.svelte';
   import { isWarning } from './marks.ts';
   import PointList from './PointList.svelte';
 
@@ -19,10 +23,8 @@
     // The text of the attempt that this one replaces.
     previous?: string | null;
     reading?: Reading | null;
-    shared?: boolean;
-    // False for people who chose minimal coaching. They still see warnings.
-    advises?: boolean;
-    ticked?: number[] | undefined;
+    // Only for the owner, who can change the review through it.
+    own: ReviewLoader | null;
     // Whether "How this was scored" is open, and the signal that is highlighted in it.
     scoresOpen?: boolean;
     signal?: string;
@@ -36,9 +38,7 @@
     analysis,
     previous = null,
     reading = null,
-    shared = false,
-    advises = true,
-    ticked = $bindable(),
+    own,
     scoresOpen = $bindable(false),
     signal = $bindable(''),
     heading,
@@ -49,25 +49,28 @@
 
   let { band, praise, next } = $derived(answer.feedback);
   let warns = $derived(isWarning(next.kind));
-  let stepTitle = $derived(next.kind === 'stretch' ? s.stretch : s.next);
+  let isEnglish = $derived(next.kind !== 'language');
+  let stepTitle = $derived(s.stepTitles[next.kind] ?? s.next);
+  let claimed = $derived(answer.points.filter(({ status }) => status === 'claimed').length);
+  // Without a grade the example is the feedback, so it is not hidden in a tab.
+  let showsExample = $derived(!band && !answer.pending);
+  let canImprove = $derived(session.me?.model_answers && isEnglish && !warns && !answer.pending);
   let hasPoints = $derived(answer.points.length > 0);
 </script>
 
 <div class="feedback" data-answer={answer.answer_id}>
-  <div class="stack words">
-    {@render heading?.()}
-    <AnswerTabs {answer} {previous} {shared} />
-  </div>
+  {#if heading}<div class="heading">{@render heading()}</div>{/if}
 
+  <!-- Before the answer, so that a phone shows it without scrolling. -->
   <div class="stack verdict">
     <div class="row soft" role="status" data-verdict>
       {#if answer.pending}
         {s.checking}
       {:else if band}
         <BandBadge {band} />
-        {#if hasPoints}{s.confirmed(answer.confirmed, answer.points.length)}{/if}
+        {#if hasPoints}{s.confirmed(answer.confirmed, answer.points.length, claimed)}{/if}
       {:else}
-        {hasPoints && !shared ? s.compare : s.noGrade}
+        {hasPoints && own ? s.compare : s.noGrade}
       {/if}
     </div>
     {#if answer.pending}
@@ -79,22 +82,35 @@
           <p>{praise.text}</p>
         </div>
       {/if}
-      {#if advises || warns}
-        <div class="part step" class:warns data-next={next.kind}>
-          <h3 class="eyebrow">
-            {#if warns}<Icon name="warning" />{s.warning}{:else}{stepTitle}{/if}
-          </h3>
-          <p class="advice">{next.text}</p>
-          {@render afterStep?.()}
-        </div>
-      {/if}
-      {#if hasPoints}<PointList points={answer.points} checked={!!band} bind:ticked />{/if}
+      <div class="part step" class:warns data-next={next.kind}>
+        <h3 class="eyebrow">
+          {#if warns}<Icon name="warning" />{s.warning}{:else}{stepTitle}{/if}
+        </h3>
+        <p class="advice">{next.text}</p>
+        {@render afterStep?.()}
+      </div>
+      {#if hasPoints}<PointList {answer} {own} />{/if}
     {/if}
     {@render actions?.()}
     {#if band && !answer.pending}<p class="small soft">{s.checkedBy[answer.method]}</p>{/if}
   </div>
 
-  <div class="stack more">
+  <div class="stack words">
+    <AnswerTabs
+      {answer}
+      {previous}
+      example={showsExample ? null : answer.example}
+      isOwn={own !== null}
+    />
+    {#if showsExample && answer.example}
+      <div class="part example" data-example>
+        <h3 class="eyebrow">{s.example}</h3>
+        <MarkedText text={answer.example} />
+      </div>
+    {/if}
+    {#if own?.review && canImprove}
+      <ImprovedAnswer interview={own.review.interview_id} answer={answer.answer_id} />
+    {/if}
     {#if reading}<Careful {reading} />{/if}
     {@render children?.()}
     <div>
@@ -105,7 +121,7 @@
           </ul>
         </Disclosure>
       {/if}
-      {#if analysis && !answer.pending}
+      {#if analysis && isEnglish && !answer.pending}
         <Disclosure title={s.scored} bind:open={scoresOpen}>
           <Lazy load={() => import('../report/AnalysisView.svelte')}>
             {#snippet children(AnalysisView)}
@@ -160,6 +176,10 @@
   .advice {
     font-weight: 580;
   }
+  .example {
+    padding-block-start: var(--s4);
+    border-block-start: 1px solid var(--line);
+  }
   progress {
     width: 100%;
     accent-color: var(--accent);
@@ -172,7 +192,13 @@
     .feedback {
       grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
       grid-template-rows: auto 1fr;
-      column-gap: 3.5rem;
+      gap: 0 3.5rem;
+    }
+    .heading {
+      margin-block-end: var(--s4);
+    }
+    .words {
+      grid-area: 2 / 1;
     }
     .verdict {
       grid-row: 1 / 3;

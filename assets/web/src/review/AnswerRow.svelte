@@ -7,14 +7,15 @@
   import AnswerFeedback from './AnswerFeedback.svelte';
   import BandBadge from './BandBadge.svelte';
   import Icon from './Icon.svelte';
+  import type { ReviewLoader } from './loader.svelte.ts';
 
   interface Props {
     answer: ReviewedAnswer;
     analysis: Analysis | null;
     reading: Reading | null;
-    shared: boolean;
+    own: ReviewLoader | null;
   }
-  let { answer, analysis, reading, shared }: Props = $props();
+  let { answer, analysis, reading, own }: Props = $props();
 
   let summary = $state<HTMLElement>();
   let open = $state(false);
@@ -54,7 +55,7 @@
       <Icon name="chevron" />
     </summary>
     <div class="inside">
-      <AnswerFeedback {answer} {analysis} {reading} {shared} bind:scoresOpen bind:signal />
+      <AnswerFeedback {answer} {analysis} {reading} {own} bind:scoresOpen bind:signal />
     </div>
   </details>
 </article>

@@ -2,32 +2,36 @@
 <script lang="ts">
   import type { ReviewedAnswer } from '../api/review.ts';
   import { reviewText as s } from '../strings/review.ts';
+  import Listen from './Listen.svelte';
   import MarkedText from './MarkedText.svelte';
   import { highlights } from './marks.ts';
 
   interface Props {
     answer: ReviewedAnswer;
     previous: string | null;
-    shared: boolean;
+    example: string | null;
+    isOwn: boolean;
   }
-  let { answer, previous, shared }: Props = $props();
+  let { answer, previous, example, isOwn }: Props = $props();
   const uid = $props.id();
 
-  let selected = $state(0);
   let tabs = $derived(
     [
-      { name: shared ? s.theirs : s.yours, text: answer.text },
-      { name: s.example, text: answer.example },
+      { name: isOwn ? s.yours : s.theirs, text: answer.text },
+      { name: s.example, text: example },
       { name: s.previous, text: previous },
     ].filter((tab) => tab.text != null),
   );
+  let chosen = $state('');
+  let selected = $derived(Math.max(0, tabs.findIndex((tab) => tab.name === chosen)));
+  let pace = $derived(answer.analysis?.signals['words_per_minute']?.value ?? null);
   const marks = (inFollowUp: boolean) => (answer.pending ? [] : highlights(answer, inFollowUp));
 
   function move(event: KeyboardEvent): void {
     const targets = { ArrowLeft: selected - 1, ArrowRight: selected + 1, Home: 0, End: -1 };
     if (!(event.key in targets)) return;
     event.preventDefault();
-    selected = (targets[event.key as keyof typeof targets] + tabs.length) % tabs.length;
+    chosen = tabs.at(targets[event.key as keyof typeof targets] % tabs.length)?.name ?? '';
     document.getElementById(`${uid}-${selected}`)?.focus();
   }
 </script>
@@ -42,7 +46,7 @@
         aria-selected={index === selected}
         aria-controls="{uid}-panel"
         tabindex={index === selected ? 0 : -1}
-        onclick={() => (selected = index)}
+        onclick={() => (chosen = tab.name)}
         onkeydown={move}>{tab.name}</button
       >
     {/each}
@@ -56,10 +60,12 @@
   >
     {#if selected === 0}
       <MarkedText text={answer.text} marks={marks(false)} />
+      {#if isOwn}<Listen question={answer.question_id} {pace} />{/if}
       {#if answer.follow_up?.text}
         <div class="stack tight" data-follow-up>
           <p class="soft"><strong>{s.followUp}:</strong> {answer.follow_up.question}</p>
           <MarkedText text={answer.follow_up.text} marks={marks(true)} />
+          {#if isOwn}<Listen question={answer.follow_up.question_id} />{/if}
         </div>
       {/if}
     {:else}

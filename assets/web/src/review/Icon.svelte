@@ -3,6 +3,7 @@
   const CIRCLE = 'M12 2a10 10 0 1 0 0 20 10 10 0 0 0 0-20';
   const PATHS = {
     confirmed: `${CIRCLE}M8.500 12l2.500 2.500 4.500-5`,
+    claimed: 'm5 12.500 4.500 4.500L19 7.500',
     open: CIRCLE,
     warning: 'M12 3 2 21h20zM12 10v4M12 17.500v.010',
     flag: 'M5 22V3h14l-3 5.500 3 5.500H5',

@@ -12,20 +12,25 @@
   import AnswerRow from './AnswerRow.svelte';
   import Disclosure from './Disclosure.svelte';
   import Icon from './Icon.svelte';
+  import type { ReviewLoader } from './loader.svelte.ts';
   import { isWarning } from './marks.ts';
+  import Totals from './Totals.svelte';
 
   interface Props {
     review: PracticeReview;
     report: Report;
     readings?: Readonly<Record<string, Reading>>;
-    shared?: boolean;
+    // Only for the owner, who can change the review through it.
+    own?: ReviewLoader | null;
     // Shown at the end of "How this was scored".
     children?: Snippet;
   }
-  let { review, report, readings = {}, shared = false, children }: Props = $props();
+  let { review, report, readings = {}, own = null, children }: Props = $props();
 
   let root = $state<HTMLElement>();
   let rows = $state<Record<string, ReturnType<typeof AnswerRow>>>({});
+  // The scores describe English text only.
+  let hasScores = $derived(review.answers.some((one) => one.feedback.next.kind !== 'language'));
   // A shared review has no analyses; the shared report has.
   const analysisOf = (id: string) =>
     report.answers.find((item) => item.answer.answer_id === id)?.analysis ?? null;
@@ -47,23 +52,7 @@
     <p class="soft">{s.noAnswers}</p>
   {:else}
     <div class="summary keep">
-      <section class="card stack tight totals" aria-labelledby="totals">
-        <h2 class="eyebrow" id="totals">{s.totals}</h2>
-        {#if review.pending > 0}
-          <p class="soft" role="status">{s.checkingShort}</p>
-          <progress aria-label={s.checkingShort}></progress>
-        {:else if review.totals}
-          <p data-totals>
-            <span class="total number">{review.totals.confirmed}</span>
-            <span class="soft">{s.of(review.totals.points)}</span>
-          </p>
-        {:else}
-          <p><strong>{s.notChecked}</strong></p>
-          {#if review.answers.some((answer) => answer.points.length > 0)}
-            <p class="small soft">{s.noTotals}</p>
-          {/if}
-        {/if}
-      </section>
+      <Totals {review} {own} />
       {#if review.work_on.length > 0 && review.pending === 0}
         <section class="card stack tight work" aria-labelledby="work-on">
           <h2 class="eyebrow" id="work-on">{s.workOn}</h2>
@@ -100,7 +89,7 @@
             {answer}
             analysis={answer.analysis ?? analysisOf(answer.answer_id)}
             reading={readings[answer.answer_id] ?? null}
-            {shared}
+            {own}
           />
         {/each}
       </section>
@@ -118,7 +107,7 @@
         </ul>
       </Disclosure>
     {/if}
-    {#if review.answers.length > 0}
+    {#if hasScores}
       <div data-report-scores>
         <Disclosure title={s.scored}>
           <Lazy load={() => import('./ReportScores.svelte')}>
@@ -144,9 +133,6 @@
   .card {
     padding: 1.125rem;
   }
-  .totals {
-    flex: 1 1 15rem;
-  }
   .work {
     flex: 99 1 22rem;
     min-width: 0;
@@ -154,17 +140,8 @@
   h2 {
     letter-spacing: 0;
   }
-  .total {
-    font-size: 2.5rem;
-    font-weight: 650;
-    letter-spacing: -0.03em;
-    line-height: 1.1;
-  }
   strong {
     font-weight: 580;
-  }
-  progress {
-    accent-color: var(--accent);
   }
   button {
     display: flex;

@@ -1,62 +1,54 @@
-<!-- The step after an answer in a practice: its feedback, and the way on. -->
+<!-- The step after an answer in a coached practice: its feedback, and the way on. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { type PracticeReview, reviewApi } from '../api/review.ts';
+  import { untrack } from 'svelte';
+  import { api } from '../api/routes.ts';
+  import type { RephrasedHints } from '../api/types.ts';
   import Notice from '../parts/Notice.svelte';
+  import type { Flow } from '../practice/flow.svelte.ts';
   import Conflicts from '../report/Conflicts.svelte';
   import { type Answered, mainAnswer, previousAttempt } from '../room/fold.ts';
-  import ModelAnswer from '../room/ModelAnswer.svelte';
-  import type { Room } from '../room/room.svelte.ts';
-  import { session } from '../session.svelte.ts';
   import { t } from '../strings.ts';
   import { reportText } from '../strings/report.ts';
   import { reviewText as s } from '../strings/review.ts';
   import AnswerFeedback from './AnswerFeedback.svelte';
   import Icon from './Icon.svelte';
-  import { ReviewLoader } from './loader.svelte.ts';
   import MarkedText from './MarkedText.svelte';
 
   interface Props {
-    room: Room;
+    flow: Flow;
     // What was just submitted: an answer, or the reply to its follow-up question.
     submitted: Answered;
-    advises: boolean;
-    onfinish: () => void;
   }
-  let { room, submitted, advises, onfinish }: Props = $props();
-  // The follow-up question depends on the check, so Continue waits for it, but no longer than this.
-  const PATIENCE_MS = 15_000;
-  const loader = new ReviewLoader();
+  let { flow, submitted }: Props = $props();
+  const { room, loader } = untrack(() => flow);
+  // A reload shows the same feedback without asking a language model again.
+  const isNew = room.fresh;
 
   let title = $state<HTMLElement>();
-  let ticked = $state<number[]>([]);
-  let patient = $state(true);
+  let rewordings = $state.raw<RephrasedHints['hints']>([]);
   let main = $derived(mainAnswer(room.view, submitted));
-  let isReply = $derived(main.answer_id !== submitted.answer_id);
-  const find = (review: PracticeReview | null) =>
-    review?.answers.find((one) => one.answer_id === main.answer_id);
-  let answer = $derived(find(loader.review));
+  let answer = $derived(flow.reviewed);
   let question = $derived(room.view.questions.find((q) => q.question_id === main.question_id));
-  let waits = $derived(patient && !loader.problem && (answer?.pending ?? true));
   let conflicts = $derived(submitted.analysis?.conflicts ?? []);
-  // A language model's wording of the next step, if that step is one of the hints.
-  let reworded = $derived.by(() => {
-    if (room.reworded?.answer_id !== main.answer_id) return undefined;
-    const code = main.analysis?.hints.find(({ text }) => text === answer?.feedback.next.text)?.code;
-    return room.reworded.hints.find((hint) => hint.code === code && hint.source === 'model');
+  let problem = $derived(flow.problem || room.refusal || loader.problem);
+  // The code of the hint that is shown as the next step, if that step is a hint.
+  let shownHint = $derived.by(() => {
+    if (!answer || answer.pending) return undefined;
+    return main.analysis?.hints.find(({ text }) => text === answer.feedback.next.text)?.code;
   });
+  let reworded = $derived(
+    rewordings.find(({ code, source }) => code === shownHint && source === 'model'),
+  );
 
-  onMount(() => {
-    window.scrollTo(0, 0);
-    const timer = setTimeout(() => (patient = false), PATIENCE_MS);
-    const stop = loader.watch(
-      () => reviewApi.own(room.id),
-      (review) => find(review)?.pending === false,
+  let hasAsked = false;
+  $effect(() => {
+    if (!shownHint || !isNew || hasAsked || !flow.hasLlm) return;
+    hasAsked = true;
+    // The hint is already on screen in the app's own words, so a failure changes nothing.
+    api.rephraseHints(room.id, main.answer_id).then(
+      ({ hints }) => (rewordings = hints),
+      () => undefined,
     );
-    return () => {
-      clearTimeout(timer);
-      stop();
-    };
   });
   // The heading is created again when the feedback arrives.
   $effect(() => {
@@ -73,23 +65,17 @@
 {/snippet}
 
 {#snippet actions()}
-  {#if room.refusal || loader.problem}
-    <Notice kind="bad" text={room.refusal || loader.problem} />
-  {/if}
   <div class="actions">
+    {#if problem}<div class="problem"><Notice kind="bad" text={problem} /></div>{/if}
+    <button class="button big" type="button" aria-disabled={flow.busy} onclick={() => flow.retry()}>
+      <Icon name="again" />{s.again}
+    </button>
     <button
-      class="button"
+      class="button big primary"
       type="button"
-      aria-disabled={room.choosing}
-      onclick={() => room.again(main)}><Icon name="again" />{s.again}</button
+      aria-disabled={flow.busy || flow.checking}
+      onclick={() => flow.checking || flow.advance()}>{s.goOn}<Icon name="arrow" /></button
     >
-    <button
-      class="button primary"
-      type="button"
-      aria-disabled={room.choosing || waits}
-      onclick={() => waits || room.goOn(ticked)}>{s.goOn}<Icon name="arrow" /></button
-    >
-    <button class="button quiet" type="button" onclick={onfinish}>{t.room.finish}</button>
   </div>
 {/snippet}
 
@@ -108,26 +94,26 @@
       {answer}
       analysis={answer.analysis ?? null}
       previous={previousAttempt(room.view, main)?.text ?? null}
-      reading={room.readings[submitted.answer_id] ?? null}
-      {advises}
+      reading={flow.readings[submitted.answer_id] ?? null}
+      own={loader}
       {heading}
       {afterStep}
       {actions}
-      bind:ticked={() => (isReply ? undefined : ticked), (points) => (ticked = points ?? [])}
     >
       {#if conflicts.length > 0}
         <h3>{reportText.report.conflicts}</h3>
         <Conflicts {conflicts} />
-      {/if}
-      {#if session.me?.model_answers}
-        <ModelAnswer interview={room.id} answer={main.answer_id} />
       {/if}
     </AnswerFeedback>
   {:else}
     <div class="stack waiting">
       {@render heading()}
       <MarkedText text={submitted.text} />
-      {#if waits}<p class="soft" role="status">{s.checking}</p>{:else}{@render actions()}{/if}
+      {#if flow.checking && !problem}
+        <p class="soft" role="status">{s.checking}</p>
+      {:else}
+        {@render actions()}
+      {/if}
     </div>
   {/if}
 </section>
@@ -136,9 +122,12 @@
   section {
     width: 100%;
     max-width: 66.25rem;
+    margin-inline: auto;
+    padding-block: clamp(1.25rem, 4vw, 2.5rem) 6rem;
   }
   h2 {
     font-size: 1.375rem;
+    letter-spacing: -0.02em;
     line-height: 1.25;
     text-wrap: pretty;
   }
@@ -149,14 +138,28 @@
     max-width: 38rem;
   }
   .actions {
+    position: fixed;
+    inset: auto 0 0;
+    z-index: 5;
     display: flex;
     flex-wrap: wrap;
     gap: var(--s2);
+    padding: var(--s3) var(--gutter);
+    border-block-start: 1px solid var(--line);
+    background: var(--paper);
   }
-  .button {
-    min-height: 2.75rem;
+  .problem {
+    flex-basis: 100%;
   }
   .primary {
     flex: 1 1 auto;
+  }
+  @media (min-width: 64rem) {
+    .actions {
+      position: sticky;
+      margin-block: calc(-1 * var(--s2));
+      padding: var(--s2) 0;
+      border: 0;
+    }
   }
 </style>

@@ -7,9 +7,9 @@ const MINUTE_MS = 60_000;
 // A practice that took longer was left open, and its length says nothing.
 const MINUTES_MAX = 180;
 
-export function dateAndLength({ started_at, finished_at }: PracticeReview): string {
+export function subtitle({ style, started_at, finished_at }: PracticeReview): string {
   const elapsed = Date.parse(finished_at ?? '') - Date.parse(started_at ?? '');
   const minutes = Math.ceil(elapsed / MINUTE_MS);
-  const day = date(finished_at);
-  return minutes > 0 && minutes <= MINUTES_MAX ? `${day} · ${s.minutes(minutes)}` : day;
+  const length = minutes > 0 && minutes <= MINUTES_MAX ? s.minutes(minutes) : '';
+  return [style && s.styles[style], date(finished_at), length].filter(Boolean).join(' · ');
 }

@@ -12,12 +12,10 @@
     live: boolean;
     // Whether every answer is of whoever looks.
     own: boolean;
-    // Whether the lines are sorted already; otherwise they are sorted by time.
-    sorted?: boolean;
     // Where several people talk: who said it, if that is known.
     nameOf?: (person: Id) => string | undefined;
   }
-  let { lines, live, own, sorted = false, nameOf }: Props = $props();
+  let { lines, live, own, nameOf }: Props = $props();
   // This close to the end counts as being there: scrolling rarely lands on the exact pixel.
   const NEAR_PX = 24;
   const uid = $props.id();
@@ -66,7 +64,7 @@
     bind:this={box}
     onscroll={scrolled}
   >
-    {#each sorted ? lines : inOrder(lines) as line (line.seq)}
+    {#each inOrder(lines) as line (line.seq)}
       <div class="line {line.kind}">
         <p class="eyebrow">
           {whose(line)} <time class="number" datetime={line.at}>{clock(line.at)}</time>

@@ -39,6 +39,9 @@ export interface Answered {
 
 export interface RoomView {
   seq: number;
+  // The server's last event when the connection opened. Events up to it are replayed.
+  last_seq: number;
+  auto_ask: boolean;
   kind: Interview['kind'];
   state: InterviewState;
   // Whether one asks the questions here: as an interviewer of a live interview.
@@ -60,6 +63,8 @@ export interface RoomView {
 export function empty(): RoomView {
   return {
     seq: 0,
+    last_seq: 0,
+    auto_ask: false,
     kind: 'practice',
     state: 'lobby',
     asks: false,
@@ -93,6 +98,8 @@ export function withInterview(view: RoomView, interview: Interview): RoomView {
   );
   return {
     ...view,
+    last_seq: interview.last_seq,
+    auto_ask: interview.auto_ask,
     kind: interview.kind,
     state: interview.state,
     title: interview.title,
@@ -196,33 +203,9 @@ export function isCoached(view: RoomView): boolean {
   return view.questions.some((question) => question.because?.rule === 'next.bank');
 }
 
-// Puts each question directly before its answer. The next one is asked before a retry or a
-// follow-up, and answered after them.
-export function byQuestion(view: RoomView): Line[] {
-  const lines = practised(view);
-  const places = new Map<Id | null, number>();
-  for (const question of view.questions) {
-    if (!isClosed(question)) places.set(question.question_id, Number.MAX_SAFE_INTEGER);
-  }
-  for (const line of lines) if (line.kind === 'answer') places.set(line.question_id, line.seq);
-  const place = (line: Line): number => places.get(line.question_id) ?? line.seq;
-  return lines.sort((a, b) => place(a) - place(b) || a.seq - b.seq);
-}
-
 // The lines as people talked: what was begun first stands first, though its text may come later.
 export function inOrder(lines: readonly Line[]): Line[] {
   return [...lines].sort((a, b) => a.at.localeCompare(b.at) || a.seq - b.seq);
-}
-
-// The log of a practice. What was said aloud for a question stands in its answer, and until then in the
-// box that the answer is written in: here it would stand a second time.
-export function practised(view: RoomView): Line[] {
-  const turns = new Map(view.questions.map((question) => [question.question_id, question.turn]));
-  return view.lines.filter((line) => {
-    const turn = turns.get(line.question_id ?? '');
-    if (line.kind !== 'said' || turn === undefined || turn === 'skipped') return true;
-    return turn !== 'analysed' && !line.spoken;
-  });
 }
 
 export function unanswered(view: RoomView): Question[] {

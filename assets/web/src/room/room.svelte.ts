@@ -1,22 +1,10 @@
 // The room as a page sees it: the connection's facts as reactive values, and the acts of the
 // person.
-import { saying } from '../api/client.ts';
-import { contentApi } from '../api/content.ts';
-import { api } from '../api/routes.ts';
 import { freshId } from '../api/id.ts';
-import type {
-  DurableFrame,
-  Id,
-  LiveHint,
-  Meters,
-  Note,
-  Question,
-  Reading,
-  Rephrased,
-  RephrasedHints,
-} from '../api/types.ts';
+import type { DurableFrame, Id, LiveHint, Meters, Note, Question } from '../api/types.ts';
 import { explainFrame } from '../errors.ts';
 import { announce } from '../parts/announce.svelte.ts';
+import { answerInReview, isCatchingUp } from '../practice/steps.ts';
 import { session } from '../session.svelte.ts';
 import { Listening } from '../speech/listening.svelte.ts';
 import type { Measured } from '../speech/measure.ts';
@@ -24,7 +12,6 @@ import { speech } from '../strings/speech.ts';
 import { t } from '../strings.ts';
 import { Connection } from './connection.ts';
 import {
-  type Answered,
   current,
   empty,
   isClosed,
@@ -48,11 +35,6 @@ const NOTE_BYTES_MAX = 8_192;
 // What somebody else is saying is shown until it is final, or until nothing more comes of it.
 const SAYING_MS = 8_000;
 
-// Whether a language model may put texts into other words; known when the server says no.
-let rephrases = true;
-// The same for reading whole answers.
-let reads = true;
-
 export class Room {
   view = $state.raw<RoomView>(empty());
   link = $state.raw<Link>({ state: 'connecting', again: false });
@@ -61,22 +43,12 @@ export class Room {
   hint = $state.raw<LiveHint | null>(null);
   // Who is in the room; null until it says so.
   here = $state.raw<readonly { person_id: Id; part: string }[] | null>(null);
-  // The open follow-up in a language model's words.
-  rephrased = $state.raw<Rephrased | null>(null);
-  // The hints on the last answer in a language model's words.
-  reworded = $state.raw<RephrasedHints | null>(null);
   // What others are saying or writing just now, by person; it may still change.
   saying = $state.raw<Readonly<Record<Id, string>>>({});
-  // What a language model read in the answers, where this server has one that does.
-  readings = $state.raw<Readonly<Record<Id, Reading>>>({});
   // What the interviewers wrote down, oldest first; for them alone.
   notes = $state.raw<readonly Note[]>([]);
   // The words of a note that the server did not take.
   returned = $state('');
-  // Whether this person wants hints at all.
-  hinted = true;
-  // The coach is choosing the next question.
-  choosing = $state(false);
   refusal = $state('');
   resumed = $state<number | null>(null);
   draft = $state('');
@@ -86,8 +58,10 @@ export class Room {
   // False while the page catches up: a replay after loading is not news.
   fresh = $state(false);
 
-  // The answer whose feedback is shown. Until the person continues, no question is open for them.
-  reviewing = $state.raw<Answered | null>(null);
+  // In a practice: the last answer that the person has moved on from.
+  private passed = $state<Id | null>(null);
+  // The answer that a practice is responding to. No question is open meanwhile.
+  reviewing = $derived(answerInReview(this.view, this.passed));
 
   question = $derived(this.asked(this.view, this.writing));
   left = $derived(unanswered(this.view));
@@ -108,9 +82,6 @@ export class Room {
   private readonly drafts: Drafts;
   private readonly connection: Connection;
   private draftOf: Id | null = null;
-  // The question that this page sent an answer to, and the one that it has asked the server for.
-  private submitted: Id | null = null;
-  private awaited: Id | null = null;
   private earlier = { question: '', answer: '' };
   // The text that the meters are for.
   private previewed = '';
@@ -169,47 +140,20 @@ export class Room {
     return this.queue({ type: 'ask', id: freshId(), text }) ? '' : t.room.full;
   }
 
-  // Asks the question of an answer once more, with that answer to begin from.
-  async again({ answer_id, question_id, text }: Answered): Promise<void> {
-    const question = this.view.questions.find((one) => one.question_id === question_id);
-    if (!question) return;
-    this.earlier = { question: question.text, answer: text };
-    await this.leaveFeedback(async () => (await contentApi.retry(this.id, answer_id)).question_id);
+  // The next time that this question is asked, its draft starts with this text.
+  prefill(question: string, answer: string): void {
+    this.earlier = { question, answer };
   }
 
-  // Leaves the feedback for a follow-up question, or else for the next question.
-  async goOn(covered: readonly number[]): Promise<void> {
-    const answer = this.reviewing;
-    if (!answer) return;
-    await this.leaveFeedback(async () => {
-      const { question_id } = await contentApi.followUp(this.id, answer.answer_id, covered);
-      if (question_id) void this.rephrase(question_id);
-      if (question_id || open(this.view) || !isCoached(this.view)) return question_id;
-      // The coach refuses when it has no question left; the page then offers to finish.
-      return (await api.nextQuestion(this.id).catch(() => null))?.question_id ?? null;
-    });
+  // Moves on from an answer of a practice to the open question.
+  pass(answer: Id | null): void {
+    this.passed = answer;
+    this.turnTo(this.view, true);
   }
 
-  private async leaveFeedback(ask: () => Promise<Id | null>): Promise<void> {
-    if (this.choosing) return;
-    [this.choosing, this.refusal] = [true, ''];
-    try {
-      this.awaited = await ask();
-      if (this.awaited === null) this.reviewing = null;
-      this.showAwaited(this.view);
-      this.turnTo(this.view, true);
-    } catch (error) {
-      [this.choosing, this.refusal] = [false, saying(error)];
-    }
-  }
-
-  // A question arrives over the socket, before or after the response that names it. The feedback
-  // stays until then, so that another open question does not flash up.
-  private showAwaited(view: RoomView): void {
-    if (view.questions.some((one) => one.question_id === this.awaited && one.asked_seq !== null)) {
-      this.awaited = this.reviewing = null;
-    }
-    this.choosing = this.awaited !== null;
+  // Shows what another tab has typed, so that this one does not overwrite it.
+  reloadDraft(): void {
+    if (this.draftOf && this.draftKept) this.draft = this.drafts.read(this.draftOf);
   }
 
   // Keeps an interviewer's note; empty on success, else why not.
@@ -224,50 +168,6 @@ export class Room {
     const question = this.question;
     if (!question || this.sending || this.skipping) return;
     this.queue({ type: 'skip', id: freshId(), question_id: question.question_id });
-  }
-
-  // Asks the coach: a follow-up on the last answer, or the next question.
-  async next(): Promise<void> {
-    if (this.choosing) return;
-    this.choosing = true;
-    this.refusal = '';
-    try {
-      // The question itself comes as an event of the room.
-      const chosen = await api.nextQuestion(this.id);
-      if (chosen.because.about) void this.rephrase(chosen.question_id);
-    } catch (error) {
-      this.refusal = saying(error);
-    }
-    this.choosing = false;
-  }
-
-  // The question is there already: other words come beside it, or they do not come.
-  private async rephrase(question: Id): Promise<void> {
-    if (!rephrases) return;
-    const told = await api.rephrase(this.id, question).catch(() => null);
-    if (told?.reason === 'off') rephrases = false;
-    if (told?.source === 'model') this.rephrased = told;
-  }
-
-  // The same for the hints on an answer, which stand there in our own words already.
-  private async reword(answer: Id): Promise<void> {
-    if (!rephrases || !this.hinted) return;
-    const told = await api.rephraseHints(this.id, answer).catch(() => null);
-    if (told?.hints.some((hint) => hint.reason === 'off')) rephrases = false;
-    if (told?.hints.some((hint) => hint.source === 'model')) this.reworded = told;
-  }
-
-  // It may take a while, and nobody waits for it.
-  private async readCarefully(answer: Id): Promise<void> {
-    if (!reads) return;
-    const told = await api.read(this.id, answer).catch(() => null);
-    if (told?.reason === 'off') reads = false;
-    if (told?.reading) this.readings = { ...this.readings, [answer]: told.reading };
-  }
-
-  dismissHint(): void {
-    if (this.hint) this.hint = null;
-    else this.rephrased = null;
   }
 
   type(text: string): void {
@@ -304,7 +204,6 @@ export class Room {
     if (text === '') return t.room.empty;
     if (bytes(text) > ANSWER_BYTES_MAX) return t.room.tooLong;
     const { question_id } = question;
-    this.submitted = question_id;
     const frame: DurableFrame = { type: 'answer', id: freshId(), question_id, text, ...spoken };
     return this.queue(frame) ? '' : t.room.full;
   }
@@ -317,7 +216,7 @@ export class Room {
 
   private asked(view: RoomView, writing: Id | null): Question | null {
     if (view.kind === 'live') return current(view, writing);
-    return this.reviewing ? null : open(view);
+    return this.reviewing || isCatchingUp(view) ? null : open(view);
   }
 
   private follow(link: Link): void {
@@ -368,14 +267,7 @@ export class Room {
       // Only now, with the answer in the durable record, may the draft go.
       this.drafts.write(answer.question_id, '');
       this.hint = null;
-      if (view.kind === 'practice' && answer.question_id === this.submitted) this.reviewing = answer;
-      // In a live interview nobody is shown what the engine sees.
-      if (fresh && view.kind === 'practice') {
-        if (answer.analysis?.hints.length) void this.reword(answer.answer_id);
-        void this.readCarefully(answer.answer_id);
-      }
     }
-    if (this.awaited) this.showAwaited(view);
     this.writing = this.draft.trim() === '' ? null : this.draftOf;
     this.turnTo(view, fresh);
   }

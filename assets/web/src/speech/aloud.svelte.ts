@@ -2,10 +2,15 @@
 // words elsewhere. The choice is kept on this device.
 
 const KEY = 'greenroom.aloud';
+// Some voices never report the end. Even a slow one reads faster than this.
+const START_MS = 3_000;
+const CHARACTER_MS = 110;
 
 let on = $state(stored());
 let voice = $state.raw<SpeechSynthesisVoice | null>(null);
 let looked = false;
+// Resolves the promise of the text that is being read.
+let done = (): void => undefined;
 
 export const aloud = {
   get on(): boolean {
@@ -32,14 +37,27 @@ export const aloud = {
     find();
     speechSynthesis.addEventListener('voiceschanged', find);
   },
-  say(text: string): void {
-    if (!on || !voice) return;
-    speechSynthesis.cancel();
+  // Resolves when the text has been read or interrupted, and at once without a voice.
+  say(text: string): Promise<void> {
+    aloud.hush();
+    if (!voice) return Promise.resolve();
     const said = new SpeechSynthesisUtterance(text);
     [said.voice, said.lang] = [voice, voice.lang];
-    speechSynthesis.speak(said);
+    return new Promise((resolve) => {
+      const timer = setTimeout(aloud.hush, START_MS + text.length * CHARACTER_MS);
+      done = said.onend = said.onerror = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+      speechSynthesis.speak(said);
+    });
+  },
+  // Safari only speaks later if it has spoken once during a click.
+  unlock(): void {
+    if (voice) void aloud.say('');
   },
   hush(): void {
+    done();
     if (voice) speechSynthesis.cancel();
   },
 };

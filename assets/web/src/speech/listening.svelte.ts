@@ -65,6 +65,8 @@ export class Listening {
   missed = false;
   // Words that are durable, each once and in the order in which they were said.
   onfinal: (heard: Heard) => void = () => undefined;
+  // Each piece of audio that is sent for transcription, with its level from 0 to 1.
+  onsound: (pcm: Pcm, level: number, question: Id | null) => void = () => undefined;
 
   private readonly voice: Voice;
   private session: Session | null = null;
@@ -179,6 +181,7 @@ export class Listening {
   private take(session: Session, pcm: Pcm, level: number): void {
     if (!session.talk || this.muted) return;
     if (session === this.session) this.level = Math.max(level, this.level * FALL);
+    this.onsound(pcm, level, session.talk.question_id);
     if (!this.voice.add(session.talk, pcm)) this.end(s.full);
   }
 
@@ -208,7 +211,8 @@ export class Listening {
     } else this.patience = setTimeout(() => (this.gone = true), PATIENCE_MS);
   }
 
-  private async look(): Promise<void> {
+  // Asks the server whether it can transcribe.
+  async look(): Promise<void> {
     // Without an answer it is asked again when the connection is back.
     const told = await api.speech().catch(() => null);
     if (!told) return;

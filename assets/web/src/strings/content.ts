@@ -15,10 +15,6 @@ export const content = {
   unconfirmed: 'Not confirmed',
   redFlag: (flag: string): string => `Could an interviewer hear this as “${flag.replace(/\.$/, '')}”?`,
 
-  followUp: 'Follow-up question',
-  retry: 'Retry',
-  question: (n: number): string => `Question ${n}`,
-
   details: 'Score details and charts',
   coverage: {
     kit: { met: 'Key points covered', thin: 'Answered, not confirmed', none: 'Not answered' },

@@ -1,31 +1,22 @@
 // The sentences around speaking: the microphone, what is heard, and what is wrong with either.
 
 export const speech = {
-  speak: 'Speak your answer',
-  more: 'Continue speaking',
-  stop: 'Stop',
   key: 'Start or stop speaking',
 
-  invite: 'Your words appear in the box as you speak. Audio is not stored.',
-  review: 'Edit the text, continue speaking or submit.',
   asking: 'Starting the microphone. Allow access if your browser asks.',
-  listening: 'Listening. Your words appear below.',
   behind: (seconds: number): string =>
     `Listening. The transcript is ${seconds} seconds behind; nothing is lost.`,
   finishing: 'Transcribing your last words…',
   waits: 'Your answer will be sent once transcription finishes. Start typing to edit it first.',
-  reading: 'Transcribing…',
-  withoutRest: 'Submit without waiting',
+  withoutRest: 'Send without waiting',
   unread:
     'Your last words could not be transcribed, so the answer was not sent. Type the missing ' +
-    'part, then submit.',
-  finished: 'Finished? Submit your answer or keep talking.',
-  submitNow: 'Submit now',
+    'part, then press Done.',
+  finished: 'Finished? Press Done, or keep talking.',
   begun: 'Listening.',
   ended: 'The microphone is off.',
   level: 'Microphone level',
 
-  missing: 'Speech input is unavailable, so type your answers.',
   // For admins, where the server cannot listen.
   onServer: 'To find out why, run this on the server:',
   command: 'sudo -u greenroom greenroom speech status',
@@ -59,16 +50,4 @@ export const speech = {
       'The microphone is not responding. Close any other app that is using it, then try again.',
     other: 'The microphone could not be started. Check that it is connected and try again.',
   } as { other: string } & Record<string, string>,
-
-  lobbyAbout: (n: number): string =>
-    `${n} ${n === 1 ? 'question' : 'questions'}, one at a time. Speak or type your answers at ` +
-    'your own pace.',
-  lobbyPoints: [
-    'The meters update as you answer. They assess the text of your answer, not you.',
-    'Each answer is analysed as soon as you submit it, with the evidence for every score.',
-    'Your speech is transcribed on this server, and audio is not stored. You can edit the text ' +
-      'before you submit it.',
-  ],
-
-  aloud: 'Read questions aloud',
 };

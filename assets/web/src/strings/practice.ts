@@ -1,0 +1,75 @@
+// Screen text for the practice room.
+
+const questions = (count: number): string => `${count} ${count === 1 ? 'question' : 'questions'}`;
+
+export const practiceText = {
+  leave: 'Leave and continue later',
+  position: (number: number, total: number | null): string =>
+    total === null ? `Question ${number}` : `Question ${number} of ${total}`,
+  voiceOn: 'Voice on',
+  voiceOff: 'Voice off',
+  liveFeedback: 'Live feedback',
+  finish: 'Finish',
+
+  ready: 'Ready when you are',
+  readyAbout: (count: number): string =>
+    `${count > 0 ? questions(count) : 'Questions'}, with feedback after each answer.`,
+  start: 'Start',
+  mock: 'Mock interview',
+  mockAbout: (count: number): string =>
+    `${questions(count)}, with follow-ups. Your feedback comes at the end.`,
+  mockTime: (minutes: number): string => `You have ${minutes} minutes for each answer.`,
+  mockAloud: 'Each question is read aloud.',
+  mockSpoken: 'The microphone opens by itself. A long silence ends your answer.',
+  mockTyped: 'You type your answers.',
+  english: 'Feedback is for answers in English.',
+  startMock: 'Start interview',
+  paused: 'Your interview is paused',
+  resume: 'Resume interview',
+
+  followUp: 'Follow-up question',
+  retry: 'Another try',
+  answer: 'Your answer',
+  placeholder: 'Type your answer…',
+  placeholderSpeech: 'Press Speak, or type your answer…',
+  placeholderReading: 'Listen to the question…',
+  placeholderListening: 'Listening…',
+  speak: 'Speak',
+  pause: 'Pause',
+  type: 'Type',
+  skip: 'Skip',
+  done: 'Done',
+  sending: 'Sending…',
+  aim: 'aim for 1 to 2 min',
+  limit: (time: string): string => `of ${time}`,
+  words: (count: number): string => `${count} ${count === 1 ? 'word' : 'words'}`,
+  saved: 'saved on this device',
+  time: { soon: 'Half a minute left.', over: 'Time is up. Finish your sentence.' },
+  movingOn: 'Keep talking, or we move on in',
+  noSpeech: 'Speaking needs the speech model.',
+  setUpSpeech: 'Set it up in Administration',
+  installing: (share: string): string =>
+    `The speech model is being installed${share && ` (${share})`}. You can type until it is ready.`,
+
+  metersIdle: 'Appears after a few sentences in English.',
+  metersOffline: 'Resumes when the connection is restored.',
+  dismiss: 'Dismiss',
+
+  thinking: 'The interviewer is thinking…',
+  noFollowUp: 'The follow-up question could not be loaded, so the interview has moved on.',
+  lastQuestion: 'That was the last question',
+  nextReady: 'Ready for a question?',
+  next: 'Next question',
+  toReport: 'See your report',
+
+  skipTitle: 'Skip this question?',
+  skipAbout: 'Your answer will not be sent, and you cannot come back to it.',
+  keepAnswering: 'Keep answering',
+  skipAnyway: 'Skip question',
+
+  finishTitle: 'Finish this practice?',
+  unanswered: (count: number): string =>
+    `${questions(count)} will stay unanswered. You cannot add answers after you finish.`,
+  includesDraft: 'The answer that you have begun will be included.',
+  keepGoing: 'Keep practising',
+};
