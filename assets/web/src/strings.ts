@@ -12,6 +12,8 @@ export const t = {
   retry: 'Try again',
   cancel: 'Cancel',
   close: 'Close',
+  undo: 'Undo',
+  toast: 'Notification',
   copy: 'Copy link',
   copyText: 'Copy',
   copied: 'Copied',

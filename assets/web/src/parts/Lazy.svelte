@@ -7,14 +7,16 @@
 
   interface Props {
     load: () => Promise<{ default: Loaded }>;
+    // Shows nothing while it loads.
+    quiet?: boolean;
     children: Snippet<[Loaded]>;
   }
-  let { load, children }: Props = $props();
+  let { load, quiet = false, children }: Props = $props();
   const loading = untrack(() => load());
 </script>
 
 {#await loading}
-  <p class="soft loading" role="status">{t.loading}</p>
+  {#if !quiet}<p class="soft loading" role="status">{t.loading}</p>{/if}
 {:then module}
   {@render children(module.default)}
 {:catch}
