@@ -20,6 +20,7 @@ let browser;
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const link = (page, name) => page.getByRole('link', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, level: 1 });
+const tile = (page, name) => page.getByRole('button', { name: new RegExp(`^${name}`) });
 const navigation = (page) => page.getByRole('navigation', { name: 'Main' });
 
 async function post(path, body, token) {
@@ -49,9 +50,10 @@ before(async () => {
   const token = server.setupLink().split('#').at(-1);
   const setup = { ...person('admin'), token, organisation: 'Harbour Lane', password: PASSWORD };
   const admin = (await post('/setup', setup)).access_token;
-  for (const role of ['manager', 'interviewer', 'candidate']) {
-    await post('/people', { ...person(role), role, password: PASSWORD }, admin);
-  }
+  const add = (role) => post('/people', { ...person(role), role, password: PASSWORD }, admin);
+  const [candidate] = await Promise.all(['candidate', 'manager', 'interviewer'].map(add));
+  const live = await post('/interviews', { kind: 'live', title: 'Porter' }, admin);
+  await post(`/interviews/${live.id}/members`, { person_id: candidate.id, part: 'candidate' }, admin);
 });
 
 after(async () => {
@@ -66,13 +68,13 @@ for (const [role, places] of Object.entries(PLACES)) {
     const names = await navigation(page).getByRole('link').allInnerTexts();
     assert.equal(names.join(', '), places);
     await link(page, 'Practise').click();
-    await page.locator('[name="cv_text"]').waitFor();
+    const { y, height } = await tile(page, 'All roles').boundingBox();
     assert.equal(await link(page, 'Practise').getAttribute('aria-current'), 'page');
-    const { y, height } = await button(page, 'Start practice').boundingBox();
-    assert.ok(y + height <= LAPTOP.height, `the button ends at ${y + height} px`);
-    await button(page, 'Start practice').click();
-    await page.locator('[data-progress]').waitFor();
-    assert.equal(await navigation(page).count(), 0, 'a room has no sidebar');
+    assert.ok(y + height <= LAPTOP.height, `the tiles end at ${y + height} px`);
+    assert.equal(await link(page, 'Open Porter').count(), role === 'candidate' ? 1 : 0);
+    await tile(page, 'Common questions').click();
+    await page.waitForURL('**/rooms/*');
+    await navigation(page).waitFor({ state: 'detached' });
     await page.context().close();
   });
 }
@@ -82,7 +84,8 @@ test('released links lead to Practise, and the font is loaded', async () => {
   await page.waitForURL('**/practise');
   await page.goto(`${server.url}/?about`);
   await page.waitForURL('**/practise?about');
-  await button(page, 'Start practice').waitFor();
+  await button(page.getByRole('dialog', { name: 'Your CV' }), 'Close').click();
+  await page.waitForURL('**/practise');
   await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === 'loaded'));
   await button(page, 'Account menu for Nora Adler').click();
   await browser.look(page, 'shell-practise');
@@ -102,7 +105,7 @@ test('a phone reaches the other pages and the search through More', async () => 
   await button(page, 'Search').click();
   await page.getByRole('dialog').getByRole('combobox').fill('practise');
   await page.getByRole('option', { name: 'Practise', exact: true }).click();
-  const start = await button(page, 'Start practice').boundingBox();
-  assert.ok(start.y + start.height <= bar.y, 'the button is above the bottom bar');
+  const start = await tile(page, 'All roles').boundingBox();
+  assert.ok(start.y + start.height <= bar.y, 'the tiles are above the bottom bar');
   assert.deepEqual(browser.trouble, []);
 });

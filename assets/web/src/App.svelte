@@ -6,7 +6,7 @@
   import { announced } from './parts/announce.svelte.ts';
   import Lazy from './parts/Lazy.svelte';
   import Notice from './parts/Notice.svelte';
-  import { hires } from './roles.ts';
+  import { showsHiring } from './roles.ts';
   import { go, router } from './router.svelte.ts';
   import { isOpen, load, session, signOut } from './session.svelte.ts';
   import Shell from './shell/Shell.svelte';
@@ -23,7 +23,7 @@
   });
 
   let route = $derived(router.route);
-  let page = $derived(route.page === 'home' && !hires(session.me?.role) ? 'practise' : route.page);
+  let page = $derived(route.page === 'home' && !showsHiring(session.me) ? 'practise' : route.page);
   let reading = $derived(page === 'room' || page === 'report' || isOpen(router.path));
   let mayShow = $derived(isOpen(router.path) || session.me !== null);
   // Signed in or not, a room and a report are told apart by their id: another id is another page.

@@ -1,5 +1,5 @@
 // Which roles take part in hiring.
-import type { Role } from './api/types.ts';
+import type { Me, Role } from './api/types.ts';
 
 export function hires(role: Role | undefined): boolean {
   return role === 'interviewer' || role === 'manager' || role === 'admin';
@@ -7,4 +7,9 @@ export function hires(role: Role | undefined): boolean {
 
 export function decides(role: Role | undefined): boolean {
   return role === 'manager' || role === 'admin';
+}
+
+// Whether the navigation offers the hiring pages. Their addresses work either way.
+export function showsHiring(me: Me | null): boolean {
+  return hires(me?.role) && me?.purpose !== 'practice';
 }

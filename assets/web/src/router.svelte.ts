@@ -5,7 +5,7 @@ export type Route =
   | { page: 'account' | 'data' | 'privacy' | 'progress' | 'facts' | 'audit' | 'calibrations' }
   | { page: 'kits' | 'positions' | 'agreement' | 'fairness' | 'operation' | 'jobs' }
   | { page: 'services' | 'practise' }
-  | { page: 'candidate'; id: string }
+  | { page: 'candidate' | 'job'; id: string }
   | { page: 'room' | 'report' | 'kit' | 'position' | 'compare' | 'scorecard' | 'debrief'; id: string };
 
 // Pages about one thing, by the first part of their address.
@@ -13,6 +13,7 @@ const OF_ONE = {
   rooms: 'room',
   reports: 'report',
   kits: 'kit',
+  jobs: 'job',
   positions: 'position',
   candidates: 'candidate',
   compare: 'compare',
@@ -84,6 +85,20 @@ export function go(to: string, options: { replace?: boolean } = {}): void {
   else history.pushState(null, '', url);
   arrive();
   window.scrollTo(0, 0);
+}
+
+// A parameter of the current address. What reads it runs again after each navigation.
+export function queryParam(name: string): string | null {
+  void visit;
+  return new URLSearchParams(location.search).get(name);
+}
+
+// Stores a filter in the address without adding to the history. Null removes it.
+export function setQueryParam(name: string, value: string | null): void {
+  const url = new URL(location.href);
+  if (value === null) url.searchParams.delete(name);
+  else url.searchParams.set(name, value);
+  history.replaceState(null, '', url);
 }
 
 // The token that a link carries behind the #: it reaches no server log and no Referer.

@@ -44,6 +44,10 @@ export async function enter(): Promise<void> {
   throw trouble ?? new Error(location.protocol === 'https:' ? noCookies : noCookiesInClear);
 }
 
+export function showPurpose(purpose: Me['purpose']): void {
+  if (me) me.purpose = purpose;
+}
+
 export async function signOut(): Promise<void> {
   try {
     await api.signOut();

@@ -1,5 +1,6 @@
 // Saved job ads and the practices for them.
 import { del, get, patch, post } from './client.ts';
+import type { Schemas } from './schemas.ts';
 
 export interface JobAd {
   id: string;
@@ -33,16 +34,21 @@ export interface JobPractice {
   llm: string | null;
 }
 
+export type JobAdRequirements = Schemas['JobAdRequirements'];
+
 const ADS = '/me/job-ads';
 const path = (id: string): string => `${ADS}/${encodeURIComponent(id)}`;
 
 export const jobAds = {
   list: (): Promise<JobAdList> => get(ADS),
-  add: (text: string): Promise<JobAd> => post(ADS, { text }),
+  add: (text: string, title?: string): Promise<JobAd> => post(ADS, { text, title }),
+  requirements: (id: string): Promise<JobAdRequirements> => get(`${path(id)}/requirements`),
   rename: (id: string, title: string): Promise<JobAd> => patch(path(id), { title }),
   remove: (id: string): Promise<void> => del(path(id)),
   createPractice: (id: string, useLlm: boolean, mode: string): Promise<JobPractice> =>
     post(`${path(id)}/practices`, { use_llm: useLlm, mode }),
+  plan: (id: string, options: Schemas['NewJobPractice']): Promise<JobPractice> =>
+    post(`${path(id)}/practices`, options),
   practice: (interview: string): Promise<JobPractice> =>
     get(`/interviews/${encodeURIComponent(interview)}/job`),
 };

@@ -117,12 +117,9 @@
       {/if}
     </section>
 
-    <section class="card stack" aria-labelledby="job">
-      <h2 id="job">{profile.job.title ?? profileText.facts.job}</h2>
-      {#if profile.job.requirements.length === 0}
-        <p class="soft">{profileText.facts.noJob}</p>
-        <p><a class="button" href="/practise?about">{profileText.facts.toJob}</a></p>
-      {:else}
+    {#if profile.job.requirements.length > 0}
+      <section class="card stack" aria-labelledby="job">
+        <h2 id="job">{profile.job.title ?? profileText.facts.job}</h2>
         <Wide by="job">
           <table>
             <thead>
@@ -154,8 +151,8 @@
           </table>
         </Wide>
         <p class="small soft">{profileText.facts.jobAbout}</p>
-      {/if}
-    </section>
+      </section>
+    {/if}
   {/if}
 </div>
 

@@ -10,6 +10,7 @@
   import Models from '../operation/Models.svelte';
   import Nodes from '../operation/Nodes.svelte';
   import Now from '../operation/Now.svelte';
+  import Purpose from '../operation/Purpose.svelte';
   import Routes from '../operation/Routes.svelte';
   import Safety from '../operation/Safety.svelte';
   import Standing from '../operation/Standing.svelte';
@@ -69,6 +70,7 @@
     {/if}
     <Safety {overview} ondone={ask} />
     <Models />
+    <Purpose />
     <Routes {overview} />
     <Unowned />
     <Invite bind:open={inviting} {overview} />

@@ -1,5 +1,4 @@
-<!-- What was read of the CV: its owner says that it is right, or how it was. Stands within the form
-     about them, and is saved by its own button. -->
+<!-- The career history that was read from the CV, which its owner confirms or corrects. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { ApiError, saying } from '../api/client.ts';
@@ -121,7 +120,6 @@
     if (!row.begun) return row.ended ?? '';
     return row.begun === row.ended ? row.begun : `${row.begun} – ${row.ended || profileText.facts.today}`;
   };
-  // The form around this one saves other things: neither typing nor Enter in here is for it.
   function key(event: KeyboardEvent): void {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
@@ -132,20 +130,16 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -- keys of the fields within -->
 <section
   class="stack"
-  aria-labelledby="read"
+  aria-label={profileText.career.title}
   bind:this={list}
-  oninput={(event) => event.stopPropagation()}
   onkeydown={key}
 >
-  <div class="stack tight">
-    <h3 id="read">{profileText.career.title}</h3>
-    <p class="small soft" role="status">
-      {#if !ready}{trouble ? '' : t.loading}
-      {:else if confirmed}<span aria-hidden="true">✓</span> {profileText.career.confirmed}
-      {:else if rows.length + skills.length === 0}{profileText.career.empty}
-      {:else}{profileText.career.about}{/if}
-    </p>
-  </div>
+  <p class="small soft" role="status">
+    {#if !ready}{trouble ? '' : t.loading}
+    {:else if confirmed}<span aria-hidden="true">✓</span> {profileText.career.confirmed}
+    {:else if rows.length + skills.length === 0}{profileText.career.empty}
+    {:else}{profileText.career.about}{/if}
+  </p>
   {#if trouble}
     <Notice kind="bad" text={trouble}>
       {#if !ready}

@@ -40,7 +40,7 @@
   </Notice>
 {:else if found && found.index !== null && found.interval !== null}
   {@const [low, high] = found.interval}
-  <section class="card stack" aria-labelledby="readiness" data-readiness={found.index}>
+  <section class="stack" aria-labelledby="readiness" data-readiness={found.index}>
     <div class="row apart">
       <h2 id="readiness">{profileText.readiness.title}</h2>
       <p class="index number">

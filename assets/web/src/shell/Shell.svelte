@@ -3,10 +3,13 @@
   import type { Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { register } from '../commands.svelte.ts';
+  import Lazy from '../parts/Lazy.svelte';
   import { router } from '../router.svelte.ts';
   import { isOpen, session } from '../session.svelte.ts';
   import Tabs from '../ui/Tabs.svelte';
+  import { toast } from '../ui/toast.svelte.ts';
   import BottomBar from './BottomBar.svelte';
+  import { modelInstall } from './modelInstall.svelte.ts';
   import { allOf, commandsOf, type Page, placesOf } from './places.ts';
   import Sidebar from './Sidebar.svelte';
   import TopBar from './TopBar.svelte';
@@ -17,13 +20,13 @@
     onsearch: () => void;
     children: Snippet;
   }
-  let { page, onkeyboard, onsearch, children }: Props = $props();
+  let { page, onkeyboard, onsearch, children: content }: Props = $props();
 
   // The style sheet below has the same width.
   const wide = new MediaQuery('min-width: 56rem');
   let me = $derived(session.me);
   // A guest has one interview and no other pages.
-  let places = $derived(me && !me.interview ? placesOf(me.role) : null);
+  let places = $derived(me && !me.interview ? placesOf(me) : null);
   let focused = $derived(page === 'room' || isOpen(router.path));
   let navigable = $derived(places !== null && !focused);
   let section = $derived(places && allOf(places).find(({ pages }) => pages.includes(page)));
@@ -47,7 +50,20 @@
   {:else if focused || session.known}
     <TopBar {onkeyboard} sticky />
   {/if}
-  {@render children()}
+  {#if modelInstall.stage && me?.role === 'admin'}
+    <Lazy quiet load={() => import('../setup/ModelInstall.svelte')}>
+      {#snippet children(ModelInstall)}<ModelInstall showFailure={navigable} />{/snippet}
+    </Lazy>
+  {/if}
+  {@render content()}
+  {#if toast.current}
+    {@const shown = toast.current}
+    {#key shown}
+      <Lazy quiet load={() => import('../ui/Toast.svelte')}>
+        {#snippet children(Toast)}<Toast {shown} />{/snippet}
+      </Lazy>
+    {/key}
+  {/if}
 </div>
 
 <style>

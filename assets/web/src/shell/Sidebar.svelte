@@ -6,6 +6,7 @@
   import { navigation as s } from '../strings/navigation.ts';
   import AccountMenu from './AccountMenu.svelte';
   import Brand from './Brand.svelte';
+  import InstallProgress from './InstallProgress.svelte';
   import PlaceLink from './PlaceLink.svelte';
   import type { Page, Place, Places } from './places.ts';
 
@@ -39,11 +40,16 @@
         {@render links(places.hiring)}
       </div>
     {/if}
-    <div role="group" aria-labelledby="practice-{uid}">
-      <p id="practice-{uid}">{s.practice}</p>
-      {@render links(places.practice)}
+    {#if places.practice.length > 0}
+      <div role="group" aria-labelledby="practice-{uid}">
+        <p id="practice-{uid}">{s.practice}</p>
+        {@render links(places.practice)}
+      </div>
+    {/if}
+    <div class="support">
+      <InstallProgress />
+      {@render links(places.support)}
     </div>
-    <div class="support">{@render links(places.support)}</div>
   </nav>
   <div class="account"><AccountMenu {me} {onkeyboard} inSidebar /></div>
 </header>

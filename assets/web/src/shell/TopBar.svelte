@@ -8,6 +8,7 @@
   import { theme } from '../theme.svelte.ts';
   import AccountMenu from './AccountMenu.svelte';
   import Brand from './Brand.svelte';
+  import InstallProgress from './InstallProgress.svelte';
   import Themes from './Themes.svelte';
 
   let { sticky, onkeyboard }: { sticky: boolean; onkeyboard: () => void } = $props();
@@ -17,6 +18,7 @@
   <Brand />
   <div class="end">
     {#if session.me}
+      <InstallProgress />
       <AccountMenu me={session.me} {onkeyboard} />
     {:else}
       <Menu trigger="entry">

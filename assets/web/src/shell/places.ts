@@ -7,9 +7,9 @@ import Inbox from '@lucide/svelte/icons/inbox';
 import Mic from '@lucide/svelte/icons/mic';
 import Settings from '@lucide/svelte/icons/settings';
 import TrendingUp from '@lucide/svelte/icons/trending-up';
-import type { Role } from '../api/types.ts';
+import type { Me, Role } from '../api/types.ts';
 import type { Command } from '../commands.svelte.ts';
-import { decides, hires } from '../roles.ts';
+import { decides, hires, showsHiring } from '../roles.ts';
 import { go, type Route } from '../router.svelte.ts';
 import { t } from '../strings.ts';
 import { navigation as s } from '../strings/navigation.ts';
@@ -57,7 +57,7 @@ const PRACTISE: Place = {
   href: '/practise',
   label: s.practise,
   icon: Mic,
-  pages: ['practise', 'jobs', 'facts'],
+  pages: ['practise', 'jobs', 'job', 'facts'],
 };
 const PROGRESS: Place = {
   href: '/progress',
@@ -94,19 +94,22 @@ function insights(role: Role): Place {
   };
 }
 
-export function placesOf(role: Role): Places {
+export function placesOf(me: Me): Places {
+  const { role } = me;
   const help: Place = {
-    href: hires(role) ? '/help' : '/help/practice',
+    href: showsHiring(me) ? '/help' : '/help/practice',
     label: s.help,
     icon: CircleQuestionMark,
     pages: [],
   };
   const hiring = [TODAY, ...(decides(role) ? [POSITIONS] : []), KITS, insights(role)];
-  return {
-    hiring: hires(role) ? hiring : [],
-    practice: [PRACTISE, PROGRESS],
-    support: role === 'admin' ? [ADMINISTRATION, help] : [help],
-  };
+  const support = role === 'admin' ? [ADMINISTRATION, help] : [help];
+  // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
+  if (hires(role) && me.purpose === 'hiring') {
+    const practise: Place = { ...PRACTISE, pages: [...PRACTISE.pages, 'progress'] };
+    return { hiring, practice: [], support: [practise, ...support] };
+  }
+  return { hiring: showsHiring(me) ? hiring : [], practice: [PRACTISE, PROGRESS], support };
 }
 
 export function allOf({ hiring, practice, support }: Places): Place[] {

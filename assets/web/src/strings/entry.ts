@@ -1,27 +1,6 @@
-// Screen text for setup, sign-in and invitations.
+// Screen text for sign-in and invitations.
 
 export const entryText = {
-  setup: {
-    title: 'Welcome to Greenroom',
-    about: 'Name your organisation and create the first admin account.',
-    tokenLabel: 'Setup token',
-    tokenAbout:
-      'The server printed a setup link when it started. Open that link, or paste the part after ' +
-      'the # here.',
-    tokenAgain: 'Lost the link? Run this on the server to print it again:',
-    tokenCommand: 'sudo /usr/lib/greenroom/service start',
-    tokenByHand: 'If you started Greenroom manually or in a container, restart it instead.',
-    organisation: 'Organisation',
-    name: 'Your name',
-    email: 'Email',
-    emailAbout: 'You sign in with this address. No confirmation email is sent.',
-    create: 'Create account',
-    creating: 'Creating…',
-    done: 'This server is already set up.',
-    toSignIn: 'Go to sign in',
-    help: 'Getting started guide',
-  },
-
   signIn: {
     title: 'Sign in',
     about: 'Run structured interviews, or practise for your own.',

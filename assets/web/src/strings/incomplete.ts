@@ -2,8 +2,7 @@
 
 export const incomplete = {
   tasks: 'There are more tasks. They appear as you complete these.',
-  practices: (n: number): string =>
-    `Showing your latest ${n} practice interviews. Older ones are listed on the home page.`,
+  practices: (n: number): string => `Showing your latest ${n} practices.`,
   answers: (n: number): string => `Only your latest ${n} answers were compared.`,
   activations: (n: number): string =>
     `Showing the latest ${n} changes. The audit log has the full history.`,

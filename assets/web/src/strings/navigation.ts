@@ -10,5 +10,6 @@ export const navigation = {
   integrations: 'Integrations',
   help: 'Help',
   more: 'More',
+  installing: 'Installing models',
   searchKeys: (isMac: boolean): string => (isMac ? '⌘ K' : 'Ctrl K'),
 };

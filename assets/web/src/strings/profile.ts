@@ -29,8 +29,7 @@ export const profileText = {
   facts: {
     title: 'CV consistency',
     about:
-      'Facts found in your CV, the job description and your practice answers, and any ' +
-      'contradictions between them.',
+      'Facts found in your CV and your practice answers, and any contradictions between them.',
     open: (n: number, answers: number): string => {
       if (n > 0) return many(n, 'open contradiction', 'open contradictions');
       return answers === 0 ? 'Nothing to compare yet' : 'No contradictions found';
@@ -49,7 +48,6 @@ export const profileText = {
     cv: 'Your CV',
     noCv: 'You have not added a CV, or no details could be extracted from it.',
     toCv: 'Add a CV',
-    toJob: 'Add a job description',
     years: (years: string): string => `About ${years} years of experience`,
     andToday: 'before your current role.',
     today: 'present',
@@ -59,7 +57,6 @@ export const profileText = {
     skills: 'Skills',
     ofYears: (years: string): string => `${years} yr`,
     job: 'Job requirements',
-    noJob: 'You have not added a job description, or no requirements could be extracted from it.',
     wanted: 'Requirement',
     weight: 'Priority',
     weights: { must: 'required', nice: 'nice to have' } as Record<string, string>,
@@ -87,12 +84,7 @@ export const profileText = {
   },
 
   progress: {
-    title: 'Progress',
-    about:
-      'Your practice results over time. They are private, and you are not compared with anyone.',
-    emptyTitle: 'Nothing to show yet',
-    empty: 'Finish a practice interview to see it here. Trends appear after three.',
-    toPractice: 'Start practising',
+    empty: 'Scores appear here when you have finished a practice.',
     mixed:
       'These scores used different weights, so they cannot be compared directly. Use the signals ' +
       'instead.',

@@ -1,0 +1,117 @@
+<!-- Uploads, edits or removes the CV. -->
+<script lang="ts">
+  import { saying } from '../api/client.ts';
+  import Career from '../parts/Career.svelte';
+  import Notice from '../parts/Notice.svelte';
+  import Disclosure from '../review/Disclosure.svelte';
+  import { t } from '../strings.ts';
+  import { ownCvText as s } from '../strings/ownCv.ts';
+  import { profileText } from '../strings/profile.ts';
+  import Button from '../ui/Button.svelte';
+  import DropZone from '../ui/DropZone.svelte';
+  import ProgressBar from '../ui/ProgressBar.svelte';
+  import TextField from '../ui/TextField.svelte';
+  import { toast } from '../ui/toast.svelte.ts';
+  import type { OwnCv } from './cv.svelte.ts';
+
+  let { cv, onremoved }: { cv: OwnCv; onremoved: () => void } = $props();
+  const ACCEPTED = '.pdf,.docx,.odt,.rtf,.txt,.md,.markdown';
+
+  let reading = $state('');
+  let imported = $state.raw<{ name: string; previous: string } | null>(null);
+  let problem = $state('');
+
+  async function attempt(action: () => Promise<void>): Promise<void> {
+    problem = '';
+    try {
+      await action();
+    } catch (error) {
+      problem = saying(error);
+    }
+  }
+
+  async function upload(file: File): Promise<void> {
+    const previous = cv.text;
+    [reading, imported] = [file.name, null];
+    await attempt(async () => {
+      await cv.upload(file);
+      imported = { name: file.name, previous };
+    });
+    reading = '';
+  }
+
+  function restore(text: string): void {
+    cv.edit(text);
+    imported = null;
+  }
+
+  async function remove(): Promise<void> {
+    // The toast outlives this component.
+    const [own, previous] = [cv, cv.text];
+    own.edit('');
+    if (!(await own.save())) {
+      const { problem: why } = own;
+      own.edit(previous);
+      problem = why;
+      return;
+    }
+    onremoved();
+    toast.show(s.removed, async () => {
+      own.edit(previous);
+      if (!(await own.save())) throw new Error(own.problem || s.conflict);
+    });
+  }
+</script>
+
+{#if cv.loaded}
+  <p class="soft">{s.about}</p>
+  <DropZone label={s.upload} about={s.formats} accept={ACCEPTED} busy={!!reading} onfile={upload} />
+  {#if reading}<ProgressBar label={s.reading(reading)} />{/if}
+  {#if problem}<Notice kind="bad" text={problem} />{/if}
+  {#if imported}
+    {@const { name, previous } = imported}
+    <Notice kind="good" text={s.imported(name)}>
+      {#if previous.trim()}<Button onclick={() => restore(previous)}>{s.restore}</Button>{/if}
+    </Notice>
+  {/if}
+  {#if cv.state === 'conflict'}
+    <Notice kind="warn" text={s.conflict}>
+      <div class="row">
+        <Button onclick={() => attempt(() => cv.useStored())}>{s.useOther}</Button>
+        <Button onclick={() => cv.save({ overwrite: true })}>{s.keepMine}</Button>
+      </div>
+    </Notice>
+  {/if}
+  <div class="stack tight">
+    <TextField
+      name="cv_text"
+      label={s.text}
+      rows={12}
+      readonly={!!reading}
+      bind:value={() => cv.text, (text) => cv.edit(text)}
+    />
+    <div class="row apart below">
+      <p class="small soft" role="status">{s.states[cv.state]}</p>
+      {#if cv.text !== ''}<Button variant="quiet" onclick={remove}>{s.remove}</Button>{/if}
+    </div>
+  </div>
+  {#if cv.problem && !problem}
+    <Notice kind="bad" text={cv.problem}><Button onclick={() => cv.save()}>{t.retry}</Button></Notice>
+  {/if}
+  {#if cv.text.trim() !== ''}
+    <Disclosure title={profileText.career.title}>
+      <Career version={cv.version} />
+      <p><a href="/facts">{s.facts}</a></p>
+    </Disclosure>
+  {/if}
+{:else if cv.problem}
+  <Notice kind="bad" text={cv.problem}><Button onclick={() => cv.load()}>{t.retry}</Button></Notice>
+{:else}
+  <p class="soft" role="status">{t.loading}</p>
+{/if}
+
+<style>
+  .below {
+    min-height: var(--target);
+  }
+</style>

@@ -1,0 +1,107 @@
+// The first five minutes: from the setup link to a spoken answer, the models and the purpose.
+import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
+import { after, before, test } from 'node:test';
+import { Browser } from './browser.mjs';
+import { Server } from './server.mjs';
+
+const MICROPHONE = ['--use-fake-ui-for-media-stream', '--use-fake-device-for-media-stream'];
+const CLICKS_MAX = 5;
+
+// A mock model hub whose downloads crawl until it goes offline, and a mock transcription service,
+// which lets the room listen without a model.
+const downloads = [];
+let isOffline = false;
+const mock = createServer((request, response) => {
+  request.resume();
+  if (!request.url.startsWith('/hub/')) response.end(JSON.stringify({ text: '', words: [] }));
+  else if (isOffline) request.socket.destroy();
+  else crawl(response);
+});
+
+// A download without any data would time out.
+function crawl(response) {
+  const timer = setInterval(() => response.write(' '), 1_000);
+  response.on('close', () => clearInterval(timer));
+  downloads.push(response);
+}
+
+let server;
+let browser;
+let page;
+
+const button = (name) => page.getByRole('button', { name, exact: true });
+const link = (name) => page.getByRole('link', { name, exact: true });
+const heading = (name) => page.getByRole('heading', { name, level: 1 });
+const progress = () => page.getByRole('progressbar', { name: 'Installing models' });
+const places = async () =>
+  (await page.getByRole('navigation', { name: 'Main' }).getByRole('link').allInnerTexts()).join(', ');
+
+before(async () => {
+  await new Promise((ready) => mock.listen(0, '127.0.0.1', ready));
+  const url = `http://127.0.0.1:${mock.address().port}`;
+  server = new Server({ HF_ENDPOINT: `${url}/hub`, GREENROOM_SPEECH_URL: `${url}/v1` });
+  await server.start();
+  browser = await Browser.open(server.url, { flags: [...MICROPHONE, '--disable-audio-output'] });
+  page = await browser.person();
+});
+
+after(async () => {
+  await browser?.close();
+  await server?.remove();
+  mock.closeAllConnections();
+  mock.close();
+});
+
+test('five clicks lead from the setup link to speaking the first answer', async () => {
+  let clicks = 0;
+  await page.exposeFunction('countClick', () => (clicks += 1));
+  await page.addInitScript(() => addEventListener('pointerup', () => window.countClick(), true));
+
+  await page.goto(server.setupLink());
+  await page.getByRole('radio', { name: 'Practice' }).click();
+  await page.getByLabel('Your name').fill('Nora Adler');
+  await page.getByLabel('Email').fill('nora@example.org');
+  await page.getByLabel('Password', { exact: true }).fill('a quiet river at dawn');
+  await page.getByText(/answer by voice · \d+ MB/).waitFor();
+  await page.getByText('Licence: Apache-2.0').waitFor();
+  await page.getByRole('checkbox', { name: 'Install the speech and content models' }).click();
+  assert.equal(downloads.length, 0, 'the hub was contacted before the form was sent');
+  await button('Create account').click();
+
+  await page.waitForURL(`${server.url}/practise`);
+  await progress().waitFor();
+  assert.equal(await places(), 'Practise, Progress, Administration, Help');
+  await page.getByRole('button', { name: /^Common questions/ }).click();
+  await button('Speak').click();
+  await page.locator('[data-speech="listening"]').waitFor();
+  assert.ok(clicks > 0 && clicks <= CLICKS_MAX, `${clicks} clicks`);
+});
+
+test('the download survives a reload, and its failure says what to do', async () => {
+  await page.goto(server.url);
+  await heading('Practise').waitFor();
+  await progress().waitFor();
+
+  isOffline = true;
+  for (const response of downloads) response.destroy();
+  await page.getByText('could not be downloaded. Everything works without them.').waitFor();
+  assert.equal(await link('Install without internet access').getAttribute('href'), '/help/air-gap');
+  assert.equal(await progress().count(), 0);
+  await browser.accessible(page, 'the failed download');
+  await button('Dismiss').click();
+  await page.reload();
+  await heading('Practise').waitFor();
+  assert.equal(await button('Dismiss').count(), 0);
+});
+
+test('an admin changes the purpose to hiring, and can still practise', async () => {
+  await page.goto(`${server.url}/operation`);
+  await page.getByLabel('This server is for').selectOption('Hiring');
+  await button('Save purpose').click();
+  await link('Positions').waitFor();
+  await page.goto(server.url);
+  await heading('Today').waitFor();
+  assert.equal(await places(), 'Today, Positions, Kits, Insights, Practise, Administration, Help');
+  assert.deepEqual(browser.trouble, []);
+});

@@ -1,0 +1,261 @@
+// The ways into a practice: a kit, a job ad, own questions and a retry. Also the CV and Progress.
+import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
+import { after, before, test } from 'node:test';
+import { Browser } from './browser.mjs';
+import { Server } from './server.mjs';
+
+const LOGIN = { email: 'admin@example.org', password: 'a quiet river at dawn' };
+const AD =
+  'Warehouse supervisor\n\nYour tasks\n- Plan the shifts of twelve pickers\n\nRequirements\n' +
+  '- 3 years of experience in stock control\n- Attention to detail\n- We offer 30 days of holiday';
+const CV = 'Nora Adler\n\nExperience\n\nHarbour Freight, Picker, 2019 to 2023\nCounted the stock.';
+const ANSWER =
+  'Last year a count showed forty boxes too few. I recounted the shelf and traced the deliveries ' +
+  'myself, and I found them under a wrong label. Since then we check each label twice.';
+const DOCUMENTS = new URL('../documents/', import.meta.url).pathname;
+const DRAFT = {
+  quote: 'stock control',
+  question: 'A count shows less stock than the system. What would you do?',
+  points: [
+    { point: 'I would recount the shelf.', follow_up: 'What would you check first?' },
+    { point: 'I would trace the last deliveries.', follow_up: 'Where could it have gone?' },
+  ],
+};
+
+// A mock LLM that responds once the test has seen the progress bar.
+let release;
+const released = new Promise((resolve) => (release = resolve));
+const model = createServer(async (request, response) => {
+  request.resume();
+  await released;
+  response.end(JSON.stringify({ choices: [{ message: { content: JSON.stringify(DRAFT) } }] }));
+});
+
+let server;
+let browser;
+let page;
+let token;
+
+const button = (name) => page.getByRole('button', { name, exact: true });
+const link = (name) => page.getByRole('link', { name, exact: true });
+const tile = (name) => page.getByRole('button', { name: new RegExp(`^${name}`) });
+const open = (path) => page.goto(server.url + path);
+
+async function call(method, path, body) {
+  const headers = { 'Content-Type': 'application/json' };
+  if (token) headers.Authorization = `Bearer ${token}`;
+  const init = { method, headers, body: body && JSON.stringify(body) };
+  const response = await fetch(`${server.url}/api/v1${path}`, init);
+  assert.ok(response.ok, `${method} ${path}: ${response.status}`);
+  return response.json();
+}
+
+// The API path of the practice whose room opens.
+async function openedPractice() {
+  await page.waitForURL('**/rooms/*');
+  return `/interviews/${page.url().split('/').at(-1)}`;
+}
+
+async function questionsOf(practice) {
+  return (await call('GET', practice)).questions.map(({ text }) => text);
+}
+
+// A finished practice with one answer, of which the person has ticked one key point.
+async function finishPractice() {
+  const { id } = await call('POST', '/me/practices', { style: 'coached', kit_id: 'any-job' });
+  const path = `/interviews/${id}`;
+  const [{ question_id }] = (await call('POST', `${path}/start`, {})).questions;
+  const { answer_id } = await call('POST', `${path}/answers`, { question_id, text: ANSWER });
+  await call('PUT', `${path}/answers/${answer_id}/claims/0`);
+  await call('POST', `${path}/finish`, {});
+  return id;
+}
+
+before(async () => {
+  await new Promise((ready) => model.listen(0, '127.0.0.1', ready));
+  server = new Server({
+    GREENROOM_CHAT_URL: `http://127.0.0.1:${model.address().port}/v1`,
+    GREENROOM_CHAT_MODEL: 'tiny',
+  });
+  await server.start();
+  const setup = { token: server.setupLink().split('#').at(-1), organisation: 'Lighthouse' };
+  token = (await call('POST', '/setup', { ...setup, display_name: 'Nora', ...LOGIN })).access_token;
+  browser = await Browser.open(server.url);
+  page = await browser.person();
+  await open('/signin?next=/progress');
+  await page.getByLabel('Email').fill(LOGIN.email);
+  await page.getByLabel('Password', { exact: true }).fill(LOGIN.password);
+  await button('Sign in').click();
+});
+
+after(async () => {
+  await browser?.close();
+  await server?.remove();
+  model.close();
+});
+
+test('a search finds a role, one click starts it, and Recent resumes it', async () => {
+  await page.getByRole('heading', { name: 'Nothing to show yet' }).waitFor();
+  await link('Start practising').click();
+  await page.getByText('Feedback is for answers in English.').waitFor();
+  const search = page.getByRole('searchbox', { name: 'Search roles' });
+  for (const [word, role] of [
+    ['software', 'Backend engineer'],
+    ['plumber', 'Any job'],
+    ['developer', 'Frontend engineer'],
+    ['accountant', 'Accounts and office'],
+  ]) {
+    await search.fill(word);
+    await tile(role).waitFor();
+    assert.equal(await tile('Nurse').count(), 0, word);
+  }
+  await page.getByRole('radio', { name: 'Mock interview' }).check();
+  await tile('Accounts and office').dblclick();
+  const practice = await openedPractice();
+  const { items } = await call('GET', '/me/practices');
+  assert.deepEqual(items.map(({ style, kit_id }) => [style, kit_id]), [['mock', 'accounts-office']]);
+
+  await page.goBack();
+  assert.equal(await search.inputValue(), 'accountant');
+  await search.clear();
+  await page.getByRole('radio', { name: 'Coached' }).check();
+  await tile('All roles').click();
+  await tile('Teacher').waitFor();
+  await link('Accounts and office Resume').click();
+  assert.equal(await openedPractice(), practice);
+});
+
+test('own questions and the weakest areas start from the menu', async () => {
+  await open('/practise');
+  await button('More ways to practise').click();
+  await button('Your own questions').click();
+  await button('Start practice').click();
+  await page.getByText('Enter at least one question.').waitFor();
+  await page.getByLabel('Questions, one per line').fill('Why us?\n\n  Why now?\n');
+  await button('Start practice').click();
+  assert.deepEqual(await questionsOf(await openedPractice()), ['Why us?', 'Why now?']);
+
+  await page.goBack();
+  await button('More ways to practise').click();
+  await button('Practise your weakest areas').click();
+  assert.equal((await questionsOf(await openedPractice())).length, 1);
+});
+
+test('a CV is uploaded, edited and removed, and an unsent edit survives a reload', async () => {
+  const text = page.getByRole('textbox', { name: 'CV text' });
+  const file = page.getByLabel('Drop a file here');
+  await open('/practise');
+  await button('Add your CV').click();
+  await file.setInputFiles(`${DOCUMENTS}one-column.pdf`);
+  await page.getByText('one-column.pdf was imported.').waitFor();
+  assert.match(await text.inputValue(), /Harbour Freight/);
+  const damaged = { name: 'cv.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7') };
+  await file.setInputFiles(damaged);
+  await page.getByText(/damaged or incomplete/).waitFor();
+  await browser.look(page, 'cv');
+
+  await page.route('**/api/v1/me/context', (route) => route.fulfill({ status: 503 }));
+  await text.fill(CV);
+  await page.getByText('Not saved', { exact: true }).waitFor();
+  await page.unroute('**/api/v1/me/context');
+  await page.reload();
+  await button('Your CV').click();
+  await page.getByText('Saved', { exact: true }).waitFor();
+  assert.equal((await call('GET', '/me/context')).cv_text, CV);
+  await page.locator('summary', { hasText: 'Career history' }).click();
+  await button('Confirm').click();
+  await page.getByRole('dialog').getByText('You confirmed this history.').waitFor();
+
+  await button('Remove CV').click();
+  await button('Undo').waitFor();
+  assert.equal((await call('GET', '/me/context')).cv_text, '');
+  await button('Undo').click();
+  await button('Undo').waitFor({ state: 'detached' });
+  assert.equal((await call('GET', '/me/context')).cv_text, CV);
+});
+
+test('a pasted ad becomes a practice about the ticked requirements', async () => {
+  const box = page.getByRole('textbox', { name: 'Job ad' });
+  const line = (name) => page.getByRole('checkbox', { name });
+  await box.fill('Hello');
+  await button('Plan my interview').click();
+  await page.getByRole('alert').waitFor();
+  await page.reload();
+  assert.equal(await box.inputValue(), 'Hello');
+  await box.fill(AD);
+  await button('Plan my interview').click();
+
+  await page.getByRole('heading', { name: 'Warehouse supervisor' }).waitFor();
+  await line('Attention to detail').uncheck();
+  assert.equal(await line('holiday').count(), 0);
+  await page.getByLabel('Add a requirement').fill('Experience with forklift trucks');
+  await page.keyboard.press('Enter');
+  await page.reload();
+  assert.equal(await line('Attention to detail').isChecked(), false);
+  assert.equal(await line('forklift trucks').isChecked(), true);
+  await browser.look(page, 'job-plan');
+
+  await line('language model').check();
+  await button('Start practice').click();
+  await page.getByRole('progressbar', { name: 'writing your questions' }).waitFor();
+  release();
+  const { questions } = await call('GET', `${await openedPractice()}/job`);
+  const quotes = questions.map(({ quote }) => quote);
+  assert.ok(quotes.includes('Experience with forklift trucks'), quotes.join('; '));
+  assert.ok(!quotes.includes('Attention to detail'), quotes.join('; '));
+  assert.ok(questions.some(({ text }) => text === DRAFT.question));
+});
+
+test('a saved ad is renamed, deleted, restored and used again', async () => {
+  await open('/jobs');
+  await button('Actions for Warehouse supervisor').click();
+  await button('Edit title').click();
+  await page.getByLabel('Job title').fill('Night supervisor');
+  await page.keyboard.press('Enter');
+  await button('Actions for Night supervisor').click();
+  await button('Delete').click();
+  await page.getByRole('heading', { name: 'Saved ads' }).waitFor({ state: 'detached' });
+  await button('Undo').click();
+  await link('Night supervisor').waitFor();
+  await browser.accessible(page, 'saved ads');
+  await link('Night supervisor').click();
+  await page.getByRole('checkbox', { name: 'stock control' }).waitFor();
+});
+
+test('Progress shows the trend, pages through practices and retries a question', async () => {
+  await open('/progress');
+  await page.getByRole('heading', { name: 'No trend yet' }).waitFor();
+  const [first, second] = [await finishPractice(), await finishPractice()];
+  // The test server has no content model, so the totals are put into its response.
+  const totals = {
+    [first]: { confirmed: 1, claimed: 0, points: 4 },
+    [second]: { confirmed: 3, claimed: 0, points: 4 },
+  };
+  await page.route('**/api/v1/me/practices?*', async (route) => {
+    const json = await (await route.fetch()).json();
+    for (const practice of json.items) practice.totals = totals[practice.id] ?? null;
+    await route.fulfill({ json });
+  });
+  const feedback = { accurate: false, note: 'My result was counted twice.' };
+  for (let count = 0; count < 5; count += 1) {
+    await call('POST', '/me/practices', { style: 'coached', kit_id: 'sales' });
+  }
+  await call('POST', `/interviews/${first}/feedback`, feedback);
+  await page.reload();
+  await page.getByRole('img', { name: 'in 2 practices, from 25% to 75%' }).waitFor();
+  await button('Show more').click();
+  await link('Accounts and office Resume').waitFor();
+  let scored = [];
+  while (scored.length < 2) scored = (await call('GET', '/me/progress')).points;
+  await page.getByText('Scores and signals').click();
+  await page.getByRole('img', { name: /Line chart of 2 scores/ }).waitFor();
+  await page.getByRole('row', { name: /^Length/ }).waitFor();
+  await page.getByText(feedback.note).waitFor();
+  await browser.look(page, 'progress');
+
+  await tile('Try again: Tell me about yourself').click();
+  const questions = await questionsOf(await openedPractice());
+  assert.equal(questions.length, 1);
+  assert.match(questions[0], /^Tell me about yourself/);
+});
