@@ -170,6 +170,7 @@ test('a CV is uploaded, edited and removed, and an unsent edit survives a reload
   await button('Remove CV').click();
   await button('Undo').waitFor();
   assert.equal((await call('GET', '/me/context')).cv_text, '');
+  await assert.rejects(call('GET', '/me/cv'), /404/, 'the uploaded file is gone too');
   await button('Undo').click();
   await button('Undo').waitFor({ state: 'detached' });
   assert.equal((await call('GET', '/me/context')).cv_text, CV);

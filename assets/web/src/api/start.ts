@@ -1,5 +1,5 @@
-// Starting a practice, and the caller's earlier practices.
-import { get, post } from './client.ts';
+// Starting a practice, and the caller's earlier practices and CV.
+import { del, get, post } from './client.ts';
 import type { Schemas } from './schemas.ts';
 import type { Interview } from './types.ts';
 
@@ -15,6 +15,7 @@ export const startApi = {
     post<Interview>('/me/practices', { style, kit_id }),
   retry: ({ interview_id, answer_id }: QuestionToRetry) =>
     post<Interview>('/me/practices', { style: 'coached', retry: { interview_id, answer_id } }),
+  removeCv: () => del('/me/cv'),
   history: (limit: number, cursor?: string) =>
     get<PracticeHistory>(
       `/me/practices?limit=${limit}${cursor ? `&cursor=${encodeURIComponent(cursor)}` : ''}`,

@@ -48,13 +48,7 @@
   async function remove(): Promise<void> {
     // The toast outlives this component.
     const [own, previous] = [cv, cv.text];
-    own.edit('');
-    if (!(await own.save())) {
-      const { problem: why } = own;
-      own.edit(previous);
-      problem = why;
-      return;
-    }
+    await own.remove();
     onremoved();
     toast.show(s.removed, async () => {
       own.edit(previous);
@@ -92,7 +86,9 @@
     />
     <div class="row apart below">
       <p class="small soft" role="status">{s.states[cv.state]}</p>
-      {#if cv.text !== ''}<Button variant="quiet" onclick={remove}>{s.remove}</Button>{/if}
+      {#if cv.text !== '' || cv.state !== 'idle'}
+        <Button variant="quiet" onclick={() => attempt(remove)}>{s.remove}</Button>
+      {/if}
     </div>
   </div>
   {#if cv.problem && !problem}

@@ -2,6 +2,7 @@
 // a pause. It stays on the device until the server has it, and never replaces a newer CV unasked.
 import { saying } from '../api/client.ts';
 import { api } from '../api/routes.ts';
+import { startApi } from '../api/start.ts';
 import type { Drafts } from '../room/outbox.ts';
 
 const PAUSE_MS = 800;
@@ -71,11 +72,21 @@ export class OwnCv {
     this.state = 'saved';
   }
 
+  // Deletes the text and the uploaded file.
+  async remove(): Promise<void> {
+    await this.save();
+    await startApi.removeCv();
+    this.show('');
+  }
+
   // Discards the edit in favour of the server's text.
   async useStored(): Promise<void> {
-    const { cv_text } = await api.context();
+    this.show((await api.context()).cv_text);
+  }
+
+  private show(stored: string): void {
     this.forgetEdit(this.text);
-    this.text = this.base = cv_text;
+    this.text = this.base = stored;
     [this.loaded, this.unsaved, this.state, this.problem] = [true, false, 'idle', ''];
     this.version += 1;
   }

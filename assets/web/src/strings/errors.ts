@@ -127,6 +127,8 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /me/totp/confirm': 'This setup is no longer active. Reload the page and start again.',
     'PUT /me/profile': 'Add your CV before you edit your career history.',
     'POST /me/cv': 'Another upload replaced this one. Upload the file again.',
+    'DELETE /me/cv':
+      'Your data is under a legal hold, so your CV cannot be removed. Contact an admin.',
     'POST /me/job-ads': 'You have reached the limit of saved job ads. Delete one first.',
     'DELETE /me/job-ads/*':
       'Your data is under a legal hold, so this ad cannot be deleted. Contact an admin.',

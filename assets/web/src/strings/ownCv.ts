@@ -23,6 +23,6 @@ export const ownCvText = {
   useOther: 'Load the other version',
   fixFirst: 'Your CV is not saved yet. Open it to fix this, then start again.',
   remove: 'Remove CV',
-  removed: 'Your CV is no longer used for practice.',
+  removed: 'Your CV was removed. Undo restores its text.',
   facts: 'Compare your CV with your answers',
 };
