@@ -60,7 +60,7 @@
     {@const shown = toast.current}
     {#key shown}
       <Lazy quiet load={() => import('../ui/Toast.svelte')}>
-        {#snippet children(Toast)}<Toast {shown} />{/snippet}
+        {#snippet children(Toast)}<Toast {shown} atTop={page === 'room'} />{/snippet}
       </Lazy>
     {/key}
   {/if}

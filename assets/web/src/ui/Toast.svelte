@@ -8,7 +8,8 @@
   import Button from './Button.svelte';
   import { toast, type Toast } from './toast.svelte.ts';
 
-  let { shown }: { shown: Toast } = $props();
+  // `atTop` is for pages that have their controls at the bottom.
+  let { shown, atTop }: { shown: Toast; atTop: boolean } = $props();
   const VISIBLE_MS = 8_000;
   const shownOn = untrack(() => router.path);
   let busy = $state(false);
@@ -41,7 +42,7 @@
   }
 </script>
 
-<section class="no-print" aria-label={t.toast}>
+<section class="no-print" class:top={atTop} aria-label={t.toast}>
   {#if problem}<p role="alert">{problem}</p>{:else}<p>{shown.text}</p>{/if}
   {#if shown.undo}<Button {busy} onclick={undo}>{t.undo}</Button>{/if}
   <Button variant="quiet" aria-label={t.close} onclick={() => close(shown)}><X /></Button>
@@ -65,6 +66,9 @@
     border-radius: var(--round-big);
     background: var(--card);
     box-shadow: var(--shadow-high);
+  }
+  .top {
+    inset-block: var(--s2) auto;
   }
   section :global(.button) {
     flex: none;
