@@ -45,8 +45,6 @@ export const jobAds = {
   requirements: (id: string): Promise<JobAdRequirements> => get(`${path(id)}/requirements`),
   rename: (id: string, title: string): Promise<JobAd> => patch(path(id), { title }),
   remove: (id: string): Promise<void> => del(path(id)),
-  createPractice: (id: string, useLlm: boolean, mode: string): Promise<JobPractice> =>
-    post(`${path(id)}/practices`, { use_llm: useLlm, mode }),
   plan: (id: string, options: Schemas['NewJobPractice']): Promise<JobPractice> =>
     post(`${path(id)}/practices`, options),
   practice: (interview: string): Promise<JobPractice> =>

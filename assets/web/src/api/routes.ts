@@ -12,12 +12,9 @@ import type {
   InterviewSummary,
   InterviewerSide,
   Invitation,
-  Kit,
   Ledger,
   Login,
   Me,
-  Mode,
-  ModelAnswer,
   NewFactor,
   NewShare,
   NextQuestion,
@@ -47,13 +44,6 @@ const enc = encodeURIComponent;
 
 export const api = {
   setupNeeded: () => get<Schemas['SetupStatusResponse']>('/setup'),
-  setup: (body: {
-    token: string;
-    organisation: string;
-    display_name: string;
-    email: string;
-    password: string;
-  }) => post<object>('/setup', body),
 
   signIn: (email: string, password: string, code: string) =>
     post<object>('/auth/login', { email, password, ...(code ? { code } : {}) }),
@@ -101,22 +91,8 @@ export const api = {
     return answer.code === 'room.blocked' ? (answer.detail ?? '') : '';
   },
 
-  modes: () => get<{ items: Mode[] }>('/modes'),
-  mix: async (mode: string): Promise<string[]> =>
-    (await get<{ mix: { changes: string[] } }>(`/modes?mode=${encodeURIComponent(mode)}`)).mix
-      .changes,
-  kits: () => get<{ items: Kit[] }>('/kits'),
-
   interviews: (cursor?: string) => get<Page<InterviewSummary>>(`/interviews?${query(cursor)}`),
   interview: (id: Id) => get<Interview>(`/interviews/${enc(id)}`),
-  startPractice: (kit: Kit, mode: string) =>
-    post<Interview>('/interviews', {
-      kind: 'practice',
-      kit_id: kit.id,
-      role: kit.role,
-      mode,
-      title: kit.title,
-    }),
   // Without a kit: own questions, or with none the coach chooses each.
   startOwn: (questions: readonly string[], mode: string, title: string) =>
     post<Interview>('/interviews', {
@@ -133,8 +109,6 @@ export const api = {
     get<Page<RoomEvent>>(`/interviews/${enc(id)}/events?after=${after}&limit=${EVENTS}`),
   speech: () => get<SpeechState>('/speech'),
 
-  modelAnswer: (id: Id, answer: Id) =>
-    post<ModelAnswer>(`/interviews/${enc(id)}/answers/${enc(answer)}/model-answer`),
   nextQuestion: (id: Id) => post<NextQuestion>(`/interviews/${enc(id)}/questions/next`),
   // A language model reads an answer once.
   read: (id: Id, answer: Id) =>

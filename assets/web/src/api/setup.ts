@@ -1,5 +1,5 @@
 // The first run of a server, and what the server is used for.
-import { get, post, put } from './client.ts';
+import { post, put } from './client.ts';
 import type { Schemas } from './schemas.ts';
 import type { Me } from './types.ts';
 
@@ -7,7 +7,6 @@ export type Purpose = Me['purpose'];
 export type OfferedModel = Schemas['SetupStatusResponse']['models'][number];
 
 export const setupApi = {
-  status: () => get<Schemas['SetupStatusResponse']>('/setup'),
   run: (body: Schemas['SetupBody']) => post<object>('/setup', body),
   setPurpose: (purpose: Purpose) => put<object>('/admin/purpose', { purpose }),
 };

@@ -52,7 +52,6 @@ export type Erased = Partial<Schemas['ErasureReceiptResponse'] & Schemas['Accoun
   Pick<Schemas['AccountErasureResponse'], 'receipt_id' | 'erased_at' | 'counts'>;
 
 // Interviews
-export type Mode = Schemas['ScoringMode'];
 export type Kit = Schemas['KitResponse'];
 export type KitQuestion = Schemas['KitQuestionDefinition'];
 export type InterviewState = Schemas['InterviewState'];
@@ -90,7 +89,6 @@ export type Reading = Schemas['AnswerReview'];
 export type ReadAnswer = Schemas['AnswerReviewResponse'];
 export type Rephrased = Schemas['RephrasedQuestionResponse'];
 export type RephrasedHints = Schemas['RephrasedHintsResponse'];
-export type ModelAnswer = Schemas['ExampleAnswerResponse'];
 export type Report = Narrow<
   'Report',
   { coverage?: Covered[]; delivery: Schemas['SpeechDelivery'] & Record<string, number | null> }

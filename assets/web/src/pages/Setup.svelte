@@ -1,6 +1,7 @@
 <!-- The first run: the server's purpose, the first account and the optional models. -->
 <script lang="ts">
   import { ApiError } from '../api/client.ts';
+  import { api } from '../api/routes.ts';
   import { type Purpose, setupApi } from '../api/setup.ts';
   import { address, Form, needed, newPassword } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
@@ -20,7 +21,7 @@
   import TextField from '../ui/TextField.svelte';
 
   const FIRST_PAGE = { practice: '/practise', hiring: '/?welcome', both: '/people?welcome' };
-  const status = new Resource(setupApi.status);
+  const status = new Resource(api.setupNeeded);
   const form = new Form();
   const linkToken = hashToken();
 
