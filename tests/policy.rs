@@ -299,7 +299,9 @@ fn text_without_evidence_barely_raises_the_score() {
 fn a_signal_at_its_best_costs_no_points() {
     for text in TEXTS.iter() {
         let analysis = analyse(text, None);
-        for driver in analysis.drivers.iter().filter(|driver| driver.points < Milli::ZERO) {
+        let costly = analysis.drivers.iter().filter(|driver| driver.points < Milli::ZERO);
+        // A length has no best value.
+        for driver in costly.filter(|driver| driver.signal != "length_words") {
             let value = analysis.signals.get(&driver.signal).and_then(|signal| signal.value);
             assert!(value < Some(Milli::whole(100)), "{}: {driver:?}", text.id);
         }

@@ -2,6 +2,8 @@
 
 mod profile;
 
+mod parsed_answer;
+
 use std::collections::BTreeMap;
 use std::sync::{Arc, LazyLock, OnceLock};
 
@@ -13,15 +15,15 @@ use greenroom_domain::career::Career;
 use greenroom_domain::content_check::Rubric;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
+pub(crate) use parsed_answer::ParsedAnswer;
 use serde::Deserialize;
 
 use super::calibration::{Calibration, ScoreBreakdown, built_in};
 use super::consistency::{ConflictResolver, Ledger, StatementCache};
-use super::content::{ContentSubject, ContentTask};
+use super::content::ContentTask;
 use super::cv::profile::skills::SkillIndex;
-use super::scoring::model::{PredictedGrade, Predictions, ScoringModels};
-use super::scoring::signals::{self, AnswerDocument, RulesVersion, SignalContext};
-use super::text::Document;
+use super::scoring::model::{PredictedGrade, ScoringModels};
+use super::scoring::signals::{self, AnswerDocument};
 use super::text::lexicon::{Lexicon, WordClass};
 use super::work_budget::StopSignal;
 use super::{
@@ -211,7 +213,7 @@ impl Engine {
             insufficient_because(self.learned(), &whole, &input.answer, is_checked)
         };
         let scored = because.is_none();
-        let weighed = self.weigh(&whole.grade(self), input.mode.as_deref());
+        let weighed = self.weigh(&whole.grade(self, input), input.mode.as_deref());
         let weighed = self.calibration.with_content(weighed, &content);
         let answered = if is_foreign { Responsiveness::default() } else { self.answered(&whole) };
         let sentences = signals::label_sentences(reading, &read.labels);
@@ -256,7 +258,7 @@ impl Engine {
         if language_detection::is_foreign(&whole.reading.document) {
             return None;
         }
-        let form = self.weigh(&whole.grade(self), None).score;
+        let form = self.weigh(&whole.grade(self, input), None).score;
         ContentTask::new(&whole.subject(lexicon, input), form)
     }
 
@@ -284,7 +286,7 @@ impl Engine {
 
     /// The grade of an answer, before its signals are weighted.
     pub(super) fn grade(&self, input: &AnswerInput) -> PredictedGrade {
-        self.call().read(input).grade(self)
+        self.call().read(input).grade(self, input)
     }
 
     /// Only the contradictions with earlier texts, without a full analysis.
@@ -301,51 +303,6 @@ impl Engine {
         let measured = whole.measured(self);
         let names = SIGNAL_NAMES.into_iter().chain(UNMETERED_SIGNAL_NAMES);
         names.map(|name| (name.to_owned(), measured.meter(name))).collect()
-    }
-}
-
-/// A tokenised and classified answer with its question.
-pub(super) struct ParsedAnswer {
-    question: Option<Document>,
-    pub(super) reading: AnswerDocument,
-    pub(super) read: Predictions,
-}
-
-impl ParsedAnswer {
-    pub(super) fn of(
-        learned: &ScoringModels,
-        lexicon: &Lexicon,
-        input: &AnswerInput,
-    ) -> ParsedAnswer {
-        let words = input.words.as_deref().unwrap_or_default();
-        let question = input.question.as_deref().map(|text| Document::read(lexicon, text));
-        let question = question.filter(|question| !question.tokens.is_empty());
-        let mut reading = AnswerDocument::spoken(lexicon, &input.answer, words);
-        reading.document.spoken |= input.spoken;
-        let read = learned.read(&reading.document, question.as_ref(), input.asks);
-        ParsedAnswer { question, reading, read }
-    }
-
-    fn subject<'a>(&'a self, lexicon: &'a Lexicon, input: &'a AnswerInput) -> ContentSubject<'a> {
-        let (question, answer) = (self.question.as_ref(), &self.reading.document);
-        let (rubric, declared, asks) = (&input.rubric, input.asks, self.read.asks);
-        ContentSubject { lexicon, rubric, question, answer, declared, asks }
-    }
-
-    fn grade(&self, engine: &Engine) -> PredictedGrade {
-        let grade = engine.learned().grade(&self.read);
-        engine.calibration.spare_good_signals(grade, |name| self.measured(engine).value(name))
-    }
-
-    fn measured<'a>(&'a self, engine: &'a Engine) -> SignalContext<'a> {
-        let ParsedAnswer { question, reading, read } = self;
-        let learned = engine.learned();
-        let rules = match engine.calibration.engine() {
-            3.. => RulesVersion::Newest,
-            _ if learned.has_verdict() => RulesVersion::Second,
-            _ => RulesVersion::First,
-        };
-        SignalContext { rules, reading, question: question.as_ref(), read, learned }
     }
 }
 

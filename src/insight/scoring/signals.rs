@@ -142,7 +142,7 @@ impl SignalContext<'_> {
         (words > 0 && live(self.read.asks).contains(&name)).then(|| self.value(name))?
     }
 
-    /// The value of a signal that a grade is attributed to.
+    /// The value of a signal, whether or not it has a meter.
     pub(crate) fn value(&self, name: &str) -> Option<Milli> {
         match name {
             "length_words" => Some(Milli::whole(self.reading.document.tokens.len() as i64)),
