@@ -15,6 +15,7 @@ use greenroom_domain::career::Career;
 use greenroom_domain::job_ad::{JobQuestion, Origin, Reason};
 use greenroom_domain::kit::{Kit, KitQuestion};
 use requirement_phrase::Subject;
+use templates::without_emphasis;
 use topic::Topic;
 
 use super::BankQuestion;
@@ -125,8 +126,9 @@ impl ReadAd {
 pub fn requirements(engine: &Engine, sources: &Sources<'_>) -> Vec<(String, Reason)> {
     let mut lines: Vec<(String, Reason)> = Vec::new();
     for Candidate { question, .. } in ReadAd::of(&engine.call(), sources).candidates {
-        if lines.iter().all(|(line, _)| *line != question.quote) {
-            lines.push((question.quote, question.reason));
+        let text = without_emphasis(&question.quote);
+        if lines.iter().all(|(line, _)| *line != text) {
+            lines.push((text, question.reason));
         }
     }
     lines
@@ -143,9 +145,9 @@ pub fn choose(engine: &Engine, sources: &Sources<'_>) -> Vec<JobQuestion> {
 pub fn choose_for(engine: &Engine, sources: &Sources<'_>, lines: &[String]) -> Vec<JobQuestion> {
     let engine = &engine.call();
     let mut ad = ReadAd::of(engine, sources);
-    ad.candidates.retain(|found| lines.contains(&found.question.quote));
+    ad.candidates.retain(|found| lines.contains(&without_emphasis(&found.question.quote)));
     for line in lines {
-        if ad.candidates.iter().all(|found| found.question.quote != *line) {
+        if ad.candidates.iter().all(|found| without_emphasis(&found.question.quote) != *line) {
             ad.candidates.push(added(engine, sources, line));
         }
     }

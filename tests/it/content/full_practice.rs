@@ -78,10 +78,12 @@ async fn the_next_practice_asks_other_questions_and_follow_ups_quote_the_person(
 async fn a_job_practice_asks_about_the_chosen_lines_the_cv_and_the_nearest_kit() {
     let api = shared().await.person("candidate").await.api;
     api.put("/api/v1/me/context", json!({"cv_text": CV})).await.ok(200);
-    let ad = "Graduate Intensive Care Nurse\n\nRequirements\n- Experience with ventilated patients\n\
+    let ad = "(Nights) Graduate Nurse\n\nRequired Behaviors\n\nWe are kind.\n\nRequirements\n\
+        - Experience with ventilated patients\n\
         - A Ph.D. or B.Sc. Nursing degree\n- Experience in research is not required\n\
-        - Knowledge of infection control\n- A valid driving licence";
+        - Knowledge of **infection** control\n- A valid driving licence";
     let ad = save(&api, ad).await;
+    assert_eq!(api.get(&ad).await.ok(200)["title"], "(Nights) Graduate Nurse");
     let read = api.get(&format!("{ad}/requirements")).await.ok(200);
     let lines = column(&read["items"], "text");
     let expected = [
@@ -120,7 +122,8 @@ async fn a_job_question_can_be_retried_with_its_key_points_after_the_ad_is_delet
     assert_eq!(first["answers"][0]["points"][0]["label"], "Show hands-on experience");
     assert_eq!(api.delete(&ad).await.status, 204);
 
-    let retry = json!({"interview_id": first["interview_id"], "answer_id": first["answers"][0]["answer_id"]});
+    let answer = &first["answers"][0]["answer_id"];
+    let retry = json!({"interview_id": first["interview_id"], "answer_id": answer});
     let body = json!({"style": "coached", "retry": retry});
     assert_eq!(org.admin.api.post(PRACTICES, body.clone()).await.status, 404);
     let again = Practice::styled(&api, body).await;

@@ -178,7 +178,13 @@ pub(super) fn for_achievement(line: &str) -> KitQuestion {
     fill(&ACHIEVEMENT, line)
 }
 
+/// A line without the marks of bold text, which ads that are copied as Markdown have.
+pub(super) fn without_emphasis(line: &str) -> String {
+    line.replace("**", "")
+}
+
 fn fill((text, points): &Template, subject: &str) -> KitQuestion {
+    let subject = &without_emphasis(subject);
     // "Acme Ltd." at the end of a sentence has one full stop.
     let ending = format!("{}.", subject.trim_end_matches('.'));
     let filled = |text: &str| {

@@ -92,6 +92,9 @@ const SEEKS: &str = "looking for|seeking|seek|we need|we require|we expect|we wa
 /// Words of a list item. A longer paragraph without a bullet is prose.
 const ITEM_WORDS_MAX: usize = 40;
 
+/// Words of a title that is recognised by its first word alone.
+const TITLE_WORDS_MAX: usize = 3;
+
 pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
     let document = Document::read(lexicon, text);
     let lines = Lines::read(&document);
@@ -155,9 +158,21 @@ fn heading(lines: &Lines<'_>, at: usize, current: Section, has_begun: bool) -> O
     match sections::heading(lines, line) {
         Some(Heading::Unknown) => Some(opens(free_headings::by_list(lines, at, current))),
         None if page_text::is_label(line, &words) => Some(Heading::Field),
-        None => free_headings::opened(lines, at, current).map(opens),
+        None => free_headings::opened(lines, at, current)
+            .or_else(|| is_requirements_title(lines, line, &words).then_some(current))
+            .map(opens),
         known => known,
     }
+}
+
+/// Whether a line is a title such as "Required Behaviors", which only sounds like a requirement.
+fn is_requirements_title(lines: &Lines<'_>, line: &Line, words: &Words) -> bool {
+    let stands_alone = line.is_first && line.is_last && !line.is_bullet;
+    stands_alone
+        && line.tokens.len() <= TITLE_WORDS_MAX
+        && lines.is_title_case(&line.tokens)
+        && words.starts_with("required|preferred|essential|desirable|desired")
+        && !(line.tokens.start + 1..line.tokens.end).any(|at| lines.gap(at).contains(&':'))
 }
 
 /// A line with the skills and years that it names.

@@ -68,8 +68,11 @@ impl<'a> Lines<'a> {
     /// The code points of some tokens, with the signs that belong to them: "C++", ".NET", "$5".
     pub(crate) fn span(&self, tokens: &Range<usize>) -> (u32, u32) {
         let (from, to) = self.document.span(tokens.clone());
-        let leads = matches!(self.gap(tokens.start), [.., '$' | '€' | '£'] | [.., ' ', '.']);
-        let is_open = self.chars[from as usize..to as usize].contains(&'(');
+        let (before, inner) = (self.gap(tokens.start), &self.chars[from as usize..to as usize]);
+        let first_bracket = inner.iter().find(|c| matches!(c, '(' | ')'));
+        let leads = matches!(before, [.., '$' | '€' | '£'] | [.., ' ', '.'])
+            || before.last() == Some(&'(') && first_bracket == Some(&')');
+        let is_open = inner.contains(&'(');
         let trails = |c: &&char| "+#%".contains(**c) || is_open && **c == ')';
         let trailing = self.signs_after(tokens.end - 1).iter().take_while(trails).count();
         (from - u32::from(leads), to + trailing as u32)
