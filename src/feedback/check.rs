@@ -11,11 +11,9 @@ use greenroom_domain::limit;
 use greenroom_inference::entailment::{EntailmentModel, Inference, ModelError};
 use greenroom_insight::{AnswerInput, ContentTask, Engine, EntailmentVerdict, StopSignal};
 
+use crate::clauses::{self, Span};
 use crate::decide::withhold_credit;
 use crate::{notes, wording};
-
-/// A range of code points in the answer.
-type Span = (u32, u32);
 
 /// A natural language inference model.
 pub trait Entailment {
@@ -61,6 +59,9 @@ const LONG_WORDS: usize = 80;
 /// The sentences that are tried for a statement. The right one is rarely attended less.
 const CANDIDATES: usize = 3;
 
+/// The key points that one sentence is quoted for. A quote under every point explains none.
+const SHARED_MAX: usize = 2;
+
 /// Words that the model reads for one answer of up to 150 words: at most about 4 s of CPU time.
 const WORDS_BUDGET: usize = 1_550;
 
@@ -76,7 +77,8 @@ pub fn check(
 ) -> Result<Option<Content>, ModelError> {
     let Some(task) = engine.content_task(input) else { return Ok(None) };
     let statements: Vec<&str> = task.statements().collect();
-    let found = model.infer(&input.answer, task.sentences(), &statements)?;
+    let sentences = clauses::rejoined(task.sentences());
+    let found = model.infer(&input.answer, &sentences, &statements)?;
     let verdicts: Vec<EntailmentVerdict> = found.iter().map(|one| one.verdict).collect();
     let count = statements.len() - input.rubric.red_flags.len().min(limit::RED_FLAGS_MAX);
     let (of_points, of_flags) = found.split_at(count.min(found.len()));
@@ -104,6 +106,7 @@ pub fn check(
         if checker.looks_sound {
             checker.add_mistakes(&mut content, &statements)?;
         }
+        checker.narrow_shared_quotes(&mut content)?;
     }
     // A wrong fact already counts against the score.
     if !content.red_flags.is_empty() || has_contradiction(&content) && !has_wrong_fact {
@@ -153,16 +156,16 @@ impl Checker<'_> {
         Ok(self.model.infer(text, sentences, &[statement])?.pop())
     }
 
-    /// The attended sentence that scores highest by itself for any of the statements. The search
-    /// ends at one that is sure.
-    fn best_sentence(
+    /// The passage that scores highest by itself for any of the statements, among the first few.
+    /// The search ends at one that is sure.
+    fn best_passage(
         &mut self,
-        found: &Inference,
+        passages: &[Span],
         statements: &[&str],
         score: fn(&EntailmentVerdict) -> Milli,
     ) -> Result<Option<(Milli, Span)>, ModelError> {
         let mut best: Option<(Milli, Span)> = None;
-        for span in found.attended.iter().take(CANDIDATES) {
+        for span in passages.iter().take(CANDIDATES) {
             let sentence = wording::slice(self.answer, *span);
             for statement in statements {
                 let alone = self.pass(&sentence, &[(0, span.1 - span.0)], statement)?;
@@ -182,7 +185,7 @@ impl Checker<'_> {
     ) -> Result<Vec<RedFlag>, ModelError> {
         let mut raised = Vec::new();
         for (text, found) in tested.filter(|(_, found)| found.verdict.entailed >= WARNS) {
-            let best = self.best_sentence(found, &[text], |verdict| verdict.entailed)?;
+            let best = self.best_passage(&found.attended, &[text], |verdict| verdict.entailed)?;
             let reaching = |needed| best.filter(|(score, _)| *score >= needed);
             let is_doubtful = self.looks_sound && found.verdict.entailed < WARNS_ALONE;
             if is_doubtful && reaching(WARNS).is_none() {
@@ -228,7 +231,8 @@ impl Checker<'_> {
             if !(is_marked || is_open_to_doubt && found.verdict.contradicted >= CONFIRMS) {
                 continue;
             }
-            let best = self.best_sentence(found, &[&point.text], |verdict| verdict.contradicted)?;
+            let best =
+                self.best_passage(&found.attended, &[&point.text], |verdict| verdict.contradicted)?;
             if let Some((_, span)) = best.filter(|(score, _)| *score >= SURE) {
                 *point = RubricPoint::new(&point.text, PointStatus::Contradicted, Some(span));
             }
@@ -247,15 +251,14 @@ impl Checker<'_> {
         let mut order: Vec<usize> = (0..of_points.len()).collect();
         order.sort_by_key(|at| content.points[*at].status != PointStatus::Covered);
         for at in order {
-            let also = notes::of_point(content, at).into_iter().flat_map(|notes| &notes.also);
+            let notes = notes::of_point(content, at);
             let (point, found) = (&mut content.points[at], &of_points[at]);
-            let wordings: Vec<&str> =
-                [point.text.as_str()].into_iter().chain(also.map(String::as_str)).collect();
+            let wordings = wordings(point, notes);
             let was_covered = point.status == PointStatus::Covered;
             if !was_covered && (wordings.len() == 1 || !can_confirm) {
                 continue;
             }
-            let best = self.best_sentence(found, &wordings, |verdict| verdict.entailed)?;
+            let best = self.best_passage(&found.attended, &wordings, |verdict| verdict.entailed)?;
             let needed = if was_covered { SUPPORTS } else { CONFIRMS };
             let quote = best.filter(|(score, _)| *score >= needed).map(|(_, span)| span);
             if was_covered || quote.is_some() {
@@ -264,6 +267,30 @@ impl Checker<'_> {
         }
         Ok(())
     }
+
+    /// Quotes a clause where one sentence is quoted for several points. A sentence that is still
+    /// quoted for too many then stays only with the first of them.
+    fn narrow_shared_quotes(&mut self, content: &mut Content) -> Result<(), ModelError> {
+        let quotes: Vec<Option<Span>> = content.points.iter().map(|p| p.from.zip(p.to)).collect();
+        for (at, quote) in quotes.iter().enumerate() {
+            let is_shared = quotes.iter().filter(|other| *other == quote).count() > 1;
+            let Some(sentence) = quote.filter(|_| is_shared) else { continue };
+            let wordings = wordings(&content.points[at], notes::of_point(content, at));
+            let clauses = clauses::ranked(self.answer, sentence, &wordings);
+            let best = self.best_passage(&clauses, &wordings, |verdict| verdict.entailed)?;
+            let clause = best.filter(|(score, _)| *score >= CONFIRMS).map(|(_, clause)| clause);
+            let earlier = content.points[..at].iter().filter(|p| p.from.zip(p.to) == *quote);
+            let whole = quote.filter(|_| earlier.count() < SHARED_MAX);
+            (content.points[at].from, content.points[at].to) = clause.or(whole).unzip();
+        }
+        Ok(())
+    }
+}
+
+/// A key point with its other wordings.
+fn wordings<'a>(point: &'a RubricPoint, notes: Option<&'a notes::PointNotes>) -> Vec<&'a str> {
+    let also = notes.into_iter().flat_map(|notes| &notes.also);
+    [&point.text].into_iter().chain(also).map(String::as_str).collect()
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use greenroom_domain::analysis::{Analysis, Hint, QuestionType, ScoreStatus};
 use greenroom_domain::content_check::{CheckMethod, Content, PointStatus, RubricPoint};
+use greenroom_domain::fixed_point::Milli;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -130,6 +131,9 @@ impl NextStep {
 /// confirmed key points overrule.
 const WORDING_HINTS: [&str; 2] = ["wording.repeated", "wording.filler"];
 
+/// The relevance below which an answer that confirms no point is taken to be off topic.
+const OFF_TOPIC_BELOW: Milli = Milli::whole(30);
+
 /// The feedback on an analysed answer.
 pub fn decide(analysis: &Analysis) -> Feedback {
     decide_with_claims(analysis, &[])
@@ -247,8 +251,15 @@ fn not_an_answer(analysis: &Analysis) -> Option<NextStep> {
     if let Some(hint) = hint("answered.declined") {
         return Some(NextStep::new(NextKind::Relevance, &hint.text));
     }
-    let text = "Take your time, and say a little more: a few sentences in your own words.";
+    let is_read = analysis.content.as_ref().is_some_and(is_checked);
+    let relevance = analysis.signals.get("relevance").and_then(|signal| signal.value);
     let is_short = analysis.status == ScoreStatus::Insufficient || hint("answered.more").is_some();
+    if is_read && !is_short && relevance.is_some_and(|value| value < OFF_TOPIC_BELOW) {
+        let text = "This may not answer what was asked. Read the question again, and answer it in \
+            your first sentence.";
+        return Some(NextStep::new(NextKind::Relevance, text));
+    }
+    let text = "Take your time, and say a little more: a few sentences in your own words.";
     is_short.then(|| NextStep::new(NextKind::More, text))
 }
 

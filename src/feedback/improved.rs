@@ -38,13 +38,14 @@ pub fn without_added_facts(rewrite: &str, sources: &[&str]) -> Option<String> {
     (!kept.is_empty() && 2 * kept.len() >= rewrite.trim().len()).then_some(kept)
 }
 
-/// Splits after each full stop, question or exclamation mark outside a gap.
+/// Splits after each full stop, question or exclamation mark outside a gap or at its end.
 fn sentences(text: &str) -> Vec<&str> {
     let (mut all, mut start, mut is_in_gap) = (Vec::new(), 0, false);
     for (at, c) in text.char_indices() {
         is_in_gap = c == '[' || is_in_gap && c != ']';
         let end = at + c.len_utf8();
-        if ".!?".contains(c) && !is_in_gap && text[end..].starts_with(char::is_whitespace) {
+        let is_stop = text[..end].trim_end_matches(']').ends_with(['.', '!', '?']);
+        if is_stop && !is_in_gap && text[end..].starts_with(char::is_whitespace) {
             all.push(text[start..end].trim());
             start = end;
         }

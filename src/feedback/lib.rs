@@ -10,6 +10,7 @@
 //! **Invariant:** an answer with a warning gets no praise and no confirmed point.
 
 mod check;
+mod clauses;
 mod decide;
 mod improved;
 mod notes;

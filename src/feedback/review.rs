@@ -269,8 +269,10 @@ impl ReviewSummary {
             confirmed: checked.clone().map(|one| one.confirmed).sum(),
             points: checked.map(|one| one.points.len()).sum(),
         };
+        // An answer in another language was not judged, so it is not the weakest.
         done.sort_by_key(|one| {
-            (one.feedback.next.kind, 100 * one.confirmed / one.points.len().max(1))
+            let kind = one.feedback.next.kind;
+            (kind == NextKind::Language, kind, 100 * one.confirmed / one.points.len().max(1))
         });
         let mut work_on: Vec<WorkItem> = Vec::new();
         for item in done.iter().map(|answer| work_item(answer)) {

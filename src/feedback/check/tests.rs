@@ -116,3 +116,18 @@ fn a_one_line_reply_to_a_follow_up_confirms_its_point() {
     let model = Scripted { rules, words_read: Cell::new(0) };
     assert!(check(&model, &Engine::built_in(), &reply).unwrap().unwrap().is_confirmed());
 }
+
+#[test]
+fn one_sentence_is_not_quoted_for_every_point() {
+    let answer = "Last summer a guest was furious about a double charge on his card. I let him \
+        finish, apologised for the stress, checked the booking while he waited, and arranged the \
+        refund with accounts. He left a positive review the next day.";
+    let mut rules = Vec::from_iter((0..4).map(|at| ("finish, apologised", point(at), 5)));
+    rules.push(("apologised", point(1), 5));
+    let model = Scripted { rules, words_read: Cell::new(0) };
+    let content = check(&model, &Engine::built_in(), &input(answer)).unwrap().unwrap();
+    let quotes = content.points.iter().map(|p| Some(wording::slice(answer, p.from.zip(p.to)?)));
+    let [first, second, third, fourth] = &quotes.collect::<Vec<_>>()[..] else { panic!() };
+    assert_eq!((second.as_deref(), fourth), (Some("apologised for the stress,"), &None));
+    assert!(first == third && first.as_ref().unwrap().starts_with("I let him finish, apologised"));
+}
