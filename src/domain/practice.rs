@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::id::{AnswerId, InterviewId};
+use super::id::{AnswerId, InterviewId, PersonId};
 use super::job_ad::JobPractice;
 
 /// When a practice gives feedback.
@@ -64,6 +64,11 @@ pub enum PracticeCommand {
         point: u32,
         /// False takes the claim back.
         claimed: bool,
+    },
+    /// Deletes a person's practice CV: its file, its text and their corrections.
+    DeleteCv {
+        /// Its owner.
+        person: PersonId,
     },
     /// Queues the answers of a practice that no model has checked.
     RequestCheck {

@@ -2,6 +2,7 @@
 
 pub(crate) mod appointment;
 pub(crate) mod scorecards;
+pub(crate) mod view;
 
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::permission::{AccessRequest, Actor, RoomPermission, may};

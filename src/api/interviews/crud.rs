@@ -13,10 +13,9 @@ use greenroom_domain::interview::{
 };
 use greenroom_domain::kit::Kit;
 use greenroom_domain::limit;
-use greenroom_domain::permission::{AccessRequest, Actor, Permission, RoomPermission, may};
+use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{FieldError, Refusal};
-use greenroom_domain::room::Room;
 use greenroom_domain::text_validation;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -24,16 +23,15 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::WriteRequest;
-use greenroom_room::view;
 use greenroom_room::view::InterviewView;
 use greenroom_services::app::SharedApp;
-use greenroom_store::Fault;
 use greenroom_store::query;
 use greenroom_store::query::interview::InterviewSummary as InterviewRow;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::interview_context::appointment::{AppointmentInput, checked, pinned};
+use crate::interview_context::view::{view_after, view_for};
 use crate::interview_context::{interview_id, moment};
 use crate::kits::catalog;
 use crate::me::account;
@@ -192,46 +190,6 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Json<InterviewView>, ApiError> {
     Ok(Json(view_for(&app, interview_id(&id)?, caller.person()?).await?))
-}
-
-/// The interview as this viewer sees it. Without access it is `not_found`.
-pub(crate) async fn view_for(
-    app: &SharedApp,
-    interview: InterviewId,
-    viewer: impl Into<Actor>,
-) -> Result<InterviewView, ApiError> {
-    view_with(app, viewer.into(), move |db| query::room::load(db, interview)).await
-}
-
-/// The interview as it was after the command whose first event is `seq`, or at creation (0). A
-/// replayed request therefore gets the original response, whatever has happened since.
-pub(crate) async fn view_after(
-    app: &SharedApp,
-    interview: InterviewId,
-    viewer: impl Into<Actor>,
-    seq: u64,
-) -> Result<InterviewView, ApiError> {
-    view_with(app, viewer.into(), move |db| query::room::after_act(db, interview, seq)).await
-}
-
-async fn view_with(
-    app: &SharedApp,
-    viewer: Actor,
-    load: impl FnOnce(&query::Connection) -> Result<Option<Room>, Fault> + Send + 'static,
-) -> Result<InterviewView, ApiError> {
-    let read = move |db: &query::Connection| {
-        let Some(room) = load(db)? else { return Ok(None) };
-        let names = view::names(db, &room)?;
-        let started_questions = query::event::begun(db, &room)?;
-        Ok(Some((room, names, started_questions)))
-    };
-    match app.replica.read(read).await? {
-        Some((room, names, started_questions)) => {
-            may(viewer, AccessRequest::Room(RoomPermission::See, &room))?;
-            Ok(view::interview(&room, &names, &started_questions, viewer))
-        }
-        None => Err(Refusal::not_found("interview").into()),
-    }
 }
 
 async fn plan(

@@ -15,8 +15,8 @@ use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_room::view::InterviewView;
 use greenroom_services::app::SharedApp;
 
-use super::crud::view_after;
 use super::room_commands::{command, unexpected_outcome};
+use crate::interview_context::view::view_after;
 use crate::interview_context::{interview_id, room_of};
 
 pub(crate) async fn join(

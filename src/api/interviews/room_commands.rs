@@ -34,8 +34,8 @@ use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 use crate::interview_context::scorecards::card_access;
+use crate::interview_context::view::view_after;
 use crate::interview_context::{interview_id, room_for, room_of};
-use crate::interviews::crud::view_after;
 use crate::ws;
 
 /// A question.

@@ -1,4 +1,4 @@
-//! Handlers that upload the caller's CV file and download it unchanged.
+//! Handlers that upload the caller's CV file, download it unchanged and delete it.
 
 use axum::Json;
 use axum::body::{Body, Bytes};
@@ -12,14 +12,15 @@ use greenroom_domain::command::{Batch, Command, CommandOutcome};
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::limit;
+use greenroom_domain::practice::PracticeCommand;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents;
 use greenroom_formats::documents::uploads::plain_text::PlainText;
 use greenroom_formats::documents::uploads::{self, plain_text};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
-use greenroom_http::router::reply::Reply;
-use greenroom_http::write::{Upload, WriteRequest, form_of};
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, Upload, WriteRequest, form_of};
 use greenroom_services::app::SharedApp;
 use greenroom_store::{Fault, query};
 use serde::Serialize;
@@ -230,6 +231,16 @@ pub(crate) fn disposition(stored_name: &str, media_type: &str) -> String {
 
 pub(crate) fn sha256(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Deletes the file and the text. Succeeds also if there is no CV.
+pub(crate) async fn remove(
+    State(app): State<SharedApp>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let person = write.caller.person()?.id;
+    let done = write.run(&app, async || Ok(PracticeCommand::DeleteCv { person }.into())).await?;
+    Ok(done.no_content())
 }
 
 #[cfg(test)]

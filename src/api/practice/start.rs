@@ -26,8 +26,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::answer_in;
+use crate::interview_context::view::view_after;
 use crate::interview_context::{interview_id, room_for};
-use crate::interviews::crud::view_after;
 use crate::kits::catalog;
 
 /// Answers whose questions are asked last: about six practices.

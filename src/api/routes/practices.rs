@@ -4,7 +4,7 @@ use greenroom_domain::permission::Permission::Person;
 use greenroom_http::router::reply::{AddSchema, add_schema};
 use greenroom_http::router::{Route, delete, get, post, put};
 
-use crate::practice::{corrections, history, improved_answer, kit_list, start};
+use crate::practice::{corrections, cv, history, improved_answer, kit_list, start};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[add_schema::<start::NewPractice>];
@@ -17,6 +17,7 @@ pub(super) fn table() -> Vec<Route> {
         get("/api/v1/me/practices", Person, history::list, "List your practices"),
         post("/api/v1/me/practices", Person, start::create, "Create a practice with a style")
             .takes("NewPractice"),
+        delete("/api/v1/me/cv", Person, cv::remove, "Delete your practice CV").in_person(),
         put(CLAIM, Person, corrections::claim, "Say that you made a key point"),
         delete(CLAIM, Person, corrections::withdraw_claim, "Take back a claimed key point"),
         post(

@@ -5,6 +5,7 @@
 
 use super::{AccessCommand, Command, HiringCommand, ScorecardCommand};
 use crate::person::Role;
+use crate::practice::PracticeCommand;
 
 impl Command {
     /// Whether the command requires a signed-in person.
@@ -19,6 +20,7 @@ impl Command {
             Command::ChangePerson { role, email: None, .. } => *role == Some(Role::Admin),
             Command::Hire(step) => is_personal_step(step),
             Command::Recruit(step) => step.is_personal(),
+            Command::Practice(step) => matches!(**step, PracticeCommand::DeleteCv { .. }),
             Command::Access(step) => matches!(**step, AccessCommand::ReissueLink { .. }),
             Command::ChangePerson { .. } // emails with links go to the new address
             | Command::RenewInvite { .. }
@@ -55,7 +57,6 @@ impl Command {
             | Command::KeepReading(_)
             | Command::CheckContent(_)
             | Command::JobAd(_)
-            | Command::Practice(_)
             | Command::KeepFilePart { .. }
             | Command::KeepCv { .. }
             | Command::PutKit { .. }

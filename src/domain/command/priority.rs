@@ -3,6 +3,7 @@
 use super::{AccessCommand, Command, HiringCommand};
 use crate::id::PersonId;
 use crate::job_ad::JobAdCommand;
+use crate::practice::PracticeCommand;
 use crate::room::RoomCommand;
 
 impl Command {
@@ -25,6 +26,7 @@ impl Command {
                 )
             }
             Command::JobAd(step) => matches!(**step, JobAdCommand::Delete { .. }),
+            Command::Practice(step) => matches!(**step, PracticeCommand::DeleteCv { .. }),
             Command::Recruit(step) => step.is_vital(),
             Command::Batch(_) => self.parts().all(Command::is_vital),
             // Cancelling is vital, and is half done without the emails that announce it.

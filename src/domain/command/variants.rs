@@ -160,7 +160,7 @@ pub enum Command {
     CheckContent(Box<ContentCheck>),
     /// Changes a person's job ads, or ties a practice to one.
     JobAd(Box<crate::job_ad::JobAdCommand>),
-    /// Changes a practice's style or claimed points, or the organisation's purpose.
+    /// Changes a practice, a practice CV or the organisation's purpose.
     Practice(Box<crate::practice::PracticeCommand>),
     /// Changes candidate profiles, pipelines, schedules or the outbox.
     Recruit(Box<RecruitingCommand>),

@@ -223,7 +223,11 @@ fn unowned_imports(
 }
 
 /// Deletes a person's own files and unfinished upload. The CV for applications is not among them.
-fn files(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
+pub(super) fn files(
+    db: &Connection,
+    person: &str,
+    counts: &mut DeletionCounts,
+) -> Result<(), Fault> {
     if !has(db, "file")? {
         return Ok(());
     }

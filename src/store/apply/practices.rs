@@ -1,11 +1,13 @@
-//! Applies the commands on a practice's style and claimed points, and the organisation's purpose.
+//! Applies the commands on practices, practice CVs and the organisation's purpose.
 
 use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::PersonId;
 use greenroom_domain::practice::PracticeCommand;
+use greenroom_domain::privacy::DeletionCounts;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use super::ApplyResult;
+use super::{ApplyResult, cv_corrections, erase};
 use crate::audit;
 
 pub(super) fn apply(
@@ -34,6 +36,7 @@ pub(super) fn apply(
              SELECT interview, id, ?3, ?4, ?5 FROM answer WHERE interview = ?1 AND id = ?2",
             params![interview.to_string(), answer.to_string(), point, claimed, at],
         )?,
+        PracticeCommand::DeleteCv { person } => return delete_cv(db, *person),
         PracticeCommand::RequestCheck { interview } => {
             db.execute(
                 "UPDATE content_check SET at = ?2 WHERE interview = ?1 AND analysis IS NULL",
@@ -46,4 +49,17 @@ pub(super) fn apply(
         0 => Err(Refusal::not_found("practice").into()),
         _ => Ok(CommandOutcome::Done),
     }
+}
+
+fn delete_cv(db: &Connection, person: PersonId) -> ApplyResult<CommandOutcome> {
+    let id = person.to_string();
+    let held = "SELECT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = ?1)";
+    if db.query_row(held, [&id], |row| row.get(0))? {
+        let detail = "your data is under a legal hold, so the CV cannot be deleted; ask an admin";
+        return Err(Refusal::conflict(detail).into());
+    }
+    erase::files(db, &id, &mut DeletionCounts::new())?;
+    cv_corrections::clear_if_cv_changed(db, person, "")?;
+    db.execute("UPDATE context SET cv_text = '' WHERE person = ?1", [&id])?;
+    Ok(CommandOutcome::Done)
 }

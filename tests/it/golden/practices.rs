@@ -7,7 +7,7 @@ use greenroom_domain::practice::{PracticeCommand, PracticeStyle, Purpose};
 use super::id;
 
 /// The number of variants.
-pub(super) const KINDS: usize = 5;
+pub(super) const KINDS: usize = 6;
 
 pub(super) fn variant_index(step: &PracticeCommand) -> usize {
     match step {
@@ -16,6 +16,7 @@ pub(super) fn variant_index(step: &PracticeCommand) -> usize {
         PracticeCommand::CopyJob { .. } => 2,
         PracticeCommand::Claim { .. } => 3,
         PracticeCommand::RequestCheck { .. } => 4,
+        PracticeCommand::DeleteCv { .. } => 5,
     }
 }
 
@@ -27,6 +28,7 @@ pub(super) fn commands() -> Vec<Command> {
         PracticeCommand::CopyJob { interview: id(2), from: id(3), practice },
         PracticeCommand::Claim { interview: id(2), answer: id(4), point: 1, claimed: true },
         PracticeCommand::RequestCheck { interview: id(2) },
+        PracticeCommand::DeleteCv { person: id(1) },
     ];
     steps.map(Command::from).into()
 }

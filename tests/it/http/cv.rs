@@ -146,3 +146,22 @@ async fn unreadable_file_is_rejected_with_a_reason_and_changes_nothing() {
     assert!(!good.is_replayed());
     assert_eq!(good.ok(200)["characters"], 7);
 }
+
+#[tokio::test]
+async fn deleting_a_cv_removes_its_file_and_text_unless_it_is_held() {
+    let org = shared().await;
+    let person = org.person("candidate").await;
+    let api = &person.api;
+    api.put("/api/v1/me/context", json!({"target_role": "Baker"})).await.ok(200);
+    upload(api, "cv.txt", "text/plain", b"Baker, 2019 to 2024").send().await.ok(200);
+    let hold = json!({"person_id": person.id, "reason": "A claim"});
+    let hold = org.admin.api.post("/api/v1/admin/holds", hold).await.ok(201);
+    api.delete("/api/v1/me/cv").await.refused(409, "conflict.state");
+    assert_eq!(api.get("/api/v1/me/cv").await.status, 200);
+    org.admin.api.delete(&format!("/api/v1/admin/holds/{}", text(&hold["id"]))).await.ok(204);
+
+    assert_eq!(api.delete("/api/v1/me/cv").await.status, 204);
+    assert_eq!(api.get("/api/v1/me/cv").await.status, 404);
+    let context = api.get("/api/v1/me/context").await.ok(200);
+    assert_eq!((&context["cv_text"], &context["target_role"]), (&json!(""), &json!("Baker")));
+}
