@@ -259,6 +259,8 @@ spoken('nobody is told to talk before the microphone gives sound', async () => {
   await page.locator('[data-speech="asking"]').getByText('Starting the microphone').waitFor();
   await page.evaluate(() => window.wake());
   await page.locator('[data-speech="listening"]').waitFor();
+  // An open microphone would keep the transcriber busy during the next test.
+  await page.close();
   assert.deepEqual(browser.trouble, []);
 });
 

@@ -83,13 +83,15 @@
       <p class="measure soft number">
         {#if flow.isMock}
           <strong class:late={warning} role="timer">{clockTime(answering.seconds)}</strong>
-          <span class:optional={isOn}>{s.limit(clockTime(answering.limit))}</span>
+          {s.limit(clockTime(answering.limit))}
         {:else if isOn || (answering.seconds > 0 && !answering.prefersTyping)}
           <strong role="timer">{clockTime(answering.seconds)}</strong>
           {#if !isFollowUp}<span class="optional">· {s.aim}</span>{/if}
         {:else if count > 0}
           {s.words(count)}
           {#if room.draftKept}<span class="optional">· {s.saved}</span>{/if}
+        {:else if listening.available === false && !isFollowUp}
+          {s.aimTyped}
         {/if}
       </p>
       <div class="actions">

@@ -85,7 +85,7 @@ export class Answering {
     if (!this.isOn) {
       this.prefersTyping = false;
       this.problem = '';
-      this.levels = [];
+      this.levels = Array<number>(LEVEL_BARS).fill(0);
       this.silence = this.flow.isMock ? new SilenceDetector() : null;
     }
     this.dictation.toggle();

@@ -24,7 +24,7 @@ export type Step =
   | 'finishing';
 
 // The follow-up question depends on the content check, which is awaited for at most this long.
-const CHECK_WAIT_MS = 15_000;
+const CHECK_WAIT_MS = 20_000;
 
 // Create it while a component initialises: its effects end with that component.
 export class Flow {

@@ -147,6 +147,10 @@
     gap: var(--s5);
     overflow-wrap: anywhere;
   }
+  [data-verdict] {
+    gap: var(--s2);
+    font-size: 0.875rem;
+  }
   .part {
     display: flex;
     flex-direction: column;

@@ -41,6 +41,7 @@ export const practiceText = {
   done: 'Done',
   sending: 'Sending…',
   aim: 'aim for 1 to 2 min',
+  aimTyped: 'Aim for 100 to 250 words',
   limit: (time: string): string => `of ${time}`,
   words: (count: number): string => `${count} ${count === 1 ? 'word' : 'words'}`,
   saved: 'saved on this device',
