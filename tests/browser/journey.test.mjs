@@ -372,6 +372,7 @@ step('a share link opens signed out', async () => {
   await reader.locator('[data-report-scores]').getByText('How this was scored').click();
   await reader.locator('[data-score]').first().waitFor();
   assert.equal(await button(reader, 'Share').count(), 0, 'a reader may not share on');
+  assert.equal(await reader.getByRole('button', { name: /^I said this/ }).count(), 0);
   await browser.look(reader, 'shared');
   await reader.context().close();
 });
