@@ -78,7 +78,7 @@
       padding-block: var(--s1);
     }
     .short tbody :global(th) {
-      flex: 1 1 10rem;
+      flex: 1 1 6rem;
       width: auto;
     }
   }
