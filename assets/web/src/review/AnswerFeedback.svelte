@@ -70,7 +70,7 @@
         <BandBadge {band} />
         {#if hasPoints}{s.confirmed(answer.confirmed, answer.points.length, claimed)}{/if}
       {:else}
-        {hasPoints && own ? s.compare : s.noGrade}
+        {s.noGrade}
       {/if}
     </div>
     {#if answer.pending}

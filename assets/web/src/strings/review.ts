@@ -15,7 +15,6 @@ export const reviewText = {
   checking: 'Checking your answer…',
   checkingShort: 'Checking…',
   notChecked: 'Not checked',
-  compare: 'The content was not checked. Compare your answer with the key points and the example.',
   noGrade: 'The content was not checked, so there is no grade.',
   praise: 'What worked',
   next: 'To make it stronger',
