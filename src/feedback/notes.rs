@@ -54,6 +54,8 @@ pub(crate) struct QuestionNotes {
     /// The key points of a template, where `{}` stands for any words.
     #[serde(default)]
     looks_for: Vec<String>,
+    /// An example answer to a template, whose questions have none of their own.
+    pub(crate) example: Option<String>,
     /// A harder question, for after a complete answer.
     pub(crate) stretch: String,
     /// One for each key point.
@@ -165,6 +167,7 @@ mod tests {
         let questions = sources.iter().flat_map(|sources| choose(&Engine::built_in(), sources));
         let used: Vec<&str> = questions.map(|one| id_of_notes(&one.question.looks_for)).collect();
         for notes in TEMPLATE_NOTES.iter() {
+            assert!(notes.example.is_some(), "{}", notes.id);
             assert!(used.contains(&notes.id.as_str()), "{}: {used:?}", notes.id);
         }
     }

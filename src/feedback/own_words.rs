@@ -14,6 +14,9 @@ const WORDS_MAX: usize = 14;
 /// Words that can be left out at the start of a quote.
 const OPENERS: [&str; 9] = ["and", "but", "so", "then", "well", "um", "uh", "er", "okay"];
 
+/// Words that open a clause which says nothing by itself. The quote begins after it.
+const DEPENDENT: [&str; 7] = ["as", "when", "while", "after", "before", "since", "although"];
+
 /// Words that begin a new clause, where a long sentence can be cut.
 const JOINERS: [&str; 8] = ["and", "but", "so", "because", "which", "when", "then", "while"];
 
@@ -41,7 +44,11 @@ fn clause(sentence: &str) -> Option<String> {
     let is_one_of = |list: &[&str], word: &str| {
         list.contains(&word.trim_end_matches(',').to_lowercase().as_str())
     };
-    let words = sentence.split_whitespace().skip_while(|word| is_one_of(&OPENERS, word));
+    let is_dependent =
+        sentence.split_whitespace().next().is_some_and(|first| is_one_of(&DEPENDENT, first));
+    let main =
+        sentence.split_once(", ").filter(|_| is_dependent).map_or(sentence, |(_, main)| main);
+    let words = main.split_whitespace().skip_while(|word| is_one_of(&OPENERS, word));
     let words: Vec<&str> = words.collect();
     if words.len() < WORDS_MIN || sentence.contains(['?', '"', '“', '”']) {
         return None;
@@ -70,6 +77,7 @@ mod tests {
         for (sentence, expected) in [
             ("Then I called the warehouse.", Some("I called the warehouse")),
             (spoken, Some("I called the warehouse myself")),
+            ("When I read the ad, I knew that it suited me.", Some("I knew that it suited me")),
             ("So yes.", None),
             ("What would you have done?", None),
         ] {

@@ -207,7 +207,8 @@ impl From<AnswerToReview> for ReviewedAnswer {
         let feedback = decide_with_claims(&stored.analysis, &stored.claims);
         let points =
             points(&content, if feedback.next.kind.is_warning() { &[] } else { &stored.claims });
-        let KitQuestion { example, reference, red_flags, .. } = stored.rubric;
+        let KitQuestion { looks_for, example, reference, red_flags, .. } = stored.rubric;
+        let general = || notes::of(&content).filter(|_| !looks_for.is_empty())?.example.clone();
         let saying = |flag: &String| format!("Saying “{}”.", wording::without_stop(flag));
         let mistakes = match notes::of(&content) {
             Some(notes) => notes.mistakes.iter().map(|mistake| mistake.text.clone()).collect(),
@@ -223,7 +224,7 @@ impl From<AnswerToReview> for ReviewedAnswer {
             feedback,
             confirmed: points.iter().filter(|point| point.is_made()).count(),
             points,
-            example: example.or(reference),
+            example: example.or(reference).or_else(general),
             mistakes,
             follow_up: stored.follow_up,
             analysis: Some(stored.analysis),
@@ -272,7 +273,10 @@ impl ReviewSummary {
         // An answer in another language was not judged, so it is not the weakest.
         done.sort_by_key(|one| {
             let kind = one.feedback.next.kind;
-            (kind == NextKind::Language, kind, 100 * one.confirmed / one.points.len().max(1))
+            let share = 100 * one.confirmed / one.points.len().max(1);
+            // Among unchecked answers, the score of the form is all that is known.
+            let form = one.analysis.as_ref().filter(|_| one.feedback.band.is_none());
+            (kind == NextKind::Language, kind, share, form.and_then(|analysis| analysis.score))
         });
         let mut work_on: Vec<WorkItem> = Vec::new();
         for item in done.iter().map(|answer| work_item(answer)) {

@@ -149,9 +149,11 @@ async fn choose(
     let because =
         |text: String| QuestionReason { rule: format!("{POINT}{point}"), text, about: Some(asked) };
     let usual = because("An interviewer might ask this next.".to_owned());
-    // The interview ends with the person's questions, and another language is not understood.
     let kind = decide(analysis).next.kind;
-    if has_style && (question.id == CLOSING || kind == NextKind::Language) {
+    // Word overlap misses most facts, so its follow-up would ask for what was just said.
+    let is_guess = analysis.content.as_ref().is_some_and(|one| one.method == CheckMethod::Lexical);
+    // The interview ends with the person's questions, and another language is not understood.
+    if has_style && (question.id == CLOSING || kind == NextKind::Language || is_guess) {
         return Ok(None);
     }
     if !has_style || was_asked || matches!(kind, NextKind::Relevance | NextKind::More) {

@@ -64,6 +64,7 @@ async fn the_next_practice_asks_other_questions_and_follow_ups_quote_the_person(
         let answer = first.answer(question, fixtures::ANSWER).await;
         follow_ups.push(api.post(&format!("{answer}/follow-up"), json!({})).await.json());
     }
+    assert_eq!(follow_ups[6]["question_id"], Value::Null, "no model has checked the facts");
     assert_eq!(follow_ups[7]["question_id"], Value::Null, "the interview has ended");
     let follow_up = text(&follow_ups[2]["text"]);
     let quote = follow_up.strip_prefix("You said “").unwrap().split(['”', '…']).next().unwrap();
@@ -120,6 +121,7 @@ async fn a_job_question_can_be_retried_with_its_key_points_after_the_ad_is_delet
     practice.answer_first(fixtures::ANSWER).await;
     let first = review(&practice).await;
     assert_eq!(first["answers"][0]["points"][0]["label"], "Show hands-on experience");
+    assert!(text(&first["answers"][0]["example"]).starts_with("An example from another job"));
     assert_eq!(api.delete(&ad).await.status, 204);
 
     let answer = &first["answers"][0]["answer_id"];
