@@ -13,7 +13,7 @@ use super::schema::hexadecimal;
 type HashedFields<'a> = (i64, i64, Option<&'a str>, Option<&'a str>, &'a str, &'a str);
 
 /// Separates an entry's subject from the client's network.
-const ORIGIN_SEPARATOR: char = '\t';
+pub(crate) const ORIGIN_SEPARATOR: char = '\t';
 
 /// The result of verifying the hash chain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

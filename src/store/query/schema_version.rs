@@ -26,8 +26,11 @@ pub fn before(db: &Connection) -> Result<Option<u32>, Fault> {
         )?
         .query_row([RAISED], |row| row.get(0))
         .optional()?;
+    // A request's origin follows the subject.
+    let subject =
+        subject.as_deref().and_then(|subject| subject.split(crate::audit::ORIGIN_SEPARATOR).next());
     // Without an audit entry, assume a single step.
-    let from = subject.as_deref().and_then(|subject| match subject.split_once(" to ") {
+    let from = subject.and_then(|subject| match subject.split_once(" to ") {
         Some((from, to)) if to.parse() == Ok(version) => from.parse().ok(),
         _ => None,
     });
