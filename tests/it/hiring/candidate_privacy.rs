@@ -71,7 +71,7 @@ async fn a_profile_is_exported_held_and_erased() {
     .await;
 
     // Older schema versions have no profiles, and version 14 has fewer columns to export.
-    for _ in 0..3 {
+    for _ in 14..greenroom_store::schema::NEWEST {
         admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
         assert_eq!(admin.get("/api/v1/me/export").await.status, 200);
         admin.get("/api/v1/search?q=ada").await.ok(200);

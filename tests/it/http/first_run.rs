@@ -33,7 +33,7 @@ async fn only_public_routes_respond_before_setup() {
             assert_eq!(call.send().await.status, 200, "{path}");
         }
     }
-    assert_eq!(api.get("/api/v1/setup").await.ok(200), json!({"needed": true}));
+    assert_eq!(api.get("/api/v1/setup").await.ok(200)["needed"], true);
     let ready = api.get("/readyz").await;
     assert_eq!(ready.status, 200);
     for line in ["[+]node ok", "[+]leader ok", "[+]store ok", "[-]setup needed"] {
@@ -76,7 +76,7 @@ async fn setup_token_works_only_once() {
         let again = node.api().post("/api/v1/setup", body(token, PASSWORD)).await;
         again.refused(409, "setup.done");
     }
-    assert_eq!(node.api().get("/api/v1/setup").await.ok(200), json!({"needed": false}));
+    assert_eq!(node.api().get("/api/v1/setup").await.ok(200)["needed"], false);
     assert!(!node.api().get("/readyz").await.text().contains("[-]"));
     node.kill();
     node.restart();

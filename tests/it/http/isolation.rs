@@ -13,6 +13,7 @@ const FILE: &str = "--b\r\nContent-Disposition: form-data; name=\"file\"; filena
 /// A valid body for the route, so that only the permission is missing.
 fn body(path: &str, question: &str) -> serde_json::Value {
     match path.rsplit('/').next().unwrap_or_default() {
+        "check" if !path.ends_with("/questions/check") => json!({}),
         "questions" | "check" => json!({"text": "Why?"}),
         "answers" => json!({"question_id": question, "text": "Because."}),
         "skip" => json!({"question_id": question}),

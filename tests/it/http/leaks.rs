@@ -35,9 +35,13 @@ const INTERVIEW_MARKERS: [&str; 2] = ["vonkplanned", "vonknote"];
 const OTHER_USER_MARKERS: [&str; 7] =
     ["vonkperson", "vonkcv", "vonkjob", "vonkfile", "vonkanswer", "vonkfeedback", "vonkmeeting"];
 
-/// Skipped routes, which return no data and would end the caller's session or account.
-const SKIPPED_ROUTES: [&str; 3] =
-    ["DELETE /api/v1/me", "DELETE /api/v1/me/sessions", "POST /api/v1/auth/logout"];
+/// Skipped routes, which return no data and would end the caller's session, account or CV.
+const SKIPPED_ROUTES: [&str; 4] = [
+    "DELETE /api/v1/me",
+    "DELETE /api/v1/me/cv",
+    "DELETE /api/v1/me/sessions",
+    "POST /api/v1/auth/logout",
+];
 
 /// The ids of the hidden data.
 struct Hidden {
@@ -116,6 +120,7 @@ impl Hidden {
     fn body(&self, path: &str) -> Value {
         match path.rsplit('/').next().unwrap_or_default() {
             "interviews" => json!({"kind": "practice", "kit_id": self.kit}),
+            "check" if !path.ends_with("/questions/check") => json!({}),
             "questions" | "check" => json!({"text": "Why?"}),
             "answers" => json!({"question_id": self.planned, "text": "Because."}),
             "skip" => json!({"question_id": self.planned}),

@@ -105,6 +105,8 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
     api.put(path, json!({"bytes": 1})).await.refused(403, "access.denied");
     assert_eq!(api.get(path).await.ok(200)["lines"], json!([]));
     api.delete(path).await.refused(404, "not_found");
+    // The backup that follows setup uses the same folder.
+    org.wait_for_backup().await;
     let work = std::fs::read_dir(org.node.data_dir().join("backup-work")).unwrap();
     assert_eq!(work.count(), 0, "the audio never has a name on disk");
 }
