@@ -38,6 +38,15 @@ afterEach(async (test) => {
   }
 });
 
+// Resizes a page and waits until it is painted at the new size. Chromium sometimes never finishes a
+// screenshot that is requested right after a resize.
+export async function resize(page, size) {
+  await page.setViewportSize(size);
+  await page.waitForFunction(
+    () => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))),
+  );
+}
+
 export class Browser {
   // `flags` and `env` are for a browser that trusts or finds what others do not.
   static async open(origin, { flags = [], env = {} } = {}) {
@@ -105,7 +114,7 @@ export class Browser {
       await this.accessible(page, `${name}, ${colorScheme}`);
     }
     await page.emulateMedia({ colorScheme: 'light' });
-    await page.setViewportSize(PHONE);
+    await resize(page, PHONE);
     await page.screenshot({ path: join(SHOTS, `${name}-phone.png`), fullPage });
     await page.setViewportSize(NARROW);
     const widths = await page.evaluate(() => ({

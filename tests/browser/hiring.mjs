@@ -2,6 +2,7 @@
 // and a look at a page in the sizes that matter.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { resize } from './browser.mjs';
 
 export const PASSWORD = 'a quiet river at dawn';
 // The phone of somebody who opens a letter on the way.
@@ -41,7 +42,7 @@ export async function see(browser, page, name, { dark = false } = {}) {
   const fullPage = (await dialog.count()) === 0;
   const shot = (end) => page.screenshot({ path: shots(`hiring-${name}${end}`), fullPage });
   const before = page.viewportSize();
-  await page.setViewportSize(DESKTOP);
+  await resize(page, DESKTOP);
   await shot('');
   await browser.accessible(page, name);
   if (dark) {
@@ -50,7 +51,7 @@ export async function see(browser, page, name, { dark = false } = {}) {
     await browser.accessible(page, `${name}, dark`);
     await page.emulateMedia({ colorScheme: 'light' });
   }
-  await page.setViewportSize(PHONE);
+  await resize(page, PHONE);
   await shot('-phone');
   await page.setViewportSize(NARROW);
   const [wide, window] = await page.evaluate(() => [

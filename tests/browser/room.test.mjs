@@ -2,7 +2,7 @@
 // laptop, a manager who observes, and the notes and transcript in the debrief.
 import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
-import { Browser } from './browser.mjs';
+import { Browser, resize } from './browser.mjs';
 import { button, heading, link, PASSWORD, story } from './hiring.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
 import { Server } from './server.mjs';
@@ -41,7 +41,7 @@ async function addPerson(who, role, display_name) {
 async function signIn(who, path) {
   const page = (pages[who] = await browser.person());
   if (who === 'noor') candidateScripts = watchScripts(page);
-  await page.setViewportSize(LAPTOP);
+  await resize(page, LAPTOP);
   await page.goto(`${server.url}/signin?next=${encodeURIComponent(path)}`);
   await page.getByLabel('Email').fill(`${who}@example.org`);
   assert.doesNotMatch(await page.locator('body').innerText(), /sudo/);
@@ -56,7 +56,7 @@ async function look(page, name, colorScheme = 'light') {
   await page.emulateMedia({ colorScheme });
   await page.screenshot({ path: path('laptop'), fullPage: true });
   await browser.accessible(page, name);
-  await page.setViewportSize(PHONE);
+  await resize(page, PHONE);
   await page.screenshot({ path: path('phone'), fullPage: true });
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= PHONE.width, `${name} scrolls sideways`);
