@@ -157,6 +157,14 @@ export type ByeCode =
   | 'session_ended'
   | 'room_finished';
 
+// A person who has the room open. An absent flag is false.
+export interface Present {
+  person_id: Id;
+  part: string;
+  in_call?: boolean;
+  transcribing?: boolean;
+}
+
 export type ServerFrame =
   | {
       type: 'welcome';
@@ -175,7 +183,8 @@ export type ServerFrame =
   | { type: 'pong'; at: unknown }
   | { type: 'bye'; code: ByeCode; detail: string; retry_after_ms?: number }
   | ({ type: 'note'; question_id?: Id } & Omit<Note, 'question_id'>)
-  | { type: 'presence'; people: { person_id: Id; part: string }[] }
+  | { type: 'presence'; people: Present[] }
+  | { type: 'notebook' }
   | { type: 'partial'; by: Id; text: string; question_id?: Id }
   | { type: 'signal' }
   // To whoever speaks. `final`: the text is durable, and so is no sound needed up to `to_s`.
@@ -197,7 +206,7 @@ export type ServerFrame =
 export type DurableFrame =
   | { type: 'start' | 'finish'; id: string }
   | { type: 'skip'; id: string; question_id: Id }
-  | { type: 'ask'; id: string; text: string }
+  | { type: 'ask' | 'chat'; id: string; text: string }
   | { type: 'note'; id: string; text: string; question_id?: Id }
   | { type: 'correct'; id: string; seq: number; text: string }
   | {

@@ -1,14 +1,7 @@
 // One room over one WebSocket after another: hello, resume by `after`, queue, back-off. It knows no
 // page and no browser: the socket, the clock and the server's calls come in from outside, so that
 // tests can hold them.
-import type {
-  DurableFrame,
-  Id,
-  Interview,
-  RoomEvent,
-  ServerFrame,
-  Ticket,
-} from '../api/types.ts';
+import type { DurableFrame, Id, Interview, RoomEvent, ServerFrame, Ticket } from '../api/types.ts';
 import { type Pcm, RATE } from '../speech/kept.ts';
 import { backoffMs } from './backoff.ts';
 import { empty, fold, type RoomView, withInterview } from './fold.ts';
@@ -86,6 +79,12 @@ export class Connection implements SpeechLine {
     if (!this.outbox.put(frame)) return false;
     if (this.welcomed) this.write(frame);
     return true;
+  }
+
+  // Sends a frame once, without the queue. False while offline.
+  sendOnce(frame: object): boolean {
+    if (this.welcomed) this.write(frame);
+    return this.welcomed;
   }
 
   partial(question_id: Id, text: string): void {
@@ -188,7 +187,11 @@ export class Connection implements SpeechLine {
     } catch {
       return this.fail();
     }
-    if (this.speaker?.take(frame)) return;
+    if (!this.speaker?.take(frame)) this.handle(frame);
+    this.on.frame?.(frame);
+  }
+
+  private handle(frame: ServerFrame): void {
     switch (frame.type) {
       case 'welcome':
         return this.welcome(frame);

@@ -37,6 +37,28 @@ export interface Answered {
   analysis: Analysis | null;
 }
 
+export interface Message {
+  seq: number;
+  at: Time;
+  by: Id | null;
+  text: string;
+}
+
+// One run of the code pad, as the browser that ran it reported it.
+export interface CodeRun {
+  seq: number;
+  at: Time;
+  by: Id | null;
+  version: number;
+  language: string;
+  question_id?: Id | null;
+  status: 'ok' | 'error' | 'timeout' | 'out_of_memory' | 'output_limit';
+  output: string;
+  duration_ms: number;
+  tests?: { passed: number; total: number } | null;
+  truncated: boolean;
+}
+
 export interface RoomView {
   seq: number;
   // The server's last event when the connection opened. Events up to it are replayed.
@@ -56,6 +78,10 @@ export interface RoomView {
   questions: Question[];
   answers: Answered[];
   lines: Line[];
+  messages: Message[];
+  runs: CodeRun[];
+  // Whether a start was taken back.
+  was_reset: boolean;
   started_at: Time | null;
   report_ready: boolean;
 }
@@ -76,6 +102,9 @@ export function empty(): RoomView {
     questions: [],
     answers: [],
     lines: [],
+    messages: [],
+    runs: [],
+    was_reset: false,
     started_at: null,
     report_ready: false,
   };
@@ -112,13 +141,25 @@ export function withInterview(view: RoomView, interview: Interview): RoomView {
 }
 
 // Null when an event is missing before this one: the caller must ask again from `view.seq`.
-export function fold(view: RoomView, event: RoomEvent): RoomView | null {
+type Pending = Head &
+  (
+    | { kind: 'interview.reset' }
+    | { kind: 'chat.message'; data: { text: string } }
+    | { kind: 'code.ran'; data: Omit<CodeRun, keyof Head> }
+  );
+export function fold(view: RoomView, event: RoomEvent | Pending): RoomView | null {
   if (event.seq <= view.seq) return view;
   if (event.seq !== view.seq + 1) return null;
   const next = { ...view, seq: event.seq };
   switch (event.kind) {
     case 'interview.started':
       return { ...next, state: 'live', started_at: event.at };
+    case 'interview.reset':
+      return reset(next);
+    case 'chat.message':
+      return { ...next, messages: [...view.messages, { ...head(event), ...event.data }] };
+    case 'code.ran':
+      return { ...next, runs: [...view.runs, { ...head(event), ...event.data }] };
     case 'question.asked':
       return asked(next, event, event.data);
     case 'question.skipped':
@@ -214,6 +255,17 @@ export function unanswered(view: RoomView): Question[] {
 
 // What every event says of itself.
 type Head = Pick<RoomEvent, 'seq' | 'at' | 'by'>;
+
+function head({ seq, at, by }: Head): Omit<Message, 'text'> {
+  return { seq, at, by: by ?? null };
+}
+
+// A start was taken back: no question has been asked. What interviewers said stays on record.
+function reset(view: RoomView): RoomView {
+  const questions = view.questions.map((q): Question => ({ ...q, asked_seq: null, turn: 'planned' }));
+  const lines = view.lines.filter((line) => line.kind !== 'question');
+  return { ...view, state: 'lobby', started_at: null, was_reset: true, questions, lines };
+}
 
 function asked(
   view: RoomView,

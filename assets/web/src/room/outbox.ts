@@ -101,7 +101,7 @@ function isFrame(value: unknown): value is DurableFrame {
   if (frame['type'] === 'start' || frame['type'] === 'finish') return true;
   const written = typeof frame['text'] === 'string';
   const about = typeof frame['question_id'];
-  if (frame['type'] === 'ask') return written;
+  if (frame['type'] === 'ask' || frame['type'] === 'chat') return written;
   if (frame['type'] === 'correct') return written && typeof frame['seq'] === 'number';
   if (frame['type'] === 'note') return written && (about === 'string' || about === 'undefined');
   if (about !== 'string') return false;

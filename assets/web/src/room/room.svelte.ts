@@ -1,7 +1,16 @@
 // The room as a page sees it: the connection's facts as reactive values, and the acts of the
 // person.
 import { freshId } from '../api/id.ts';
-import type { DurableFrame, Id, LiveHint, Meters, Note, Question } from '../api/types.ts';
+import type {
+  DurableFrame,
+  Id,
+  LiveHint,
+  Meters,
+  Note,
+  Present,
+  Question,
+  ServerFrame,
+} from '../api/types.ts';
 import { explainFrame } from '../errors.ts';
 import { announce } from '../parts/announce.svelte.ts';
 import { answerInReview, isCatchingUp } from '../practice/steps.ts';
@@ -42,7 +51,7 @@ export class Room {
   waiting = $state.raw<readonly DurableFrame[]>([]);
   hint = $state.raw<LiveHint | null>(null);
   // Who is in the room; null until it says so.
-  here = $state.raw<readonly { person_id: Id; part: string }[] | null>(null);
+  here = $state.raw<readonly Present[] | null>(null);
   // What others are saying or writing just now, by person; it may still change.
   saying = $state.raw<Readonly<Record<Id, string>>>({});
   // What the interviewers wrote down, oldest first; for them alone.
@@ -81,6 +90,7 @@ export class Room {
   private readonly outbox: Outbox;
   private readonly drafts: Drafts;
   private readonly connection: Connection;
+  private listeners: readonly ((frame: never) => void)[] = [];
   private draftOf: Id | null = null;
   private earlier = { question: '', answer: '' };
   // The text that the meters are for.
@@ -103,6 +113,7 @@ export class Room {
       refused: (frame, code, detail) => this.refuse(frame, code, detail),
       resumed: (missed) => (this.resumed = missed),
       kept: (frame, note_id) => this.keepOwn(frame, note_id),
+      frame: (frame) => this.listeners.forEach((listener) => listener(frame as never)),
       here: (people) => (this.here = people),
       note: (note) => (this.notes = together(this.notes, [note])),
       partial: (by, text) => this.overhear(by, text),
@@ -124,6 +135,22 @@ export class Room {
 
   retry(): void {
     this.connection.retry();
+  }
+
+  // Sends a frame once, without the outbox. False while offline.
+  send(frame: object): boolean {
+    return this.connection.sendOnce(frame);
+  }
+
+  // Calls the listener with every server frame, once the view has it. Returns how to stop.
+  onFrame<Frame = ServerFrame>(listener: (frame: Frame) => void): () => void {
+    this.listeners = [...this.listeners, listener];
+    return () => (this.listeners = this.listeners.filter((other) => other !== listener));
+  }
+
+  // Queues a chat message. False when the queue is full.
+  chat(text: string): boolean {
+    return this.queue({ type: 'chat', id: freshId(), text });
   }
 
   start(): void {

@@ -7,6 +7,7 @@ import type {
   Meters,
   Note,
   Page,
+  Present,
   RoomEvent,
   ServerFrame,
   Ticket,
@@ -55,7 +56,9 @@ export interface Listeners {
   kept?(frame: DurableFrame, note_id: Id): void;
   note?(note: Note): void;
   // Who is in the room now.
-  here?(people: readonly { person_id: Id; part: string }[]): void;
+  here?(people: readonly Present[]): void;
+  // Every frame from the server, after the connection has handled it.
+  frame?(frame: ServerFrame): void;
   // What somebody else is saying or writing; it may still change.
   partial?(by: Id, text: string): void;
   resumed(missed: number): void;
