@@ -1,0 +1,79 @@
+// Rewords a kit's key point, written as the candidate would say it, for an interviewer to read.
+
+const PRONOUNS: Readonly<Record<string, string>> = {
+  'i am': 'they are',
+  'i was': 'they were',
+  "i'm": "they're",
+  i: 'they',
+  me: 'them',
+  my: 'their',
+  mine: 'theirs',
+  myself: 'themselves',
+  we: 'they',
+  us: 'them',
+  our: 'their',
+  ours: 'theirs',
+  ourselves: 'themselves',
+};
+// Quotations are matched so that they are skipped. "I/O", "Type I", "US" and "a mine" are no
+// pronouns.
+const FIRST_PERSON = new RegExp(
+  '"[^"]*"|“[^”]*”|`[^`]*`|(?<![\\p{L}\\d/._-])(?:' +
+    "(?<!\\b(?:[Tt]ype|[Pp]hase|[Cc]lass|[Ll]evel|[Pp]art|War) )I(?: am| was|'m)?|" +
+    '[Mm]y|[Ww]e|[Oo]ur|me|us|myself|ours|ourselves|(?<=\\b(?:of|was|is|were|are) )mine' +
+    ')(?![\\p{L}\\d/_-])',
+  'gu',
+);
+
+const IRREGULAR: Readonly<Record<string, string>> = { am: 'is', have: 'has', do: 'does' };
+// Verbs that read the same without their subject: modals, and past tenses that lack "-ed".
+const UNCHANGED = new Set(
+  `can cannot could may might must shall should will would became began bought broke brought built
+  came caught chose cut dealt did drew drove fell felt forgot fought found gave got grew had heard
+  held kept knew learnt led left let lost made meant met overcame paid put ran read rebuilt rewrote
+  said sat saw sent set sold sought spent split spoke stood taught thought threw told took
+  understood undertook was went withdrew won wrote`.split(/\s+/),
+);
+const PRESENT = new Set(
+  `agree ask avoid believe check choose consider describe enjoy explain feel find give handle keep
+  know learn like listen look make mention name need plan prefer say see show sort state take tell
+  test think understand use want work write`.split(/\s+/),
+);
+const ADVERB = /^(?:\w{3,}ly|also|already|always|first|never|now|often|still|then)$/;
+
+// "I knew how many users my outage affected." becomes "Knew how many users their outage affected".
+// A point that is not in the first person only loses its full stop, so that a list looks even.
+export function inInterviewerVoice(point: string): string {
+  const sentence = point.trim().replace(/^([^.]*[^.\s])\.$/, '$1');
+  return thirdPerson(withoutSubject(sentence) ?? sentence);
+}
+
+// Null if the verb is unknown, or if a second verb might need changing too. "They" fits any verb.
+function withoutSubject(sentence: string): string | null {
+  const [subject, ...words] = sentence.split(' ');
+  if (subject !== 'I') return null;
+  const at = words.findIndex((word) => !ADVERB.test(word) || /^(?:ap|re|sup)ply$/.test(word));
+  const verb = words[at] ?? '';
+  const isPast = /[^e]ed$|^(?:agreed|disagreed|freed|guaranteed)$/.test(verb);
+  if (!isPast && !UNCHANGED.has(verb)) {
+    const changed = IRREGULAR[verb] ?? (PRESENT.has(verb) ? `${verb}s` : null);
+    const isBaseForm = (word = ''): boolean => PRESENT.has(word) || Object.hasOwn(IRREGULAR, word);
+    const hasSecondVerb = words.some((word, n) => word === 'and' && isBaseForm(words[n + 1]));
+    if (typeof changed !== 'string' || hasSecondVerb) return null;
+    words[at] = changed;
+  }
+  return capitalised(words.join(' '));
+}
+
+function thirdPerson(text: string): string {
+  return text.replace(FIRST_PERSON, (found, at: number) => {
+    const changed = PRONOUNS[found.toLowerCase()];
+    if (!changed) return found;
+    const startsSentence = /(?:^|[.!?] )$/.test(text.slice(0, at));
+    return startsSentence ? capitalised(changed) : changed;
+  });
+}
+
+function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
