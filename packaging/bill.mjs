@@ -49,7 +49,8 @@ async function pagePackages() {
     const root = join(ROOT, 'assets/web');
     const license = { fileName: 'licences.json' };
     await build({ root, logLevel: 'error', build: { outDir: folder, emptyOutDir: true, license } });
-    return JSON.parse(readFileSync(join(folder, license.fileName), 'utf8'));
+    const read = (file) => JSON.parse(readFileSync(join(folder, file), 'utf8'));
+    return [...read(license.fileName), ...read('runtime-licences.json')];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

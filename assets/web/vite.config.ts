@@ -3,6 +3,7 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { defineConfig, type Plugin } from 'vite';
 import { supportedBrowsers, TARGETS } from './build/browsers.ts';
+import { runtimes } from './build/runtimes.ts';
 
 // The framework's error messages end in an address of its documentation. The product names no
 // outside address, so that only the message's own name stays.
@@ -19,7 +20,7 @@ function withoutDocumentationLinks(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [svelte(), withoutDocumentationLinks(), supportedBrowsers()],
+  plugins: [svelte(), withoutDocumentationLinks(), supportedBrowsers(), runtimes()],
   build: {
     target: TARGETS,
     // A data: image would be allowed, a data: script would not; keeping all as files makes one rule
@@ -34,6 +35,7 @@ export default defineConfig({
   server: {
     proxy: {
       '/api': { target: process.env['GREENROOM_URL'] ?? 'http://127.0.0.1:8080', ws: true },
+      '/runner': { target: process.env['GREENROOM_URL'] ?? 'http://127.0.0.1:8080' },
     },
   },
 });

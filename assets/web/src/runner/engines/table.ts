@@ -1,0 +1,28 @@
+// Prints the rows of a SQL query as a text table.
+import type { Value } from 'sql.js';
+import { runnerText as t } from '../../strings/runner.ts';
+
+/** A longer value is printed whole, but does not widen its column. */
+const COLUMN_WIDTH_MAX = 60;
+
+export interface Table {
+  columns: string[];
+  rows: Value[][];
+}
+
+export function cellText(value: Value): string {
+  if (value instanceof Uint8Array) return t.sql.bytes(value.length);
+  return value === null ? 'NULL' : String(value).replaceAll('\n', '\\n');
+}
+
+export function tableText({ columns, rows }: Table): string {
+  const widths = columns.map((name, at) => {
+    const lengths = rows.map((row) => cellText(row[at] ?? null).length);
+    return Math.min(Math.max(name.length, ...lengths), COLUMN_WIDTH_MAX);
+  });
+  const pad = (value: Value, at: number) =>
+    cellText(value)[typeof value === 'number' ? 'padStart' : 'padEnd'](widths[at] ?? 0);
+  const line = (row: Value[]) => row.map(pad).join(' | ').trimEnd();
+  const rule = widths.map((width) => '-'.repeat(width)).join('-+-');
+  return [line(columns), rule, ...rows.map(line), t.sql.rows(rows.length), ''].join('\n');
+}
