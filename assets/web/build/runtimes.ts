@@ -42,7 +42,8 @@ export function runtimes(): Plugin {
     name: 'runtimes',
     resolveId: (id) => (id === MODULE ? `\0${MODULE}` : null),
     async load(id) {
-      return id === `\0${MODULE}` ? `export default ${JSON.stringify((await built()).paths)}` : null;
+      if (id !== `\0${MODULE}`) return null;
+      return `export default ${JSON.stringify((await built()).paths)}`;
     },
     generateBundle: {
       // After the check for supported browsers: the handbook says what running code needs.
@@ -110,5 +111,6 @@ async function bundle(entry: string): Promise<Rolldown.OutputChunk> {
 }
 
 function withoutAssetUrls(code: string): string | null {
-  return code.includes('import.meta.url') ? code.replaceAll('import.meta.url', '"runtime:/"') : null;
+  const url = 'import.meta.url';
+  return code.includes(url) ? code.replaceAll(url, '"runtime:/"') : null;
 }

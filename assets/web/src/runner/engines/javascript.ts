@@ -79,7 +79,8 @@ class Program {
     this.#checks.beginTests();
     const file = `tests.${extension}`;
     // `check` is a parameter, because the person may have a function of that name.
-    const body = this.#unwrap(vm.evalCode(`async (check) => {${compiled(tests, file)}\n}`, file, 0));
+    const source = `async (check) => {${compiled(tests, file)}\n}`;
+    const body = this.#unwrap(vm.evalCode(source, file, 0));
     const check = vm.getProp(this.#helpers, 'check');
     await this.#settle(this.#unwrap(vm.callFunction(body, vm.undefined, check)));
   }
@@ -107,10 +108,7 @@ class Program {
   #unwrap(result: Result): QuickJSHandle {
     if (!result.error) return result.value;
     const described = this.#call('describe', result.error);
-    // Without memory, QuickJS throws null or cannot describe the error.
-    if (described.error || this.#vm.sameValue(result.error, this.#vm.null)) {
-      throw new Error('the program stopped without a message');
-    }
+    if (described.error) throw new ProgramError(String(this.#vm.dump(result.error)));
     const lines = this.#vm.getString(described.value).trimEnd().split('\n');
     const message = lines.filter((line) => !/^\s+at /.test(line));
     const frames = lines.filter((line) => /^\s+at /.test(line) && OWN_FRAME.test(line));

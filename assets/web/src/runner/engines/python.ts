@@ -6,6 +6,10 @@ import { Checks, isStackOverflow } from './checks.ts';
 
 /** Files are kept outside the interpreter's memory, so they need a limit of their own. */
 const FILE_BYTES_MAX = 32 * 2 ** 20;
+const STDERR = 2;
+
+/** When it crashes, Pyodide prints a hundred frames after this line. */
+const CRASH_DUMP = 'Stack (most recent call first):';
 
 export function pythonEngine(pyodide: PyodideAPI, harness: string): Engine {
   const globals = pyodide.toPy({ __name__: 'harness' });
@@ -17,9 +21,12 @@ export function pythonEngine(pyodide: PyodideAPI, harness: string): Engine {
   return ({ code, tests }, write) => {
     const checks = new Checks(write);
     const decoder = new TextDecoder();
+    let hasCrashed = false;
     const stream = {
       write(bytes: Uint8Array) {
-        checks.write(decoder.decode(bytes, { stream: true }));
+        const text = decoder.decode(bytes, { stream: true });
+        hasCrashed ||= text.startsWith(CRASH_DUMP);
+        if (!hasCrashed) checks.write(text);
         return bytes.length;
       },
     };
@@ -42,7 +49,8 @@ function limitFiles({ FS, ERRNO_CODES }: PyodideAPI): void {
   const { write } = FS;
   let bytes = 0;
   FS.write = (...parameters: Parameters<typeof write>) => {
-    bytes += parameters[3];
+    const [{ fd }, , , length] = parameters;
+    if ((fd ?? 0) > STDERR) bytes += length;
     if (bytes > FILE_BYTES_MAX) throw new FS.ErrnoError(ERRNO_CODES['ENOSPC'] ?? 0);
     return write(...parameters);
   };

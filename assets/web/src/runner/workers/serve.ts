@@ -8,10 +8,7 @@ const WASM_PAGE_BYTES = 65_536;
 const UNBATCHED_WRITES = 2_000;
 const BATCH_LENGTH = 1_024;
 
-let wasMemoryRefused = false;
-
 export function serve(start: (file: (name: string) => ArrayBuffer) => Promise<Engine>): void {
-  capMemory();
   onmessage = async ({ data: files, ports: [port] }: MessageEvent<Files>) => {
     if (!port) return;
     const send = (report: Report) => port.postMessage(report);
@@ -26,12 +23,12 @@ export function serve(start: (file: (name: string) => ArrayBuffer) => Promise<En
   postMessage('started');
 }
 
-/** All three runtimes grow their memory through this method, and survive a refusal. */
-function capMemory(): void {
+/** All three runtimes grow their memory through this method. */
+function capMemory(onLimit: () => void): void {
   const { grow } = WebAssembly.Memory.prototype;
   WebAssembly.Memory.prototype.grow = function (pages: number) {
     if (this.buffer.byteLength + pages * WASM_PAGE_BYTES > MEMORY_LIMIT_MB * 2 ** 20) {
-      wasMemoryRefused = true;
+      onLimit();
       throw new RangeError('out of memory');
     }
     return grow.call(this, pages);
@@ -55,15 +52,16 @@ async function runJob(engine: Engine, job: Job, send: (report: Report) => void):
     const isDue = writes <= UNBATCHED_WRITES || batch.length >= BATCH_LENGTH;
     if (isDue || length > OUTPUT_LIMIT_BYTES) flush();
   };
-  let outcome: Outcome;
+  const finish = (outcome: Outcome) => {
+    flush();
+    send({ type: 'done', ...outcome });
+  };
+  // Reported at once, because an interpreter without memory may go on, or fail without a reason.
+  capMemory(() => finish({ status: 'out_of_memory' }));
   try {
-    outcome = await engine(job, write);
+    finish(await engine(job, write));
   } catch (error) {
-    if (!wasMemoryRefused) write(`${String(error)}\n`);
-    outcome = { status: 'error' };
+    write(`${String(error)}\n`);
+    finish({ status: 'error' });
   }
-  // Without memory, an interpreter may be unable to say what went wrong.
-  if (outcome.status === 'error' && wasMemoryRefused) outcome = { status: 'out_of_memory' };
-  flush();
-  send({ type: 'done', ...outcome });
 }
