@@ -139,8 +139,13 @@ fn released_migrations_never_change() {
 
 #[test]
 fn every_kit_has_what_the_domain_needs() {
-    let files = tree::files("assets/kits");
+    let (code, files): (Vec<String>, Vec<String>) =
+        tree::files("assets/kits").into_iter().partition(|path| path.contains("/code/"));
     assert!(files.len() >= 8, "the built-in kits cover eight roles at least");
     let found = files.iter().flat_map(|path| kits::check(path, &tree::read(path)));
     demand(found.collect());
+    for path in code {
+        let kit = tree::read(&path.replace("/code/", "/"));
+        demand(kits::check_code(&path, &tree::read(&path), &kit));
+    }
 }

@@ -1,4 +1,5 @@
-//! Rule: every built-in question kit has the keys that the domain reads, and no others.
+//! Rule: every built-in question kit has the keys that the domain reads, and no others. So has
+//! the code of its questions, which is in a file of the same name under `code/`.
 
 use toml::{Table, Value};
 
@@ -23,6 +24,9 @@ const QUESTION: &[&str] = &[
     "red_flags?",
 ];
 
+/// The keys of a question's code in one language.
+const TEMPLATE: &[&str] = &["starter", "tests", "solution"];
+
 const LEVELS: usize = 5;
 const QUESTIONS_MIN: usize = 6;
 
@@ -37,6 +41,33 @@ pub(crate) fn check(path: &str, text: &str) -> Vec<Violation> {
         Err(error) => wrong.push(format!("is not valid TOML: {error}")),
     }
     wrong.into_iter().map(|text| Violation::new(path, 0, text)).collect()
+}
+
+/// Finds all violations in the code of one kit.
+pub(crate) fn check_code(path: &str, text: &str, kit: &str) -> Vec<Violation> {
+    let mut wrong = Vec::new();
+    match (text.parse::<Table>(), kit.parse::<Table>()) {
+        (Ok(code), Ok(kit)) => check_templates(&code, &kit, &mut wrong),
+        (Err(error), _) | (_, Err(error)) => wrong.push(format!("is not valid TOML: {error}")),
+    }
+    wrong.into_iter().map(|text| Violation::new(path, 0, text)).collect()
+}
+
+fn check_templates(code: &Table, kit: &Table, wrong: &mut Vec<String>) {
+    let questions = tables(kit, "questions");
+    let ids: Vec<&str> = questions.iter().filter_map(|one| one.get("id")?.as_str()).collect();
+    for (id, languages) in code {
+        let Some(languages) = languages.as_table().filter(|_| ids.contains(&id.as_str())) else {
+            wrong.push(format!("`{id}` must be a table named after a question of the kit"));
+            continue;
+        };
+        for (language, template) in languages {
+            match template.as_table() {
+                Some(template) => keys(&format!("{id}.{language}"), template, TEMPLATE, wrong),
+                None => wrong.push(format!("`{id}.{language}` must be a table")),
+            }
+        }
+    }
 }
 
 fn check_kit(path: &str, kit: &Table, wrong: &mut Vec<String>) {
@@ -137,5 +168,21 @@ mod tests {
         assert_eq!(check("assets/kits/baker.toml", &broken).len(), 1);
         let short = kit().rsplit_once("[[questions]]").map(|(kept, _)| kept.to_owned());
         assert_eq!(check("assets/kits/baker.toml", &short.unwrap()).len(), 1);
+    }
+
+    #[test]
+    fn code_that_breaks_a_rule_is_reported() {
+        let code = "[q1.python]\nstarter = \"a\"\ntests = \"b\"\nsolution = \"c\"\n";
+        let count = |code: &str| check_code("assets/kits/code/baker.toml", code, &kit()).len();
+        assert_eq!(count(code), 0);
+        for (from, to) in [
+            ("q1", "q9"),
+            ("tests = \"b\"\n", ""),
+            ("tests = \"b\"", "tests = \"b\"\ntest = \"b\""),
+            ("[q1.python]", "[q1]\nsql = \"a\"\n[q1.python]"),
+            ("\"c\"", ""),
+        ] {
+            assert_eq!(count(&code.replacen(from, to, 1)), 1, "{to}");
+        }
     }
 }

@@ -1,5 +1,6 @@
 //! Rule: the built page loads nothing from elsewhere, and its first file needs no exception from
-//! the content security policy. Opening any page with an empty cache loads at most 200 kB.
+//! the content security policy. Opening any page with an empty cache loads at most 200 kB. The
+//! code editor and the runtimes load on demand, and have limits of their own.
 
 use std::collections::BTreeSet;
 
@@ -7,6 +8,19 @@ use super::tree::{self, Violation};
 
 /// Compressed bytes of the shell, the font, a page and one part: under two seconds at 1 Mbit/s.
 const FIRST_LOAD_BYTES_MAX: u64 = 200_000;
+
+/// The components that contain the code editor. A page is usable before they arrive.
+const EDITORS: [&str; 3] = ["CodePad-", "CodeReview-", "CodeView-"];
+
+/// What one of `EDITORS` and one language add to the shell: about 1.5 seconds at 1 Mbit/s.
+const EDITOR_BYTES_MAX: u64 = 180_000;
+
+/// The download before the first run of a language. Python is an interpreter and its library.
+const RUNTIME_BYTES_MAX: [(&str, u64); 3] =
+    [("python", 7_000_000), ("javascript", 500_000), ("sql", 500_000)];
+
+/// The sandboxed page that runs code. Its own policy allows one inline script, by its hash.
+const RUNNER: &str = "assets/web/dist/runner.html";
 
 /// Components that load together, beyond a page and one part. A lobby prefetches the interview's
 /// screen, the console prefetches the scorecard, and the navigation counts tasks.
@@ -51,10 +65,18 @@ pub(crate) fn check(path: &str, text: &str) -> Vec<Violation> {
             Violation::new(path, line(text, at), what)
         })
         .collect();
-    if path.ends_with(".html") {
+    if path == RUNNER {
+        found.extend(inline(path, &without_first_script(text)));
+    } else if path.ends_with(".html") {
         found.extend(inline(path, text));
     }
     found
+}
+
+fn without_first_script(text: &str) -> String {
+    let (before, rest) = text.split_once("<script>").unwrap_or((text, ""));
+    let (_, after) = rest.split_once("</script>").unwrap_or(("", rest));
+    format!("{before}{after}")
 }
 
 /// Removes the text between tags, but keeps line breaks.
@@ -139,8 +161,12 @@ fn with_imports(mut waiting: Vec<String>, read: &impl Fn(&str) -> String) -> BTr
     found
 }
 
+fn is_editor(name: &str) -> bool {
+    EDITORS.iter().any(|editor| name.starts_with(editor))
+}
+
 /// The assets of each first load: the shell, alone or with one page, and with each of that page's
-/// lazily loaded parts in turn.
+/// lazily loaded parts in turn, except the editor.
 fn first_loads(html: &str, read: &impl Fn(&str) -> String) -> Vec<BTreeSet<String>> {
     let shell = with_imports(names_after(html, &["=\"/assets/"]), read);
     let lazy = |name: &String| names_after(&read(name), &["import(`./", "import(\"./"]);
@@ -149,8 +175,21 @@ fn first_loads(html: &str, read: &impl Fn(&str) -> String) -> Vec<BTreeSet<Strin
     let mut loads = vec![shell.clone()];
     for page in shell.iter().flat_map(lazy) {
         loads.push(with_shell(vec![page.clone()]));
-        loads.extend(lazy(&page).into_iter().map(|part| with_shell(vec![page.clone(), part])));
+        let parts = lazy(&page).into_iter().filter(|part| !is_editor(part));
+        loads.extend(parts.map(|part| with_shell(vec![page.clone(), part])));
     }
+    loads
+}
+
+/// What an editor adds to the shell: alone, and with each of the languages that it loads on demand.
+fn editor_loads(html: &str, editor: &str, read: &impl Fn(&str) -> String) -> Vec<BTreeSet<String>> {
+    let shell = with_imports(names_after(html, &["=\"/assets/"]), read);
+    let added = |names: Vec<String>| &with_imports(names, read) - &shell;
+    let alone = added(vec![editor.to_owned()]);
+    let lazy =
+        alone.iter().flat_map(|name| names_after(&read(name), &["import(`./", "import(\"./"]));
+    let mut loads: Vec<_> = lazy.map(|part| added(vec![editor.to_owned(), part])).collect();
+    loads.push(alone);
     loads
 }
 
@@ -171,12 +210,17 @@ fn loaded_with(html: &str, components: &[&str], read: &impl Fn(&str) -> String) 
 fn with_styles(mut assets: BTreeSet<String>) -> BTreeSet<String> {
     let stem = |name: &str| name.split('-').next().unwrap_or_default().to_owned();
     let stems: BTreeSet<String> = assets.iter().map(|name| stem(name)).collect();
-    let built = std::fs::read_dir(format!("{}/{DIST}/assets", env!("CARGO_MANIFEST_DIR")));
-    let names = built.into_iter().flatten().flatten().map(|file| file.file_name());
-    let names = names.map(|name| name.to_string_lossy().into_owned());
+    let names = built_assets().into_iter();
     let is_style = |name: &str| name.ends_with(".css") && stems.contains(&stem(name));
     assets.extend(names.filter(|name| name.ends_with(".woff2") || is_style(name.as_str())));
     assets
+}
+
+/// The names of all built assets. A build with `GREENROOM_UI=skip` has none.
+fn built_assets() -> Vec<String> {
+    let built = std::fs::read_dir(format!("{}/{DIST}/assets", env!("CARGO_MANIFEST_DIR")));
+    let names = built.into_iter().flatten().flatten().map(|file| file.file_name());
+    names.map(|name| name.to_string_lossy().into_owned()).collect()
 }
 
 /// The size of a built file as served. The build leaves very small files uncompressed.
@@ -205,6 +249,63 @@ mod tests {
             let bytes = served_bytes("index.html") + sizes.sum::<u64>();
             assert!(bytes <= FIRST_LOAD_BYTES_MAX, "{bytes} bytes; load less at once: {assets:?}");
         }
+    }
+
+    #[test]
+    fn the_editor_with_one_language_is_within_its_limit() {
+        let html = tree::read(&format!("{DIST}/index.html"));
+        let read = |name: &str| tree::read(&format!("{DIST}/assets/{name}"));
+        let built = built_assets();
+        let editors = built.iter().filter(|name| is_editor(name) && name.ends_with(".js"));
+        for assets in editors.flat_map(|editor| editor_loads(&html, editor, &read)) {
+            let assets = with_styles(assets).into_iter().filter(|name| !name.ends_with(".woff2"));
+            let assets: Vec<String> = assets.collect();
+            let bytes: u64 =
+                assets.iter().map(|name| served_bytes(&format!("assets/{name}"))).sum();
+            assert!(bytes <= EDITOR_BYTES_MAX, "{bytes} bytes; load less at once: {assets:?}");
+        }
+    }
+
+    #[test]
+    fn each_runtime_is_within_its_limit() {
+        let mut unmeasured = built_assets();
+        let is_built = !unmeasured.is_empty();
+        unmeasured.retain(|name| name.ends_with(".gzip"));
+        for (runtime, limit) in RUNTIME_BYTES_MAX {
+            let prefix = format!("runtime-{runtime}-");
+            let files = unmeasured.iter().filter(|name| name.starts_with(&prefix));
+            let bytes: u64 = files.map(|name| served_bytes(&format!("assets/{name}"))).sum();
+            assert!(bytes <= limit && (bytes > 0 || !is_built), "{runtime} has {bytes} bytes");
+            unmeasured.retain(|name| !name.starts_with(&prefix));
+        }
+        assert!(unmeasured.is_empty(), "these files have no limit: {unmeasured:?}");
+    }
+
+    #[test]
+    fn an_editor_counts_for_a_first_load_unless_it_loads_on_demand() {
+        let read = |name: &str| match name {
+            "shell.js" => "import(`./a.js`);import(`./b.js`)".to_owned(),
+            "a.js" => "import(`./CodePad-1.js`)".to_owned(),
+            "b.js" => "import{x}from\"./CodePad-1.js\"".to_owned(),
+            "CodePad-1.js" => "import\"./shell.js\";import(`./sql.js`)".to_owned(),
+            _ => String::new(),
+        };
+        let html = "<script src=\"/assets/shell.js\"></script>";
+        let names = |load: BTreeSet<String>| Vec::from_iter(load).join(" ");
+        let first: Vec<String> = first_loads(html, &read).into_iter().map(names).collect();
+        assert_eq!(first, ["shell.js", "a.js shell.js", "CodePad-1.js b.js shell.js"]);
+        let editor = editor_loads(html, "CodePad-1.js", &read).into_iter().map(names);
+        assert_eq!(editor.collect::<Vec<_>>(), ["CodePad-1.js sql.js", "CodePad-1.js"]);
+    }
+
+    #[test]
+    fn only_the_runner_may_have_an_inline_script_and_only_one() {
+        let page = "<title>Runner</title><script>a<b</script>";
+        assert!(check(RUNNER, page).is_empty());
+        assert_eq!(check("assets/web/dist/help/runner.html", "<script>a</script>").len(), 1);
+        assert_eq!(check(RUNNER, &format!("{page}<script>c</script>")).len(), 1);
+        assert_eq!(check(RUNNER, &format!("{page}<style>p{{}}</style>")).len(), 1);
+        assert_eq!(check(RUNNER, "<script>fetch('https://example.org')</script>").len(), 1);
     }
 
     #[test]

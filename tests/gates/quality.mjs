@@ -114,6 +114,8 @@ const LOADED_TOGETHER = [
   ['Room', 'Console', 'Scorecard', 'CallEntry'],
   ['Home', 'TaskCount'],
 ];
+// The code editor loads after the page, and tests/architecture/web.rs holds it to its own limit.
+const EDITORS = new Set(['CodePad', 'CodeReview', 'CodeView']);
 const STYLE = /"(assets\/[^"]+\.css)"/g;
 const FONT = /(assets\/[\w-]+\.woff2)/g;
 const stem = (url) => url.split('/').at(-1).split('-')[0];
@@ -146,7 +148,8 @@ export async function firstPage(gate) {
     const start = `${site.server.url}/`;
     const visits = [];
     for (const page of [...(await loadAll([start]))].flatMap(lazyImports)) {
-      visits.push([page], ...lazyImports([page, await load(page)]).map((part) => [page, part]));
+      const parts = lazyImports([page, await load(page)]).filter((url) => !EDITORS.has(stem(url)));
+      visits.push([page], ...parts.map((part) => [page, part]));
     }
     for (const components of LOADED_TOGETHER) visits.push(await scriptsOf(start, components));
     let largest = { kilobytes: null, name: 'no page found' };
