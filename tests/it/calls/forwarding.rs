@@ -81,12 +81,17 @@ async fn members_receive_each_other_over_udp_and_tcp_until_they_lose_access() {
 }
 
 #[tokio::test]
-async fn a_congested_viewer_loses_video_and_keeps_audio() {
+async fn a_congested_viewer_gets_a_lower_bitrate_then_loses_video_and_keeps_audio() {
     let interview = Interview::with(shared().await, &["candidate"]).await;
     let first = interview.join(&interview.members[0].api, 10, Udp).await;
     let second = interview.join(&interview.members[1].api, 11, Udp).await;
     receives(&second, CAMERAS, 10).await;
     second.state().drops_every = 4;
+    wait_for_state(&first, "the lowest bitrate, with video still on", |state| {
+        let roster = &state.roster;
+        roster["camera_bitrate"] == 80_000 && roster["participants"][1]["quality"] != "poor"
+    })
+    .await;
     wait_for_state(&first, "poor quality", |s| s.roster["participants"][1]["quality"] == "poor")
         .await;
     let paused = |state: &State| state.roster["participants"][0]["camera_forwarded"] == false;

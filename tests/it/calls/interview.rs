@@ -44,11 +44,26 @@ impl Interview {
 
     /// Joins with a small video, and waits for the first roster.
     pub(crate) async fn join(&self, api: &Api, tag: u8, protocol: Protocol) -> Client {
+        self.join_at(api, tag, protocol, None).await
+    }
+
+    /// The same through one of the announced addresses, by default the first.
+    pub(crate) async fn join_at(
+        &self,
+        api: &Api,
+        tag: u8,
+        protocol: Protocol,
+        server: Option<SocketAddr>,
+    ) -> Client {
         let offer = Offer::new();
         let joined = self.offer(api, &offer.sdp, json!({"device": tag.to_string()})).await.ok(200);
         let state = State { tag, video_rates: [10, 0], ..State::default() };
-        let server = (protocol, address(&joined));
-        let client = offer.connect(&text(&joined["answer"]), server, state).await;
+        let server = server.unwrap_or_else(|| address(&joined));
+        let candidate = format!(" {} {} typ ", server.ip(), server.port());
+        let answer = text(&joined["answer"]);
+        let is_kept = |line: &&str| !line.starts_with("a=candidate") || line.contains(&candidate);
+        let answer: String = answer.split_inclusive('\n').filter(is_kept).collect();
+        let client = offer.connect(&answer, (protocol, server), state).await;
         until("a roster", async || client.state().roster.is_object().then_some(())).await;
         client
     }

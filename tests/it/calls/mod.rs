@@ -5,6 +5,7 @@ mod interview;
 
 mod forwarding;
 mod limits;
+mod networks;
 mod port;
 mod recovery;
 
