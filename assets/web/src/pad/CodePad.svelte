@@ -1,0 +1,253 @@
+<!-- The shared code pad. It fills its parent. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Id } from '../api/types.ts';
+  import { announce } from '../parts/announce.svelte.ts';
+  import Notice from '../parts/Notice.svelte';
+  import type { Room } from '../room/room.svelte.ts';
+  import { canRun, preload } from '../runner/run.ts';
+  import { session } from '../session.svelte.ts';
+  import { t } from '../strings.ts';
+  import { padText } from '../strings/pad.ts';
+  import type { Action } from '../ui/ActionMenu.svelte';
+  import Button from '../ui/Button.svelte';
+  import SidePanel from '../ui/SidePanel.svelte';
+  import { toast } from '../ui/toast.svelte.ts';
+  import CodeReview from './CodeReview.svelte';
+  import { languageName } from './languages.ts';
+  import Results from './Results.svelte';
+  import { SharedPad } from './shared.svelte.ts';
+  import { SharedEditor } from './sharedEditor.ts';
+  import { isUntouched } from './starter.ts';
+  import Toolbar from './Toolbar.svelte';
+
+  interface Props {
+    room: Room;
+    interviewId: Id;
+    questionId: Id | null;
+    readOnly: boolean;
+    nameOf: (personId: Id) => string;
+    practice?: boolean;
+  }
+  let { room, interviewId, questionId, readOnly, nameOf, practice = false }: Props = $props();
+
+  /** The candidate's browser loads the starter code first, after saving what they last typed. */
+  const INTERVIEWER_DELAY_MS = 1200;
+  /** The starter code may change the language, and a runtime is a large download. */
+  const PRELOAD_DELAY_MS = 2000;
+
+  const shared = untrack(() => SharedPad.of(room, interviewId));
+  const { tasks, runs } = shared;
+  let link = $state.raw<SharedEditor>();
+  let isTooLarge = $state(false);
+  let showsHistory = $state(false);
+  // The language that this member chose while the pad had typed code.
+  let keptFor = $state('');
+  let chosenLanguage = $state('');
+
+  const isOver = $derived(room.view.state === 'finished' || room.view.state === 'cancelled');
+  const isLocked = $derived(readOnly || isOver);
+  const asks = $derived(room.view.asks);
+  const language = $derived(shared.pad?.language ?? '');
+  const padQuestion = $derived(shared.pad?.question_id ?? null);
+  const task = $derived(tasks.get(padQuestion));
+  const starter = $derived(task?.[language]?.starter);
+  const isAsked = $derived(
+    room.view.questions.some((one) => one.question_id === questionId && one.asked_seq !== null),
+  );
+  const dueQuestion = $derived.by(() => {
+    const isDue = shared.pad && tasks.get(questionId) && shared.isNewer(questionId, shared.pad);
+    return isDue && !isLocked ? questionId : null;
+  });
+  const isUsed = $derived(Boolean(shared.pad?.version));
+  const actions = $derived.by(() => {
+    const all: Action[] = [];
+    const target = questionId;
+    if (starter && !isLocked) all.push({ label: padText.reset, run: reset });
+    if (target && isAsked && target !== padQuestion && isUsed && !isLocked) {
+      all.push({ label: padText.openQuestion, run: () => void shared.open(target, false) });
+    }
+    if (isUsed) all.push({ label: padText.history, run: () => (showsHistory = true) });
+    return all;
+  });
+
+  function mount(host: HTMLElement): (() => void) | undefined {
+    const { sync } = shared;
+    if (!sync) return;
+    const typed = (tooLarge: boolean) => (isTooLarge = tooLarge);
+    const created = untrack(() => new SharedEditor(host, room, sync, { nameOf, run, typed }));
+    shared.onReceived = (changes, author) => created.show(changes, author);
+    link = created;
+    return () => {
+      shared.onReceived = null;
+      created.destroy();
+    };
+  }
+
+  function run(): void {
+    if (!shared.sync || isLocked || !canRun(language)) return;
+    void runs.start(shared.sync, task?.[language]?.tests);
+  }
+
+  function chooseLanguage(chosen: string): void {
+    chosenLanguage = chosen;
+    keptFor = isUntouched(shared.sync?.doc.toString() ?? '', task) ? '' : chosen;
+    shared.chooseLanguage(chosen);
+  }
+
+  function reset(): void {
+    const [before, question] = [shared.sync?.doc.toString() ?? '', padQuestion];
+    keptFor = '';
+    link?.replace(starter ?? '');
+    toast.show(padText.wasReset, async () => {
+      if (question === padQuestion) link?.replace(before);
+    });
+  }
+
+  function retry(): void {
+    if (!shared.sync) void shared.load();
+    else if (questionId) void shared.open(questionId, true);
+  }
+
+  function warnIfUnsaved(event: BeforeUnloadEvent): void {
+    shared.sync?.flush();
+    if (shared.state === 'retrying' || shared.state === 'refused') event.preventDefault();
+  }
+
+  $effect(() => link?.editor.configure(practice ? padText.ownEditor : padText.editor, !isLocked));
+  $effect(() => void link?.editor.setLanguage(language));
+  $effect(() => {
+    shared.questionId = questionId;
+    keptFor = '';
+  });
+  $effect(() => {
+    if (shared.state === 'saved') chosenLanguage = '';
+  });
+  $effect(() => {
+    const target = dueQuestion;
+    if (!target) return;
+    const timer = setTimeout(() => shared.open(target, true), asks ? INTERVIEWER_DELAY_MS : 0);
+    return () => clearTimeout(timer);
+  });
+  // Interviewers seldom run the code, so their browsers start a runtime only when they do.
+  $effect(() => {
+    if (isLocked || asks) return;
+    const timer = setTimeout(preload, PRELOAD_DELAY_MS, language);
+    return () => clearTimeout(timer);
+  });
+  $effect(() =>
+    room.onFrame((frame) => {
+      const last = room.view.runs.at(-1);
+      if (frame.type !== 'event' || !room.fresh || last?.seq !== frame.seq) return;
+      if (!last.by || last.by === session.me?.id) return;
+      const outcome = padText.outcome({ status: last.status, tests: last.tests ?? undefined });
+      announce(`${padText.runBy(nameOf(last.by))}: ${outcome}`);
+    }),
+  );
+</script>
+
+<svelte:window onbeforeunload={warnIfUnsaved} />
+
+<section class="pad" aria-label={padText.title}>
+  {#if shared.pad}
+    <Toolbar
+      language={chosenLanguage || language}
+      {task}
+      saveState={shared.state}
+      readOnly={isLocked}
+      execution={runs.execution}
+      {actions}
+      onlanguage={chooseLanguage}
+      onrun={run}
+    />
+  {/if}
+  <div class="notices">
+    {#if shared.problem}
+      <Notice kind="bad" text={shared.pad ? padText.noStarter(shared.problem) : shared.problem}>
+        <Button onclick={retry}>{t.retry}</Button>
+      </Notice>
+    {:else if shared.state === 'refused'}
+      <Notice kind="bad" text={padText.refusals[shared.refusal] ?? padText.refused} />
+    {:else if isTooLarge}
+      <Notice kind="bad" text={padText.tooLarge} />
+    {:else if tasks.problem}
+      <Notice kind="warn" text={padText.noStarter(tasks.problem)}>
+        <Button onclick={() => tasks.load()}>{t.retry}</Button>
+      </Notice>
+    {:else if starter && keptFor === language}
+      <Notice text={padText.codeKept}>
+        <span class="row">
+          <Button onclick={reset}>{padText.useStarter(languageName(language))}</Button>
+          <Button variant="quiet" onclick={() => (keptFor = '')}>{padText.dismiss}</Button>
+        </span>
+      </Notice>
+    {:else if !shared.pad}
+      <p class="soft" role="status">{t.loading}</p>
+    {/if}
+  </div>
+  {#if shared.pad}
+    <div class="editor">
+      <div class="host" {@attach mount}></div>
+      {#if !isLocked}<span class="hint soft" aria-hidden="true">{padText.leave}</span>{/if}
+    </div>
+    <Results
+      {runs}
+      questionId={padQuestion}
+      {language}
+      {task}
+      readOnly={isLocked}
+      {practice}
+      {nameOf}
+    />
+  {/if}
+</section>
+
+<SidePanel bind:open={showsHistory} title={padText.history}>
+  <CodeReview
+    {interviewId}
+    questions={room.view.questions.map(({ question_id, text }) => ({ id: question_id, text }))}
+    {nameOf}
+    embedded
+  />
+</SidePanel>
+
+<style>
+  .pad {
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    min-width: 0;
+    height: 100%;
+    min-height: 14rem;
+    border-radius: var(--round-big);
+    background: var(--card);
+    color: var(--ink);
+  }
+  .notices:has(> :global(*)) {
+    padding: var(--s2) 0.625rem 0;
+  }
+  .editor {
+    position: relative;
+    flex: 1 1 0;
+    min-height: 4rem;
+  }
+  .host {
+    position: absolute;
+    inset: 0;
+  }
+  .hint {
+    position: absolute;
+    inset: auto var(--s4) var(--s1) auto;
+    padding-inline: var(--s1);
+    border-radius: var(--round);
+    background: var(--card);
+    font-size: 0.75rem;
+    pointer-events: none;
+    visibility: hidden;
+  }
+  @media (any-hover: hover) {
+    .editor:focus-within .hint {
+      visibility: visible;
+    }
+  }
+</style>

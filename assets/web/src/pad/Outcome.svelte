@@ -1,0 +1,15 @@
+<!-- How a run ended. -->
+<script lang="ts">
+  import { padText } from '../strings/pad.ts';
+  import type { NewRun } from './api.ts';
+
+  let { run }: { run: Pick<NewRun, 'status' | 'tests'> } = $props();
+  const tests = $derived(run.tests ?? undefined);
+  const kind = $derived.by(() => {
+    if (run.status !== 'ok') return 'bad';
+    if (!tests) return '';
+    return tests.passed === tests.total ? 'good' : 'warn';
+  });
+</script>
+
+<span class="badge {kind}">{padText.outcome({ status: run.status, tests })}</span>

@@ -1,0 +1,58 @@
+// The code pad's frames and responses. Offsets count UTF-16 units.
+
+/** The start and end of a range, and the text that replaces it. */
+export type Change = [from: number, to: number, text: string];
+
+export interface Pad {
+  text: string;
+  version: number;
+  language: string;
+  question_id: string | null;
+}
+
+/** What an edit changes. */
+export interface EditContent {
+  changes: Change[];
+  language?: string;
+  question_id?: string;
+}
+
+export interface EditFrame extends EditContent {
+  type: 'edit';
+  id: string;
+  base_version: number;
+}
+
+/** An edit that the server has applied. */
+export interface Edit extends EditContent {
+  version: number;
+  id: string;
+  by: string;
+  at: string;
+}
+
+export interface Selection {
+  anchor: number;
+  head: number;
+}
+
+export type PadFrame =
+  | { type: 'welcome' }
+  | { type: 'presence' }
+  | { type: 'ack'; id: string }
+  | { type: 'refused'; id?: string; code: string; retry_after_ms?: number }
+  | { type: 'pad_version'; version: number }
+  | ({ type: 'pad_edit' } & Edit)
+  | ({ type: 'cursor'; by: string; version: number } & Selection);
+
+export interface Template {
+  starter: string;
+  tests?: string;
+  solution?: string;
+}
+
+/** A question's code, by language. */
+export type Task = Readonly<Record<string, Template>>;
+
+/** The server's limit for the text, in UTF-8. */
+export const PAD_BYTES_MAX = 65_536;
