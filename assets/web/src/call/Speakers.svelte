@@ -1,8 +1,12 @@
-<!-- Plays the other participants' audio. -->
+<!-- Plays the other participants' audio, and resumes it when the system has paused it, as for a
+     phone call or an unplugged headset. -->
 <script lang="ts">
   import Notice from '../parts/Notice.svelte';
+  import { callNetwork as s } from '../strings/call-network.ts';
   import { SEATS } from './protocol.ts';
-  import { strings as s } from './strings.ts';
+
+  // A system that pauses the sound again at once must not cause a busy loop.
+  const RESUME_MS = 500;
 
   let { streams, speaker }: { streams: MediaStream[] | undefined; speaker: string } = $props();
   const players = Array.from({ length: SEATS }, () => new Audio());
@@ -11,22 +15,35 @@
 
   function play(): void {
     isBlocked = false;
-    for (const player of players) {
+    for (const player of players.filter(({ srcObject, ended }) => srcObject && !ended)) {
       player.play().catch((error: Error) => (isBlocked ||= error.name === 'NotAllowedError'));
     }
   }
 
   $effect(() => {
     if (!streams) return;
-    players.forEach((player, seat) => (player.srcObject = streams[seat] ?? null));
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const resume = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(play, RESUME_MS);
+    };
+    players.forEach((player, seat) => {
+      player.srcObject = streams[seat] ?? null;
+      player.onpause = resume;
+    });
     play();
-    return () => players.forEach((player) => (player.srcObject = null));
+    return () => {
+      clearTimeout(timer);
+      for (const player of players) [player.onpause, player.srcObject] = [null, null];
+    };
   });
   $effect(() => {
     // If the speaker is unplugged, the default one stays in use.
     for (const player of players) player.setSinkId?.(speaker).catch(() => undefined);
   });
 </script>
+
+<svelte:document onvisibilitychange={play} />
 
 {#if isBlocked}
   <Notice kind="warn" text={s.soundBlocked}>

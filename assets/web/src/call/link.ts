@@ -11,20 +11,11 @@ import {
   type Track,
   TRACKS,
 } from './protocol.ts';
+import { Unreachable } from './unreachable.ts';
 
 export interface LinkEvents {
   roster(roster: Roster): void;
   ended(reason: LeaveReason): void;
-}
-
-// The server answered, but no packet got through to these addresses.
-export class Unreachable extends Error {
-  readonly addresses: string[];
-
-  constructor(addresses: string[]) {
-    super('unreachable');
-    this.addresses = addresses;
-  }
 }
 
 // Enough for a browser to give up on UDP and connect over TCP.
@@ -35,17 +26,18 @@ const WATCH_MS = 250;
 const LATE_MS = 700;
 const SILENT_MS = 1_200;
 const SCREEN_BITRATE = 1_500_000;
+const CONFIGURATION: RTCConfiguration = { bundlePolicy: 'max-bundle' };
 const CODECS = /^(audio\/opus|video\/(vp8|rtx))$/i;
 
 export class Link {
   // One stream per slot.
   readonly streams: MediaStream[] = [];
-  private readonly connection = new RTCPeerConnection({ bundlePolicy: 'max-bundle' });
+  private readonly connection = new RTCPeerConnection(CONFIGURATION);
   private readonly senders = new Map<Track, RTCRtpSender>();
   private readonly channel: RTCDataChannel;
   private readonly events: LinkEvents;
+  private readonly bitrates = new Map<Track, number>();
   private sending = '';
-  private cameraBitrate = 0;
   private heardAt = 0;
   private quiet: { bytes: number; since: number } | null = null;
   private timer: ReturnType<typeof setTimeout> | undefined;
@@ -74,11 +66,15 @@ export class Link {
   async connect(join: (offer: string) => Promise<Joined>): Promise<void> {
     const { connection } = this;
     const offer = await connection.createOffer();
+    const joined = await join(offer.sdp ?? '');
+    // During an upgrade, the leader may run a release without these fields.
+    const { answer, addresses, fallback_addresses = [], ice_servers: iceServers = [] } = joined;
+    // The local description starts the search for candidates, so TURN servers must precede it.
+    if (iceServers.length > 0) connection.setConfiguration({ ...CONFIGURATION, iceServers });
     await connection.setLocalDescription(offer);
-    const { answer, addresses } = await join(offer.sdp ?? '');
     await connection.setRemoteDescription({ type: 'answer', sdp: answer });
     await new Promise<void>((resolve, reject) => {
-      const fail = (): void => reject(new Unreachable(addresses));
+      const fail = (): void => reject(new Unreachable([...addresses, ...fallback_addresses]));
       setTimeout(fail, CONNECT_MS);
       const check = (): void => {
         if (connection.connectionState === 'connected') resolve();
@@ -122,19 +118,21 @@ export class Link {
     this.heardAt = performance.now();
     if (message.type === 'bye') this.events.ended(message.reason);
     if (message.type !== 'roster') return;
-    this.limitCamera(message.participants.length);
+    // Everyone downloads all the other cameras, so each gets less in a larger call.
+    const people = message.participants.length;
+    const camera = people <= 2 ? 900_000 : people === 3 ? 500_000 : 300_000;
+    this.limit('camera', Math.min(camera, message.camera_bitrate ?? Infinity));
+    this.limit('screen', Math.min(SCREEN_BITRATE, message.screen_bitrate ?? Infinity));
     this.events.roster(message);
   }
 
-  // Everyone downloads all the other cameras, so each gets less in a larger call.
-  private limitCamera(participants: number): void {
-    const bitrate = participants <= 2 ? 900_000 : participants === 3 ? 500_000 : 300_000;
-    const sender = this.senders.get('camera');
-    if (!sender || bitrate === this.cameraBitrate) return;
-    this.cameraBitrate = bitrate;
+  private limit(track: Track, bitrate: number): void {
+    const sender = this.senders.get(track);
+    if (!sender || bitrate === this.bitrates.get(track)) return;
+    this.bitrates.set(track, bitrate);
     const parameters = sender.getParameters();
     for (const encoding of parameters.encodings) encoding.maxBitrate = bitrate;
-    sender.setParameters(parameters).catch(() => (this.cameraBitrate = 0));
+    sender.setParameters(parameters).catch(() => this.bitrates.delete(track));
   }
 
   // Browsers take five seconds or more to notice a dead server, so check for packets directly.

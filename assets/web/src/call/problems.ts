@@ -1,9 +1,7 @@
 // Explains why a call cannot be joined, and decides whether trying again can help.
 import { ApiError } from '../api/client.ts';
-import { Unreachable } from './link.ts';
-import { strings as s } from './strings.ts';
-
-const LOOPBACK = /^(127\.|\[::1\]|localhost$)/;
+import { callNetwork as s } from '../strings/call-network.ts';
+import { Unreachable } from './unreachable.ts';
 
 // Why this browser cannot make calls on this page; empty if it can.
 export function unsupported(): string {
@@ -17,11 +15,7 @@ export function isTemporary(error: unknown): boolean {
 }
 
 export function explainFailure(error: unknown): string {
-  if (error instanceof Unreachable) {
-    const isLocalOnly = error.addresses.every((address) => LOOPBACK.test(address));
-    if (isLocalOnly && !LOOPBACK.test(location.hostname)) return s.localOnly;
-    return s.unreachable(error.addresses);
-  }
+  if (error instanceof Unreachable) return error.explain(location.hostname);
   if (!(error instanceof ApiError) || error.status === 400) return s.oldBrowser;
   return s.refused[error.code] ?? error.message;
 }

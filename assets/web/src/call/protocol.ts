@@ -31,6 +31,9 @@ export interface Roster {
   presenter: number | null;
   screen_forwarded: boolean;
   pause_video: boolean;
+  // The most bits per second that the viewers can take; absent if they set no limit.
+  camera_bitrate?: number;
+  screen_bitrate?: number;
 }
 
 export type LeaveReason = 'disconnected' | 'replaced' | 'revoked' | 'finished' | 'moved';

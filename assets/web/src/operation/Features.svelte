@@ -1,4 +1,4 @@
-<!-- Whether email, speech and the content model are on, and the next step for each that is off. -->
+<!-- Whether email, calls, speech and the content model are on, and the next step if not. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { api } from '../api/admin.ts';
@@ -9,6 +9,7 @@
 
   const FEATURES = [
     { name: 'email', href: '/services' },
+    { name: 'calls', href: '/help/calls#set-up-the-network' },
     { name: 'speech', href: '/operation#models' },
     { name: 'content_model', href: '/operation#models' },
   ] as const;

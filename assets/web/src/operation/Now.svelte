@@ -11,6 +11,8 @@
   let live = $derived([
     { name: s.rooms, value: overview.live.rooms },
     { name: s.sockets, value: overview.live.sockets },
+    { name: s.calls, value: overview.live.calls },
+    { name: s.callParticipants, value: overview.live.call_participants },
     { name: s.speakers, value: overview.live.speakers },
     { name: s.waiting, value: overview.live.speech_waiting },
   ]);

@@ -10,6 +10,12 @@ export const features = {
     off: 'You copy each invitation and send it yourself.',
     next: 'Set up email',
   },
+  calls: {
+    name: 'Calls',
+    on: 'Interviews have their own audio and video call.',
+    off: 'Interviews need a meeting link or a room.',
+    next: 'Set up calls',
+  },
   speech: {
     name: 'Speech',
     on: 'Spoken answers are transcribed.',

@@ -102,6 +102,8 @@ export const operation = {
     title: 'Current load',
     rooms: 'Active rooms',
     sockets: 'Room connections',
+    calls: 'Calls',
+    callParticipants: 'People in calls',
     speakers: 'Active speakers',
     waiting: 'Speakers queued for transcription',
     disk: 'Disk',
