@@ -1,273 +1,229 @@
-// Three Chromium instances in separate network namespaces hold a call on a cluster of three nodes:
-// with packet loss, on a slow line, across a killed leader, and with UDP blocked. Two of them
-// speak, and the transcript must have each sentence once.
+// An interviewer and a candidate hold calls on a server with one public IP address. The candidate's
+// network allows only TCP 443, or has 450 kbit/s. Each case has a control in the same run.
 //
-// It is not part of `npm test`. It needs an optimised build, root, iproute2 and nftables, and changes
+// It is not part of `npm test`. It needs root, iproute2, nftables, coturn and Firefox, and changes
 // nothing outside its own namespaces. Screenshots go to `shots/call-*.png`.
 //
-//   node ../speech/model.mjs && node ../speech/corpus.mjs
 //   GREENROOM_BIN=... unshare --net --mount node --test-reporter=spec call-network.mjs
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { corpus } from '../speech/corpus.mjs';
-import { model } from '../speech/model.mjs';
-import { errors, wordsOf } from '../speech/words.mjs';
+import { firefox } from 'playwright-core';
 import { Browser } from './browser.mjs';
-import { microphones, speak } from './call-speech.mjs';
+import { Network, run } from './call-namespaces.mjs';
 import * as call from './call.mjs';
 import { Server } from './server.mjs';
 
-const HOST = '10.77.0.1';
 const CHROMIUM = process.env.CHROMIUM_BIN ?? '/usr/bin/chromium';
-const MEASURED_MS = 5_000;
-// Who says which recording under each condition, and a word that only that recording has.
-const SCRIPT = {
-  clear: [0, 'austen/0880', 'young'],
-  loss: [1, 'austen/0870', 'leisure'],
-  failover: [1, 'austen/0920', 'married'],
-  afterwards: [0, 'cards/005', 'hearts'],
-  tcp: [1, 'austen/0890', 'selfish'],
-};
-// The smallest model mishears some words. One missing or repeated sentence costs more.
-const WRONG_MAX = 0.25;
+const FIREFOX = process.env.FIREFOX_BIN ?? '/usr/bin/firefox-esr';
+const ONLY_HTTPS = 'tcp sport 443 accept; tcp dport 443 accept; drop';
+const [INTERVIEWER, CANDIDATE] = [0, 1];
+// One-second samples of the slow line, and the frames in one that count as moving.
+const [SAMPLES, FRAMES_MIN] = [40, 3];
 
-const recordings = await corpus();
+// Chromium ignores port 443 at a private address, so these are documentation addresses.
+const network = new Network('203.0.113');
+const TURN_HOST = '203.0.113.2';
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-call-'));
-const nodes = [0, 1, 2].map(() => new Server({}, HOST));
-const browsers = [];
-const pages = [];
-let interview;
 
-const run = (line, input) => execFileSync('sh', ['-ec', line], { input, encoding: 'utf8' });
-const plain = (node) => node.url.replace('https:', 'http:');
-const others = (n) => interview.people.filter((_, other) => other !== n);
-const shot = (n, name) =>
-  pages[n].screenshot({ path: new URL(`./shots/call-${name}.png`, import.meta.url).pathname });
-const say = ([n, name]) => speak(pages, n, recordings[name].file);
+before(() => network.create(2));
+after(() => rmSync(folder, { recursive: true }));
 
-function greenroom(node, ...words) {
-  const options = { env: {}, encoding: 'utf8', stdio: 'pipe' };
-  return execFileSync(node.binary, ['--data-dir', node.data, ...words], options).trim();
+// A camera with moving detail and noise. Like a real one, it uses all the bitrate that it may.
+function detailedCamera() {
+  const [width, height, fps] = [320, 180, 15];
+  const frames = Array.from({ length: 2 * fps }, (_, frame) => {
+    const luma = randomBytes(width * height).map((noise, at) => {
+      const [x, y] = [(at % width) + 4 * frame, Math.floor(at / width)];
+      return 110 + 60 * Math.sin((x * Math.PI) / 12) * Math.sin(y / 9) + (noise % 16);
+    });
+    return Buffer.concat([Buffer.from('FRAME\n'), luma, Buffer.alloc((width * height) / 2, 120)]);
+  });
+  const file = join(folder, 'detailed.y4m');
+  const header = `YUV4MPEG2 W${width} H${height} F${fps}:1 Ip A1:1 C420jpeg\n`;
+  writeFileSync(file, Buffer.concat([Buffer.from(header), ...frames]));
+  return `--use-file-for-fake-video-capture=${file}`;
 }
 
-// Replaces the firewall rule of a browser. It applies in both directions, where packets arrive:
-// Chromium sends a packet again if its own machine refuses it, so that would not be loss.
-function firewall(n, rule = '') {
-  const table = (from) => `table ip calls${n}\ndelete table ip calls${n}\ntable ip calls${n} {
-    chain input { type filter hook input priority 0; ip saddr != ${from} accept; ${rule}\n }\n}\n`;
-  run(`ip netns exec browser${n} nft -f -`, table(HOST));
-  run('nft -f -', table(`10.77.0.${10 + n}`));
+function openChromium(origin, n, more = []) {
+  process.env.CHROMIUM_BIN = network.launcher(folder, n, CHROMIUM);
+  const flags = [...call.fakeDevices(folder, n), '--ignore-certificate-errors', ...more];
+  return Browser.open(origin, { flags });
 }
 
-function createNetwork() {
-  assert.equal(run('ip -o link show up'), '', 'run this script under `unshare --net --mount`');
-  mkdirSync('/run/netns', { recursive: true });
-  run(`mount -t tmpfs none /run/netns; ip link set lo up
-    ip link add name lan type bridge; ip addr add ${HOST}/24 dev lan; ip link set lan up`);
-  for (const n of [0, 1, 2]) {
-    run(`ip netns add browser${n}
-      ip link add name wire${n} type veth peer name eth0 netns browser${n}
-      ip link set wire${n} master lan up
-      ip -n browser${n} addr add 10.77.0.${10 + n}/24 dev eth0
-      ip -n browser${n} link set eth0 up; ip -n browser${n} link set lo up
-      ip -n browser${n} route add default via ${HOST}`);
-  }
+// `n` is the namespace; without it Firefox runs on the server's machine.
+async function openFirefox(origin, n) {
+  const program = await firefox.launch({
+    channel: 'moz-firefox',
+    executablePath: n === undefined ? FIREFOX : network.launcher(folder, n, FIREFOX),
+    firefoxUserPrefs: {
+      'media.navigator.streams.fake': true,
+      'media.navigator.permission.disabled': true,
+      // Playwright changes this from Firefox's default.
+      'media.peerconnection.ice.loopback': false,
+    },
+  });
+  const person = () => program.newPage({ ignoreHTTPSErrors: true });
+  return { origin, person, close: () => program.close() };
 }
 
-async function openBrowser(n) {
-  process.env.CHROMIUM_BIN = join(folder, `chromium${n}`);
-  const script = `#!/bin/sh\nexec ip netns exec browser${n} ${CHROMIUM} "$@"\n`;
-  writeFileSync(process.env.CHROMIUM_BIN, script, { mode: 0o755 });
-  const flags = [...call.fakeDevices(folder, n), '--ignore-certificate-errors'];
-  flags.push('--autoplay-policy=no-user-gesture-required');
-  // The browsers use the followers, as a load balancer would make them after the leader's death.
-  browsers[n] = await Browser.open(nodes[1 + (n % 2)].url, { flags });
-  pages[n] = await call.enter(browsers[n], interview.people[n], interview.id, microphones);
-  await pages[n].setViewportSize({ width: 1366, height: 768 });
-}
-
-before(async () => {
-  createNetwork();
-  await nodes[0].start();
-  interview = await call.createInterview(nodes[0], plain(nodes[0]), [
+// Starts a server on port 443 with an interview, in whose call the interviewer waits.
+async function host(context, settings = {}, flags = []) {
+  const server = new Server(settings, network.host);
+  const plain = (server.url = `http://${network.host}:443`);
+  context.after(() => server.remove());
+  await server.start();
+  const members = [
     ['Ines Duarte', 'interviewer'],
     ['Sam Okafor', 'candidate'],
-    ['Noor Haddad', 'observer'],
-  ]);
-  for (const node of nodes.slice(1)) {
-    const token = greenroom(nodes[0], 'cluster', 'token');
-    greenroom(node, 'cluster', 'join', plain(nodes[0]), '--token', token);
-    await node.start();
-  }
-  for (const node of nodes) greenroom(node, 'speech', 'install', await model('tiny'));
-  for (const n of [0, 1, 2]) await openBrowser(n);
-});
-
-after(async () => {
-  for (const browser of browsers) await browser.close();
-  for (const node of nodes) await node.remove();
-  rmSync(folder, { recursive: true });
-});
-
-// Waits until everyone sees and hears the others.
-function everyoneReceives() {
-  const each = (page, n) => [call.hears(page, 2), ...others(n).map((one) => call.sees(page, one))];
-  return Promise.all(pages.flatMap(each));
+  ];
+  const { id, people } = await call.createInterview(server, plain, members);
+  const joinAs = async (n, open, ...more) => {
+    const browser = await open(`https://${network.host}`, n, ...more);
+    context.after(() => browser.close());
+    const page = await call.enter(browser, people[n], id);
+    await pressJoin(page);
+    return page;
+  };
+  const interviewer = await joinAs(INTERVIEWER, openChromium, flags);
+  await call.inPhase(interviewer, 'connected');
+  const metrics = async () => (await fetch(`${plain}/metrics`)).text();
+  return { interviewer, metrics, admit: (open) => joinAs(CANDIDATE, open) };
 }
 
-// Reports five seconds of each browser's statistics, and checks that its streams kept going.
-async function measure(context, protocols) {
-  await everyoneReceives();
-  const first = await Promise.all(pages.map(call.statistics));
-  await sleep(MEASURED_MS);
-  for (const [n, last] of (await Promise.all(pages.map(call.statistics))).entries()) {
-    const grown = (kind, counter) => call.growth(first[n], last, kind, counter);
-    const [frames, packets] = [grown('video', 'framesDecoded'), grown('audio', 'packetsReceived')];
-    context.diagnostic(
-      `browser ${n} over ${last.protocol}: frames ${frames}, audio packets ${packets} ` +
-        `(lost ${grown('audio', 'packetsLost')}), resend requests ${grown('video', 'nackCount')}`,
-    );
-    assert.equal(last.protocol, protocols[n]);
-    assert.equal(frames.filter((count) => count >= 20).length, 2, 'two moving videos');
-    assert.equal(packets.filter((count) => count >= 150).length, 2, 'two audio streams');
-  }
-}
-
-test('everyone sees and hears the others', async (context) => {
-  for (const page of pages) await call.button(page, 'Open call').click();
-  // An observer starts muted and without video.
-  await call.button(pages[2], 'Start video').click();
-  await call.button(pages[2], 'Unmute').click();
-  await call.button(pages[1], 'Stop video').waitFor();
-  await shot(1, 'lobby');
-  for (const page of pages) await call.button(page, 'Join call').click();
-  await Promise.all(pages.map((page) => call.inPhase(page, 'connected')));
-  const start = `/interviews/${interview.id}/start`;
-  await call.request(plain(nodes[1]), 'POST', start, {}, interview.people[0].token);
-  await measure(context, ['udp', 'udp', 'udp']);
-  await call.tile(pages[1], interview.people[2]).getByText('Observer').waitFor();
-  await call.button(pages[1], 'I agree').click();
-  for (const page of pages.slice(0, 2)) {
-    await page.evaluate(() => (window.audio.transcribing = true));
-    await call.button(page, 'Turn on transcription').click();
-    await page.locator('[data-microphone="listening"]').waitFor();
-  }
-  await call.button(pages[1], 'Captions').click();
-  await say(SCRIPT.clear);
-  await pages[1].locator('[data-captions]').getByText('young').waitFor();
-  await shot(0, 'interviewer');
-  await shot(1, 'candidate');
-});
-
-test('with 3 % packet loss in each direction', async (context) => {
-  for (const n of [0, 1, 2]) firewall(n, 'numgen random mod 100 < 3 drop');
-  await measure(context, ['udp', 'udp', 'udp']);
-  await say(SCRIPT.loss);
-  await pages[0].emulateMedia({ colorScheme: 'dark' });
-  await shot(0, 'loss-dark');
-  for (const n of [0, 1, 2]) firewall(n);
-});
-
-test('the call is back within five seconds after the leader is killed', async (context) => {
-  const { nodes: members } = JSON.parse(greenroom(nodes[0], 'cluster', 'status', '--json'));
-  assert.equal(members[0].role, 'leader', 'the first node still leads');
-  for (const page of pages) await page.evaluate(() => (window.old = window.connection));
-  const speaking = say(SCRIPT.failover);
-  // In the middle of the sentence.
-  await sleep(3_000);
-  const killed = Date.now();
-  await nodes[0].kill();
-  const times = await Promise.all(
-    pages.map(async (page) => {
-      await call.until('a new connection', () => page.evaluate(() => window.old !== window.connection));
-      await call.until('audio and decoded video from both', async () => {
-        const { audio, video } = await call.statistics(page);
-        return audio.length === 2 && video.filter((one) => one.framesDecoded > 0).length === 2;
-      });
-      return Date.now() - killed;
-    }),
-  );
-  context.diagnostic(`back after ${times.join(', ')} ms`);
-  await speaking;
-  await say(SCRIPT.afterwards);
-  await measure(context, ['udp', 'udp', 'udp']);
-  assert.ok(Math.max(...times) < 5_000);
-});
-
-test('a slow line loses video and keeps audio', async (context) => {
-  run('tc qdisc add dev wire1 root tbf rate 150kbit burst 4k latency 300ms');
-  const reduced = pages[1].getByText('video is reduced to keep the audio clear');
-  await reduced.waitFor();
-  await call.tile(pages[0], interview.people[1]).getByText('Poor connection').waitFor();
-  await pages[1].getByText('Video paused').first().waitFor();
-  await Promise.all([call.hears(pages[1], 2), call.sees(pages[0], interview.people[2])]);
-  await pages[1].setViewportSize({ width: 390, height: 844 });
-  await shot(1, 'slow-phone');
-  run('tc qdisc del dev wire1 root');
-  await reduced.waitFor({ state: 'detached' });
-  await measure(context, ['udp', 'udp', 'udp']);
-});
-
-test('a lossy upload pauses the camera, and it comes back', async () => {
-  const [viewer, sender] = [pages[0], interview.people[2]];
-  firewall(2, 'ip saddr 10.77.0.12 meta l4proto udp numgen random mod 100 < 30 drop');
-  await call.tile(viewer, sender).locator('video').waitFor({ state: 'detached' });
-  await call.hears(viewer, 2);
-  firewall(2);
-  await call.sees(viewer, sender);
-});
-
-test('with UDP blocked, the call moves to TCP', async (context) => {
-  for (const n of [0, 1, 2]) firewall(n, 'meta l4proto udp drop');
-  for (const page of pages) {
-    await call.until('TCP', async () => (await call.statistics(page)).protocol === 'tcp');
-  }
-  await measure(context, ['tcp', 'tcp', 'tcp']);
-  await say(SCRIPT.tcp);
-  await shot(2, 'tcp');
-});
-
-test('the transcript has each sentence once, under the right name', async (context) => {
-  const path = `/interviews/${interview.id}/events?limit=200`;
-  const { token } = interview.people[0];
-  const lines = await call.until('the last sentence', async () => {
-    const { items } = await call.request(plain(nodes[1]), 'GET', path, undefined, token);
-    const lines = items.filter(({ kind }) => kind === 'transcript.final');
-    return lines.some(({ data }) => data.text.includes(SCRIPT.tcp[2])) && lines;
-  });
-  const speaker = ({ by }) => interview.people.findIndex(({ id }) => id === by);
-  for (const line of lines) context.diagnostic(`${speaker(line)}: ${line.data.text}`);
-  await shot(0, 'transcript');
-  assert.equal(await pages[0].getByRole('button', { name: /^\d+ new/ }).count(), 0, 'it follows');
-  const script = Object.values(SCRIPT);
-  for (const [n, , word] of script) {
-    const found = lines.filter(({ data }) => wordsOf(data.text).includes(word));
-    assert.deepEqual(found.map(speaker), [n], word);
-  }
-  for (const n of [0, 1]) {
-    const own = script.filter(([by]) => by === n);
-    const said = own.flatMap(([, name]) => wordsOf(recordings[name].text));
-    const heard = lines.flatMap((line) => (speaker(line) === n ? wordsOf(line.data.text) : []));
-    assert.ok(errors(said, heard) <= WRONG_MAX * said.length, heard.join(' '));
-  }
-});
-
-test('with only the web port open, the page says why and offers the meeting link', async () => {
-  const [page, { port }] = [pages[1], new URL(browsers[1].origin)];
-  await call.button(page, 'Leave call').click();
-  firewall(1, `tcp sport ${port} accept; tcp dport ${port} accept; drop`);
+async function pressJoin(page) {
   await call.button(page, 'Open call').click();
+  await call.button(page, 'Stop video').waitFor();
   await call.button(page, 'Join call').click();
+}
+
+function restrict(context) {
+  network.firewall(CANDIDATE, ONLY_HTTPS);
+  context.after(() => network.firewall(CANDIDATE));
+}
+
+// Waits until both pages receive sound and video, and returns the candidate's path to the server.
+async function talk(interviewer, candidate) {
+  await call.inPhase(candidate, 'connected');
+  for (const page of [interviewer, candidate]) {
+    const first = await call.statistics(page);
+    await call.until('sound and video', async () => {
+      const last = await call.statistics(page);
+      const grew = (kind, counter) => call.growth(first, last, kind, counter).some((n) => n >= 30);
+      return grew('audio', 'packetsReceived') && grew('video', 'framesDecoded');
+    });
+  }
+  return candidate.evaluate(async () => {
+    const all = await window.connection.getStats();
+    const pairs = [...all.values()].filter(({ type }) => type === 'candidate-pair');
+    const [pair] = pairs.sort((a, b) => (b.bytesReceived ?? 0) - (a.bytesReceived ?? 0));
+    const { protocol, port } = all.get(pair.remoteCandidateId);
+    const isRelayed = all.get(pair.localCandidateId).candidateType === 'relay';
+    return isRelayed ? 'relay' : `${protocol} ${port}`;
+  });
+}
+
+// Starts coturn on port 443 of a second address, and returns the server's settings for it.
+async function startTurn(context) {
+  const [secret, file] = [randomBytes(16).toString('hex'), join(folder, 'turn-secret')];
+  writeFileSync(file, `${secret}\n`);
+  run(`ip addr replace ${TURN_HOST}/24 dev lan`);
+  const options = `-n --no-cli --no-tls --no-dtls --listening-ip ${TURN_HOST} --listening-port 443
+    --relay-ip ${TURN_HOST} --realm greenroom --use-auth-secret --static-auth-secret ${secret}
+    --pidfile ${folder}/turn.pid --db ${folder}/turn.db --log-file stdout`;
+  const turn = spawn('turnserver', options.split(/\s+/), { stdio: 'ignore' });
+  context.after(() => turn.kill('SIGKILL'));
+  await call.until('coturn', () => run(`ss -Hltn src ${TURN_HOST}:443`));
+  return {
+    GREENROOM_MEDIA_TURN_URLS: `turn:${TURN_HOST}:443?transport=tcp`,
+    GREENROOM_MEDIA_TURN_SECRET_FILE: file,
+  };
+}
+
+for (const [name, open] of Object.entries({ Chromium: openChromium, Firefox: openFirefox })) {
+  test(`${name} joins through the HTTPS port`, async (context) => {
+    restrict(context);
+    const { interviewer, metrics, admit } = await host(context);
+    assert.equal(await talk(interviewer, await admit(open)), 'tcp 443');
+    assert.match(await metrics(), /call_participants\{transport="https"\} 1\n/);
+    assert.match(await metrics(), /call_participants\{transport="udp"\} 1\n/);
+  });
+
+  test(`${name} joins through a TURN server`, async (context) => {
+    restrict(context);
+    const settings = { ...(await startTurn(context)), GREENROOM_MEDIA_FALLBACK_PORT: '0' };
+    const { interviewer, admit } = await host(context, settings);
+    assert.equal(await talk(interviewer, await admit(open)), 'relay');
+  });
+}
+
+test('control: without either, the page says why and offers the meeting link', async (context) => {
+  restrict(context);
+  const { admit } = await host(context, { GREENROOM_MEDIA_FALLBACK_PORT: '0' });
+  const page = await admit(openChromium);
   const alert = page.getByRole('alert').filter({ hasText: 'did not respond over UDP or TCP' });
   assert.equal(await alert.getByRole('link').getAttribute('href'), call.MEETING);
-  await shot(1, 'blocked-phone');
-  assert.deepEqual(
-    browsers.flatMap((browser) => browser.trouble),
-    [],
-  );
+  await page.screenshot({ path: new URL('./shots/call-blocked.png', import.meta.url).pathname });
+});
+
+test('Firefox says why it cannot join a server that listens on loopback', async (context) => {
+  const server = new Server();
+  context.after(() => server.remove());
+  const url = await server.start();
+  const { id, people } = await call.createInterview(server, url, [['Ines Duarte', 'interviewer']]);
+  const browser = await openFirefox(url);
+  context.after(() => browser.close());
+  const page = await call.enter(browser, people[0], id);
+  await pressJoin(page);
+  await page.getByRole('alert').filter({ hasText: 'only at a loopback address' }).waitFor();
+});
+
+// Reports each second's frames, and returns the share in which video moved, and its kbit/s.
+async function sample(context, name, page, count) {
+  const [frames, first, began] = [[], await call.statistics(page), performance.now()];
+  let last = first;
+  while (frames.length < count) {
+    await sleep(1_000);
+    const next = await call.statistics(page);
+    frames.push(Math.max(0, ...call.growth(last, next, 'video', 'framesDecoded')));
+    last = next;
+  }
+  const moving = frames.filter((decoded) => decoded >= FRAMES_MIN).length;
+  const [bytes] = call.growth(first, last, 'video', 'bytesReceived');
+  const kbits = Math.round((8 * bytes) / (performance.now() - began));
+  context.diagnostic(`${name}: moved in ${moving} of ${count}, ${kbits} kbit/s: ${frames}`);
+  return { moving: moving / count, kbits };
+}
+
+// Slows the candidate's line in the middle of a call at full bitrate, and samples from then on.
+async function slowLine(context, prepare) {
+  const { interviewer, admit } = await host(context, {}, [detailedCamera()]);
+  const candidate = await admit(openChromium);
+  await talk(interviewer, candidate);
+  await call.until('more video than the slow line can carry', async () => {
+    return (await sample(context, 'unlimited', candidate, 5)).kbits > 700;
+  });
+  if (prepare) await interviewer.evaluate(prepare);
+  network.slow(CANDIDATE, 450);
+  context.after(() => network.slow(CANDIDATE));
+  return (await sample(context, '450 kbit/s', candidate, SAMPLES)).moving;
+}
+
+test('at 450 kbit/s video moves in 9 of 10 samples', async (context) => {
+  assert.ok((await slowLine(context)) >= 0.9);
+});
+
+test('at 450 kbit/s through the HTTPS port it does too', async (context) => {
+  restrict(context);
+  assert.ok((await slowLine(context)) >= 0.9);
+});
+
+test('control: at 450 kbit/s it stalls if the sender keeps its bitrate', async (context) => {
+  const keepBitrate = () => void (RTCRtpSender.prototype.setParameters = () => Promise.resolve());
+  assert.ok((await slowLine(context, keepBitrate)) < 0.5);
 });
