@@ -15,6 +15,13 @@ export const button = (page, name) => page.getByRole('button', { name, exact: tr
 export const link = (page, name) => page.getByRole('link', { name, exact: true });
 export const heading = (page, name) => page.getByRole('heading', { name, level: 1 });
 
+// Submits the complete scorecard on the page.
+export async function submitScorecard(page) {
+  await button(page, 'Submit scorecard').click();
+  await button(page.getByRole('dialog'), 'Submit').click();
+  await page.getByRole('heading', { name: 'Scorecard submitted' }).waitFor();
+}
+
 // Each step stands on those before it: after a fault the rest is not tried, and fails at once.
 export function story(pages) {
   let broken = '';

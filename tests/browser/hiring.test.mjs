@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
-import { button, heading, link, PASSWORD, PHONE, see, story } from './hiring.mjs';
+import { button, heading, link, PASSWORD, PHONE, see, story, submitScorecard } from './hiring.mjs';
 import { Server } from './server.mjs';
 
 const KIT = readFileSync(new URL('./night-nurse.csv', import.meta.url), 'utf8');
@@ -325,32 +325,29 @@ step('the interview is finished, and everybody is led on', async () => {
 const WAITS = 'Also says what waits and until when.';
 // Chooses a level by its words, with evidence.
 async function rate(page, competency, level, evidence) {
-  await page.getByRole('group', { name: competency }).getByLabel(level).check();
+  await page.getByRole('radiogroup', { name: competency }).getByLabel(level).check();
   if (evidence) await page.getByLabel(`Evidence for ${competency}`).fill(evidence);
-}
-async function submit(page) {
-  await button(page, 'Review and submit').click();
-  await button(page, 'Submit').click();
-  await page.getByRole('heading', { name: 'Scorecard submitted' }).waitFor();
 }
 
 step('one rates with quotes of what was said', async () => {
   const { ilse } = pages;
   await look('ilse', 'card-empty');
   await rate(ilse, 'Handover', 'Also changed how the ward hands over.');
+  await button(ilse, 'Transcript').click();
   await ilse.getByRole('log').getByRole('button', { name: /^Quote Answer/ }).first().click();
   const evidence = await ilse.getByLabel('Evidence for Handover').inputValue();
   assert.match(evidence, /read the changes aloud/);
   await rate(ilse, 'Calm under pressure', WAITS, 'Ten minutes, she said.');
-  await button(ilse, 'Review and submit').click();
-  await ilse.getByText('2 items are missing:').waitFor();
+  await button(ilse, 'Submit scorecard').click();
+  await ilse.getByText('2 items are missing.').waitFor();
   await look('ilse', 'card-missing');
   await button(ilse, 'Mark the rest as not assessed').click();
-  await ilse.getByRole('link', { name: 'Choose your recommendation' }).click();
+  await ilse.getByText('Choose your recommendation.').waitFor();
+  await ilse.locator('[data-field="recommendation"]:focus').waitFor();
   await ilse.getByLabel('Strong yes').check();
   await ilse.getByLabel('Summary').fill('Owns her mistake, and changed the ward.');
   await look('ilse', 'card', { dark: true });
-  await submit(ilse);
+  await submitScorecard(ilse);
   await look('ilse', 'card-in');
 });
 
@@ -386,7 +383,7 @@ step('the other rates too, and reads the debrief', async () => {
   await rate(idris, 'Calm under pressure', WAITS, 'Fall first, then the bells.');
   await rate(idris, 'Asking for help', 'Not assessed');
   await idris.getByLabel('Yes', { exact: true }).check();
-  await submit(idris);
+  await submitScorecard(idris);
   await link(idris, 'Go to the debrief').click();
   await idris.getByRole('heading', { name: 'Ratings' }).waitFor();
   await idris.getByText('Deciding now requires a reason.').waitFor();

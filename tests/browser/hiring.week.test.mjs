@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser } from './browser.mjs';
-import { button, heading, link, PASSWORD, see, story } from './hiring.mjs';
+import { button, heading, link, PASSWORD, see, story, submitScorecard } from './hiring.mjs';
 import { Server } from './server.mjs';
 
 const CV = 'Cleo Marsh\n\nExperience\nNight auditor, Quay Hotel, 2028 to 2034. Closed the books every night.';
@@ -181,9 +181,7 @@ step('an interviewer who is not the lead holds the interview and reads the CV', 
   await ben.waitForURL(/scorecards/);
   for (const rater of [ben, await signedIn('dora', `/scorecards/${interview}`)]) {
     await rater.getByLabel('Yes', { exact: true }).check();
-    await button(rater, 'Review and submit').click();
-    await button(rater, 'Submit').click();
-    await rater.getByRole('heading', { name: 'Scorecard submitted' }).waitFor();
+    await submitScorecard(rater);
   }
 });
 
@@ -204,6 +202,29 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
   await button(page, 'Email the candidate').click();
   await dialog.getByText(/^Emailed on/).waitFor();
   assert.equal(await dialog.getByRole('checkbox').isChecked(), false);
+});
+
+step('yesterday’s phone screen is logged, and nobody is invited to it', async () => {
+  await openPosition();
+  const { people } = await call('GET', `/positions/${position}`);
+  const dan = people.find((one) => one.display_name === 'Dan Roe').person_id;
+  const invitations = () => emails.filter((email) => email.includes('METHOD:REQUEST')).length;
+  const before = invitations();
+  await button(page, 'Schedule an interview with Dan Roe').click();
+  const yesterday = new Date(Date.now() - 2 * 86_400_000).toISOString();
+  await dialog.getByLabel('Date', { exact: true }).fill(yesterday.slice(0, 10));
+  await dialog.getByLabel('Time', { exact: true }).fill('10:00');
+  await dialog.getByRole('checkbox', { name: 'Amara Osei' }).check();
+  await dialog.getByText('No invitation is sent.').waitFor();
+  await button(dialog, 'Log interview').click();
+  await link(dialog, 'Complete your scorecard').waitFor();
+  await button(dialog, 'Done').click();
+  await row('Dan Roe', 'awaiting_scorecards').waitFor();
+  // Emails leave in order, so an invitation would arrive before this one.
+  const sent = [{ person_id: dan, subject: 'Thank you', text: 'Thank you for the call.' }];
+  await call('POST', `/positions/${position}/decision-emails`, { emails: sent });
+  await received('Thank you for the call.');
+  assert.equal(invitations(), before);
 });
 
 step('the position is exported, and the candidate page tells the week', async () => {

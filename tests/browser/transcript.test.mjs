@@ -52,6 +52,11 @@ async function post(path, body, token) {
   return response.json();
 }
 
+async function openImport() {
+  await button(page, 'More actions').click();
+  await button(page, 'Import a transcript or recording').click();
+}
+
 test('speakers are mapped to members, and their lines appear beside the scorecard', async () => {
   const token = server.setupLink().split('#').at(-1);
   await post('/setup', { token, organisation: 'Lighthouse', display_name: 'Sam Okafor', ...LOGIN });
@@ -66,7 +71,7 @@ test('speakers are mapped to members, and their lines appear beside the scorecar
   await page.getByLabel(/^E-?mail/).fill(LOGIN.email);
   await page.getByLabel('Password', { exact: true }).fill(LOGIN.password);
   await button(page, 'Sign in').click();
-  await button(page, 'Import a transcript or recording').click();
+  await openImport();
   const file = { name: 'meeting.vtt', mimeType: 'text/vtt', buffer: Buffer.from(VTT) };
   await page.getByLabel('Transcript or recording', { exact: true }).setInputFiles(file);
   await page.getByText('2 speakers found.').waitFor();
@@ -87,7 +92,7 @@ test('a recording shows its progress, survives a reload, and its speakers are co
       .getByLabel('Transcript or recording', { exact: true })
       .setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   const dialog = page.getByRole('dialog');
-  await button(page, 'Import a transcript or recording').click();
+  await openImport();
   await choose('call.opus', recording('voice.opus'));
   await dialog.getByText('This recording is encoded with Opus').waitFor();
   // An MP4 file may end in a box of padding, which makes this one longer than two parts.
@@ -101,15 +106,33 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await page.getByText('Transcribing.').waitFor();
   release();
   await page.getByText('The recording is transcribed.').waitFor();
-  await button(page, 'Import a transcript or recording').click();
+  await button(page, 'Review').click();
   await dialog.getByLabel('Speaker 1', { exact: true }).selectOption('Sam Okafor (interviewer)');
   await dialog.getByLabel('Speaker 2', { exact: true }).selectOption('Renée Roy (candidate)');
   await dialog.getByText('Check the speaker of each line').click();
   await dialog.getByRole('combobox', { name: /^0:00 Ready/ }).selectOption('Renée Roy');
+  // Neither another number of voices nor a discard that fails loses these choices.
+  await dialog.getByLabel('Number of voices').selectOption('1');
+  await dialog.getByText('resets the people and corrections').waitFor();
+  await page.route('**/recording', (route) => route.fulfill({ status: 500 }));
+  await button(dialog, 'Discard recording').click();
+  await dialog.getByRole('alert').getByText('The recording was not discarded.').waitFor();
+  await page.unrouteAll();
   await see(browser, page, 'recording-import', { dark: true });
+  await button(dialog, 'Keep my choices').click();
+  assert.equal(await dialog.getByLabel('Number of voices').inputValue(), '2');
   await button(page, 'Import').click();
   await page.getByText('2 lines imported.', { exact: true }).waitFor();
   const line = page.locator('.log .entry').filter({ hasText: 'Ready?' });
   await line.getByRole('button', { name: /^Quote.*Renée Roy/ }).click();
   await line.getByRole('button', { name: /^Quoted/ }).waitFor();
+
+  await openImport();
+  await choose('again.mp4', recording('voice.mp4'));
+  await dialog.getByLabel('Speaker 1', { exact: true }).selectOption('Sam Okafor (interviewer)');
+  await dialog.getByLabel('Number of voices').selectOption('1');
+  await button(dialog, 'Reset and use 1 voice').click();
+  await dialog.getByText('1 speaker found.').waitFor();
+  await button(dialog, 'Discard recording').click();
+  await page.getByText('The recording was discarded.').waitFor();
 });

@@ -78,6 +78,17 @@ test('an appointment is sent once nothing is wrong with it', () => {
   assert.equal(read.body, null);
 });
 
+test('a new appointment that has ended is logged, and an existing one cannot move there', () => {
+  const now = Date.parse('2026-11-24T12:00:00Z');
+  const draft = { date: '2026-11-24', time: '12:15', zone: 'berlin', minutes: '45', place: '' };
+  const ended = readDraft(draft, [BERLIN], now);
+  assert.deepEqual([ended.isLogged, ended.body?.starts_at], [true, '2026-11-24T11:15:00.000Z']);
+  const running = readDraft({ ...draft, minutes: '46' }, [BERLIN], now);
+  assert.deepEqual([running.isLogged, running.body], [false, null]);
+  const saved = { starts_at: '2026-11-25T09:00:00Z', minutes: 45, time_zone: BERLIN, place: null };
+  assert.equal(readDraft(draft, [BERLIN], now, saved).body, null);
+});
+
 const round = (id: string, interviewers = ['rater']): Round => ({
   id,
   title: id.toUpperCase(),

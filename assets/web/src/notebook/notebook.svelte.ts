@@ -40,6 +40,11 @@ export class Notebook {
     return this.current.colleagues;
   }
 
+  // Whether the notes on the server could not be loaded.
+  get unread(): boolean {
+    return this.current.unread;
+  }
+
   // The questions on which the reader has an entry; null stands for the general notes.
   get questionIds(): (Id | null)[] {
     return Object.keys(this.current.pages).map((key) => (key === GENERAL ? null : key));

@@ -31,11 +31,15 @@ interface Failure {
 export class NotebookSync {
   pages: Pages = {};
   colleagues: readonly Entry[] = [];
-  loaded = false;
+  // Whether the first read failed, so that notes on the server may be missing here.
+  unread = false;
   // False if a reload would lose unsaved notes.
   stored = true;
   // Why the server refused a page. The next edit of that page tries again.
   readonly refusals = new Map<string, string>();
+  private loaded = false;
+  // Whether a read is owed. It stays so until one succeeds.
+  private stale = true;
   private failures = 0;
   private stopped = false;
   private queue: Promise<unknown> = Promise.resolve();
@@ -75,14 +79,15 @@ export class NotebookSync {
     this.cancelDeadline ??= this.env.later(WAIT_MAX_MS, () => void this.flush());
   }
 
-  // Reads the notebook again, then saves what is unsaved.
+  // Reads the notebook again, then saves what is unsaved or was refused.
   refresh(): Promise<boolean> {
+    this.refusals.clear();
     return this.run(true);
   }
 
   // Saves everything now. Resolves to true once the server has it.
   flush(): Promise<boolean> {
-    return this.run(!this.loaded);
+    return this.run(this.stale);
   }
 
   // Tries once more. What is still unsaved stays in the browser for the next page.
@@ -102,6 +107,7 @@ export class NotebookSync {
         for (const key of Object.keys(this.pages)) await this.save(key);
         this.failures = 0;
       } catch (error) {
+        this.unread = !this.loaded;
         this.fail(error as Failure);
       }
       this.env.changed();
@@ -112,6 +118,7 @@ export class NotebookSync {
   }
 
   private async read(): Promise<void> {
+    this.stale = true;
     const entries = await this.env.read();
     this.colleagues = entries.filter(({ by }) => by !== this.me);
     for (const entry of entries.filter(({ by }) => by === this.me)) {
@@ -120,10 +127,11 @@ export class NotebookSync {
       if (entry.revision === revision) continue;
       const theirs = contentOf(entry);
       const isOwnSave = sent !== undefined && isSame(sent, theirs);
-      const merged = isOwnSave ? local : merge(base, local, theirs);
+      // An older revision comes from a node that is behind, or from a restored backup.
+      const merged = isOwnSave || entry.revision < revision ? local : merge(base, local, theirs);
       this.update(key, { base: theirs, revision: entry.revision, local: merged });
     }
-    this.loaded = true;
+    [this.loaded, this.stale, this.unread] = [true, false, false];
   }
 
   private async save(key: string): Promise<void> {

@@ -35,9 +35,9 @@ const UNCHANGED = new Set(
   understood undertook was went withdrew won wrote`.split(/\s+/),
 );
 const PRESENT = new Set(
-  `agree ask avoid believe check choose consider describe enjoy explain feel find give handle keep
-  know learn like listen look make mention name need plan prefer say see show sort state take tell
-  test think understand use want work write`.split(/\s+/),
+  `agree ask avoid believe check choose consider count describe enjoy explain feel find give group
+  handle keep know learn like listen look make mention name need plan prefer remember say see show
+  sort state take tell test think understand use want work write`.split(/\s+/),
 );
 const ADVERB = /^(?:\w{3,}ly|also|already|always|first|never|now|often|still|then)$/;
 

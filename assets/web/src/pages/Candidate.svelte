@@ -73,7 +73,7 @@
           {#if candidate.interviews.length > 0}
             <ul class="stack">
               {#each candidate.interviews as interview (interview.interview_id)}
-                <Interview {interview} />
+                <Interview {interview} onheld={load} />
               {/each}
             </ul>
             {#if candidate.more_interviews}<p class="soft">{s.interviews.more}</p>{/if}

@@ -26,6 +26,7 @@
   import type { Meeting } from '../positions/standing.ts';
   import StatusForm from '../positions/StatusForm.svelte';
   import DecisionEmail from '../schedule/DecisionEmail.svelte';
+  import MarkHeld from '../schedule/MarkHeld.svelte';
   import { scheduleText } from '../schedule/strings.ts';
   import { pipelineText as p } from '../strings/pipeline.ts';
   import { accessText } from '../strings/positionAccess.ts';
@@ -56,6 +57,7 @@
   let editingRounds = $state(false);
   let scheduling = $state.raw<{ first: string; people: PipelineRow[] } | null>(null);
   let changing = $state.raw<{ person: PipelineRow; interview: Meeting } | null>(null);
+  let held = $state.raw<Meeting | null>(null);
   let marking = $state.raw<{ rows: readonly PipelineRow[]; status: Status } | null>(null);
   let removing = $state.raw<PipelineRow | null>(null);
   let emailing = $state.raw<string[] | null>(null);
@@ -70,6 +72,7 @@
   const actions: PipelineActions = {
     schedule,
     reschedule: (person, interview) => (changing = { person, interview }),
+    markHeld: (interview) => (held = interview),
     setStatus: (rows, status) => (marking = { rows, status }),
     reinstate: (rows) =>
       attempt(async () => {
@@ -284,6 +287,10 @@
     <DecisionEmail position={id} people={emailing} onclose={() => (emailing = null)} />
   {/if}
 </Modal>
+
+{#if held}
+  <MarkHeld interview={held.interview_id} onheld={read} onclose={() => (held = null)} />
+{/if}
 
 <Modal bind:open={waiting} title={s.waiting.title}>
   {#if position}

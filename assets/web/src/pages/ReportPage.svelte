@@ -152,6 +152,12 @@
     <Lazy load={() => import('../report/ReportView.svelte')}>
       {#snippet children(ReportView)}{#if report}<ReportView {report} {readings} />{/if}{/snippet}
     </Lazy>
+    {#if interview?.kind === 'live'}
+      {@const live = interview}
+      <Lazy quiet load={() => import('../report/ReportCode.svelte')}>
+        {#snippet children(ReportCode)}<ReportCode interview={live} />{/snippet}
+      </Lazy>
+    {/if}
     <Feedback interview={id} />
     <p class="no-print"><a href="/">{reportText.report.back}</a></p>
   {:else if closed}

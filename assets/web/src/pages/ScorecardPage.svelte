@@ -1,150 +1,236 @@
-<!-- One's own scorecard of an interview, beside everything that was said and noted in it. -->
+<!-- The reader's scorecard of an interview, with their notes, and on request its transcript. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { ApiError, saying } from '../api/client.ts';
   import { hiring, type InterviewKit } from '../api/hiring.ts';
   import { api } from '../api/routes.ts';
-  import type { Id, Interview } from '../api/types.ts';
+  import type { Interview } from '../api/types.ts';
+  import { register } from '../commands.svelte.ts';
+  import { nameIn, readRecord } from '../debrief/record.ts';
+  import { dateTime } from '../formats.ts';
+  import { Notebook } from '../notebook/notebook.svelte.ts';
+  import { topicsOf } from '../notebook/topics.ts';
+  import { announce } from '../parts/announce.svelte.ts';
   import Lazy from '../parts/Lazy.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
-  import Print from '../parts/Print.svelte';
   import { Sheet } from '../rating/card.svelte.ts';
-  import { readHistory } from '../rating/history.ts';
-  import { type AnyNote, LeftNotes } from '../rating/notes.ts';
+  import Decline from '../rating/Decline.svelte';
+  import { LeftNotes } from '../rating/notes.ts';
   import { partOf } from '../rating/plan.ts';
   import Scorecard from '../rating/Scorecard.svelte';
-  import Transcript from '../rating/Transcript.svelte';
-  import type { RoomView } from '../room/fold.ts';
-  import { readNotes } from '../room/notes.ts';
+  import SubmitCard from '../rating/SubmitCard.svelte';
   import { browserShelf } from '../room/outbox.ts';
+  import { markHeld, mayBeHeld } from '../schedule/held.ts';
+  import MarkHeld from '../schedule/MarkHeld.svelte';
   import { session } from '../session.svelte.ts';
-  import { rating as s } from '../strings/rating.ts';
+  import { heldText } from '../strings/held.ts';
+  import { rating } from '../strings/rating.ts';
+  import { scorecardText as s } from '../strings/scorecard.ts';
+  import { transcripts } from '../strings/transcripts.ts';
   import { t } from '../strings.ts';
+  import ImportTranscript from '../transcripts/ImportTranscript.svelte';
+  import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
+  import Button from '../ui/Button.svelte';
+  import Loaded from '../ui/Loaded.svelte';
+  import { Resource } from '../ui/resource.svelte.ts';
+  import { toast } from '../ui/toast.svelte.ts';
+  import { readTasks } from '../visit/tasks.svelte.ts';
 
-  let { id }: { id: string } = $props();
+  let { id: pageId }: { id: string } = $props();
+  const id = untrack(() => pageId);
   const me = session.me?.id ?? '';
-  const sheet = new Sheet(
-    untrack(() => id),
-    me,
-  );
+  const sheet = new Sheet(id, me);
+  const notebook = new Notebook(id);
+  const record = new Resource(() => readRecord(id));
 
   let interview = $state.raw<Interview | null>(null);
   let kit = $state.raw<InterviewKit | null>(null);
-  let view = $state.raw<RoomView | null>(null);
-  let notes = $state.raw<readonly AnyNote[]>([]);
   let left = $state.raw<LeftNotes | null>(null);
-  let trouble = $state('');
-  let missing = $state(false);
-  let unheard = $state('');
+  let problem = $state('');
+  let isMissing = $state(false);
+  let showsRecord = $state(false);
+  let dialog = $state<'submit' | 'held' | null>(null);
+  let declining = $state(false);
+  let form = $state<{ addPrivateNote(): void }>();
+  let importer = $state<{ begin(): void }>();
 
-  let members = $derived(interview?.members ?? []);
   let candidates = $derived(
-    members
+    (interview?.members ?? [])
       .filter(({ part }) => part === 'candidate')
       .map(({ display_name }) => display_name)
       .join(', '),
   );
-  let running = $derived(interview?.state === 'live' || interview?.state === 'lobby');
+  let topics = $derived(topicsOf(kit, interview?.questions ?? [], notebook.questionIds));
+  let startsAt = $derived(interview?.scheduled_at ?? null);
+  let isUnstarted = $derived(interview?.state === 'scheduled' || interview?.state === 'lobby');
+  let isDue = $derived(interview !== null && mayBeHeld(interview.state, startsAt, Date.now()));
+  let remark = $derived.by(() => {
+    if (isDue) return s.submitMarksHeld;
+    return isUnstarted && startsAt ? s.submitEarly(dateTime(startsAt)) : '';
+  });
+  const print = (): void => window.print();
+  let actions = $derived<Action[]>([
+    ...(sheet.writable ? [{ label: s.addPrivateNote, run: () => form?.addPrivateNote() }] : []),
+    ...(importer ? [{ label: transcripts.open, run: () => importer?.begin() }] : []),
+    ...(isUnstarted ? [{ label: rating.toRoom, href: `/rooms/${id}` }] : []),
+    { label: s.print, run: print },
+    ...(sheet.writable ? [{ label: rating.cannot, run: () => (declining = true) }] : []),
+  ]);
 
   onMount(() => {
     void read();
-    return sheet.open();
+    const close = sheet.open();
+    const unregister = register([{ id: 'print', label: t.keys.print, keys: ['p'], run: print }]);
+    return () => {
+      close();
+      notebook.close();
+      unregister();
+    };
   });
-  // Notes that only this device has are of no more use, and about somebody else.
+  // Notes that only this device has are about someone else, and of no more use.
   $effect(() => {
     if (sheet.card?.state === 'submitted' || sheet.card?.state === 'declined') left?.forget();
   });
 
   async function read(): Promise<void> {
-    trouble = '';
+    problem = '';
     try {
       [interview, kit] = await Promise.all([api.interview(id), hiring.interviewKit(id)]);
       sheet.takeKit(kit);
     } catch (error) {
-      missing = error instanceof ApiError && error.status === 404;
-      trouble = missing ? t.missing.about : saying(error);
+      isMissing = error instanceof ApiError && error.status === 404;
+      problem = isMissing ? t.missing.about : saying(error);
       return;
     }
-    // While the room is open its notes are on their way; afterwards nothing takes them any more.
-    if (interview.state === 'finished')
-      left = new LeftNotes(id, browserShelf(), me, interview.questions);
-    await listen();
+    // An open room still delivers its queued notes.
+    if (interview.state !== 'finished') return;
+    left = new LeftNotes(id, browserShelf(), me, interview.questions);
+    if (left.items.length > 0) showsRecord = true;
   }
-  async function listen(): Promise<void> {
-    unheard = '';
-    try {
-      const heard = await readHistory(id);
-      notes = (await readNotes(id)).items;
-      view = heard;
-    } catch (error) {
-      unheard = saying(error);
+  async function imported(): Promise<void> {
+    await Promise.all([read(), record.load()]);
+    showsRecord = true;
+  }
+  async function submit(): Promise<void> {
+    // Submitting shows the notes to colleagues, so they go first.
+    if (!(await notebook.flush())) throw new Error(rating.notSavedYet);
+    await sheet.submit();
+    dialog = null;
+    announce(rating.isIn);
+    // The server does this by itself only once the appointment is over.
+    if (isDue) {
+      interview = await markHeld(id).catch((error: unknown) => {
+        toast.show(s.notMarkedHeld(saying(error)));
+        return interview;
+      });
     }
-  }
-
-  function nameOf(person: Id): string {
-    return members.find(({ person_id }) => person_id === person)?.display_name ?? s.colleague;
+    void readTasks();
+    void record.load();
   }
   function who(competency: string): string {
-    return partOf(kit, competency)
-      .map((person) => (person === me ? s.yours : nameOf(person)))
-      .join(', ');
+    const names = partOf(kit, competency).map((person) =>
+      person === me ? rating.yours : nameIn(interview?.members ?? [], person),
+    );
+    return names.join(', ');
   }
 </script>
 
-<div class="stack wide">
-  <PageHead
-    title={interview ? s.titleOf(candidates || interview.title) : s.title}
-    {...interview && candidates ? { about: interview.title } : {}}
-  >
-    {#if running}<a class="button" href="/rooms/{id}">{s.toRoom}</a>{/if}
-    {#if interview && interview.state !== 'cancelled'}
-      {@const shown = interview}
-      <Lazy load={() => import('../transcripts/ImportTranscript.svelte')}>
-        {#snippet children(Import)}<Import interview={shown} onimported={read} />{/snippet}
-      </Lazy>
+<div class="page">
+  <PageHead title={interview ? rating.titleOf(candidates || interview.title) : rating.title}>
+    {#if interview && !problem}
+      {#if candidates}<span class="soft position">{interview.title}</span>{/if}
+      {#if interview.state !== 'cancelled'}
+        <ImportTranscript bind:this={importer} {interview} onimported={imported} />
+      {/if}
+      {#if interview.state === 'live'}<Button href="/rooms/{id}">{rating.toRoom}</Button>{/if}
+      {#if isDue}<Button onclick={() => (dialog = 'held')}>{heldText.mark}</Button>{/if}
+      <Button aria-expanded={showsRecord} onclick={() => (showsRecord = !showsRecord)}>
+        {record.value?.hasCode ? s.recordWithCode : s.record}
+      </Button>
+      <ActionMenu name={s.more} {actions} />
     {/if}
-    {#if sheet.card?.state === 'submitted'}<Print />{/if}
   </PageHead>
-  {#if trouble}
-    <Notice kind="bad" text={trouble}>
-      {#if missing}<a class="button" href="/">{t.missing.home}</a>
-      {:else}<button class="button" type="button" onclick={read}>{t.retry}</button>{/if}
+  {#if problem}
+    <Notice kind="bad" text={problem}>
+      {#if isMissing}<Button href="/">{t.missing.home}</Button>
+      {:else}<Button onclick={read}>{t.retry}</Button>{/if}
     </Notice>
   {:else if !kit}
     <p class="soft" role="status">{t.loading}</p>
   {:else}
-    <div class="columns">
-      <div class="card"><Scorecard {sheet} interview={id} {who} /></div>
-      <div class="beside new-page">
-        {#if unheard}
-          <Notice kind="bad" text={unheard}>
-            <button class="button" type="button" onclick={listen}>{t.retry}</button>
-          </Notice>
-        {:else if view}
-          <Transcript lines={view.lines} notes={[...notes, ...(left?.items ?? [])]} {nameOf} {sheet} />
-        {:else}
-          <p class="soft" role="status">{t.loading}</p>
-        {/if}
-      </div>
+    <div class="sides" class:split={showsRecord}>
+      {#if showsRecord}
+        <div class="record new-page">
+          <Loaded resource={record}>
+            {#snippet children(found)}
+              <Lazy load={() => import('../debrief/RecordTabs.svelte')}>
+                {#snippet children(RecordTabs)}
+                  <RecordTabs record={found} {sheet} unsent={left?.items ?? []} />
+                {/snippet}
+              </Lazy>
+            {/snippet}
+          </Loaded>
+        </div>
+      {/if}
+      <Scorecard
+        bind:this={form}
+        {sheet}
+        interview={id}
+        {who}
+        {notebook}
+        {topics}
+        onsubmit={() => (dialog = 'submit')}
+      />
     </div>
   {/if}
 </div>
 
+<Decline {sheet} bind:open={declining} />
+{#if dialog === 'submit'}
+  <SubmitCard {remark} {submit} onclose={() => (dialog = null)} />
+{:else if dialog === 'held'}
+  <MarkHeld interview={id} onheld={read} onclose={() => (dialog = null)} />
+{/if}
+
 <style>
-  .columns {
+  .page {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s2);
+  }
+  .position {
+    max-width: 20rem;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .sides {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--s6);
   }
-  @media (min-width: 64rem) {
-    .columns {
-      grid-template-columns: minmax(0, 1fr) minmax(0, 28rem);
+  @media screen and (min-width: 64rem) {
+    /* The form's own bar ends the page, which leaves the first screen to the ratings. */
+    .page {
+      margin-block: calc(-1 * var(--s3)) calc(-1 * var(--s7));
     }
-    .beside {
+    .split {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+    .record {
       position: sticky;
-      inset-block-start: var(--s5);
+      inset-block-start: var(--s2);
       align-self: start;
+      order: 1;
+      max-height: calc(100dvh - var(--s4));
+      padding: var(--s1);
+      overflow-y: auto;
+    }
+  }
+  @media print {
+    .record {
+      order: 1;
     }
   }
 </style>

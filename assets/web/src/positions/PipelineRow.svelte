@@ -4,6 +4,8 @@
   import { type PipelineRow, SELECTION_MAX, type Stage } from '../api/pipeline.ts';
   import { date, dateTime } from '../formats.ts';
   import Menu from '../parts/Menu.svelte';
+  import { isOverdue, mayBeHeld } from '../schedule/held.ts';
+  import { heldText } from '../strings/held.ts';
   import { pipelineText as p } from '../strings/pipeline.ts';
   import { positions as s } from '../strings/positions.ts';
   import {
@@ -37,6 +39,7 @@
   let open = $derived(position.state === 'open');
   let selected = $derived(table.isSelected(row));
   let current = $derived(currentInterview(row));
+  let overdue = $derived(current && isOverdue(current.state, current.starts_at, Date.now()));
   let held = $derived(row.interviews.filter((one) => one.state !== 'cancelled'));
   let contested = $derived(held.reduce((sum, one) => sum + one.contested, 0));
   let waits = $derived(open && needsScheduling(row));
@@ -66,7 +69,11 @@
     <span class="email">{row.email}</span>
   </th>
   <td class="stage">
-    <span class="badge {TONES[row.stage] ?? ''}">{p.stages[row.stage]}</span>
+    {#if overdue && row.stage === 'scheduled'}
+      <span class="badge warn">{heldText.overdue}</span>
+    {:else}
+      <span class="badge {TONES[row.stage] ?? ''}">{p.stages[row.stage]}</span>
+    {/if}
     {#if row.stage === 'awaiting_scorecards' && current}
       <span class="soft cards">{s.people.cards(current.cards.submitted, current.cards.due)}</span>
     {/if}
@@ -100,6 +107,13 @@
           href="/debriefs/{current.interview_id}"
           aria-label={s.people.debriefOf(name, round)}>{s.people.debrief}</a
         >
+      {:else if current && overdue}
+        <button
+          class="button"
+          type="button"
+          aria-label={heldText.markNamed(name)}
+          onclick={() => actions.markHeld(current)}>{heldText.mark}</button
+        >
       {:else if current}
         <a
           class="button"
@@ -126,6 +140,12 @@
             {#if isUpcoming(one)}
               {@const text = s.people.change(titleOf(one.round))}
               {@render item(text, () => actions.reschedule(row, one))}
+              {#if one === current && overdue}
+                <a class="item" href="/rooms/{one.interview_id}">{s.people.room}</a>
+              {:else if mayBeHeld(one.state, one.starts_at, Date.now())}
+                {@const mark = heldText.markNamed(titleOf(one.round))}
+                {@render item(mark, () => actions.markHeld(one))}
+              {/if}
             {:else if one.state === 'finished' && (one !== current || row.status)}
               <a class="item" href="/debriefs/{one.interview_id}"
                 >{s.people.debrief}: {titleOf(one.round)}</a

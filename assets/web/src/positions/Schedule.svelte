@@ -2,13 +2,17 @@
      the next candidate who waits. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { saying } from '../api/client.ts';
   import type { Appointment, Position } from '../api/hiring.ts';
   import Field from '../parts/Field.svelte';
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
+  import Notice from '../parts/Notice.svelte';
   import { type Panel, scheduleApi } from '../schedule/api.ts';
+  import { markHeld } from '../schedule/held.ts';
   import PanelFields from '../schedule/PanelFields.svelte';
   import { session } from '../session.svelte.ts';
+  import { heldText } from '../strings/held.ts';
   import { positions as s } from '../strings/positions.ts';
   import { t } from '../strings.ts';
   import { areSent, leadOf, newDraft, readDraft } from './appointment.ts';
@@ -36,12 +40,19 @@
   let panel = $state<Panel>({ interviewers: [], lead: session.me?.id ?? '' });
   let draft = $state(newDraft(0));
   let made = $state.raw<{ name: string; appointment: Appointment } | null>(null);
+  // For an interview in the past: why it could not be marked as held, if it could not.
+  let logged = $state.raw<{ problem: string } | null>(null);
   let said = $state<HTMLElement>();
 
   let ordered = $derived([...position.people].sort(byName));
   let waiting = $derived(ordered.filter((one) => roundToSchedule(one, position.rounds)));
   let others = $derived(ordered.filter((one) => !waiting.includes(one)));
   let read = $derived(readDraft(draft, zones, Date.now()));
+  let labels = $derived(
+    read.isLogged
+      ? { idle: heldText.log, busy: heldText.logging }
+      : { idle: s.appointment.schedule, busy: s.appointment.scheduling },
+  );
 
   untrack(() => takeCandidate(person));
 
@@ -62,6 +73,7 @@
 
   async function send(): Promise<void> {
     if (!read.body) return;
+    const { isLogged } = read;
     const appointment = await scheduleApi.create(position.id, {
       ...read.body,
       candidate,
@@ -70,9 +82,21 @@
       lead: leadOf(panel),
     });
     const name = position.people.find((one) => one.person_id === candidate)?.display_name ?? '';
+    logged = isLogged ? await log(appointment.interview_id) : null;
     made = { name, appointment };
     await onmade();
     await tick();
+    said?.focus();
+  }
+  function log(interview: string): Promise<{ problem: string }> {
+    return markHeld(interview).then(
+      () => ({ problem: '' }),
+      (error: unknown) => ({ problem: saying(error) }),
+    );
+  }
+  async function logAgain(interview: string): Promise<void> {
+    logged = await log(interview);
+    await onmade();
     said?.focus();
   }
   // Day, zone and link stay: whoever plans one interview often plans the next one beside it.
@@ -85,9 +109,22 @@
 
 {#if made}
   {@const after = waiting.find((one) => one.person_id !== candidate)}
-  {@const primary = areSent(made.appointment)}
-  <p class="said" tabindex="-1" bind:this={said}><strong>{s.letters.made(made.name)}</strong></p>
-  <Letters appointment={made.appointment} fresh />
+  {@const primary = logged !== null || areSent(made.appointment)}
+  {@const { interview_id, people } = made.appointment}
+  {#if logged?.problem}
+    <Notice kind="bad" text={heldText.notMarked(made.name, logged.problem)}>
+      <button class="button" type="button" onclick={() => logAgain(interview_id)}>{t.retry}</button>
+    </Notice>
+  {:else}
+    <p class="said" tabindex="-1" bind:this={said}>
+      <strong>{logged ? heldText.logged(made.name) : s.letters.made(made.name)}</strong>
+    </p>
+  {/if}
+  {#if !logged}
+    <Letters appointment={made.appointment} fresh />
+  {:else if people.some((one) => one.person_id === session.me?.id)}
+    <p><a href="/scorecards/{interview_id}">{heldText.rate}</a></p>
+  {/if}
   <div class="row end">
     {#if after}
       <button class="button" type="button" onclick={onclose}>{s.letters.done}</button>
@@ -147,10 +184,11 @@
     {/if}
     <AppointmentFields bind:draft {read} {zones} {form} />
     <PanelFields bind:panel {colleagues} others={[candidate]} {read} {form} />
+    {#if read.isLogged}<Notice text={heldText.logAbout} />{/if}
     <div class="row end">
       <button class="button" type="button" onclick={onclose}>{t.cancel}</button>
       <button class="button primary" type="submit" aria-disabled={form.busy}
-        >{form.busy ? s.appointment.scheduling : s.appointment.schedule}</button
+        >{form.busy ? labels.busy : labels.idle}</button
       >
     </div>
   </form>

@@ -6,6 +6,7 @@ export interface PipelineActions {
   // Opens the scheduling dialog for the first, and then offers the others in turn.
   schedule: (rows: readonly PipelineRow[]) => void;
   reschedule: (row: PipelineRow, interview: Meeting) => void;
+  markHeld: (interview: Meeting) => void;
   setStatus: (rows: readonly PipelineRow[], status: Status) => void;
   reinstate: (rows: readonly PipelineRow[]) => void;
   email: (rows: readonly PipelineRow[]) => void;

@@ -2,6 +2,7 @@
 import type { Appointment, AppointmentText, Letter } from '../api/hiring.ts';
 import type { Panel } from '../schedule/api.ts';
 import { scheduleText } from '../schedule/strings.ts';
+import { heldText } from '../strings/held.ts';
 import { positions as s } from '../strings/positions.ts';
 import { t } from '../strings.ts';
 import { ownZone } from '../visit/when.ts';
@@ -20,6 +21,8 @@ export interface DraftRead {
   zone: string | null;
   moment: Moment | null;
   minutes: number | null;
+  // Whether it is a new appointment that has ended, and is logged instead of scheduled.
+  isLogged: boolean;
   // By the names of the fields, which are the server's where it has them.
   checks: Record<string, string | undefined>;
   // Null while a check stands in the way.
@@ -77,8 +80,11 @@ export function readDraft(
   const minutes = wholeNumber(draft.minutes);
   const place = draft.place.trim();
   const over = !kept && moment !== null && Date.parse(moment.at) <= now;
+  const isNew = saved === undefined;
+  const isLogged = isNew && over && Date.parse(moment.at) + (minutes ?? 0) * 60_000 <= now;
+  const tooEarly = isNew ? heldText.stillRunning : s.appointment.over;
   const checks = {
-    starts_at: draft.date === '' ? t.required : over ? s.appointment.over : undefined,
+    starts_at: draft.date === '' ? t.required : over && !isLogged ? tooEarly : undefined,
     time: draft.time === '' ? t.required : undefined,
     time_zone: zone ? undefined : scheduleText.badZone,
     minutes: minutes ? undefined : s.appointment.badMinutes,
@@ -91,5 +97,5 @@ export function readDraft(
     wrong || !moment || !minutes || !time_zone
       ? null
       : { starts_at: moment.at, minutes, time_zone, place: place || null };
-  return { zone, moment, minutes, checks, body };
+  return { zone, moment, minutes, isLogged, checks, body };
 }

@@ -1,130 +1,139 @@
-<!-- One's own scorecard: written, looked over, submitted, or declined. It shows nothing of others. -->
+<!-- The reader's scorecard as a draft, submitted or declined. It shows nothing of other raters. -->
 <script lang="ts">
   import { tick } from 'svelte';
+  import type { Notebook } from '../notebook/notebook.svelte.ts';
+  import type { Topic } from '../notebook/topics.ts';
   import Lazy from '../parts/Lazy.svelte';
   import Notice from '../parts/Notice.svelte';
-  import { rating as s } from '../strings/rating.ts';
+  import { rating } from '../strings/rating.ts';
+  import { scorecardText as s } from '../strings/scorecard.ts';
   import { t } from '../strings.ts';
+  import Button from '../ui/Button.svelte';
   import type { Sheet } from './card.svelte.ts';
   import CardFields from './CardFields.svelte';
+  import { gaps, restUnassessed } from './edits.ts';
+  import SaveState from './SaveState.svelte';
 
   interface Props {
     sheet: Sheet;
     interview: string;
-    // Who looks at a competency, in words.
+    // Who assesses a competency, in words.
     who: (competency: string) => string;
-    // While the interview runs it is written, and submitted afterwards.
+    notebook?: Notebook;
+    topics?: readonly Topic[];
+    // In the room it is only written. It is submitted on its own page.
     running?: boolean;
+    // Called when the reader wants to submit a complete scorecard.
+    onsubmit?: () => void;
   }
-  let { sheet, interview, who, running = false }: Props = $props();
+  let { sheet, interview, who, notebook, topics = [], running = false, onsubmit }: Props = $props();
   let box = $state<HTMLElement>();
-  let reviewing = $state(false);
-  let declining = $state(false);
+  // What is missing is marked only after an attempt to submit.
+  let attempted = $state(false);
+  let hasPrivateNote = $state(false);
   let card = $derived(sheet.card);
-  let troubled = $derived(sheet.saving === 'trying' || sheet.saving === 'refused');
+  let missing = $derived(card && attempted ? gaps(card, sheet.competencies) : []);
+  let unrated = $derived(card && attempted ? restUnassessed(card, sheet.competencies) : []);
+  let errors = $derived({
+    ...Object.fromEntries(missing.map(({ field, detail }) => [field, detail])),
+    ...sheet.errors,
+  });
 
-  async function write(field?: string): Promise<void> {
-    reviewing = false;
+  // The field stays when its text is deleted.
+  $effect(() => {
+    if (card?.private_note) hasPrivateNote = true;
+  });
+
+  export function addPrivateNote(): void {
+    hasPrivateNote = true;
+    void focus('private_note');
+  }
+  async function focus(field: string): Promise<void> {
     await tick();
-    const place = box?.querySelector<HTMLElement>(
-      field ? `[data-field="${CSS.escape(field)}"]` : 'input, textarea',
-    );
-    place?.focus();
+    box?.querySelector<HTMLElement>(`[data-field="${CSS.escape(field)}"]`)?.focus();
+  }
+  function submit(): void {
+    attempted = true;
+    if (missing[0]) void focus(missing[0].field);
+    else onsubmit?.();
+  }
+  function markRest(): void {
+    sheet.edit({ ratings: unrated });
+    void focus(missing[0]?.field ?? 'submit');
   }
 </script>
 
-<div class="stack wide" bind:this={box}>
+<div bind:this={box}>
   {#if card?.state === 'submitted'}
     {@const submitted = card}
     <Lazy load={() => import('./Submitted.svelte')}>
       {#snippet children(Submitted)}
-        <Submitted {sheet} card={submitted} {interview} {who} fresh={reviewing} />
+        <Submitted {sheet} card={submitted} {interview} {who} fresh={attempted} />
       {/snippet}
     </Lazy>
   {:else if card?.state === 'declined'}
     <section class="stack tight">
-      <h2>{s.declined}</h2>
-      {#if card.declined_because}<p>{s.declinedBecause(card.declined_because)}</p>{/if}
-      {#if !running}<p><a class="button primary" href="/">{s.home}</a></p>{/if}
+      <h2>{rating.declined}</h2>
+      {#if card.declined_because}<p>{rating.declinedBecause(card.declined_because)}</p>{/if}
+      {#if !running}<p><Button variant="primary" href="/">{rating.home}</Button></p>{/if}
     </section>
-  {:else if card && reviewing}
-    {@const draft = card}
-    <Lazy load={() => import('./CardReview.svelte')}>
-      {#snippet children(CardReview)}<CardReview {sheet} card={draft} onback={write} />{/snippet}
-    </Lazy>
   {:else if card}
-    <p class="soft">{s.alone}{#if running}{' '}{s.later}{/if}</p>
+    {#if notebook?.unread}
+      <Notice kind="warn" text={s.notesUnread}>
+        <Button onclick={() => void notebook.refresh()}>{t.retry}</Button>
+      </Notice>
+    {/if}
     <CardFields
       {card}
-      privateNote={card.private_note}
+      privateNote={hasPrivateNote ? card.private_note : null}
       competencies={sheet.competencies}
       {who}
-      errors={sheet.errors}
+      {errors}
+      {notebook}
+      {topics}
       onedit={(edits) => sheet.edit(edits)}
       onaim={(competency) => (sheet.aim = competency)}
     />
-    {#if !running}
-      <div>
-        <button class="button quiet" type="button" onclick={() => (declining = true)}
-          >{s.cannot}</button
-        >
-      </div>
-    {/if}
+    <div class="bar row no-print" class:running>
+      <SaveState {sheet} {notebook} />
+      {#if running}
+        <p class="small soft end">{rating.later}</p>
+      {:else}
+        <p class="small missing end" role="status">
+          {missing.length > 0 ? s.missing(missing.length) : ''}
+        </p>
+        {#if unrated.length > 0}<Button onclick={markRest}>{rating.markRest}</Button>{/if}
+        <Button variant="primary" data-field="submit" onclick={submit}>{s.submit}</Button>
+      {/if}
+    </div>
   {:else if sheet.trouble}
     <Notice kind={sheet.denied ? 'info' : 'bad'} text={sheet.trouble}>
-      {#if !sheet.denied}
-        <button class="button" type="button" onclick={() => void sheet.load()}>{t.retry}</button>
-      {:else if !running}
-        <a class="button" href="/">{s.home}</a>
-      {/if}
+      {#if !sheet.denied}<Button onclick={() => void sheet.load()}>{t.retry}</Button>
+      {:else if !running}<Button href="/">{rating.home}</Button>{/if}
     </Notice>
   {:else}
     <p class="soft" role="status">{t.loading}</p>
   {/if}
-
-  {#if sheet.writable}
-    <!-- In sight wherever somebody writes. Only trouble is read out: every pause saves. -->
-    <div
-      class="bar row apart no-print"
-      class:empty={reviewing ? !troubled : running && !sheet.saving}
-      data-saving={sheet.saving}
-    >
-      <div class="small" role="status">
-        {#if sheet.saving && troubled}
-          <p>
-            {s.saving[sheet.saving]}{#if sheet.refusal}: {sheet.refusal}{/if}
-            {#if !sheet.kept}{s.keepOpen}{/if}
-          </p>
-        {/if}
-      </div>
-      {#if sheet.saving && !troubled}<p class="small soft">{s.saving[sheet.saving]}</p>{/if}
-      {#if !running && !reviewing}
-        <button class="button primary" type="button" onclick={() => (reviewing = true)}
-          >{s.review}</button
-        >
-      {/if}
-    </div>
-  {/if}
 </div>
-{#if !running}
-  <Lazy load={() => import('./Decline.svelte')}>
-    {#snippet children(Decline)}<Decline {sheet} bind:open={declining} />{/snippet}
-  </Lazy>
-{/if}
 
 <style>
   .bar {
-    padding-block: var(--s3);
+    row-gap: var(--s1);
+    padding-block: var(--s2);
     border-block-start: 1px solid var(--line);
+    background: var(--paper);
+  }
+  .running {
     background: var(--card);
   }
-  .empty {
-    display: none;
-  }
-  .bar > button {
+  .end {
     margin-inline-start: auto;
   }
-  /* Where there is room for it, and over no field that has the focus. */
+  .missing {
+    color: var(--bad);
+    font-weight: 530;
+  }
+  /* It stays in sight where there is room for it, and never covers the field with the focus. */
   @media (min-height: 40rem) {
     .bar {
       position: sticky;
@@ -134,11 +143,5 @@
     div :global(:is(input, textarea, button)) {
       scroll-margin-block-end: 6rem;
     }
-  }
-  [data-saving='trying'],
-  [data-saving='refused'] {
-    padding-inline: var(--s3);
-    border-color: var(--warn);
-    background: var(--warn-soft);
   }
 </style>

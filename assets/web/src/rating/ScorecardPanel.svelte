@@ -1,20 +1,40 @@
-<!-- The reader's scorecard in the side panel of the room. -->
+<!-- The reader's draft scorecard in the room, with their notes and ticks. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { hiring } from '../api/hiring.ts';
+  import { api } from '../api/routes.ts';
+  import type { Question } from '../api/types.ts';
   import type { Notebook } from '../notebook/notebook.svelte.ts';
+  import { topicsOf } from '../notebook/topics.ts';
   import { session } from '../session.svelte.ts';
+  import Loaded from '../ui/Loaded.svelte';
+  import { Resource } from '../ui/resource.svelte.ts';
   import { Sheet } from './card.svelte.ts';
   import Scorecard from './Scorecard.svelte';
 
-  let { interviewId }: { interviewId: string; notebook: Notebook } = $props();
+  interface Props {
+    interviewId: string;
+    notebook: Notebook;
+    // The room's questions. Without them, those that were asked when the panel opened.
+    questions?: readonly Question[];
+    // An open scorecard that the room also adds quotes to.
+    sheet?: Sheet;
+  }
+  let { interviewId, notebook, questions, sheet: shared }: Props = $props();
   const id = untrack(() => interviewId);
-  const sheet = new Sheet(id, session.me?.id ?? '');
-
-  onMount(() => {
-    void hiring.interviewKit(id).then((kit) => sheet.takeKit(kit));
-    return sheet.open();
+  const sheet = untrack(() => shared) ?? new Sheet(id, session.me?.id ?? '');
+  const plan = new Resource(async () => {
+    const [kit, interview] = await Promise.all([hiring.interviewKit(id), api.interview(id)]);
+    sheet.takeKit(kit);
+    return { kit, questions: interview.questions };
   });
+
+  onMount(() => (shared ? undefined : sheet.open()));
 </script>
 
-<Scorecard {sheet} interview={id} who={() => ''} running />
+<Loaded resource={plan}>
+  {#snippet children(loaded)}
+    {@const topics = topicsOf(loaded.kit, questions ?? loaded.questions, notebook.questionIds)}
+    <Scorecard {sheet} interview={id} who={() => ''} {notebook} {topics} running />
+  {/snippet}
+</Loaded>

@@ -2,7 +2,7 @@
 import type { Card, CardPatch, Competency, Rating } from '../api/hiring.ts';
 import type { FieldProblem, Time } from '../api/types.ts';
 import { clock } from '../formats.ts';
-import { rating as s } from '../strings/rating.ts';
+import { scorecardText as s } from '../strings/scorecard.ts';
 
 export type Ratings = NonNullable<CardPatch['ratings']>;
 
@@ -56,12 +56,12 @@ export function changes(before: Card, after: Card): Omit<CardPatch, 'private_not
 
 // What stands in the way of submitting, with the same names of fields as the server has for them.
 export function gaps(card: Card, competencies: readonly Competency[]): FieldProblem[] {
-  const found = competencies.flatMap(({ id, name }): FieldProblem[] => {
+  const found = competencies.flatMap(({ id }): FieldProblem[] => {
     const { rating, not_assessed, evidence } = ratingOf(card, id);
     if (not_assessed) return [];
-    if (rating === null) return [{ field: `ratings.${id}`, detail: s.noLevel(name) }];
+    if (rating === null) return [{ field: `ratings.${id}`, detail: s.noLevel }];
     if (evidence.trim() !== '') return [];
-    return [{ field: `ratings.${id}.evidence`, detail: s.noEvidence(name) }];
+    return [{ field: `ratings.${id}.evidence`, detail: s.noEvidence }];
   });
   if (card.recommendation) return found;
   return [...found, { field: 'recommendation', detail: s.noRecommendation }];

@@ -1,6 +1,7 @@
 <!-- The rubric of one answer: what a check found, with quotes. -->
 <script lang="ts">
   import type { Content, Point } from '../api/types.ts';
+  import { inInterviewerVoice } from '../notebook/voice.ts';
   import { content as s } from '../strings/content.ts';
   import { slice } from './spans.ts';
 
@@ -9,8 +10,11 @@
     // The answer that the quotes are from.
     text: string;
     level?: 3 | 4;
+    // Whether interviewers read it, and not the person who answered.
+    neutral?: boolean;
   }
-  let { content, text, level = 3 }: Props = $props();
+  let { content, text, level = 3, neutral = false }: Props = $props();
+  const worded = (point: string): string => (neutral ? inInterviewerVoice(point) : point);
 
   function label(point: Point): string {
     if (point.status === 'contradicted') return s.contradicted;
@@ -24,7 +28,7 @@
     {#each content.red_flags ?? [] as flag, n (n)}
       <li data-red-flag>
         <span class="badge warn">{s.contradicted}</span>
-        {s.redFlag(flag.text)}
+        {s.redFlag(worded(flag.text))}
         <q class="small soft">{slice(text, flag.from, flag.to)}</q>
       </li>
     {/each}
@@ -32,13 +36,13 @@
       <li data-point={point.status}>
         {#if point.status !== 'unknown'}
           <span class="badge {point.status === 'covered' ? 'good' : 'warn'}">{label(point)}</span>
-          {point.text}
+          {worded(point.text)}
           {#if !point.answer_id && point.from !== undefined && point.to !== undefined}
             <q class="small soft">{slice(text, point.from, point.to)}</q>
           {/if}
         {:else}
           {#if content.score !== null}<span class="badge">{s.unconfirmed}</span>{/if}
-          {point.text}
+          {worded(point.text)}
         {/if}
       </li>
     {/each}

@@ -182,7 +182,12 @@
             }
           />
           {#if item.analysis?.content?.points.length}
-            <KeyPoints content={item.analysis.content} text={item.answer.text} level={4} />
+            <KeyPoints
+              content={item.analysis.content}
+              text={item.answer.text}
+              level={4}
+              neutral={report.kind === 'live'}
+            />
           {/if}
         </article>
       {/each}

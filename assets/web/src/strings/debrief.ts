@@ -109,7 +109,6 @@ export const debrief = {
 
   conversation: {
     title: 'Notes and transcript',
-    notesOnly: 'Notes only',
     notesHidden: 'The interviewers’ notes appear here together with the scorecards.',
     running: 'Questions and submitted answers so far. To follow what is said, join the interview.',
   },

@@ -15,6 +15,4 @@ export const notebook = {
     refused: 'Not saved',
   },
   keepOpen: 'Keep this page open until your notes are saved.',
-  heard: 'Heard: ',
-  notHeard: 'Not ticked: ',
 };

@@ -22,6 +22,14 @@ export const transcripts = {
   percent: (share: number): string => `${Math.floor(100 * share)}%`,
   waiting: 'The recording is transcribed. Check who is who.',
   discard: 'Discard recording',
+  notDiscarded: (cause: string): string => `The recording was not discarded. ${cause}`,
+  discarded: 'The recording was discarded.',
+  review: 'Review',
+  regroupWarning:
+    'Changing the number of voices sorts all lines again, and resets the people and ' +
+    'corrections that you chose.',
+  regroup: (count: number): string => `Reset and use ${count === 1 ? '1 voice' : `${count} voices`}`,
+  keepVoices: 'Keep my choices',
   speaker: (n: number): string => `Speaker ${n + 1}`,
   speakerCount: 'Number of voices',
   speakerCountAbout:
@@ -41,11 +49,11 @@ export const transcripts = {
   personNeeded: 'Choose a person, or leave these lines out.',
   leaveOut: 'Leave these lines out',
   nothingLeft: 'Choose a person for at least one speaker.',
-  finish: 'Mark the interview as finished',
+  finish: 'Mark the interview as held',
   submit: 'Import',
   importing: 'Importing…',
   done: (count: number): string => `${lines(count)} imported.`,
-  notFinished: 'The interview could not be marked as finished. Finish it in the room.',
+  notFinished: 'The interview could not be marked as held. Choose “Mark as held” to try again.',
   // By the code of the server's refusal.
   refused: {
     'access.denied':

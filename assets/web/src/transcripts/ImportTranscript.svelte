@@ -1,5 +1,5 @@
-<!-- For interviewers: a button and a dialog that import the transcript or recording of an
-     interview held elsewhere, with a step that maps its speakers to members. -->
+<!-- For interviewers: a dialog that imports the transcript or recording of an interview held
+     elsewhere, with a step that maps its speakers to members. `begin` opens it. -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { ApiError, post, saying } from '../api/client.ts';
@@ -9,7 +9,8 @@
   import { type Checks, Form } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Modal from '../parts/Modal.svelte';
-  import { session } from '../session.svelte.ts';
+  import Notice from '../parts/Notice.svelte';
+  import { markHeld } from '../schedule/held.ts';
   import { transcripts as s } from '../strings/transcripts.ts';
   import { t } from '../strings.ts';
   import { isRecording, RecordingImport } from './recording.svelte.ts';
@@ -17,7 +18,7 @@
   import { suggest } from './speakers.ts';
 
   interface Props {
-    interview: Pick<Interview, 'id' | 'members' | 'owner' | 'state'>;
+    interview: Pick<Interview, 'id' | 'members' | 'state'>;
     onimported?: () => void;
   }
   let { interview, onimported }: Props = $props();
@@ -34,12 +35,15 @@
   let fileError = $state('');
   let finish = $state(true);
   let result = $state('');
+  // The lines' speakers as the server found them, to detect corrections.
+  let detected = $state.raw<number[]>([]);
+  // The number of voices that was chosen and awaits confirmation.
+  let regrouping = $state<number | null>(null);
 
   let path = $derived(`/interviews/${encodeURIComponent(interview.id)}`);
   let people = $derived(interview.members.filter(({ part }) => part !== 'observer'));
-  let isPending = $derived(interview.state === 'scheduled' || interview.state === 'lobby');
   // Otherwise an interview that was never started here would be cancelled as abandoned.
-  let mayFinish = $derived(isPending && interview.owner === session.me?.id);
+  let mayFinish = $derived(interview.state === 'scheduled' || interview.state === 'lobby');
 
   const recording = new RecordingImport(() => `${path}/recording`);
   let status = $derived(recording.status);
@@ -47,16 +51,19 @@
     status?.state === 'uploading' || status?.state === 'transcribing' ? s[status.state] : '',
   );
   let nameOf = $derived(new Map(people.map((one) => [one.person_id, one.display_name])));
+  let hasChoices = $derived(
+    lines.some(({ speaker }, n) => speaker !== detected[n]) || speakers.some(({ person }) => person),
+  );
 
   onMount(() => {
     void transcribe(recording.resume());
     return () => recording.stop();
   });
 
-  function begin(): void {
+  export function begin(): void {
     // A recording is still there when the dialog is opened again.
     if (!status) [file, speakers, lines, fileError] = [undefined, [], [], ''];
-    [form.errors, form.problem, result, open] = [{}, null, '', true];
+    [form.errors, form.problem, result, regrouping, open] = [{}, null, '', null, true];
   }
   function explained(error: unknown, ofRecording: boolean): string | undefined {
     if (!(error instanceof ApiError)) return undefined;
@@ -65,8 +72,14 @@
   async function choose(chosen: File | undefined): Promise<void> {
     [file, speakers, lines, fileError, reading] = [chosen, [], [], '', chosen !== undefined];
     form.errors = {};
-    if (status) await recording.discard();
-    else recording.stop();
+    const hadRecording = status !== undefined;
+    recording.stop();
+    try {
+      if (hadRecording) await recording.discard();
+    } catch (error) {
+      [file, reading, form.problem] = [undefined, false, { text: s.notDiscarded(saying(error)) }];
+      return transcribe(recording.resume());
+    }
     if (chosen) await (isRecording(chosen) ? transcribe(recording.upload(chosen)) : preview(chosen));
     if (file === chosen) reading = false;
   }
@@ -90,6 +103,7 @@
       const done = await step;
       if (!done) return;
       [lines, fileError] = [done.lines, done.detail ? sentence(done.detail) : ''];
+      detected = lines.map(({ speaker }) => speaker);
       const count = lines.reduce((most, { speaker }) => Math.max(most, speaker + 1), 0);
       speakers = Array.from({ length: count }, (_, n) => {
         const own = lines.filter(({ speaker }) => speaker === n).map(({ text }) => text);
@@ -106,8 +120,34 @@
     return `${detail.charAt(0).toUpperCase()}${detail.slice(1).replaceAll('`', '')}.`;
   }
   async function discard(): Promise<void> {
-    [file, speakers, lines, reading, open] = [undefined, [], [], false, false];
-    await recording.discard();
+    form.problem = null;
+    try {
+      await recording.discard();
+    } catch (error) {
+      form.problem = { text: s.notDiscarded(saying(error)) };
+      return;
+    }
+    [file, speakers, lines, reading, open, result] = [undefined, [], [], false, false, s.discarded];
+  }
+  function chooseVoices(count: number): void {
+    regrouping = count === status?.speakers ? null : count;
+    if (!hasChoices) void regroup();
+  }
+  // After a failure, the lines and corrections are as they were.
+  async function regroup(): Promise<void> {
+    if (regrouping === null) return;
+    form.problem = null;
+    try {
+      const done = await recording.regroup(regrouping);
+      await transcribe(Promise.resolve(done));
+    } catch (error) {
+      form.problem = { text: explained(error, true) ?? saying(error) };
+    }
+    closeWarning();
+  }
+  function closeWarning(): void {
+    regrouping = null;
+    document.querySelector<HTMLElement>(`#transcript-${uid} [name="voices"]`)?.focus();
   }
   function checks(): Checks {
     if (speakers.length === 0) {
@@ -139,20 +179,16 @@
       throw text ? new Error(text) : error;
     });
     let text = s.done(count);
-    if (mayFinish && finish) {
-      await post(`${path}/start`)
-        .then(() => post(`${path}/finish`))
-        .catch(() => (text += ` ${s.notFinished}`));
-    }
+    if (mayFinish && finish) await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
     [open, result] = [false, text];
     onimported?.();
   }
 </script>
 
-<button class="button" type="button" onclick={begin}>{s.open}</button>
 <span class="small" role="status">
   {#if !open}{result || work || (lines.length > 0 ? s.waiting : status?.detail && fileError)}{/if}
 </span>
+{#if status}<button class="button" type="button" onclick={begin}>{s.review}</button>{/if}
 
 <Modal bind:open title={s.open}>
   <p>{s.about}</p>
@@ -162,7 +198,6 @@
     novalidate
     onsubmit={(event) => form.submit(event, checks(), send)}
   >
-    <FormTrouble {form} />
     <!-- After a reload, the file that is waiting cannot be shown in the field. -->
     {#if file || lines.length === 0}
       <Field
@@ -200,13 +235,20 @@
           <select
             {...wiring}
             class="input"
-            value={status.speakers}
-            onchange={(event) => transcribe(recording.regroup(Number(event.currentTarget.value)))}
+            bind:value={() => regrouping ?? status.speakers, chooseVoices}
           >
             {#each { length: status.speakers_max }, n}<option value={n + 1}>{n + 1}</option>{/each}
           </select>
         {/snippet}
       </Field>
+      {#if regrouping !== null && hasChoices}
+        <Notice kind="warn" text={s.regroupWarning}>
+          <div class="row">
+            <button class="button" type="button" onclick={regroup}>{s.regroup(regrouping)}</button>
+            <button class="button" type="button" onclick={closeWarning}>{s.keepVoices}</button>
+          </div>
+        </Notice>
+      {/if}
     {/if}
     {#each speakers as speaker, n (speaker.label)}
       <Field
@@ -236,6 +278,8 @@
       <label class="finish"><input type="checkbox" bind:checked={finish} /> {s.finish}</label>
     {/if}
   </form>
+  <!-- Beside the buttons, because the form may be longer than the window. -->
+  <FormTrouble {form} />
   {#snippet acts()}
     {#if status}
       <button class="button" type="button" onclick={discard}>{s.discard}</button>

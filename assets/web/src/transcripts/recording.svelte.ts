@@ -72,10 +72,14 @@ export class RecordingImport {
     this.status = undefined;
   }
 
+  // Rejects if the server may still have the recording, which is then followed as before.
   async discard(): Promise<void> {
+    try {
+      await del(this.path());
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.status !== 404) throw error;
+    }
     this.stop();
-    // If this fails, the recording is gone already or expires.
-    await del(this.path()).catch(() => undefined);
   }
 
   private async follow(run: number, first: Status): Promise<Status | undefined> {
