@@ -7,6 +7,8 @@ use std::net::SocketAddr;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use greenroom_auth::socket_ticket::TicketHolder;
 use greenroom_cluster::Unavailable;
 use greenroom_domain::id::{InterviewId, PersonId};
@@ -17,16 +19,20 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
 use greenroom_http::auth::caller::{Caller, login};
 use greenroom_http::auth::session_expiry::session_expires;
-use greenroom_http::connection::local_addresses::reachable_addresses;
+use greenroom_http::connection::info::{host_of, is_loopback};
+use greenroom_http::connection::local_addresses::call_addresses;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_media::limits::SEATS;
 use greenroom_media::messages::{Identity, LeaveReason, Sending};
+use greenroom_media::reachability::Announcement;
+use greenroom_media::turn::{TurnCredentials, TurnServer};
 use greenroom_media::{CallSeat, JoinError, JoinRequest, MediaServer};
 use greenroom_room::hub::{Disconnect, RoomConnection};
 use greenroom_room::protocol::CloseReason;
 use greenroom_room::send_queue::{OutgoingFrame, SendQueueReader, outbox};
 use greenroom_services::app::SharedApp;
+use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -67,6 +73,18 @@ pub(crate) struct JoinCallResponse {
     answer: String,
     /// The addresses that it announces, each for UDP and TCP.
     addresses: Vec<String>,
+    /// The addresses that it announces for TCP alone, usually with the HTTPS port.
+    fallback_addresses: Vec<String>,
+    /// The TURN servers to set before the offer becomes the local description.
+    ice_servers: Vec<IceServer>,
+}
+
+/// A TURN server with credentials that expire, as `RTCPeerConnection` takes it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct IceServer {
+    urls: Vec<String>,
+    username: String,
+    credential: String,
 }
 
 /// An interview's call.
@@ -140,8 +158,9 @@ pub(crate) async fn join(
         return Err(Refusal::field("device", detail).into());
     }
     let media = app.media.get().ok_or_else(|| refusal(JoinError::Unavailable))?;
-    let addresses = advertised_addresses(media);
-    let advertised = addresses.iter().map(ToString::to_string).collect();
+    let Announcement { addresses, fallback, .. } = announcement(media).await;
+    let (advertised, fallback_addresses) = (texts(&addresses), texts(&fallback));
+    let ice_servers = Vec::from_iter(media.turn().map(|turn| ice_server(&app, turn, person.id)));
     let identity = Identity {
         person_id: person.id,
         display_name: person.display_name.clone(),
@@ -154,7 +173,7 @@ pub(crate) async fn join(
     let (reply, answer) = tokio::sync::oneshot::channel();
     let (app, holder) = (app.clone(), holder(caller, person.id, interview));
     tokio::spawn(async move {
-        match admit(&app, holder, request).await {
+        match admit(&app, holder, request, fallback).await {
             Ok((seat, answer, access)) => {
                 let _ = reply.send(Ok(answer));
                 run_call_session(&app, seat, access).await;
@@ -163,7 +182,38 @@ pub(crate) async fn join(
         }
     });
     let answer = answer.await.map_err(|_| Unavailable::NoLeader)??;
-    Ok(Json(JoinCallResponse { answer, addresses: advertised }))
+    Ok(Json(JoinCallResponse { answer, addresses: advertised, fallback_addresses, ice_servers }))
+}
+
+fn ice_server(app: &SharedApp, turn: &TurnServer, person: PersonId) -> IceServer {
+    let TurnCredentials { username, signature } = turn.credentials(person, app.replica.now());
+    IceServer { urls: turn.urls().to_vec(), username, credential: STANDARD.encode(signature) }
+}
+
+/// Addresses as the API shows them.
+pub(crate) fn texts(addresses: &[SocketAddr]) -> Vec<String> {
+    addresses.iter().map(ToString::to_string).collect()
+}
+
+/// Why the site's users cannot hold calls on this node, if they cannot.
+pub(crate) fn why_off(app: &SharedApp) -> Option<ProxyNotice> {
+    let media = app.media.get()?;
+    let is_remote = app.public_url.as_deref().is_some_and(|url| !is_loopback(host_of(url)));
+    let (why, fix) = match media.address() {
+        None => (
+            media.problem().unwrap_or_default(),
+            "Stop the program that uses the port, or set media.listen to a free one. Then restart \
+             the node.",
+        ),
+        Some(address) if address.ip().is_loopback() && is_remote => (
+            "the media port accepts connections only from this machine",
+            "Set media.listen = \"0.0.0.0:7490\", allow that port for UDP and TCP, and restart the \
+             node.",
+        ),
+        Some(_) => return None,
+    };
+    let what = format!("Calls are off: {why}.");
+    Some(ProxyNotice { code: "calls.off", what, fix: fix.to_owned() })
 }
 
 fn holder(caller: &Caller, person: PersonId, interview: InterviewId) -> TicketHolder {
@@ -183,10 +233,8 @@ fn check_has_call(room: &Room) -> Result<(), Refusal> {
 
 /// The addresses at which browsers may reach the media port. They are looked up for each
 /// participant, because a machine's addresses can change.
-fn advertised_addresses(media: &MediaServer) -> Vec<SocketAddr> {
-    let public = media.public_address();
-    let own = media.address().map(reachable_addresses).unwrap_or_default();
-    public.into_iter().chain(own.into_iter().filter(|address| Some(*address) != public)).collect()
+pub(crate) async fn announcement(media: &MediaServer) -> Announcement {
+    media.announcement(&media.address().map(call_addresses).unwrap_or_default()).await
 }
 
 /// Joins the call and then the room. No media flows before both have succeeded, because the client
@@ -195,6 +243,7 @@ async fn admit(
     app: &SharedApp,
     holder: TicketHolder,
     request: JoinRequest,
+    fallback: Vec<SocketAddr>,
 ) -> Result<(CallSeat, String, RoomAccess), ApiError> {
     let media = app.media.get().ok_or_else(|| refusal(JoinError::Unavailable))?;
     let (interview, person) = (holder.interview, holder.person);
@@ -204,10 +253,12 @@ async fn admit(
         _ => app.replica.read(move |db| query::event::added_by(db, interview, person)).await?,
     };
     let sponsor = inviter.unwrap_or(person);
-    let (seat, answer) = media.join_sponsored(request, sponsor).await.map_err(refusal)?;
+    let (seat, answer) =
+        media.join_with_fallback(request, sponsor, fallback).await.map_err(refusal)?;
     let (queue, frames) = outbox();
     // If the member was removed just now, the client's retry is told so.
     let connection = app.hub.join(holder, None, queue).await.ok_or(Unavailable::NoLeader)?;
+    connection.mark_in_call().await;
     // Check after joining: from then on the room is notified of what ends the access.
     if super::ws::is_barred(app, &holder).await {
         connection.leave(Disconnect::SentAway).await;

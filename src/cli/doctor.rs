@@ -193,7 +193,7 @@ async fn ask(
         }
     };
     node::run_checks(node, results);
-    results.note("510", calls::port(&installation.settings, &node.report));
+    results.note("510", calls::port(&installation.settings, &node.report).await);
     backups::newest(installation, node, results);
     tokio::join!(
         public_url::run_checks(installation, node, results),

@@ -161,7 +161,7 @@ pub async fn start(settings: Settings) -> Result<RunningNode, CliError> {
 }
 
 async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<RunningNode, CliError> {
-    let ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins } =
+    let ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins, turn } =
         ConfiguredServices::open(&settings)?;
     let directory = Arc::new(DataDir::open(&settings.data_dir).map_err(directory_error)?);
     let listener = listeners::bind_unless(passed.http, settings.listen, "--listen").await?;
@@ -213,7 +213,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
         setup_token: setup_token.clone(),
     })
     .await?;
-    media::start(&app, &settings);
+    media::start(&app, &settings, address, turn);
     let to_report = queue_reports(&app);
     let router = greenroom_api::router(&app);
     let of_guests = router.clone();
@@ -222,7 +222,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     }));
     let (stop, stopping) = watch::channel(false);
     let operator = server::bind_unix(&directory.socket())?;
-    let mut servers = front.serve(&settings, listener, &router, &stopping);
+    let mut servers = front.serve(&settings, listener, &app, &router, &stopping);
     servers.push(tokio::spawn(server::unix(operator, router, stopping)));
     tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(outbox::run(app.clone()));

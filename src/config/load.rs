@@ -210,6 +210,7 @@ mod tests {
             SettingType::Text if setting.key == "media.public_address" => {
                 format!("192.0.2.{source}")
             }
+            SettingType::Text if setting.key == "media.turn_urls" => format!("turn:s{source}"),
             SettingType::Text if setting.key == "mail.from" => format!("s{source}@example.org"),
             SettingType::Text if setting.key == "speech.url" => {
                 format!("http://s{source}.example.org/v1/audio/transcriptions")

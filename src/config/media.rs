@@ -1,6 +1,7 @@
 //! The settings of audio and video calls, and the default address of the media port.
 
 use std::net::SocketAddr;
+use std::path::PathBuf;
 
 /// The default media port. It is far from the HTTP and cluster ports, which nodes on one machine
 /// count up from 8080, and below the ports that the kernel assigns.
@@ -13,6 +14,20 @@ pub struct MediaSettings {
     pub listen: Option<SocketAddr>,
     /// The address that browsers use behind NAT. Port 0 stands for the media port.
     pub public_address: Option<SocketAddr>,
+}
+
+/// How browsers reach calls from other networks.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CallNetworkSettings {
+    /// `media.public_address` if it is a host name, with its port. Port 0 stands for the media port.
+    pub public_name: Option<(String, u16)>,
+    /// The public TCP port for networks that block the media port; 0 for none.
+    pub fallback_port: Option<u16>,
+    /// The URLs of a TURN server.
+    pub turn_urls: Vec<String>,
+    /// The file with the secret that is shared with it.
+    pub turn_secret_file: Option<PathBuf>,
 }
 
 impl MediaSettings {

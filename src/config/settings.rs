@@ -10,7 +10,7 @@ use greenroom_runtime::telemetry::LogFormat;
 use super::cidr::IpNetwork;
 use super::identity_providers::{IssuerSettings, OidcSettings};
 use super::mail::MailServer;
-use super::media::MediaSettings;
+use super::media::{CallNetworkSettings, MediaSettings};
 use super::outbound_proxy::OutboundSettings;
 use super::tls::{ListenSchemes, TlsSettings};
 use super::webhook::Webhook;
@@ -58,6 +58,8 @@ pub struct Settings {
     pub rooms_wait_seconds: u64,
     /// Audio and video calls.
     pub media: MediaSettings,
+    /// How browsers reach them from other networks.
+    pub call_network: CallNetworkSettings,
     /// TLS for browsers and API clients.
     pub tls: TlsSettings,
     /// The connection limit per IP address.
@@ -206,6 +208,7 @@ impl Settings {
             rooms_quiet_seconds: 1,
             rooms_wait_seconds: 1,
             media: MediaSettings::default(),
+            call_network: CallNetworkSettings::default(),
             tls: TlsSettings::default(),
             connections_per_address: 1,
             trusted_proxies: Vec::new(),

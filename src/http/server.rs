@@ -1,5 +1,6 @@
 //! The HTTP server: accepts connections, times out slow headers and shuts down gracefully.
 
+pub mod call_connections;
 pub mod connection_limit;
 
 use std::net::SocketAddr;
@@ -10,6 +11,7 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{ConnectInfo, Request};
+use call_connections::{CallHandler, START_BYTES, is_call};
 use connection_limit::{ConnectionLimiter, SharedPermit};
 use greenroom_config::settings::Settings;
 use greenroom_config::tls::ListenSchemes;
@@ -22,6 +24,7 @@ use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::{TcpListener, TcpStream, UnixListener};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
+use tokio_rustls::server::TlsStream;
 use tower::ServiceExt;
 
 use super::connection::forwarding_headers;
@@ -41,6 +44,13 @@ type ConnectionPermits = (OwnedSemaphorePermit, SharedPermit);
 
 /// The connection limit of the operator's socket.
 const OPERATORS_MAX: usize = 64;
+
+/// A connection to a TLS port, by what its client speaks.
+enum Accepted {
+    Secure(Box<TlsStream<TcpStream>>),
+    Plain(TcpStream),
+    Call(TcpStream, CallHandler),
+}
 
 /// What a TCP listener serves.
 #[derive(Clone)]
@@ -91,7 +101,17 @@ impl ListenerConfig {
 }
 
 /// Serves a TCP listener until shutdown.
-pub async fn tcp(listener: TcpListener, config: ListenerConfig, mut stop: watch::Receiver<bool>) {
+pub async fn tcp(listener: TcpListener, config: ListenerConfig, stop: watch::Receiver<bool>) {
+    tcp_with_calls(listener, config, None, stop).await;
+}
+
+/// Like [`tcp`], and passes calls on a TLS port to `calls`. They count against the same limits.
+pub async fn tcp_with_calls(
+    listener: TcpListener,
+    config: ListenerConfig,
+    calls: Option<CallHandler>,
+    mut stop: watch::Receiver<bool>,
+) {
     let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
     loop {
         let accepted = tokio::select! {
@@ -108,7 +128,7 @@ pub async fn tcp(listener: TcpListener, config: ListenerConfig, mut stop: watch:
                 spawn_connection(
                     stream,
                     address,
-                    config.clone(),
+                    (config.clone(), calls.clone()),
                     stop.clone(),
                     (permit, counted.into()),
                 );
@@ -182,18 +202,18 @@ pub fn bind_unix(path: &Path) -> Result<UnixListener, Fault> {
 fn spawn_connection(
     stream: TcpStream,
     address: SocketAddr,
-    config: ListenerConfig,
+    served: (ListenerConfig, Option<CallHandler>),
     stop: watch::Receiver<bool>,
     permits: ConnectionPermits,
 ) {
-    tokio::spawn(handshake(stream, address, config, stop, permits));
+    tokio::spawn(handshake(stream, address, served, stop, permits));
 }
 
-/// Detects whether a new connection uses TLS, then serves it.
+/// Detects whether a new connection uses TLS or belongs to a call, then serves it.
 async fn handshake(
     stream: TcpStream,
     address: SocketAddr,
-    config: ListenerConfig,
+    (config, calls): (ListenerConfig, Option<CallHandler>),
     mut stop: watch::Receiver<bool>,
     permits: ConnectionPermits,
 ) {
@@ -208,22 +228,33 @@ async fn handshake(
     }
     let timeout = Duration::from_secs(limit::REQUEST_HEAD_SECONDS);
     let handshake_result = async {
-        let mut first = [0];
-        if stream.peek(&mut first).await? > 0 && first != [TLS_HANDSHAKE] {
-            return Ok(Err(stream));
+        let mut first = [0; START_BYTES];
+        let arrived = stream.peek(&mut first).await?;
+        if let Some(calls) = calls.filter(|_| is_call(&first[..arrived])) {
+            return Ok(Accepted::Call(stream, calls));
         }
-        tls.acceptor().accept(stream).await.map(Ok)
+        if arrived > 0 && first[0] != TLS_HANDSHAKE {
+            return Ok(Accepted::Plain(stream));
+        }
+        tls.acceptor().accept(stream).await.map(|stream| Accepted::Secure(Box::new(stream)))
     };
     let handshake_result = tokio::select! {
         handshake_result = tokio::time::timeout(timeout, handshake_result) => handshake_result,
         () = stop_requested(&mut stop) => return,
     };
     match handshake_result {
-        Ok(Ok(Ok(stream))) => {
+        Ok(Ok(Accepted::Secure(stream))) => {
             let secure = (peer, LocalEndpoint { tls: true, own });
             connect(stream, secure, false, config.router, stop, permits).await;
         }
-        Ok(Ok(Err(stream))) => connect(stream, plain, false, config.plain, stop, permits).await,
+        Ok(Ok(Accepted::Plain(stream))) => {
+            connect(stream, plain, false, config.plain, stop, permits).await;
+        }
+        // The permits are held until the call process has closed the connection.
+        Ok(Ok(Accepted::Call(stream, calls))) => tokio::select! {
+            () = calls(stream) => {}
+            () = stop_requested(&mut stop) => {}
+        },
         Ok(Err(error)) => tracing::debug!(%error, "a TLS handshake failed"),
         Err(_) => tracing::debug!("a TLS handshake timed out"),
     }

@@ -13,9 +13,19 @@ use super::congestion::VideoAllowance;
 use super::control::PeerId;
 use super::limits::SEATS;
 use super::messages::{Identity, JoinError, Roster, RosterEntry};
-use super::negotiation::{Track, slot_of, track_in};
+use super::negotiation::{SLOTS, Track, slot_of, track_in};
 use super::peer::{Peer, PeerEvent};
 use super::transport::Transport;
+
+/// The lowest bitrate of a camera with one viewer, and with several. One viewer must not spoil the
+/// picture for the others.
+const CAMERA_FLOOR: [u32; 2] = [80_000, 150_000];
+
+/// The same for a shared screen, whose text has to stay readable.
+const SCREEN_FLOOR: [u32; 2] = [160_000, 450_000];
+
+/// Bitrates are rounded down to this, so that not every small change is a new roster.
+const BITRATE_STEP: u32 = 10_000;
 
 /// The participants of one interview's call.
 #[derive(Default)]
@@ -121,6 +131,33 @@ impl Call {
                 }
             }
         }
+        let floors: [u32; SLOTS] = std::array::from_fn(|slot| self.floor(track_in(slot)));
+        for viewer in self.seats.iter_mut().flatten() {
+            let received = (0..SLOTS).filter(|slot| viewer.source(*slot).is_some());
+            viewer.budget.floor = received.map(|slot| floors[slot]).sum();
+        }
+    }
+
+    /// The bitrate below which a viewer loses a video instead.
+    fn floor(&self, track: Track) -> u32 {
+        let has_several_viewers = usize::from(self.peers().count() > 2);
+        match track {
+            Track::Microphone => 0,
+            Track::Camera => CAMERA_FLOOR[has_several_viewers],
+            Track::Screen => SCREEN_FLOOR[has_several_viewers],
+        }
+    }
+
+    /// The bitrate that all viewers of a seat's video can take; `None` if none of them limits it.
+    fn bitrate(&self, seat: usize, track: Track) -> Option<u32> {
+        let (source, slot) = (Some(self.seats[seat].as_ref()?.id), slot_of(seat, track));
+        let others = || self.peers().filter(|(other, _)| *other != seat).map(|(_, peer)| peer);
+        let watches = |viewer: &&Peer| viewer.source(slot) == source;
+        // If video is off for everyone, it stays small for the next try.
+        let is_off = others().all(|viewer| viewer.allowance() == VideoAllowance::None);
+        let viewers = others().filter(|viewer| is_off || watches(viewer));
+        let lowest = viewers.filter_map(|viewer| viewer.budget.share(self.floor(track))).min()?;
+        Some(lowest - lowest % BITRATE_STEP)
     }
 
     /// The connection in `seat`, if its track is to be forwarded to `viewer`.
@@ -164,6 +201,8 @@ impl Call {
             presenter: self.presenter,
             screen_forwarded: receives(you, Track::Screen),
             pause_video: !viewer.may_send_video(),
+            camera_bitrate: self.bitrate(you, Track::Camera),
+            screen_bitrate: self.bitrate(you, Track::Screen),
         })
     }
 }

@@ -4,6 +4,7 @@
 //! it nor for an offer, whose key takes milliseconds to generate.
 
 use std::io::{self, BufRead, BufReader, Write};
+use std::net::SocketAddr;
 use std::os::fd::AsFd;
 use std::os::unix::net::UnixStream;
 use std::sync::mpsc as std_mpsc;
@@ -39,11 +40,12 @@ pub fn run() -> io::Result<()> {
 
 /// Forwards calls until the node closes the connection.
 pub(super) fn serve(control: UnixStream) -> io::Result<()> {
-    let ports = control::receive_ports(&control)?;
+    let (ports, handed_over) = control::receive_ports(&control)?;
     let (requests, received) = mpsc::unbounded_channel();
     let (reports, to_send) = std_mpsc::channel();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-    let event_loop = runtime.block_on(async { EventLoop::new(ports, reports.clone()) })?;
+    let event_loop =
+        runtime.block_on(async { EventLoop::new(ports, handed_over, reports.clone()) })?;
     let (ended, has_ended) = std_mpsc::channel();
     thread::Builder::new().name("media".to_owned()).spawn(move || {
         runtime.block_on(event_loop.run(received));
@@ -58,7 +60,7 @@ pub(super) fn serve(control: UnixStream) -> io::Result<()> {
         let request = match serde_json::from_str(&line)? {
             Instruction::Ping => Request::Ping,
             Instruction::Leave(interview, id, reason) => Request::Leave(interview, id, reason),
-            Instruction::Join(id, join) => match negotiate(id, *join) {
+            Instruction::Join(id, join, fallback) => match negotiate(id, *join, &fallback) {
                 Ok(request) => request,
                 Err(error) => {
                     let _ = reports.send(Report::Joined(id, Err(error)));
@@ -73,9 +75,9 @@ pub(super) fn serve(control: UnixStream) -> io::Result<()> {
     Ok(())
 }
 
-fn negotiate(id: PeerId, join: JoinRequest) -> Result<Request, JoinError> {
+fn negotiate(id: PeerId, join: JoinRequest, fallback: &[SocketAddr]) -> Result<Request, JoinError> {
     let JoinRequest { interview, identity, device, resumes, sending, offer, addresses } = join;
-    let (connection, answer) = negotiation::accept(&offer, &addresses)?;
+    let (connection, answer) = negotiation::accept(&offer, &addresses, fallback)?;
     let peer = Box::new(Peer::new((id, identity, device), sending, connection));
-    Ok(Request::Join { interview, peer, resumes, answer })
+    Ok(Request::Join { interview, peer, resumes, answer, addresses })
 }

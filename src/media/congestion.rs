@@ -75,6 +75,11 @@ impl CongestionControl {
         }
     }
 
+    /// Forgets the congested seconds, while a lower bitrate is being tried instead of a step down.
+    pub(super) fn postpone_step_down(&mut self) {
+        self.congested_seconds = 0;
+    }
+
     fn step_down(&mut self) {
         if std::mem::take(&mut self.probing) {
             self.wait_seconds = (2 * self.wait_seconds).min(WAIT_SECONDS[1]);

@@ -1,21 +1,17 @@
 //! The connection between a node and its call process: a Unix socket that first passes the media
 //! port's sockets, and then one JSON message per line in each direction.
 
-use std::io::{self, IoSlice, IoSliceMut};
-use std::mem::MaybeUninit;
+use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::os::fd::AsFd;
-use std::os::unix::net::UnixStream;
+use std::os::unix::net::{UnixDatagram, UnixStream};
 
 use greenroom_domain::id::InterviewId;
-use rustix::net::{
-    RecvAncillaryBuffer, RecvAncillaryMessage, RecvFlags, SendAncillaryBuffer,
-    SendAncillaryMessage, SendFlags, recvmsg, sendmsg,
-};
 use serde::{Deserialize, Serialize};
 
 use super::messages::{Identity, JoinError, LeaveReason, Sending};
-use super::ports::MediaPorts;
+use super::ports::{MediaPorts, receive_sockets, send_sockets};
+use super::statistics::Statistics;
 
 /// Identifies a participant's connection within a node.
 pub(super) type PeerId = u64;
@@ -42,7 +38,8 @@ pub struct JoinRequest {
 /// A message to the call process.
 #[derive(Serialize, Deserialize)]
 pub(super) enum Instruction {
-    Join(PeerId, Box<JoinRequest>),
+    /// With the addresses to announce for TCP alone.
+    Join(PeerId, Box<JoinRequest>, Vec<SocketAddr>),
     Leave(InterviewId, PeerId, LeaveReason),
     Ping,
 }
@@ -58,7 +55,7 @@ pub(super) enum Report {
         reason: LeaveReason,
         error: Option<String>,
     },
-    Pong,
+    Pong(Statistics),
 }
 
 /// A message as one line.
@@ -68,26 +65,19 @@ pub(super) fn line(message: &impl Serialize) -> io::Result<Vec<u8>> {
     Ok(line)
 }
 
-/// Passes copies of the sockets. The node keeps its own, so that the port outlives the process.
-pub(super) fn send_ports(control: &UnixStream, ports: &MediaPorts) -> io::Result<()> {
-    let sockets = [ports.udp.as_fd(), ports.tcp.as_fd()];
-    let mut space = [MaybeUninit::uninit(); rustix::cmsg_space!(ScmRights(2))];
-    let mut ancillary = SendAncillaryBuffer::new(&mut space);
-    ancillary.push(SendAncillaryMessage::ScmRights(&sockets));
-    sendmsg(control, &[IoSlice::new(&[0])], &mut ancillary, SendFlags::NOSIGNAL)?;
-    Ok(())
+/// Passes copies of the sockets, and of the queue of connections from the HTTPS port. The node
+/// keeps its own, so that they outlive the process.
+pub(super) fn send_ports(
+    control: &UnixStream,
+    ports: &MediaPorts,
+    handed_over: &UnixDatagram,
+) -> io::Result<()> {
+    send_sockets(control, &[ports.udp.as_fd(), ports.tcp.as_fd(), handed_over.as_fd()])
 }
 
 /// Receives what [`send_ports`] sent.
-pub(super) fn receive_ports(control: &UnixStream) -> io::Result<MediaPorts> {
-    let mut space = [MaybeUninit::uninit(); rustix::cmsg_space!(ScmRights(2))];
-    let mut ancillary = RecvAncillaryBuffer::new(&mut space);
-    recvmsg(control, &mut [IoSliceMut::new(&mut [0])], &mut ancillary, RecvFlags::CMSG_CLOEXEC)?;
-    if let Some(RecvAncillaryMessage::ScmRights(mut sockets)) = ancillary.drain().next()
-        && let Some((udp, tcp)) = sockets.next().zip(sockets.next())
-    {
-        let tcp = TcpListener::from(tcp);
-        return Ok(MediaPorts { address: tcp.local_addr()?, udp: udp.into(), tcp });
-    }
-    Err(io::Error::other("the node passed no sockets"))
+pub(super) fn receive_ports(control: &UnixStream) -> io::Result<(MediaPorts, UnixDatagram)> {
+    let [udp, tcp, handed_over] = receive_sockets(control)?;
+    let tcp = TcpListener::from(tcp);
+    Ok((MediaPorts { address: tcp.local_addr()?, udp: udp.into(), tcp }, handed_over.into()))
 }

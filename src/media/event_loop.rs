@@ -4,23 +4,28 @@
 
 use std::io;
 use std::net::SocketAddr;
+use std::os::fd::OwnedFd;
+use std::os::unix::net::UnixDatagram as StdUnixDatagram;
 use std::pin::pin;
 use std::sync::mpsc::Sender;
 use std::time::Instant;
 
 use greenroom_domain::id::InterviewId;
-use tokio::net::{TcpListener, TcpStream, UdpSocket};
+use tokio::net::{TcpListener, TcpStream, UdpSocket, UnixDatagram};
 use tokio::sync::mpsc;
 use tokio::time::sleep_until;
 
 use super::control::{PeerId, Report};
 use super::forwarder::Forwarder;
+use super::handover;
 use super::ice_tcp::{self, PendingConnections, TcpInput};
 use super::limits::{PACKET_BYTES_MAX, TCP_QUEUE_PACKETS_MAX, TICK};
 use super::messages::LeaveReason;
 use super::peer::Peer;
 use super::ports::MediaPorts;
-use super::transport::{Remote, Transport, canonical};
+use super::statistics::Path;
+use super::transport::{Remote, TcpConnection, Transport};
+use super::udp_sockets::{UdpSockets, canonical};
 
 /// A request to the media thread.
 pub(super) enum Request {
@@ -30,6 +35,8 @@ pub(super) enum Request {
         resumes: bool,
         /// The SDP answer, to report if there is a seat.
         answer: String,
+        /// The addresses that it announces for UDP.
+        addresses: Vec<SocketAddr>,
     },
     Leave(InterviewId, PeerId, LeaveReason),
     Ping,
@@ -39,6 +46,8 @@ pub(super) enum Request {
 pub(super) struct EventLoop {
     forwarder: Forwarder,
     listener: TcpListener,
+    /// The queue of connections from the HTTPS port.
+    handed_over: UnixDatagram,
     /// False from a failed `accept` until the next tick, because the error may repeat at once.
     accepting: bool,
     pending: PendingConnections,
@@ -47,10 +56,16 @@ pub(super) struct EventLoop {
 
 impl EventLoop {
     /// Registers the sockets with the current runtime.
-    pub(super) fn new(ports: MediaPorts, reports: Sender<Report>) -> io::Result<EventLoop> {
+    pub(super) fn new(
+        ports: MediaPorts,
+        handed_over: StdUnixDatagram,
+        reports: Sender<Report>,
+    ) -> io::Result<EventLoop> {
+        let udp = UdpSockets::new(UdpSocket::from_std(ports.udp)?, ports.address);
         Ok(EventLoop {
-            forwarder: Forwarder::new(Transport::new(UdpSocket::from_std(ports.udp)?), reports),
+            forwarder: Forwarder::new(Transport::new(udp), reports),
             listener: TcpListener::from_std(ports.tcp)?,
+            handed_over: UnixDatagram::from_std(handed_over)?,
             accepting: true,
             pending: PendingConnections::default(),
             tick_at: Instant::now(),
@@ -68,12 +83,18 @@ impl EventLoop {
                 timer.as_mut().reset(at);
             }
             tokio::select! {
-                Ok((length, from)) = self.forwarder.transport.udp.recv_from(&mut buffer) => {
-                    self.forwarder.receive(Remote::Udp(canonical(from)), &buffer[..length]);
+                Ok((length, arrival)) = self.forwarder.transport.udp.receive(&mut buffer) => {
+                    if self.forwarder.receive(Remote::Udp(arrival.from), &buffer[..length]) {
+                        self.forwarder.transport.udp.confirm(arrival, &buffer[..length]);
+                    }
                 }
                 Some(input) = tcp_inputs.recv() => self.receive_tcp(input),
                 accepted = self.listener.accept(), if self.accepting => match accepted {
-                    Ok((stream, from)) => self.connect(stream, canonical(from), &tcp_sender),
+                    Ok((stream, _)) => self.connect(stream, None, &tcp_sender),
+                    Err(_) => self.accepting = false,
+                },
+                passed = handover::receive(&self.handed_over), if self.accepting => match passed {
+                    Ok((stream, held)) => self.connect(stream, Some(held), &tcp_sender),
                     Err(_) => self.accepting = false,
                 },
                 request = requests.recv() => match request {
@@ -106,22 +127,35 @@ impl EventLoop {
 
     fn handle(&mut self, request: Request) {
         match request {
-            Request::Join { interview, peer, resumes, answer } => {
+            Request::Join { interview, peer, resumes, answer, addresses } => {
+                self.forwarder.transport.udp.open(&addresses);
                 let id = peer.id;
                 let joined = self.forwarder.join(interview, peer, resumes);
                 self.forwarder.report(Report::Joined(id, joined.map(|()| answer)));
             }
             Request::Leave(interview, id, reason) => self.forwarder.leave(interview, id, reason),
-            Request::Ping => self.forwarder.report(Report::Pong),
+            Request::Ping => {
+                let statistics = self.forwarder.take_statistics();
+                self.forwarder.report(Report::Pong(statistics));
+            }
         }
     }
 
-    fn connect(&mut self, stream: TcpStream, from: SocketAddr, inputs: &mpsc::Sender<TcpInput>) {
+    /// Serves a connection. One from the HTTPS port comes with a socket to hold while it is open.
+    fn connect(
+        &mut self,
+        stream: TcpStream,
+        held: Option<OwnedFd>,
+        inputs: &mpsc::Sender<TcpInput>,
+    ) {
+        let Ok(from) = stream.peer_addr().map(canonical) else { return };
         // A client can reach two of our addresses from one port. Keep the first connection.
         if self.forwarder.transport.tcp.contains_key(&from) {
             return;
         }
-        self.forwarder.transport.tcp.insert(from, ice_tcp::spawn(stream, from, inputs.clone()));
+        let path = if held.is_some() { Path::Https } else { Path::Tcp };
+        let queue = ice_tcp::spawn(stream, held, from, inputs.clone());
+        self.forwarder.transport.tcp.insert(from, TcpConnection { queue, path });
         if let Some(evicted) = self.pending.add(from, Instant::now()) {
             self.forwarder.disconnect(Remote::Tcp(evicted));
         }

@@ -15,7 +15,9 @@ use super::control::{PeerId, Report};
 use super::limits::PARTICIPANTS_MAX;
 use super::messages::{JoinError, LeaveReason};
 use super::peer::Peer;
+use super::statistics::Statistics;
 use super::transport::{Remote, Transport};
+use super::udp_sockets::is_stun;
 
 /// A call and a seat in it.
 type Place = (InterviewId, usize);
@@ -28,12 +30,14 @@ pub(super) struct Forwarder {
     calls: HashMap<InterviewId, (Call, Instant)>,
     by_username: HashMap<String, Place>,
     by_remote: HashMap<Remote, Place>,
+    /// What has happened since the last report.
+    counted: Statistics,
 }
 
 impl Forwarder {
     pub(super) fn new(transport: Transport, reports: Sender<Report>) -> Forwarder {
-        let (calls, by_username, by_remote) = Default::default();
-        Forwarder { transport, reports, calls, by_username, by_remote }
+        let (calls, by_username, by_remote, counted) = Default::default();
+        Forwarder { transport, reports, calls, by_username, by_remote, counted }
     }
 
     /// Tells the node, unless it has gone.
@@ -60,6 +64,7 @@ impl Forwarder {
             None => {}
         }
         let now = Instant::now();
+        self.counted.joins += 1;
         self.by_username.insert(peer.username(), (interview, seat));
         let (call, due_at) = self.calls.entry(interview).or_insert((Call::default(), now));
         (call.seats[seat], *due_at) = (Some(peer), now);
@@ -82,6 +87,7 @@ impl Forwarder {
         if call.peers().next().is_none() {
             self.calls.remove(&interview);
         }
+        self.counted.connect_failures += u64::from(peer.media_from.is_none());
         peer.send_bye(reason, &self.transport, Instant::now());
         self.by_username.remove(&peer.username());
         for remote in &peer.remotes {
@@ -96,8 +102,9 @@ impl Forwarder {
     /// Forgets an address, and closes its connection if it has one.
     pub(super) fn disconnect(&mut self, remote: Remote) {
         self.by_remote.remove(&remote);
-        if let Remote::Tcp(address) = remote {
-            self.transport.tcp.remove(&address);
+        match remote {
+            Remote::Udp(address) => self.transport.udp.forget(address),
+            Remote::Tcp(address) => drop(self.transport.tcp.remove(&address)),
         }
     }
 
@@ -116,9 +123,28 @@ impl Forwarder {
 
     /// A STUN request names its connection. Other packets belong to their sender's.
     fn addressee(&self, from: Remote, packet: &[u8]) -> Option<Place> {
-        let [0 | 1, ..] = packet else { return self.by_remote.get(&from).copied() };
+        if !is_stun(packet) {
+            return self.by_remote.get(&from).copied();
+        }
         let request = StunMessage::parse(packet).ok().filter(StunMessage::is_binding_request)?;
         self.by_username.get(request.split_username()?.0).copied()
+    }
+
+    /// The state of all calls, and what has happened since the last time.
+    pub(super) fn take_statistics(&mut self) -> Statistics {
+        let mut statistics = Statistics {
+            calls: self.calls.len() as u32,
+            sent_bytes: self.transport.sent_bytes.take(),
+            dropped_packets: self.transport.dropped_packets.take(),
+            ..std::mem::take(&mut self.counted)
+        };
+        for (_, peer) in self.calls.values().flat_map(|(call, _)| call.peers()) {
+            if let Some(path) = peer.media_from.and_then(|from| self.transport.path(from)) {
+                statistics.participants[path as usize] += 1;
+                statistics.reduced += u32::from(peer.is_reduced());
+            }
+        }
+        statistics
     }
 
     /// Polls the calls that are due.

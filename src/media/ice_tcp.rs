@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::io;
 use std::net::SocketAddr;
+use std::os::fd::OwnedFd;
 use std::time::Instant;
 
 use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
@@ -17,9 +18,10 @@ use super::limits::{
 /// A packet from a connection, or `None` when the connection has closed.
 pub(super) type TcpInput = (SocketAddr, Option<Vec<u8>>);
 
-/// Serves a connection until it fails or the returned send queue is dropped.
+/// Serves a connection until it fails or the returned send queue is dropped. `held` is closed with it.
 pub(super) fn spawn(
     mut stream: TcpStream,
+    held: Option<OwnedFd>,
     from: SocketAddr,
     inputs: mpsc::Sender<TcpInput>,
 ) -> mpsc::Sender<Vec<u8>> {
@@ -31,7 +33,7 @@ pub(super) fn spawn(
             _ = read(reader, from, &inputs) => {}
             _ = write(writer, &mut queued) => {}
         }
-        drop(stream);
+        drop((stream, held));
         let _ = inputs.send((from, None)).await;
     });
     queue

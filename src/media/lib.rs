@@ -8,12 +8,18 @@
 
 pub mod limits;
 pub mod messages;
+pub mod reachability;
+pub mod turn;
 
 mod active_speaker;
 mod congestion;
+mod handover;
 mod ports;
 mod rewriter;
+mod statistics;
 mod token_bucket;
+mod udp_sockets;
+mod video_budget;
 
 mod control;
 pub mod negotiation;

@@ -100,3 +100,18 @@ pub(super) const RESTART_PAUSE: Duration = Duration::from_millis(100);
 
 /// The longest such pause, after processes that failed before they responded.
 pub(super) const RESTART_PAUSE_MAX: Duration = Duration::from_secs(2);
+
+/// The UDP sockets on single addresses, beside the one on the wildcard address.
+pub(super) const UDP_SOCKETS_MAX: usize = 32;
+
+/// The addresses of the public name that are announced.
+pub(super) const RESOLVED_MAX: usize = 4;
+
+/// How long those addresses are used before the name is looked up again.
+pub(super) const RESOLVED_LIFETIME: Duration = Duration::from_secs(60);
+
+/// The time for that lookup, which a join waits for.
+pub(super) const RESOLVE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// How long TURN credentials are valid: longer than any interview.
+pub(super) const TURN_SECONDS: i64 = 12 * 60 * 60;

@@ -93,6 +93,12 @@ pub(super) struct Roster {
     pub(super) screen_forwarded: bool,
     /// Whether the recipient must stop sending video, because their upload is congested.
     pub(super) pause_video: bool,
+    /// The most bits per second that the viewers of the recipient's camera can take, if limited.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) camera_bitrate: Option<u32>,
+    /// The same for the recipient's shared screen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) screen_bitrate: Option<u32>,
 }
 
 /// One participant in a [`Roster`].

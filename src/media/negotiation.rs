@@ -10,6 +10,7 @@ use str0m::change::SdpOffer;
 use str0m::format::Codec;
 use str0m::media::{Mid, Pt};
 use str0m::net::TcpType;
+use str0m::rtp::{Extension, ExtensionMap};
 use str0m::{Candidate, Input, Output, Rtc};
 
 use super::limits::{
@@ -58,10 +59,12 @@ pub(super) struct Connection {
     pub(super) local: SocketAddr,
 }
 
-/// Returns the connection and its SDP answer, which announces `addresses`.
+/// Returns the connection and its SDP answer, which announces `addresses` for UDP and TCP, and
+/// `fallback` for TCP.
 pub(super) fn accept(
     offer: &str,
     addresses: &[SocketAddr],
+    fallback: &[SocketAddr],
 ) -> Result<(Connection, String), JoinError> {
     let offer = checked(offer)?;
     let mut incoming = section_ids(&offer)?;
@@ -69,6 +72,7 @@ pub(super) fn accept(
     let mut rtc = Rtc::builder()
         .set_ice_lite(true)
         .set_rtp_mode(true)
+        .set_extension_map(extensions())
         .clear_codecs()
         .enable_opus(true, false)
         .enable_vp8(true)
@@ -76,7 +80,7 @@ pub(super) fn accept(
         .set_sctp_max_message_size(MESSAGE_BYTES_MAX as u32)
         .set_sctp_max_buffered_amount(CHANNEL_BYTES_MAX)
         .build(Instant::now());
-    let local = announce(&mut rtc, addresses).ok_or(JoinError::Unavailable)?;
+    let local = announce(&mut rtc, addresses, fallback).ok_or(JoinError::Unavailable)?;
     let offer = SdpOffer::from_sdp_string(&offer).map_err(|_| invalid("is not valid SDP"))?;
     let answer = rtc.sdp_api().accept_offer(offer);
     let answer = answer.map_err(|error| invalid(format!("cannot be accepted: {error}")))?;
@@ -104,13 +108,26 @@ pub(super) fn accept(
 ///
 /// If the offer is refused.
 pub fn answer_for_fuzzing(offer: &str) -> Result<String, JoinError> {
-    let (mut connection, answer) = accept(offer, &[SocketAddr::from(([127, 0, 0, 1], 7_490))])?;
+    let (mut connection, answer) =
+        accept(offer, &[SocketAddr::from(([127, 0, 0, 1], 7_490))], &[])?;
     let (rtc, start) = (&mut connection.rtc, Instant::now());
     for seconds in 0..3 {
         let _ = rtc.handle_input(Input::Timeout(start + Duration::from_secs(seconds)));
         while let Ok(Output::Event(_) | Output::Transmit(_)) = rtc.poll_output() {}
     }
     Ok(answer)
+}
+
+/// The header extensions. Without the one for video orientation a phone rotates its picture before
+/// it sends it, which viewers that ignore the extension need.
+fn extensions() -> ExtensionMap {
+    let mut kept = ExtensionMap::empty();
+    for (id, extension) in ExtensionMap::standard().iter() {
+        if *extension != Extension::VideoOrientation {
+            kept.set(id, extension.clone());
+        }
+    }
+    kept
 }
 
 /// Gives each seat's camera the stream id and CNAME of its audio, by which browsers decide what to
@@ -137,17 +154,25 @@ fn group_by_seat(answer: String, rtc: &Rtc, outgoing: &[Mid]) -> String {
     answer.lines().map(line).collect()
 }
 
-/// Adds a UDP and a TCP candidate for each usable address, and returns the first of them.
-fn announce(rtc: &mut Rtc, addresses: &[SocketAddr]) -> Option<SocketAddr> {
+/// Adds a UDP and a TCP candidate for each usable address, and returns the first of them. Each
+/// `fallback` address gets a TCP candidate.
+fn announce(
+    rtc: &mut Rtc,
+    addresses: &[SocketAddr],
+    fallback: &[SocketAddr],
+) -> Option<SocketAddr> {
+    let tcp = |address| Candidate::builder().tcp().host(address).tcptype(TcpType::Passive).build();
     let mut first = None;
     for &address in addresses {
         let udp = Candidate::builder().udp().host(address).build();
-        let tcp = Candidate::builder().tcp().host(address).tcptype(TcpType::Passive).build();
-        if let (Ok(udp), Ok(tcp)) = (udp, tcp) {
+        if let (Ok(udp), Ok(tcp)) = (udp, tcp(address)) {
             rtc.add_local_candidate(udp);
             rtc.add_local_candidate(tcp);
             first.get_or_insert(address);
         }
+    }
+    for candidate in fallback.iter().filter_map(|address| tcp(*address).ok()) {
+        rtc.add_local_candidate(candidate);
     }
     first
 }

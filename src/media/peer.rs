@@ -19,6 +19,8 @@ use super::negotiation::{Connection, SLOTS, TRACKS, Track, track_in};
 use super::rewriter::{Counters, Rewriter};
 use super::token_bucket::TokenBucket;
 use super::transport::{Remote, Transport};
+use super::udp_sockets::is_stun;
+use super::video_budget::VideoBudget;
 
 /// What a peer's packets mean for the rest of its call.
 pub(super) enum PeerEvent {
@@ -53,6 +55,9 @@ pub(super) struct Peer {
     pub(super) sending: Sending,
     /// The addresses that have authenticated as this peer.
     pub(super) remotes: Vec<Remote>,
+    /// The one that it sends from; `None` until it has connected.
+    pub(super) media_from: Option<Remote>,
+    pub(super) budget: VideoBudget,
     /// The last error of its connection, for the log.
     pub(super) last_error: Option<String>,
     connection: Connection,
@@ -94,6 +99,8 @@ impl Peer {
             device,
             sending,
             remotes: Vec::new(),
+            media_from: None,
+            budget: VideoBudget::default(),
             last_error: None,
             connection,
             channel: None,
@@ -136,6 +143,9 @@ impl Peer {
             return false;
         }
         self.remotes.extend(is_new.then_some(from));
+        if !is_stun(packet) {
+            self.media_from = Some(from);
+        }
         (self.last_received_at, self.due_at) = (now, now);
         if let Err(error) = self.connection.rtc.handle_input(input) {
             self.last_error = Some(error.to_string());
@@ -224,6 +234,9 @@ impl Peer {
         // Without traffic, str0m repeats the last round-trip time.
         let rtt = stats.rtt.filter(|_| stats.rtt != self.last_rtt);
         self.last_rtt = stats.rtt;
+        if self.budget.measure(stats.egress_loss_fraction, rtt) {
+            self.downlink.postpone_step_down();
+        }
         self.downlink.measure(stats.egress_loss_fraction, rtt);
         self.uplink.measure(stats.ingress_loss_fraction, None);
     }
@@ -265,7 +278,6 @@ impl Peer {
         let extensions = ExtensionValues {
             audio_level: header.ext_vals.audio_level,
             voice_activity: header.ext_vals.voice_activity,
-            video_orientation: header.ext_vals.video_orientation,
             ..ExtensionValues::default()
         };
         let (codec, payload) = (if is_video { *video } else { *opus }, packet.payload.clone());
@@ -283,6 +295,7 @@ impl Peer {
             // str0m panics if it is asked to resend on a stream without an SSRC for that.
             let can_resend = is_video && stream.rtx().is_some();
             stream.write_rtp(write.nackable(can_resend));
+            self.budget.forwarded_bytes += if is_video { packet.payload.len() } else { 0 };
             self.due_at = now;
         }
     }
@@ -354,6 +367,11 @@ impl Peer {
     /// Whether the client's upload has room for video.
     pub(super) fn may_send_video(&self) -> bool {
         self.uplink.allowance() != VideoAllowance::None
+    }
+
+    /// Whether the connection costs the client video, or the quality of it.
+    pub(super) fn is_reduced(&self) -> bool {
+        self.allowance() != VideoAllowance::All || !self.may_send_video() || self.budget.is_tight()
     }
 
     pub(super) fn quality(&self, now: Instant) -> Quality {

@@ -81,7 +81,7 @@ impl Seats {
                     tracing::info!(%interview, ?reason, error, "a participant left a call");
                 }
             }
-            Report::Pong => {}
+            Report::Pong(_) => {}
         }
     }
 

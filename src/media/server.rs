@@ -2,16 +2,21 @@
 
 use std::io;
 use std::net::SocketAddr;
+use std::os::unix::net::UnixDatagram;
 use std::sync::Arc;
 
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_runtime::telemetry::metrics::CallMetrics;
+use tokio::net::TcpStream;
 use tokio::sync::{mpsc, oneshot};
 
 use super::control::{Instruction, JoinRequest, PeerId};
 use super::messages::{Identity, JoinError, LeaveReason};
-use super::ports;
+use super::reachability::{Announcement, Reachability};
 use super::seats::{Reservation, Seats};
 use super::supervisor::Supervisor;
+use super::turn::TurnServer;
+use super::{handover, ports};
 
 /// Where calls are served.
 #[derive(Clone, Copy, Debug)]
@@ -27,6 +32,9 @@ pub struct MediaOptions {
 /// The forwarding unit of a node. Its process ends when this and all seats are dropped.
 pub struct MediaServer {
     options: MediaOptions,
+    reachability: Reachability,
+    /// The sending end of the queue of connections from the HTTPS port.
+    handover: Option<UnixDatagram>,
     address: Option<SocketAddr>,
     problem: Option<String>,
     seats: Arc<Seats>,
@@ -52,6 +60,21 @@ impl MediaServer {
 
     /// Like [`MediaServer::start`], and calls `on_restart` whenever the process is replaced.
     pub fn start_observed(options: MediaOptions, on_restart: Box<dyn Fn() + Send>) -> MediaServer {
+        MediaServer::start_with(
+            options,
+            Reachability::default(),
+            CallMetrics::default(),
+            on_restart,
+        )
+    }
+
+    /// Like [`MediaServer::start_observed`], with further ways to the calls, and metrics.
+    pub fn start_with(
+        options: MediaOptions,
+        reachability: Reachability,
+        metrics: CallMetrics,
+        on_restart: Box<dyn Fn() + Send>,
+    ) -> MediaServer {
         let (instructions, received) = mpsc::unbounded_channel();
         let (seats, mut problem) = (Arc::<Seats>::default(), None);
         let mut note = |error: &io::Error| {
@@ -62,10 +85,17 @@ impl MediaServer {
             if options.any_port { ports::open(free) } else { Err(error) }
         });
         let supervise = |ports| {
-            spawn(Supervisor { ports, seats: seats.clone(), instructions: received, on_restart })
+            let (handover, handed_over) = UnixDatagram::pair()?;
+            handover.set_nonblocking(true)?;
+            handed_over.set_nonblocking(true)?;
+            let (seats, metrics, instructions) = (seats.clone(), metrics.clone(), received);
+            let supervisor =
+                Supervisor { ports, handed_over, metrics, seats, instructions, on_restart };
+            Ok((spawn(supervisor)?, handover))
         };
-        let address = opened.and_then(supervise).inspect_err(note).ok();
-        MediaServer { options, address, problem, seats, instructions }
+        let (address, handover) = opened.and_then(supervise).inspect_err(note).ok().unzip();
+        metrics.available.set(address.is_some().into());
+        MediaServer { options, reachability, handover, address, problem, seats, instructions }
     }
 
     /// The bound address; `None` if calls are unavailable.
@@ -77,6 +107,25 @@ impl MediaServer {
     pub fn public_address(&self) -> Option<SocketAddr> {
         let (public, bound) = self.options.public.zip(self.address)?;
         Some(if public.port() == 0 { SocketAddr::new(public.ip(), bound.port()) } else { public })
+    }
+
+    /// The addresses that browsers should try, given the media port's `own` ones.
+    pub async fn announcement(&self, own: &[SocketAddr]) -> Announcement {
+        let Some(bound) = self.address else { return Announcement::default() };
+        self.reachability.announcement(bound.port(), self.public_address(), own).await
+    }
+
+    /// The configured TURN server.
+    pub fn turn(&self) -> Option<&TurnServer> {
+        self.reachability.turn.as_ref()
+    }
+
+    /// Serves an ICE-TCP connection that arrived on another port, and returns when it has closed.
+    pub async fn serve_connection(&self, stream: TcpStream) {
+        let Some(queue) = &self.handover else { return };
+        if let Err(error) = handover::send(queue, stream).await {
+            tracing::debug!(%error, "a connection did not reach the call process");
+        }
     }
 
     /// Why the wanted port is not in use, if it is not.
@@ -96,12 +145,22 @@ impl MediaServer {
         request: JoinRequest,
         sponsor: PersonId,
     ) -> Result<(CallSeat, String), JoinError> {
+        self.join_with_fallback(request, sponsor, Vec::new()).await
+    }
+
+    /// Like [`MediaServer::join_sponsored`], and also announces the `fallback` addresses for TCP.
+    pub async fn join_with_fallback(
+        &self,
+        request: JoinRequest,
+        sponsor: PersonId,
+        fallback: Vec<SocketAddr>,
+    ) -> Result<(CallSeat, String), JoinError> {
         self.address.ok_or(JoinError::Unavailable)?;
         let Reservation { id, answer, vacated } = self.seats.reserve(&request, sponsor)?;
         // The seat exists first, so that a cancelled request leaves no participant behind.
         let (reason, instructions) = (LeaveReason::Disconnected, self.instructions.clone());
         let seat = CallSeat { interview: request.interview, id, reason, vacated, instructions };
-        let _ = self.instructions.send(Instruction::Join(id, Box::new(request)));
+        let _ = self.instructions.send(Instruction::Join(id, Box::new(request), fallback));
         Ok((seat, answer.await.map_err(|_| JoinError::Restarting)??))
     }
 

@@ -6,11 +6,12 @@
 use std::cell::Cell;
 use std::io;
 use std::os::fd::OwnedFd;
-use std::os::unix::net::UnixStream as StdUnixStream;
+use std::os::unix::net::{UnixDatagram, UnixStream as StdUnixStream};
 use std::process::Stdio;
 use std::sync::Arc;
 
 use greenroom_runtime::child_process;
+use greenroom_runtime::telemetry::metrics::CallMetrics;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::UnixStream;
 use tokio::net::unix::{ReadHalf, WriteHalf};
@@ -19,12 +20,13 @@ use tokio::sync::mpsc;
 use tokio::time::{MissedTickBehavior, interval, sleep};
 
 use super::call_process;
-use super::control::{self, Instruction};
+use super::control::{self, Instruction, Report};
 use super::limits::{
     OFFER_BYTES_MAX, PING_INTERVAL, PINGS_MISSED_MAX, RESTART_PAUSE, RESTART_PAUSE_MAX,
 };
 use super::ports::MediaPorts;
 use super::seats::Seats;
+use super::statistics::Statistics;
 
 /// The longest report, which is an SDP answer.
 const REPORT_BYTES_MAX: u64 = 8 * OFFER_BYTES_MAX as u64;
@@ -35,6 +37,9 @@ const ERROR_BYTES_MAX: u64 = 1_024;
 /// What outlasts each call process.
 pub(super) struct Supervisor {
     pub(super) ports: MediaPorts,
+    /// The receiving end of the queue of connections from the HTTPS port.
+    pub(super) handed_over: UnixDatagram,
+    pub(super) metrics: CallMetrics,
     pub(super) seats: Arc<Seats>,
     pub(super) instructions: mpsc::UnboundedReceiver<Instruction>,
     /// Called whenever the process has to be replaced.
@@ -57,6 +62,7 @@ impl Supervisor {
             let Err(why) = self.run_process(&health).await else { return };
             let participants = self.seats.clear();
             tracing::error!(%why, participants, "the call process ended; starting another");
+            Statistics::default().record(&self.metrics);
             (self.on_restart)();
             // Back off only from a process that cannot start.
             let longer = (2 * pause).min(RESTART_PAUSE_MAX);
@@ -68,13 +74,13 @@ impl Supervisor {
     /// Starts a process and serves it until the node stops. An error says how it ended before.
     async fn run_process(&mut self, health: &Health) -> io::Result<()> {
         let (ours, theirs) = StdUnixStream::pair()?;
-        control::send_ports(&ours, &self.ports)?;
+        control::send_ports(&ours, &self.ports, &self.handed_over)?;
         ours.set_nonblocking(true)?;
         let (mut control, child) = (UnixStream::from_std(ours)?, spawn(theirs)?);
         let (reader, writer) = control.split();
         let result = tokio::select! {
             result = send(&mut self.instructions, writer) => result,
-            error = receive(reader, &self.seats, health) => Err(error),
+            error = receive(reader, &self.seats, &self.metrics, health) => Err(error),
             () = stalled(health) => Err(io::Error::other("it stopped responding")),
         };
         drop(control);
@@ -115,7 +121,12 @@ async fn send(
 }
 
 /// Applies reports until the connection fails.
-async fn receive(reader: ReadHalf<'_>, seats: &Seats, health: &Health) -> io::Error {
+async fn receive(
+    reader: ReadHalf<'_>,
+    seats: &Seats,
+    metrics: &CallMetrics,
+    health: &Health,
+) -> io::Error {
     let mut reader = BufReader::new(reader);
     loop {
         let mut line = Vec::new();
@@ -125,6 +136,7 @@ async fn receive(reader: ReadHalf<'_>, seats: &Seats, health: &Health) -> io::Er
             Err(error) => return error,
         }
         match serde_json::from_slice(&line) {
+            Ok(Report::Pong(statistics)) => statistics.record(metrics),
             Ok(report) => seats.update(report),
             Err(error) => return error.into(),
         }

@@ -12,9 +12,12 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_http::connection::client_ip;
 use greenroom_http::connection::info::ConnectionInfo;
 use greenroom_http::error::ApiError;
+use greenroom_media::reachability::Announcement;
 use greenroom_services::app::SharedApp;
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use crate::calls;
 
 /// This node's health, for `greenroom doctor`.
 #[derive(Serialize, ToSchema)]
@@ -38,6 +41,13 @@ pub(crate) struct NodeDiagnosticsResponse {
     /// Why the configured or default media port is not in use.
     #[schema(required)]
     media_problem: Option<String>,
+    /// The addresses that calls announce, each for UDP and TCP.
+    media_addresses: Vec<String>,
+    /// Those that they announce for TCP alone.
+    media_fallback_addresses: Vec<String>,
+    /// Why the name in `media.public_address` cannot be looked up.
+    #[schema(required)]
+    media_name_problem: Option<String>,
     /// A short-lived token for `GET /api/v1/way/{token}`.
     way: String,
 }
@@ -71,6 +81,10 @@ pub(crate) async fn show(
 ) -> Result<Json<NodeDiagnosticsResponse>, ApiError> {
     let (status, now) = (app.replica.status(), app.replica.now());
     let second = u32::try_from(now.0.div_euclid(1_000)).unwrap_or_default();
+    let announced = match app.media.get() {
+        Some(media) => calls::announcement(media).await,
+        None => Announcement::default(),
+    };
     Ok(Json(NodeDiagnosticsResponse {
         node: status.node,
         version: env!("CARGO_PKG_VERSION"),
@@ -82,6 +96,9 @@ pub(crate) async fn show(
         clock: app.replica.clock_anomaly().map(|anomaly| anomaly.to_string()),
         media_port: app.media.get().and_then(|media| Some(media.address()?.port())),
         media_problem: app.media.get().and_then(|media| media.problem().map(str::to_owned)),
+        media_addresses: calls::texts(&announced.addresses),
+        media_fallback_addresses: calls::texts(&announced.fallback),
+        media_name_problem: announced.problem,
         way: app.secrets.link(TokenPurpose::Way, fresh(), second),
     }))
 }

@@ -17,6 +17,8 @@ pub(crate) struct FeaturesResponse {
     speech: bool,
     /// A content model is installed.
     content_model: bool,
+    /// The media port is open to the site's users.
+    calls: bool,
 }
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Json<FeaturesResponse> {
@@ -24,5 +26,6 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Json<FeaturesResponse>
         email: app.post.sends_mail(),
         speech: matches!(app.speech.state(), TranscriberState::Ready { .. }),
         content_model: local_model::installed(&app).is_some(),
+        calls: crate::calls::why_off(&app).is_none(),
     })
 }

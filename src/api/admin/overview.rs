@@ -47,6 +47,8 @@ pub(crate) struct LiveActivity {
     rooms: i64,
     sockets: i64,
     speakers: i64,
+    calls: i64,
+    call_participants: i64,
     /// The length of the transcription queue.
     speech_waiting: usize,
 }
@@ -112,6 +114,8 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewRe
             rooms: metrics.rooms.get(),
             sockets: metrics.sockets.get(),
             speakers: metrics.speakers.get(),
+            calls: metrics.calls.calls.get(),
+            call_participants: metrics.calls.connected(),
             speech_waiting: app.speech.waiting().0,
         },
         disk: DiskUsage {
@@ -154,6 +158,7 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         calibration: calibrations::replaced(app).await?,
         notices: [
             proxy_notices,
+            Vec::from_iter(crate::calls::why_off(app)),
             super::sign_in_notices::all(app).await?,
             crate::services::notices(app).await?,
         ]

@@ -1,17 +1,24 @@
 //! The check of the media port for calls (510).
 
+use std::net::{IpAddr, SocketAddr};
+
 use greenroom_config::media::DEFAULT_PORT;
 use greenroom_config::settings::Settings;
+use greenroom_http::connection::info::host_of;
+use greenroom_http::connection::local_addresses::is_public;
+use greenroom_media::reachability::resolve;
 use serde_json::Value;
 
 use super::finding::CheckResult;
 
 /// Judges the node's report. A firewall between browsers and the node is not visible from here.
-pub(super) fn port(settings: &Settings, report: &Value) -> CheckResult {
+pub(super) async fn port(settings: &Settings, report: &Value) -> CheckResult {
     let choose = "stop the program that uses the port, or set media.listen to a free one; then \
          restart the node";
     let is_local = settings.media.address(settings.listen).ip().is_loopback();
     let is_proxied = !settings.trusted_proxies.is_empty();
+    let has_public =
+        settings.media.public_address.is_some() || settings.call_network.public_name.is_some();
     match (report["media_port"].as_u64(), report["media_problem"].as_str()) {
         (None, None) => CheckResult::skipped("the running release has no calls"),
         (None, Some(why)) => CheckResult::fail(format!("calls are unavailable: {why}"), choose),
@@ -19,21 +26,68 @@ pub(super) fn port(settings: &Settings, report: &Value) -> CheckResult {
             format!("calls use port {port} until the next restart: {why}"),
             choose,
         ),
-        (Some(_), None) if is_local && (is_proxied || settings.media.public_address.is_some()) => {
-            CheckResult::warn(
-                "calls work only on this machine, because the media port is on a loopback address",
-                format!(
-                    "set media.listen = \"0.0.0.0:{DEFAULT_PORT}\" and allow that port for UDP and \
+        (Some(_), None) if is_local && (is_proxied || has_public) => CheckResult::warn(
+            "calls work only on this machine, because the media port is on a loopback address",
+            format!(
+                "set media.listen = \"0.0.0.0:{DEFAULT_PORT}\" and allow that port for UDP and \
                      TCP; a proxy cannot forward calls"
-                ),
-            )
-        }
-        (Some(port), None) if is_local => {
-            CheckResult::ok(format!("UDP and TCP port {port} is open on this machine only"))
-        }
-        (Some(port), None) => CheckResult::ok(format!(
-            "UDP and TCP port {port} is open; firewalls must allow it, and NAT needs \
-             media.public_address"
+            ),
+        ),
+        (Some(port), None) if is_local => CheckResult::ok(format!(
+            "UDP and TCP port {port} is open on this machine only, and Firefox cannot connect to a \
+                 loopback address"
         )),
+        (Some(port), None) => announced(settings, report, port).await,
     }
+}
+
+/// Judges the addresses that browsers are told to try.
+async fn announced(settings: &Settings, report: &Value, port: u64) -> CheckResult {
+    if let Some(why) = report["media_name_problem"].as_str() {
+        return CheckResult::warn(
+            format!("media.public_address cannot be looked up: {why}"),
+            "correct the name, or set the public IP address instead",
+        );
+    }
+    let own: Vec<IpAddr> = addresses(&report["media_addresses"]).map(|at| at.ip()).collect();
+    // A public IPv6 address does not help those who reach the site over IPv4.
+    let is_covered =
+        |site: IpAddr| own.iter().any(|ip| is_public(*ip) && (ip.is_ipv4() || site.is_ipv6()));
+    let mut site = site_addresses(settings).await.into_iter();
+    // An older release reports no addresses.
+    if let Some(site) = site.find(|ip| is_public(*ip) && !is_covered(*ip) && !own.is_empty()) {
+        let own: Vec<String> = own.iter().map(ToString::to_string).collect();
+        return CheckResult::warn(
+            format!(
+                "calls from the internet will fail: the site is at {site}, but calls announce only \
+                 {}",
+                own.join(", ")
+            ),
+            format!(
+                "set media.public_address to this machine's public IP address or name, and forward \
+                 UDP and TCP port {port} to it"
+            ),
+        );
+    }
+    let fallback = match addresses(&report["media_fallback_addresses"]).next() {
+        Some(at) => format!("networks that block it use TCP port {}", at.port()),
+        None if settings.call_network.turn_urls.is_empty() => {
+            "networks that block it need media.fallback_port or media.turn_urls".to_owned()
+        }
+        None => "networks that block it use the TURN server".to_owned(),
+    };
+    CheckResult::ok(format!(
+        "UDP and TCP port {port} is open; firewalls must allow it, and NAT needs \
+         media.public_address; {fallback}"
+    ))
+}
+
+fn addresses(list: &Value) -> impl Iterator<Item = SocketAddr> {
+    list.as_array().into_iter().flatten().filter_map(|address| address.as_str()?.parse().ok())
+}
+
+/// The addresses of `public_url`. Another check reports a name that cannot be looked up.
+async fn site_addresses(settings: &Settings) -> Vec<IpAddr> {
+    let Some(url) = &settings.public_url else { return Vec::new() };
+    resolve(host_of(url).trim_matches(['[', ']'])).await.unwrap_or_default()
 }

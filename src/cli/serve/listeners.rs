@@ -11,6 +11,7 @@ use greenroom_http::server::connection_limit::ConnectionLimiter;
 use greenroom_http::server::{self, ListenerConfig};
 use greenroom_http::tls::{LocalCaInputs, ServerTls};
 use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_services::app::SharedApp;
 use tokio::net::TcpListener;
 use tokio::signal::unix::{Signal, SignalKind};
 use tokio::sync::watch;
@@ -105,6 +106,7 @@ impl PublicListeners {
         self,
         settings: &Settings,
         listener: TcpListener,
+        app: &SharedApp,
         routes: &Routes,
         stop: &watch::Receiver<bool>,
     ) -> Vec<JoinHandle<()>> {
@@ -117,7 +119,8 @@ impl PublicListeners {
             tracing::info!(?address, "redirecting plain HTTP to https");
             servers.push(tokio::spawn(server::tcp(listener, config.redirect_only(), stop.clone())));
         }
-        servers.push(tokio::spawn(server::tcp(listener, config, stop.clone())));
+        let calls = super::media::handler(app, settings);
+        servers.push(tokio::spawn(server::tcp_with_calls(listener, config, calls, stop.clone())));
         if let (Some(tls), Some(mut hangup)) = (self.tls, self.hangup) {
             // The task needs no cleanup and ends with the runtime.
             tokio::spawn(tls.keep(async move || {

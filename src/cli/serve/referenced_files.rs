@@ -9,9 +9,10 @@ use greenroom_clients::notifications::Notifier;
 use greenroom_clients::oidc::OidcClient;
 use greenroom_config::settings::{Settings, SpeechSettings};
 use greenroom_http::tls::ServerTls;
+use greenroom_media::turn::TurnServer;
 use greenroom_store::data_dir::check_folder;
 
-use super::{llm, notifications, speech};
+use super::{llm, media, notifications, speech};
 use crate::exit::CliError;
 
 /// The services and secrets loaded from those files.
@@ -22,6 +23,7 @@ pub(super) struct ConfiguredServices {
     pub(super) speech: SpeechSettings,
     pub(super) outside: ExternalIssuers,
     pub(super) sign_ins: Vec<OidcClient>,
+    pub(super) turn: Option<TurnServer>,
 }
 
 impl ConfiguredServices {
@@ -38,11 +40,11 @@ impl ConfiguredServices {
         let configured =
             (llm::from(settings), notifications::from(settings), speech::from(settings));
         let known = (metrics_token(settings), external_issuers(settings), sign_ins(settings));
-        match (configured, known, (tls, backups)) {
+        match (configured, known, (tls, backups, media::turn_server(settings))) {
             (
                 (Ok(chat), Ok(post), Ok(speech)),
                 (Ok(metrics_token), Ok(issuers), Ok(sign_ins)),
-                (Ok(()), Ok(())),
+                (Ok(()), Ok(()), Ok(turn)),
             ) => Ok(ConfiguredServices {
                 metrics_token,
                 chat,
@@ -50,11 +52,18 @@ impl ConfiguredServices {
                 speech,
                 outside: issuers,
                 sign_ins,
+                turn,
             }),
-            ((a, b, c), (d, e, f), (g, h)) => {
+            ((a, b, c), (d, e, f), (g, h, i)) => {
                 let configured = [a.err(), b.err(), c.err()];
-                let wrong =
-                    configured.into_iter().chain([d.err(), e.err(), f.err(), g.err(), h.err()]);
+                let wrong = configured.into_iter().chain([
+                    d.err(),
+                    e.err(),
+                    f.err(),
+                    g.err(),
+                    h.err(),
+                    i.err(),
+                ]);
                 let wrong = CliError::all(wrong.flatten().collect());
                 Err(wrong.unwrap_or_else(|| CliError::usage("the settings cannot be used")))
             }

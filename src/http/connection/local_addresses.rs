@@ -5,15 +5,54 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, SocketAddr, UdpSocket};
 /// The number of addresses shown. One usually works, and a long list is confusing.
 const SHOWN_MAX: usize = 3;
 
+/// The addresses of each IP version that calls announce. A browser tries every one.
+const ANNOUNCED_MAX: usize = 6;
+
 /// The addresses at which a listener is reachable, the default route's first. Falls back to
 /// loopback.
 pub fn reachable_addresses(listener: SocketAddr) -> Vec<SocketAddr> {
+    select(listener, |own| own.into_iter().take(SHOWN_MAX).collect())
+}
+
+/// The addresses that calls announce for a listener. Falls back to loopback.
+pub fn call_addresses(listener: SocketAddr) -> Vec<SocketAddr> {
+    select(listener, for_calls)
+}
+
+/// Whether an address can be reached from the internet.
+pub fn is_public(address: IpAddr) -> bool {
+    let is_local = match address.to_canonical() {
+        IpAddr::V4(ip) => {
+            // RFC 6598: carrier-grade NAT, and VPNs.
+            let is_shared = matches!(ip.octets(), [100, 64..128, ..]);
+            ip.is_private() || ip.is_link_local() || ip.is_loopback() || is_shared
+        }
+        IpAddr::V6(ip) => ip.is_unique_local() || ip.is_unicast_link_local() || ip.is_loopback(),
+    };
+    !is_local && !address.is_unspecified()
+}
+
+/// Limits each IP version separately, and keeps the first address and the public ones before the
+/// rest, so that container bridges push none of them out.
+fn for_calls(mut own: Vec<IpAddr>) -> Vec<IpAddr> {
+    let first = own.first().copied();
+    own.sort_by_key(|address| (Some(*address) != first, !is_public(*address)));
+    let mut counts = [0; 2];
+    own.retain(|address| {
+        let count = &mut counts[usize::from(address.is_ipv6())];
+        *count += 1;
+        *count <= ANNOUNCED_MAX
+    });
+    own
+}
+
+fn select(listener: SocketAddr, limit: fn(Vec<IpAddr>) -> Vec<IpAddr>) -> Vec<SocketAddr> {
     if !listener.ip().is_unspecified() {
         return vec![listener];
     }
     let mut own = addresses();
     own.retain(|address| address.is_ipv4() || listener.is_ipv6());
-    own.truncate(SHOWN_MAX);
+    let mut own = limit(own);
     if own.is_empty() {
         own.push(match listener {
             SocketAddr::V4(_) => Ipv4Addr::LOCALHOST.into(),
@@ -89,6 +128,15 @@ mod tests {
             00000000000000000000000000000001 01 80 10 80       lo\n";
         assert_eq!(local_v6(list), ["fd00::2".parse::<IpAddr>().unwrap()]);
         assert!(local_v4("").is_empty() && local_v6("x\n").is_empty());
+    }
+
+    #[test]
+    fn container_bridges_push_no_public_address_out_of_a_call() {
+        let bridges = (17..30).map(|n| IpAddr::from([172, n, 0, 1]));
+        let [route, floating, ipv6] =
+            ["10.0.0.5", "203.0.113.7", "2001:db8::1"].map(|text| text.parse().unwrap());
+        let kept = for_calls([route].into_iter().chain(bridges).chain([floating, ipv6]).collect());
+        assert_eq!((&kept[..3], kept.len()), (&[route, floating, ipv6][..], ANNOUNCED_MAX + 1));
     }
 
     #[test]

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** labels come from closed sets, so the number of time series is bounded.
 
+mod calls;
 mod counters;
 mod histogram;
 mod labels;
@@ -10,6 +11,7 @@ mod requests;
 use std::sync::{Arc, OnceLock};
 use std::time::{SystemTime, UNIX_EPOCH};
 
+pub use calls::CallMetrics;
 pub use counters::SpeechTotals;
 use counters::{LabelledCounters, SpeechCounters};
 use greenroom_domain::refusal::RefusalCode;
@@ -59,6 +61,8 @@ pub struct Metrics {
     pub hints: Counter,
     /// Call processes that ended and were replaced.
     pub call_restarts: Counter,
+    /// Audio and video calls.
+    pub calls: CallMetrics,
     /// Open sockets.
     pub sockets: Gauge,
     /// Rooms in memory.
@@ -147,6 +151,7 @@ impl Metrics {
             backup_time: seconds(to, "backup", "Time to create and verify a backup"),
             hints: metric(to, "hints", "Hints shown in practices"),
             call_restarts: metric(to, "call_process_restarts", "Restarts of the call process"),
+            calls: CallMetrics::new(to),
             sockets: metric(to, "sockets", "Open sockets"),
             rooms: metric(to, "rooms", "Rooms in memory"),
             speakers: metric(to, "speakers", "Open audio streams"),
