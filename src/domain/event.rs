@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::analysis::{Analysis, TimedWord};
+use super::code_run::CodeRun;
 use super::id::{AnswerId, PersonId, QuestionId};
 use super::interview::{MemberRole, QuestionReason};
 use super::time::Time;
@@ -117,6 +118,18 @@ pub enum EventKind {
     /// The report can be read.
     #[serde(rename = "report.ready")]
     ReportReady {},
+    /// The start was undone: the interview has not begun, and no question has been asked.
+    #[serde(rename = "interview.reset")]
+    Reset {},
+    /// A member wrote in the chat.
+    #[serde(rename = "chat.message")]
+    Chat {
+        /// The message.
+        text: String,
+    },
+    /// A member ran the pad's code in their browser.
+    #[serde(rename = "code.ran")]
+    CodeRan(CodeRun),
 }
 
 impl EventKind {
@@ -134,6 +147,9 @@ impl EventKind {
             EventKind::Finished {} => "interview.finished",
             EventKind::Cancelled {} => "interview.cancelled",
             EventKind::ReportReady {} => "report.ready",
+            EventKind::Reset {} => "interview.reset",
+            EventKind::Chat { .. } => "chat.message",
+            EventKind::CodeRan(_) => "code.ran",
         }
     }
 }

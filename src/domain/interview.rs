@@ -7,6 +7,7 @@
 //!    └── cancel, lapse ────┴──── cancel ────────▶ cancelled
 //! ```
 //!
+//! A start can be undone until the candidate speaks, and `mark_held` starts and finishes at once.
 //! `finished` and `cancelled` are final. The server itself applies `lapse` to an abandoned
 //! interview (`jobs::abandoned_interviews`). `domain::room_rules` refuses every other transition.
 

@@ -1,5 +1,6 @@
 //! Question kits: competencies with anchored rating scales, and the questions that assess them.
 
+pub mod code;
 pub mod diff;
 mod warnings;
 

@@ -29,9 +29,12 @@ pub mod practice;
 pub mod privacy;
 pub mod rate_policy;
 
+pub mod code_run;
 pub mod error_excerpt;
 pub mod event;
 pub mod interview;
+pub mod notebook;
+pub mod pad;
 pub mod room;
 pub mod room_rules;
 

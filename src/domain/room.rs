@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use uuid::Builder;
 
 use super::analysis::{Analysis, QuestionType, TimedWord};
+use super::code_run::CodeRun;
 use super::event::{AudioSpan, Event, EventKind};
 use super::fixed_point::Milli;
 use super::id::{AnswerId, NoteId, PersonId, QuestionId};
@@ -118,6 +119,25 @@ pub enum RoomCommand {
         /// Its score, for lists.
         score: Option<Milli>,
     },
+    /// Undoes a start by mistake.
+    UndoStart {},
+    /// Finishes an interview that took place without being started here.
+    MarkHeld {
+        /// When it began.
+        from: Time,
+        /// When it ended.
+        to: Time,
+    },
+    /// Writes in the chat.
+    Chat {
+        /// The message.
+        text: String,
+    },
+    /// Records a run of the pad's code.
+    RecordRun {
+        /// The run.
+        run: CodeRun,
+    },
 }
 
 /// The id of a question's follow-up. There is only one, so the follow-up can be asked once, and the
@@ -158,14 +178,9 @@ impl Room {
         members: BTreeMap<PersonId, MemberRole>,
         questions: Vec<Question>,
     ) -> Room {
-        let state = if plan.scheduled_at.is_some() {
-            InterviewState::Scheduled
-        } else {
-            InterviewState::Lobby
-        };
         Room {
+            state: before_start(&plan),
             plan,
-            state,
             members,
             questions,
             last_seq: 0,
@@ -205,6 +220,11 @@ impl Room {
     }
 }
 
+/// The state of an interview that has not begun.
+fn before_start(plan: &InterviewPlan) -> InterviewState {
+    if plan.scheduled_at.is_some() { InterviewState::Scheduled } else { InterviewState::Lobby }
+}
+
 /// Applies one event to the room.
 pub fn fold(room: &mut Room, event: &Event) {
     room.last_seq = event.seq;
@@ -233,7 +253,16 @@ pub fn fold(room: &mut Room, event: &Event) {
                 question.skipped_seq = Some(event.seq);
             }
         }
-        EventKind::Said { .. } | EventKind::Corrected { .. } => {}
+        EventKind::Reset {} => {
+            (room.state, room.started_at) = (before_start(&room.plan), None);
+            for question in &mut room.questions {
+                (question.asked_seq, question.skipped_seq) = (None, None);
+            }
+        }
+        EventKind::Said { .. }
+        | EventKind::Corrected { .. }
+        | EventKind::Chat { .. }
+        | EventKind::CodeRan(_) => {}
         EventKind::Answered { answer_id, question_id, .. } => {
             if let Some(question) = room.questions.iter_mut().find(|q| q.id == *question_id) {
                 question.answer_id = Some(*answer_id);

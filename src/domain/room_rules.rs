@@ -14,8 +14,8 @@ use crate::refusal::{Refusal, RefusalCode};
 /// The refusal for a person who declined consent and tries to add to the transcript.
 pub fn declined() -> Refusal {
     Refusal::denied(
-        "you declined to have your answers stored, so only the interviewers' notes are kept; give \
-         your consent first if you have changed your mind",
+        "you declined to have your answers stored, so only the interviewers' notes, chat messages \
+         and code are kept; give your consent first if you have changed your mind",
     )
 }
 
@@ -73,6 +73,12 @@ pub fn decide(
             _ => EventKind::Cancelled {},
         }],
         RoomCommand::ReportReady { .. } => vec![EventKind::ReportReady {}],
+        RoomCommand::UndoStart {} => vec![EventKind::Reset {}],
+        // Each scorecard may mark it, and the second must not fail.
+        RoomCommand::MarkHeld { .. } if room.state == InterviewState::Finished => Vec::new(),
+        RoomCommand::MarkHeld { .. } => vec![EventKind::Started {}, EventKind::Finished {}],
+        RoomCommand::Chat { text } => vec![EventKind::Chat { text: text.clone() }],
+        RoomCommand::RecordRun { run } => vec![EventKind::CodeRan(run.clone())],
     };
     check_capacity(room, room_command, events.len())?;
     Ok(events)
@@ -82,7 +88,8 @@ pub fn decide(
 /// interview as its owner could. This is not part of [`decide`], because the state machine allows
 /// it only from schema version 16, so that old logs and older nodes reach the same state.
 pub fn acting_as(room: &Room, by: PersonId, room_command: &RoomCommand) -> PersonId {
-    let is_shared = matches!(room_command, RoomCommand::Start {} | RoomCommand::Finish {});
+    use RoomCommand::{Finish, MarkHeld, Start, UndoStart};
+    let is_shared = matches!(room_command, Start {} | Finish {} | UndoStart {} | MarkHeld { .. });
     let on_panel = room.part(by) == Some(MemberRole::Interviewer);
     if is_shared && on_panel && room.part(room.plan.owner).is_some() { room.plan.owner } else { by }
 }
@@ -97,6 +104,7 @@ fn check_capacity(
     let ends = matches!(
         room_command,
         RoomCommand::Finish {}
+            | RoomCommand::MarkHeld { .. }
             | RoomCommand::Cancel {}
             | RoomCommand::Lapse { .. }
             | RoomCommand::RemoveMember { .. }
@@ -123,6 +131,8 @@ fn check_permission(
             RoomPermission::Lead
         }
         RoomCommand::AddMember { .. } | RoomCommand::RemoveMember { .. } => RoomPermission::Staff,
+        RoomCommand::UndoStart {} | RoomCommand::MarkHeld { .. } => RoomPermission::Lead,
+        RoomCommand::Chat { .. } | RoomCommand::RecordRun { .. } => RoomPermission::Say,
         RoomCommand::Next { .. } => RoomPermission::Next,
         RoomCommand::Ask { .. } | RoomCommand::Skip { .. } => RoomPermission::Ask,
         RoomCommand::Say { .. } | RoomCommand::Correct { .. } => RoomPermission::Say,
@@ -185,10 +195,7 @@ fn check_state(room: &Room, room_command: &RoomCommand) -> Result<(), Refusal> {
             Err(Refusal::conflict("this interview has had new activity in the meantime"))
         }
         RoomCommand::Lapse { .. } => Ok(()),
-        RoomCommand::Note { question_id, .. } => match question_id {
-            Some(id) if room.question(*id).is_none() => Err(Refusal::not_found("question")),
-            _ => Ok(()),
-        },
+        RoomCommand::Note { question_id, .. } => question_id.map_or(Ok(()), |id| known(room, id)),
         RoomCommand::AddMember { person, part } => may_be_added(room, *person, *part),
         RoomCommand::RemoveMember { person } => may_be_removed(room, *person),
         RoomCommand::ReportReady { .. } => match (room.state, room.report_ready) {
@@ -199,7 +206,30 @@ fn check_state(room: &Room, room_command: &RoomCommand) -> Result<(), Refusal> {
                 state.as_str()
             ))),
         },
+        RoomCommand::UndoStart {} | RoomCommand::MarkHeld { .. }
+            if room.plan.kind == InterviewKind::Practice =>
+        {
+            Err(Refusal::conflict("this is for live interviews; finish or cancel the practice"))
+        }
+        // The store checks that the candidate has not spoken.
+        RoomCommand::UndoStart {} if room.state == InterviewState::Live => Ok(()),
+        RoomCommand::UndoStart {} => Err(illegal("undo the start of", room.state)),
+        RoomCommand::MarkHeld { .. } => match room.state {
+            InterviewState::Live | InterviewState::Cancelled => {
+                Err(illegal("mark as held", room.state))
+            }
+            _ => Ok(()),
+        },
+        RoomCommand::Chat { .. } | RoomCommand::RecordRun { .. } if room.state.is_over() => {
+            Err(closed("write in", room.state))
+        }
+        RoomCommand::Chat { .. } => Ok(()),
+        RoomCommand::RecordRun { run } => run.question_id.map_or(Ok(()), |id| known(room, id)),
     }
+}
+
+fn known(room: &Room, question: QuestionId) -> Result<(), Refusal> {
+    room.question(question).map(|_| ()).ok_or_else(|| Refusal::not_found("question"))
 }
 
 fn may_be_asked(room: &Room, question: QuestionId) -> Result<(), Refusal> {

@@ -72,6 +72,9 @@ pub const APPLICATIONS: u32 = 17;
 /// The schema version that adds practice styles, claimed key points and the organisation's purpose.
 pub const PRACTICES: u32 = 18;
 
+/// The schema version that adds chat, the code pad, notebooks, and undoing or skipping a start.
+pub const CODE_PAD: u32 = 19;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -120,6 +123,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::CheckContent(_) => RUBRICS,
         Command::JobAd(_) => JOB_ADS,
         Command::Practice(_) => PRACTICES,
+        Command::Pad(_) | Command::SaveNotebook(_) => CODE_PAD,
         Command::Recruit(step) => needed_by_recruiting(step),
         Command::Witness { what: AuditedAction::SignInFailed, .. } => SUCCESSORS,
         Command::Consent { .. }
@@ -165,6 +169,10 @@ fn needed_by_room_command(room_command: &RoomCommand) -> u32 {
         }
         RoomCommand::Skip { .. } | RoomCommand::Lapse { .. } => TURNS,
         RoomCommand::Next { .. } => DOORS,
+        RoomCommand::UndoStart {}
+        | RoomCommand::MarkHeld { .. }
+        | RoomCommand::Chat { .. }
+        | RoomCommand::RecordRun { .. } => CODE_PAD,
         RoomCommand::Say { spoken: Some(_), .. } | RoomCommand::Correct { .. } => SPEECH,
         RoomCommand::Start { .. }
         | RoomCommand::Finish { .. }

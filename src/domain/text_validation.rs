@@ -170,6 +170,15 @@ pub fn slug(field: &str, text: &str) -> Result<String, FieldError> {
     Ok(key)
 }
 
+/// Validates the name of a programming language. Any name is stored, so clients can add languages.
+pub fn language(field: &str, name: &str) -> Result<(), FieldError> {
+    key(field, name, limit::LANGUAGE_BYTES_MAX)?;
+    if name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "+#-".contains(c)) {
+        return Ok(());
+    }
+    Err(wrong(field, "must be a language's name in lower case, such as python or javascript"))
+}
+
 /// Creates a field error.
 pub fn wrong(field: &str, detail: impl Into<String>) -> FieldError {
     FieldError { field: field.to_owned(), detail: detail.into() }

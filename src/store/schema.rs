@@ -10,7 +10,7 @@
 #[cfg(test)]
 mod tests;
 
-use greenroom_domain::schema_version::RUBRICS;
+use greenroom_domain::schema_version::{CODE_PAD, RUBRICS};
 use rusqlite::{Connection, TransactionBehavior, params};
 use sha2::{Digest, Sha256};
 
@@ -160,6 +160,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0018_practices.down.sql")),
         about: "mock interviews, claimed key points, the organisation's purpose",
     },
+    Migration {
+        name: "0019_code_pad",
+        sql: include_str!("../../migrations/state/0019_code_pad.sql"),
+        down: Some(include_str!("../../migrations/state/0019_code_pad.down.sql")),
+        about: "the code pad, chat, private notes, starter code in kits",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An
@@ -278,6 +284,14 @@ pub(super) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fau
         let fields = ["follow_ups", "example", "reference", "red_flags"];
         let has = fields.map(|field| format!("instr(body, '\"{field}\":')")).join(" OR ");
         add("kit.rubrics".to_owned(), format!("SELECT count(*) FROM kit WHERE {has}"))?;
+    }
+    if (to + 1..=current_version(db)?).contains(&CODE_PAD) {
+        for kind in ["chat.message", "code.ran"] {
+            add(
+                format!("event.{kind}"),
+                format!("SELECT count(*) FROM event WHERE kind = '{kind}'"),
+            )?;
+        }
     }
     let mut gone: Option<String> = None;
     for (table, column) in columns(db)? {

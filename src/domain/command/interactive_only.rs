@@ -57,6 +57,8 @@ impl Command {
             | Command::KeepReading(_)
             | Command::CheckContent(_)
             | Command::JobAd(_)
+            | Command::Pad(_)
+            | Command::SaveNotebook(_)
             | Command::KeepFilePart { .. }
             | Command::KeepCv { .. }
             | Command::PutKit { .. }

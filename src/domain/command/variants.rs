@@ -162,6 +162,10 @@ pub enum Command {
     JobAd(Box<crate::job_ad::JobAdCommand>),
     /// Changes a practice, a practice CV or the organisation's purpose.
     Practice(Box<crate::practice::PracticeCommand>),
+    /// Edits a code pad, or stores a kit's starter code.
+    Pad(Box<crate::pad::PadCommand>),
+    /// Saves an interviewer's notes on one question.
+    SaveNotebook(Box<crate::notebook::NotebookSave>),
     /// Changes candidate profiles, pipelines, schedules or the outbox.
     Recruit(Box<RecruitingCommand>),
     /// Stores one chunk of a file; the first chunk begins an upload.

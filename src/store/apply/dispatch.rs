@@ -35,6 +35,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         Command::Act { interview, act: room_command } => {
             return rooms::room_command(db, rooms, envelope, *interview, room_command);
         }
+        Command::Pad(step) => super::pad::apply(db, rooms, envelope, step)?,
         Command::PutKit { kit } => kits::put(db, envelope, kit)?,
         Command::Batch(_) => return Err(Refusal::conflict("batches cannot be nested").into()),
         Command::ActivateCalibration { version } => calibrations::activate(db, envelope, version)?,
@@ -54,10 +55,11 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::CheckContent(_)
         | Command::JobAd(_)
         | Command::Practice(_)
+        | Command::SaveNotebook(_)
         | Command::PutCalibration { .. }
+        | Command::SetRateLimits { .. }
         | Command::KeepMinute(_)
         | Command::Import(_) => standalone(db, envelope)?,
-        Command::SetRateLimits { rules } => access_policies::set_rate_limits(db, envelope, rules)?,
         Command::Welcome { outsider: external, person } => {
             access_policies::sign_in_external(db, envelope, external, person)?
         }
@@ -85,8 +87,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::Refound { .. }
         | Command::ChangeLocks(_)
         | Command::TurnBack(_) => membership(db, envelope)?,
-        Command::RaiseLevel { .. } => change_schema_version(db, rooms, envelope)?,
-        Command::LowerLevel { .. } => change_schema_version(db, rooms, envelope)?,
+        Command::RaiseLevel { .. } | Command::LowerLevel { .. } => migrate(db, rooms, envelope)?,
         Command::Found { .. }
         | Command::SetUp { .. }
         | Command::AddPerson { .. }
@@ -168,6 +169,8 @@ fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
         Command::CheckContent(step) => content_checks::apply(db, step),
         Command::JobAd(step) => job_ads::apply(db, envelope, step),
         Command::Practice(step) => super::practices::apply(db, envelope, step),
+        Command::SaveNotebook(save) => super::notebook::save(db, envelope, save),
+        Command::SetRateLimits { rules } => access_policies::set_rate_limits(db, envelope, rules),
         Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
         _ => Err(no_handler()),
@@ -186,7 +189,7 @@ fn record_audit(
 }
 
 /// Commands that change the schema version.
-fn change_schema_version(
+fn migrate(
     db: &Connection,
     rooms: &mut RoomCache,
     envelope: &Envelope,

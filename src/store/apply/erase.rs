@@ -8,6 +8,7 @@
 //! (`backup::shelf`).
 
 pub(crate) mod anonymise;
+mod code;
 pub(super) mod profiles;
 
 use greenroom_domain::id::PersonId;
@@ -22,8 +23,19 @@ use super::super::query::{self, candidate_profile::APPLICATION_CV, privacy::NOBO
 /// The replacement for erased text.
 pub(super) const ERASED_TEXT: &str = "[erased]";
 
+/// The interviews that the person `?1` was ever in. Their words are searched by interview, because
+/// an index on the speaker would slow every transcript write.
+const JOINED: &str = "SELECT id FROM interview WHERE owner = ?1
+    UNION SELECT interview FROM member WHERE person = ?1
+    UNION SELECT interview FROM event WHERE kind = 'member.added'
+          AND json_extract(data, '$.person_id') = ?1";
+
 /// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const INTERVIEW_TABLES: [&str; 27] = [
+const INTERVIEW_TABLES: [&str; 31] = [
+    "pad",
+    "pad_edit",
+    "pad_solution",
+    "notebook",
     "point_claim",
     "practice_style",
     "scorecard_reminder",
@@ -54,7 +66,8 @@ const INTERVIEW_TABLES: [&str; 27] = [
 ];
 
 /// Tables with rows of exactly one person, and the column that names them.
-const PERSON_TABLES: [(&str, &str); 31] = [
+const PERSON_TABLES: [(&str, &str); 32] = [
+    ("notebook", "person"),
     ("application_event", "person"),
     ("position_team", "person"),
     ("fairness_cutoff", "person"),
@@ -106,6 +119,9 @@ pub(crate) fn person(
         interview_rows(db, &interview, &mut counts)?;
     }
     redact_speech(db, &id, &mut counts)?;
+    if has(db, "pad")? {
+        redact_code(db, &id, &mut counts)?;
+    }
     files(db, &id, &mut counts)?;
     profiles::whole(db, person, &mut counts)?;
     profiles::unfinished_uploads(db, &id, at.is_none())?;
@@ -168,19 +184,32 @@ fn own_interviews(db: &Connection, person: &str) -> Result<Vec<String>, Fault> {
     Ok(found.collect::<Result<_, _>>()?)
 }
 
-/// Erases a person's transcript and answers in interviews that are kept because they concern others
-/// too. The reports are then rebuilt from what is left.
+/// Erases a person's edits and runs in interviews that are kept.
+fn redact_code(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
+    let runs = format!(
+        "UPDATE event SET data = json_set(data, '$.output', ?2)
+         WHERE by = ?1 AND kind = 'code.ran' AND interview IN ({JOINED})"
+    );
+    add_count(counts, "event", db.prepare_cached(&runs)?.execute([person, ERASED_TEXT])?);
+    let pads: Vec<String> = db
+        .prepare_cached(&format!("SELECT interview FROM pad WHERE interview IN ({JOINED})"))?
+        .query_map([person], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    for interview in pads.iter().filter_map(|id| id.parse().ok()) {
+        add_count(counts, "pad_edit", code::mask(db, interview, person)?);
+    }
+    Ok(())
+}
+
+/// Erases a person's transcript, chat and answers in interviews that are kept because they concern
+/// others too. The reports are then rebuilt from what is left.
 fn redact_speech(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
-    // Search by interview, because an index on the speaker would slow every transcript write.
-    let words = "UPDATE event
-                 SET data = json_remove(json_set(data, '$.text', ?2), '$.words', '$.spoken')
-                 WHERE by = ?1 AND kind IN ('transcript.final', 'transcript.corrected')
-                   AND interview IN
-                       (SELECT id FROM interview WHERE owner = ?1
-                        UNION SELECT interview FROM member WHERE person = ?1
-                        UNION SELECT interview FROM event WHERE kind = 'member.added'
-                              AND json_extract(data, '$.person_id') = ?1)";
-    add_count(counts, "event", db.prepare_cached(words)?.execute([person, ERASED_TEXT])?);
+    let words = format!(
+        "UPDATE event SET data = json_remove(json_set(data, '$.text', ?2), '$.words', '$.spoken')
+         WHERE by = ?1 AND kind IN ('transcript.final', 'transcript.corrected', 'chat.message')
+           AND interview IN ({JOINED})"
+    );
+    add_count(counts, "event", db.prepare_cached(&words)?.execute([person, ERASED_TEXT])?);
     let answered = "UPDATE event
          SET data = json_set(data, '$.text', ?2, '$.analysis', json('null'))
          WHERE kind = 'answer.analysed' AND (interview, seq) IN

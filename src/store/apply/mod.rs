@@ -31,13 +31,16 @@ mod legacy_import;
 mod llm_reviews;
 mod metrics_history;
 mod nodes;
+mod notebook;
 mod outbox;
+mod pad;
 mod people;
 mod pipeline;
 mod pipeline_index;
 mod practices;
 mod privacy;
 mod room_cache;
+mod room_history;
 mod rooms;
 mod schedule;
 mod schema_version;
@@ -74,8 +77,8 @@ type ApplyResult<T> = Result<T, ApplyError>;
 /// How an aborted command is rolled back.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum RollbackMode {
-    /// Room commands get no savepoint, which would add a fifth to their cost. They are validated
-    /// before any write; if one still aborts, the batch is applied again with savepoints.
+    /// Room and pad commands get no savepoint, which would add a fifth to their cost. They are
+    /// validated before any write; if one still aborts, the batch is applied again with savepoints.
     Usual,
     /// Each command has a savepoint.
     Savepoints,
@@ -101,7 +104,7 @@ pub(super) fn apply(
         return Ok(Some(Applied { outcome: Some(outcome), events: None }));
     }
     let savepoint = rollback_mode == RollbackMode::Savepoints
-        || !matches!(envelope.command, Command::Act { .. });
+        || !matches!(envelope.command, Command::Act { .. } | Command::Pad(_));
     // A fault leaves the savepoint open, and the whole batch is rolled back.
     if savepoint {
         run(tx, "SAVEPOINT command")?;

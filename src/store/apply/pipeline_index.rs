@@ -19,7 +19,8 @@ use crate::query::{self, pipeline, pipeline_index};
 pub(super) fn follow(db: &Connection, command: &Command, applied: &Applied) -> Result<(), Fault> {
     let moved = applied.events.as_ref().filter(|(_, events)| events.iter().any(changes_stage));
     // These frequent commands leave no row out of date.
-    let is_unrelated = matches!(command, Command::Act { .. } | Command::SetContext { .. });
+    let is_unrelated =
+        matches!(command, Command::Act { .. } | Command::Pad(_) | Command::SetContext { .. });
     if (is_unrelated && moved.is_none()) || query::schema_version::current(db)? < RECRUITING {
         return Ok(());
     }
@@ -59,6 +60,7 @@ fn changes_stage(event: &Event) -> bool {
     matches!(
         event.what,
         EventKind::Started {}
+            | EventKind::Reset {}
             | EventKind::Finished {}
             | EventKind::Cancelled {}
             | EventKind::MemberAdded { .. }

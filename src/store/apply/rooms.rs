@@ -5,14 +5,14 @@ use greenroom_domain::event::{Event, EventKind};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{self, Room, RoomCommand};
 use greenroom_domain::room_rules::{self, decide};
 use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::{Connection, params};
 
 use super::super::query;
-use super::Applied;
+use super::{Applied, room_history};
 use super::{ApplyResult, RoomCache, application_history, content_checks, interviews, scorecards};
 use crate::audit;
 
@@ -44,7 +44,7 @@ pub(super) fn room_command(
         }
     };
     let full = query::quota_checks::of_panel(db, &room, command)?;
-    if let Some(refusal) = full.or(check_transcript(db, &room, by, command)?) {
+    if let Some(refusal) = full.or(room_history::refusal(db, &room, by, command)?) {
         rooms.put(room);
         return Err(refusal.into());
     }
@@ -60,7 +60,7 @@ pub(super) fn room_command(
     if let Some((application, kind)) = application_history::of_member_change(db, &room, command)? {
         application_history::record(db, envelope, application, kind, "")?;
     }
-    let (room, events) = write(db, room, envelope, kinds)?;
+    let (room, events) = write(db, room, envelope, command, kinds)?;
     write_side_effects(db, envelope, interview, command, events.first())?;
     rooms.put(room);
     let outcome = outcome(command, events.first());
@@ -87,7 +87,10 @@ fn effective_actor(
     }
     let plans = matches!(
         command,
-        RoomCommand::Cancel {} | RoomCommand::AddMember { .. } | RoomCommand::RemoveMember { .. }
+        RoomCommand::Cancel {}
+            | RoomCommand::MarkHeld { .. }
+            | RoomCommand::AddMember { .. }
+            | RoomCommand::RemoveMember { .. }
     );
     let Some(by) = envelope.by.filter(|_| plans) else {
         return Ok(envelope.by);
@@ -121,46 +124,24 @@ fn declined(
     Ok(declined.then(room_rules::declined))
 }
 
-/// Refuses duplicate audio and invalid corrections. The cached room has no transcript to check.
-fn check_transcript(
-    db: &Connection,
-    room: &Room,
-    by: Option<PersonId>,
-    command: &RoomCommand,
-) -> ApplyResult<Option<Refusal>> {
-    let (interview, last_seq) = (room.plan.id, room.last_seq);
-    match (command, by) {
-        // Audio is resent after a reconnect, and may have been transcribed in the meantime.
-        (RoomCommand::Say { spoken: Some(spoken), .. }, Some(by)) => {
-            let until = query::event::heard_until(db, interview, by, &spoken.listen, last_seq)?;
-            let detail = "this audio has already been transcribed; continue after it";
-            let again = || Refusal::new(RefusalCode::IdempotencyMismatch, detail);
-            Ok((spoken.from_ms < until).then(again))
-        }
-        (RoomCommand::Correct { seq, .. }, by) => match query::event::speaker(db, interview, *seq)?
-        {
-            None => Ok(Some(Refusal::not_found("words"))),
-            speaker if speaker != by => {
-                Ok(Some(Refusal::denied("only the speaker can correct this passage")))
-            }
-            _ => Ok(None),
-        },
-        _ => Ok(None),
-    }
-}
-
 /// Writes the events and updates the room's rows.
 fn write(
     db: &Connection,
     mut room: Room,
     envelope: &Envelope,
+    command: &RoomCommand,
     kinds: Vec<EventKind>,
 ) -> ApplyResult<(Room, Vec<Event>)> {
     let mut events = Vec::with_capacity(kinds.len());
     for (n, kind) in kinds.into_iter().enumerate() {
         // Follow-on events, such as the next question, have no actor.
         let by = if n == 0 { envelope.by } else { None };
-        let event = Event { seq: room.last_seq + 1, at: envelope.at, by, what: kind };
+        let at = match (command, &kind) {
+            (RoomCommand::MarkHeld { from, .. }, EventKind::Started {}) => *from,
+            (RoomCommand::MarkHeld { to, .. }, _) => *to,
+            _ => envelope.at,
+        };
+        let event = Event { seq: room.last_seq + 1, at, by, what: kind };
         room::fold(&mut room, &event);
         write_event(db, room.plan.id, &event)?;
         write_change(db, &room, &event)?;
@@ -234,7 +215,14 @@ fn write_change(db: &Connection, room: &Room, event: &Event) -> ApplyResult<()> 
             db.prepare_cached("DELETE FROM member WHERE interview = ?1 AND person = ?2")?
                 .execute(params![interview, person_id.to_string()])?;
         }
+        EventKind::Reset {} => {
+            let sql =
+                "UPDATE question SET asked_seq = NULL, skipped_seq = NULL WHERE interview = ?1";
+            db.prepare_cached(sql)?.execute([interview])?;
+        }
         EventKind::Started {}
+        | EventKind::Chat { .. }
+        | EventKind::CodeRan(_)
         | EventKind::Said { .. }
         | EventKind::Corrected { .. }
         | EventKind::Finished {}
@@ -306,6 +294,10 @@ fn write_side_effects(
             audit::record(db, envelope, "interview.lapsed", &interview_id)?
         }
         RoomCommand::Start {}
+        | RoomCommand::UndoStart {}
+        | RoomCommand::MarkHeld { .. }
+        | RoomCommand::Chat { .. }
+        | RoomCommand::RecordRun { .. }
         | RoomCommand::Finish {}
         | RoomCommand::Cancel {}
         | RoomCommand::Ask { .. }

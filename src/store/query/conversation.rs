@@ -12,7 +12,7 @@ use rusqlite::Connection;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{Fault, event, interview, person};
+use super::{Fault, event, interview, notebook, person, room};
 
 /// The text of one exported transcript. An hour of speech has about 60 kB, but an interview's
 /// events could hold hundreds of megabytes.
@@ -24,7 +24,7 @@ const TRUNCATED: &str = "The transcript is longer than 4 MiB and ends here. The 
 /// The notes and the transcript of one interview.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Conversation {
-    /// The notes that the interviewers share, oldest first.
+    /// The interviewers' notes, oldest first.
     pub notes: Vec<ConversationNote>,
     /// Questions, speech and written answers, in the order in which they were said.
     pub transcript: Vec<ConversationLine>,
@@ -114,6 +114,14 @@ pub fn of(db: &Connection, id: InterviewId) -> Result<Conversation, Fault> {
         let (at, display_name) = (note.at, name(note.by)?);
         conversation.notes.push(ConversationNote { at, display_name, question, text: note.text });
     }
+    let planned = room::load(db, id)?;
+    for entry in notebook::entries(db, id)?.into_iter().filter(|it| !it.text.trim().is_empty()) {
+        let question = entry.question_id.and_then(|id| planned.as_ref()?.question(id));
+        let question = question.map(|question| question.text.clone());
+        let (at, display_name) = (entry.saved_at, entry.author);
+        conversation.notes.push(ConversationNote { at, display_name, question, text: entry.text });
+    }
+    conversation.notes.sort_by_key(|note| note.at);
     for (by, _, line) in built.lines.into_values() {
         let display_name = by.map(&mut name).transpose()?;
         conversation.transcript.push(ConversationLine { display_name, ..line });
@@ -150,6 +158,10 @@ impl TranscriptBuilder {
             "question.asked" => ConversationLineKind::Question,
             "transcript.final" | "transcript.corrected" => ConversationLineKind::Speech,
             "answer.analysed" => ConversationLineKind::Answer,
+            "interview.reset" => {
+                self.lines.retain(|_, line| line.2.kind != ConversationLineKind::Question);
+                return Ok(());
+            }
             _ => return Ok(()),
         };
         let TextEvent { text, question_id, spoken, of } = serde_json::from_str(&event.data)?;

@@ -4,7 +4,7 @@
 //! order for SQLite's planner.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::HIRING;
+use greenroom_domain::schema_version::{CODE_PAD, HIRING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -143,6 +143,32 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
         let task = task?;
         if !is_abandoned(db, task.interview, Some(person))? {
             found.push(task);
+        }
+    }
+    Ok(found)
+}
+
+/// Interviews that were never started although their time has passed, and in which the person owes
+/// a scorecard: they were probably held elsewhere. One that is under an hour late may still begin.
+pub fn unstarted(
+    db: &Connection,
+    person: PersonId,
+    now: Time,
+) -> Result<Vec<PendingInterview>, Fault> {
+    if super::schema_version::current(db)? < CODE_PAD {
+        return Ok(Vec::new());
+    }
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
+         FROM ({OWN_CARDS}) AS w CROSS JOIN interview AS i CROSS JOIN appointment AS a
+         WHERE i.id = w.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
+         AND a.interview = i.id AND a.starts_at + max(a.minutes, 60) * 60000 <= ?2"
+    ))?;
+    let (mut rows, mut found) = (statement.query(params![person.to_string(), now.0])?, Vec::new());
+    while let Some(row) = rows.next()? {
+        let (interview, at) = (id(row, "id")?, time(row, "ended_at")?);
+        if !is_moot_for(db, interview, Some(person))? {
+            found.push(PendingInterview { interview, at, rates: true, moot: false });
         }
     }
     Ok(found)

@@ -2,8 +2,10 @@
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::kit::Kit;
+use greenroom_domain::kit::code::KitCode;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::Role;
+use greenroom_domain::schema_version::CODE_PAD;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -39,6 +41,15 @@ pub fn version(db: &Connection, id: &str, version: u32) -> Result<Option<Kit>, F
         .query_row(params![id, version], |row| row.get(0))
         .optional()?;
     Ok(body.map(|body| serde_json::from_str(&body)).transpose()?)
+}
+
+/// The starter code of one version of one kit. `None` if the organisation has no such kit.
+pub fn code(db: &Connection, id: &str, version: u32) -> Result<Option<KitCode>, Fault> {
+    let column = if super::schema_version::current(db)? < CODE_PAD { "NULL" } else { "code" };
+    let sql = format!("SELECT coalesce({column}, '{{}}') FROM kit WHERE id = ?1 AND version = ?2");
+    let code: Option<String> =
+        db.prepare_cached(&sql)?.query_row(params![id, version], |row| row.get(0)).optional()?;
+    Ok(code.map(|code| serde_json::from_str(&code)).transpose()?)
 }
 
 /// The newest version's number.
@@ -91,12 +102,14 @@ pub fn is_used(db: &Connection, kit: &str) -> Result<bool, Fault> {
 
 /// The total size of the kits that a person last edited, excluding one kit.
 pub fn bytes_by(db: &Connection, person: PersonId, except: &str) -> Result<usize, Fault> {
+    let has_code = super::schema_version::current(db)? >= CODE_PAD;
+    let text = if has_code { "body || coalesce(code, '')" } else { "body" };
     let bytes: i64 = db
-        .prepare_cached(
-            "SELECT coalesce(sum(length(CAST(body AS BLOB))), 0) FROM kit AS k
+        .prepare_cached(&format!(
+            "SELECT coalesce(sum(length(CAST({text} AS BLOB))), 0) FROM kit AS k
              WHERE by = ?1 AND id <> ?2
-             AND version = (SELECT max(version) FROM kit WHERE id = k.id)",
-        )?
+             AND version = (SELECT max(version) FROM kit WHERE id = k.id)"
+        ))?
         .query_row(params![person.to_string(), except], |row| row.get(0))?;
     Ok(bytes as usize)
 }

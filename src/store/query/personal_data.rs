@@ -4,7 +4,9 @@
 //! here: secrets, and what other people wrote.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::{APPLICATIONS, HIRING, JOB_ADS, PRACTICES, RECRUITING};
+use greenroom_domain::schema_version::{
+    APPLICATIONS, CODE_PAD, HIRING, JOB_ADS, PRACTICES, RECRUITING,
+};
 use greenroom_domain::time::{Day, Time};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Row, ToSql};
@@ -24,8 +26,18 @@ const SECRETS: [&str; 6] =
 const OF_KITS: [&str; 4] = ["kit_id", "competency", "focus", "asks"];
 
 /// Columns that hold JSON.
-const DOCUMENTS: [&str; 8] =
-    ["analysis", "data", "body", "words", "counts", "links", "other", "other_positions"];
+const DOCUMENTS: [&str; 10] = [
+    "changes",
+    "ticks",
+    "analysis",
+    "data",
+    "body",
+    "words",
+    "counts",
+    "links",
+    "other",
+    "other_positions",
+];
 
 /// The account's sections: name, query by person id, and the schema version that added the table.
 const ACCOUNT: [(&str, &str, u32); 23] = [
@@ -98,7 +110,7 @@ const PROFILE: [(&str, &str, u32); 7] = [
 const COMMENTS: &str = "candidate-comments";
 
 /// An interview's sections: the person's own content, and what all members can see.
-const INTERVIEW: [(&str, &str, u32); 12] = [
+const INTERVIEW: [(&str, &str, u32); 15] = [
     ("interview", "SELECT * FROM interview WHERE id = ?1 AND ?2 = ?2", 1),
     (
         "members",
@@ -133,6 +145,19 @@ const INTERVIEW: [(&str, &str, u32); 12] = [
     ("style", "SELECT * FROM practice_style WHERE interview = ?1 AND ?2 = ?2", PRACTICES),
     ("claims", "SELECT * FROM point_claim WHERE interview = ?1 AND ?2 = ?2 ORDER BY at", PRACTICES),
     ("notes", "SELECT * FROM note WHERE interview = ?1 AND by = ?2 ORDER BY at", 1),
+    ("notebook", "SELECT * FROM notebook WHERE interview = ?1 AND person = ?2", CODE_PAD),
+    (
+        "code",
+        "SELECT nullif(question_id, '') AS question_id, version, language, text FROM pad_solution
+         WHERE interview = ?1 AND ?2 = ?2 UNION ALL
+         SELECT question_id, version, language, text FROM pad WHERE interview = ?1 ORDER BY version",
+        CODE_PAD,
+    ),
+    (
+        "code-edits",
+        "SELECT * FROM pad_edit WHERE interview = ?1 AND by = ?2 ORDER BY version",
+        CODE_PAD,
+    ),
     ("shares", "SELECT * FROM share WHERE interview = ?1 AND by = ?2 ORDER BY created_at", 1),
 ];
 

@@ -53,7 +53,7 @@ fn is_unrelated(command: &Command) -> bool {
         Command::Act { act: room_command, .. } => {
             matches!(**room_command, Ask { .. } | Say { .. } | Answer { .. } | Note { .. })
         }
-        command => matches!(command, Command::SetContext { .. }),
+        command => matches!(command, Command::Pad(_) | Command::SetContext { .. }),
     }
 }
 

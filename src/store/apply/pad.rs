@@ -1,0 +1,126 @@
+//! Applies edits of the code pad, and stores a kit's starter code.
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::pad::{self, Pad, PadCommand, PadEdit};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::Room;
+use rusqlite::{Connection, params};
+
+use super::{ApplyResult, RoomCache};
+use crate::query;
+
+/// All checks run before any write, because the command may have no savepoint.
+pub(super) fn apply(
+    db: &Connection,
+    rooms: &mut RoomCache,
+    envelope: &Envelope,
+    step: &PadCommand,
+) -> ApplyResult<CommandOutcome> {
+    match step {
+        PadCommand::Edit { interview, edit } => {
+            let room = rooms.take(db, *interview)?;
+            let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
+            let outcome = apply_edit(db, envelope, &room, edit);
+            rooms.put(room);
+            outcome
+        }
+        PadCommand::SetKitCode { kit, code } => {
+            db.prepare_cached(
+                "UPDATE kit SET code = ?2
+                 WHERE id = ?1 AND version = (SELECT max(version) FROM kit WHERE id = ?1)",
+            )?
+            .execute([kit, &serde_json::to_string(code)?])?;
+            Ok(CommandOutcome::Done)
+        }
+    }
+}
+
+fn apply_edit(
+    db: &Connection,
+    envelope: &Envelope,
+    room: &Room,
+    edit: &PadEdit,
+) -> ApplyResult<CommandOutcome> {
+    let interview = room.plan.id;
+    let by = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
+    let (before, history_bytes) = query::pad::with_history_size(db, interview)?;
+    if edit.base_version < before.version && was_applied(db, interview, by, edit)? {
+        return Ok(CommandOutcome::Replayed { first: Box::new(CommandOutcome::Done) });
+    }
+    pad::may_edit(room, Some(by))?;
+    let after = before.edited(edit)?;
+    let moves_on = after.question_id != before.question_id;
+    let question = after.question_id.and_then(|id| room.question(id));
+    if moves_on && question.is_none_or(|question| question.asked_seq.is_none()) {
+        return Err(Refusal::not_found("question").into());
+    }
+    let changes = serde_json::to_string(&edit.changes)?;
+    let history_bytes = history_bytes + changes.len() as u64;
+    if after.version > limit::PAD_EDITS_MAX || history_bytes > limit::PAD_HISTORY_BYTES_MAX {
+        let (edits, mib) = (limit::PAD_EDITS_MAX, limit::PAD_HISTORY_BYTES_MAX >> 20);
+        let detail = format!(
+            "this pad has reached its limit of {edits} edits or {mib} MiB of changes; continue in \
+             the chat or in another interview"
+        );
+        return Err(Refusal::new(RefusalCode::RoomFull, detail).into());
+    }
+    if moves_on && before.version > 0 {
+        keep_solution(db, interview, &before)?;
+    }
+    let (key, version) = (interview.to_string(), after.version as i64);
+    db.prepare_cached("INSERT INTO pad_edit VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)")?.execute(
+        params![
+            key,
+            version,
+            edit.id,
+            by.to_string(),
+            envelope.at.0,
+            changes,
+            edit.language,
+            edit.question_id.map(|id| id.to_string())
+        ],
+    )?;
+    let question = after.question_id.map(|id| id.to_string());
+    db.prepare_cached(
+        "INSERT INTO pad VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT DO UPDATE
+         SET version = ?2, history_bytes = ?3, language = ?4, question_id = ?5, text = ?6",
+    )?
+    .execute(params![
+        key,
+        version,
+        history_bytes as i64,
+        after.language,
+        question,
+        after.text
+    ])?;
+    Ok(CommandOutcome::Done)
+}
+
+/// Whether this is a resend. The edit's own row shows that, so it needs no idempotency record.
+fn was_applied(
+    db: &Connection,
+    interview: InterviewId,
+    by: PersonId,
+    edit: &PadEdit,
+) -> ApplyResult<bool> {
+    let sql =
+        "SELECT 1 FROM pad_edit WHERE interview = ?1 AND version = ?2 AND by = ?3 AND id = ?4";
+    let version = edit.base_version as i64 + 1;
+    let key = params![interview.to_string(), version, by.to_string(), edit.id];
+    Ok(db.prepare_cached(sql)?.exists(key)?)
+}
+
+fn keep_solution(db: &Connection, interview: InterviewId, pad: &Pad) -> ApplyResult<()> {
+    db.prepare_cached("INSERT OR REPLACE INTO pad_solution VALUES (?1, ?2, ?3, ?4, ?5)")?.execute(
+        params![
+            interview.to_string(),
+            pad.question_id.map(|id| id.to_string()).unwrap_or_default(),
+            pad.version as i64,
+            pad.language,
+            pad.text
+        ],
+    )?;
+    Ok(())
+}
