@@ -59,6 +59,7 @@ pub fn room_command(request: ClientRequest) -> RoomCommand {
         ClientRequest::Say { question_id, text, words } => {
             RoomCommand::Say { question_id, text, words, spoken: None }
         }
+        ClientRequest::Chat { text } => RoomCommand::Chat { text },
         ClientRequest::Correct { seq, text } => RoomCommand::Correct { seq, text },
         ClientRequest::Note { text, question_id } => {
             RoomCommand::Note { note_id: NoteId(fresh()), text, question_id }

@@ -29,9 +29,17 @@ pub(super) struct RosterEntry {
     pub(super) assist_intensity: u8,
     /// Stops its audio stream, if it has one.
     pub(super) stop_audio: Option<oneshot::Sender<Refusal>>,
+    pub(super) activity: Activity,
     pub(super) outbox: SendQueue,
     /// The person's frame rate, shared by all their sockets.
     pub(super) rate: PersonFrameRate,
+}
+
+/// What the other members are told about a connection, or about all of one person's.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Activity {
+    pub(super) in_call: bool,
+    pub(super) transcribing: bool,
 }
 
 /// All connections of a room.
@@ -178,16 +186,19 @@ impl Roster {
         self.dismiss(CloseReason::SessionEnded, || None, is_closed)
     }
 
-    /// The connected members, with each one's role and number of sockets.
+    /// The connected members, with each one's role, number of sockets and activity.
     pub(super) fn present(
         &self,
         members: &BTreeMap<PersonId, MemberRole>,
-    ) -> BTreeMap<PersonId, (MemberRole, usize)> {
+    ) -> BTreeMap<PersonId, (MemberRole, usize, Activity)> {
         let mut present = BTreeMap::new();
         for connection in self.connections.values() {
-            if let Some(part) = members.get(&connection.person) {
-                present.entry(connection.person).or_insert((*part, 0)).1 += 1;
-            }
+            let Some(part) = members.get(&connection.person) else { continue };
+            let (_, sockets, activity) =
+                present.entry(connection.person).or_insert((*part, 0, Activity::default()));
+            *sockets += 1;
+            activity.in_call |= connection.activity.in_call;
+            activity.transcribing |= connection.activity.transcribing;
         }
         present
     }

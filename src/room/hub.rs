@@ -195,6 +195,11 @@ impl RoomConnection {
         let _ = self.room.send(RoomInput::Frame(self.connection, frame)).await;
     }
 
+    /// Shows the other members that this person is in the call, until the connection ends.
+    pub async fn mark_in_call(&self) {
+        let _ = self.room.send(RoomInput::InCall(self.connection)).await;
+    }
+
     /// Creates the limiter for this connection's frames.
     pub fn frame_limiter(&self, now: Instant) -> FrameLimiter {
         FrameLimiter::new(self.per_second, self.rate.clone(), now)

@@ -14,6 +14,7 @@ pub mod calibrations;
 pub mod rubrics;
 
 mod connections;
+mod edit_queue;
 mod event_buffer;
 mod event_replay;
 mod live_feedback;

@@ -6,6 +6,7 @@
 
 mod decode;
 mod encode;
+mod pad_frames;
 mod word_timestamps;
 
 pub mod tunnel_frames;
@@ -18,7 +19,9 @@ pub use encode::{
 use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::pad::PadEdit;
 use greenroom_domain::refusal::Refusal;
+pub use pad_frames::PadCursor;
 use serde_json::value::RawValue;
 pub use word_timestamps::{check_duration, check_words};
 
@@ -66,6 +69,10 @@ pub enum ClientFrame {
         /// The content.
         at: Box<RawValue>,
     },
+    /// An edit of the code pad.
+    Edit(PadEdit),
+    /// The sender's selection in the code pad.
+    Cursor(PadCursor),
 }
 
 /// The request that opens an audio stream.
@@ -131,6 +138,11 @@ pub enum ClientRequest {
         text: String,
         /// The question that it relates to.
         question_id: Option<QuestionId>,
+    },
+    /// Writes in the chat.
+    Chat {
+        /// The message.
+        text: String,
     },
 }
 

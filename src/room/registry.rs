@@ -1,16 +1,15 @@
 //! The rooms in memory and what they share. The hub adds rooms; a room's loop removes its own.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use greenroom_cluster::Replica;
-use greenroom_domain::event::Event;
 use greenroom_domain::id::InterviewId;
 use greenroom_runtime::telemetry::metrics::Metrics;
 use tokio::sync::mpsc;
 
 use super::build_command::AnswerAnalyser;
-use super::task_messages::RoomInput;
+use super::task_messages::{RoomCommit, RoomInput};
 
 /// The configurable settings of rooms.
 #[derive(Clone, Copy, Debug)]
@@ -23,7 +22,7 @@ pub struct RoomSettings {
 #[derive(Clone)]
 pub(super) struct RoomHandle {
     pub(super) inputs: mpsc::Sender<RoomInput>,
-    pub(super) commits: mpsc::Sender<Arc<Vec<Event>>>,
+    pub(super) commits: mpsc::Sender<RoomCommit>,
 }
 
 pub(super) struct Registry {

@@ -10,7 +10,7 @@
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use greenroom_domain::id::{PersonId, QuestionId};
+use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
 use greenroom_domain::limit;
 use tokio::sync::Notify;
 
@@ -36,6 +36,8 @@ pub enum FrameTopic {
     Heard,
     /// The reader's audio status.
     Hearing,
+    /// A connection's selection in the code pad.
+    Cursor(ConnectionId),
     /// Never superseded: a hint, or WebRTC signalling.
     Single,
 }

@@ -47,6 +47,11 @@ impl SpeechHandle {
         self.send_input(SpeechInput::Murmur(interim)).await;
     }
 
+    /// Tells the other members whether this person is being transcribed.
+    pub async fn set_streaming(&self, is_open: bool) {
+        self.send_input(SpeechInput::Streaming(is_open)).await;
+    }
+
     /// Sends a frame to the room on behalf of the connection.
     pub async fn send(&self, frame: ClientFrame) {
         let _ = self.room.send(RoomInput::Frame(self.connection, frame)).await;

@@ -6,7 +6,9 @@
 //! **Invariant:** events are broadcast in log order, each once; gaps are filled from the store.
 
 mod broadcast;
+mod closing;
 mod ephemeral;
+mod pad;
 mod presence;
 mod propose;
 mod speech;
@@ -16,14 +18,11 @@ use std::collections::{BTreeSet, VecDeque};
 use std::future::Future;
 use std::pin::Pin;
 use std::sync::Arc;
-use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use greenroom_cluster::{LeaderLocation, Unavailable, fresh};
 use greenroom_domain::command::CommandOutcome;
-use greenroom_domain::event::Event;
 use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId};
-use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
@@ -31,6 +30,7 @@ use greenroom_domain::room_rules::declined;
 use greenroom_runtime::pool::Requester;
 use greenroom_runtime::telemetry::metrics::ResumeSource;
 use greenroom_store::{Fault, query};
+use pad::PadState;
 use presence::Presence;
 use propose::{PendingProposal, PreparedRequest, QueuedRequest};
 use serde_json::json;
@@ -38,18 +38,18 @@ use timers::{leadership_lost, prepared, sleep_until};
 use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
-use super::connections::{Roster, RosterEntry};
+use super::connections::{Activity, Roster, RosterEntry};
 use super::disconnect::{close_frame, jitter_ms, reconnect_delay_ms};
 use super::event_buffer::EventRing;
 use super::frame_rate_limit::PersonFrameRate;
 use super::live_feedback::{CoachRequest, LiveCoach, PartialFeedback};
 use super::protocol::{self, ClientFrame, CloseReason, WelcomeFrame};
 use super::registry::Registry;
-use super::task_messages::{JoinRoom, RoomInput};
+use super::task_messages::{JoinRoom, RoomCommit, RoomInput};
 use super::view;
 
-/// The channel on which a room receives its committed events.
-pub(super) type CommitReceiver = mpsc::Receiver<Arc<Vec<Event>>>;
+/// The channel on which a room receives its committed events and edits.
+pub(super) type CommitReceiver = mpsc::Receiver<RoomCommit>;
 
 /// One room's loop.
 pub(super) struct RoomLoop {
@@ -69,6 +69,7 @@ pub(super) struct RoomLoop {
     pending_feedback: Option<CoachRequest>,
     running_feedback: Option<BoxedFuture<Result<PartialFeedback, Fault>>>,
     presence: Presence,
+    pad: PadState,
     ring: EventRing,
     inputs: mpsc::Receiver<RoomInput>,
     mailbox: mpsc::Sender<RoomInput>,
@@ -109,9 +110,10 @@ impl RoomLoop {
             let declined = query::privacy::declined(db, interview)?.into_iter().collect();
             let asks_planned = query::scorecard::known(db)?;
             let epoch = epoch.unwrap_or_default();
-            Ok(Some((room, names, begun, declined, (coach, asks_planned), epoch)))
+            let pad_version = query::pad::current(db, interview)?.version;
+            Ok(Some((room, names, begun, declined, (coach, asks_planned), epoch, pad_version)))
         };
-        let Some((room, names, begun, declined, (coach, asks_planned), epoch)) =
+        let Some((room, names, begun, declined, (coach, asks_planned), epoch, pad_version)) =
             registry.replica().read(read).await?
         else {
             return Ok(None);
@@ -130,6 +132,7 @@ impl RoomLoop {
             pending_feedback: None,
             running_feedback: None,
             presence: Presence::default(),
+            pad: PadState::new(pad_version),
             ring: EventRing::default(),
             inputs,
             mailbox,
@@ -153,7 +156,7 @@ impl RoomLoop {
     pub(super) async fn run(mut self) {
         self.arm_idle_timer();
         loop {
-            let (deadline, presence) = (self.deadline, self.presence.due());
+            let (deadline, presence, held) = (self.deadline, self.presence.due(), self.pad.due());
             tokio::select! {
                 biased;
                 () = leadership_lost(&mut self.leaders) => {
@@ -161,12 +164,14 @@ impl RoomLoop {
                     self.roster.dismiss(CloseReason::LeaderChanged, wait, |_| true);
                     return;
                 }
-                Some(events) = self.commits.recv() => self.take(&events).await,
+                Some(commit) = self.commits.recv() => self.take(commit).await,
+                outcome = prepared(&mut self.pad.proposal) => {
+                    self.take_pending().await;
+                    self.confirm_edit(outcome);
+                }
+                () = sleep_until(held) => self.propose_edit(),
                 Some((proposed, result)) = self.proposing.next() => {
-                    // A proposal's events are sent before its outcome, so handle them first.
-                    while let Ok(events) = self.commits.try_recv() {
-                        self.take(&events).await;
-                    }
+                    self.take_pending().await;
                     self.confirm(proposed, result);
                     self.pump();
                 }
@@ -205,6 +210,8 @@ impl RoomLoop {
             }
             RoomInput::Frame(from, frame) => self.frame(from, frame),
             RoomInput::Speech(from, speech) => self.speech(from, speech),
+            RoomInput::InCall(id) => self.mark_in_call(id),
+            RoomInput::NotebookShared(author) => self.announce_notebook(author),
             RoomInput::CaughtUp(id, cursor) => self.caught_up(id, cursor),
             RoomInput::SessionEnded(session) => {
                 let ended = |c: &RosterEntry| c.session == Some(session);
@@ -282,6 +289,7 @@ impl RoomLoop {
             live: false,
             assist_intensity: self.coach.intensity,
             stop_audio: None,
+            activity: Activity::default(),
             outbox,
             rate: rate.clone(),
         };
@@ -297,6 +305,7 @@ impl RoomLoop {
             });
         }
         self.presence_changed();
+        self.announce_pad(id);
         self.caught_up(id, cursor);
     }
 
@@ -319,6 +328,8 @@ impl RoomLoop {
             ClientFrame::Partial { question_id, text } => {
                 self.partial(from, by, question_id, &text)
             }
+            ClientFrame::Edit(edit) => self.edit(from, by, edit),
+            ClientFrame::Cursor(cursor) => self.cursor(from, by, &cursor),
             ClientFrame::Signal { to, data } => self.signal(from, by, to, &data),
             ClientFrame::Set { assist_intensity } => {
                 if let Some(connection) = self.roster.get_mut(from) {
@@ -337,47 +348,5 @@ impl RoomLoop {
                 .outbox
                 .close(close_frame(CloseReason::LeaderChanged, Some(reconnect_delay_ms())));
         }
-    }
-
-    /// Once no more events can come, closes the connections that are up to date.
-    fn close_if_over(&mut self) {
-        let is_complete = match self.room.state {
-            InterviewState::Cancelled => true,
-            InterviewState::Finished => self.room.report_ready || self.waited,
-            _ => false,
-        };
-        let settled = self.preparing.is_none() && self.proposing.is_empty();
-        if is_complete && settled && self.waiting.is_empty() {
-            self.roster.dismiss(CloseReason::RoomFinished, || None, |c| c.live);
-            self.arm_idle_timer();
-        } else if self.room.state.is_over() && self.deadline.is_none() && !self.waited {
-            self.deadline = Some(Instant::now() + Duration::from_secs(limit::GOODBYE_SECONDS));
-        }
-    }
-
-    /// Starts the idle timer of an empty room.
-    fn arm_idle_timer(&mut self) {
-        if self.roster.is_empty() {
-            self.deadline = Some(Instant::now() + Duration::from_secs(limit::ROOM_IDLE_SECONDS));
-        }
-    }
-
-    /// Handles the deadline and returns whether the loop ends.
-    fn on_deadline(&mut self) -> bool {
-        if self.roster.is_empty() {
-            let busy = !self.waiting.is_empty()
-                || !self.proposing.is_empty()
-                || self.preparing.is_some()
-                || !self.inputs.is_empty();
-            if !busy && self.registry.retire(self.room.plan.id, &self.mailbox) {
-                return true;
-            }
-            self.arm_idle_timer();
-        } else {
-            self.deadline = None;
-            self.waited = true;
-            self.close_if_over();
-        }
-        false
     }
 }

@@ -1,14 +1,24 @@
 //! The inputs of a room's loop.
 
 use greenroom_auth::socket_ticket::TicketHolder;
+use greenroom_domain::event::Event;
 use greenroom_domain::id::{ConnectionId, InterviewId, PersonId, QuestionId, SessionId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::Room;
+use greenroom_store::query::pad::StoredEdit;
 use tokio::sync::oneshot;
 
 use crate::frame_rate_limit::PersonFrameRate;
 use crate::protocol::ClientFrame;
 use crate::send_queue::SendQueue;
+
+/// What an applied command changed in a room.
+pub(super) enum RoomCommit {
+    /// It added these events.
+    Events(Vec<Event>),
+    /// It edited the code pad.
+    Edit(Box<StoredEdit>),
+}
 
 /// An input to a room's loop.
 pub(super) enum RoomInput {
@@ -20,6 +30,10 @@ pub(super) enum RoomInput {
     Frame(ConnectionId, ClientFrame),
     /// A speech request or an interim transcription.
     Speech(ConnectionId, SpeechInput),
+    /// A connection belongs to a participant of the call.
+    InCall(ConnectionId),
+    /// This interviewer saved notes that they share.
+    NotebookShared(PersonId),
     /// A replay from the store has reached this sequence number.
     CaughtUp(ConnectionId, u64),
     /// A login ended.
@@ -61,6 +75,8 @@ pub(super) enum SpeechInput {
     Begin(Option<QuestionId>, oneshot::Sender<Result<SpeakingPermit, Refusal>>),
     /// An interim transcription.
     Murmur(InterimText),
+    /// Whether the connection has an open audio stream.
+    Streaming(bool),
 }
 
 /// Permission to stream audio.

@@ -212,7 +212,8 @@ pub struct AppParts {
 /// The default consent text.
 const CONSENT_TEXT: &str = "I agree that what I say and write in this interview is kept as text \
     and analysed on this organisation's own machine, so that the interviewers can assess my \
-    answers. If I decline, only the interviewers' notes are kept. I can change my mind any time.";
+    answers. If I decline, only the interviewers' notes, chat messages and code are kept. I can \
+    change my mind any time.";
 
 /// The working directory for exports. The backup manager empties it at startup.
 const WORK: &str = "backup-work";

@@ -1,18 +1,18 @@
 //! Passes each applied command on to the open rooms that it affects.
 
-use std::sync::Arc;
-
 use greenroom_domain::command::RecruitingCommand::Schedule;
 use greenroom_domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
 use greenroom_domain::event::EventKind;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interview::MemberRole;
+use greenroom_domain::pad::PadCommand;
 use greenroom_domain::room::RoomCommand;
 use greenroom_runtime::telemetry::metrics::ShareLink;
 use greenroom_store::query;
+use greenroom_store::query::pad::StoredEdit;
 use greenroom_store::state::Applied;
 
-use super::super::task_messages::RoomInput;
+use super::super::task_messages::{RoomCommit, RoomInput};
 use super::{Hub, send_input};
 
 impl Hub {
@@ -31,7 +31,7 @@ impl Hub {
             let handle = self.lock_rooms().get(interview).cloned();
             if let Some(handle) = handle {
                 // If the queue is full, the room detects the gap and reads the store.
-                let _ = handle.commits.try_send(Arc::new(events.clone()));
+                let _ = handle.commits.try_send(RoomCommit::Events(events.clone()));
                 let request_id = envelope.request_id.as_deref();
                 tracing::debug!(request_id, %interview, events = events.len(), "notified a room");
             }
@@ -41,6 +41,26 @@ impl Hub {
             for command in envelope.command.parts() {
                 self.command_applied(command, applied);
             }
+            if !is_replayed(applied) {
+                self.relay_writing(envelope);
+            }
+        }
+    }
+
+    /// Passes on what a member wrote without an event: an edit, or shared notes.
+    fn relay_writing(&self, envelope: &Envelope) {
+        match (&envelope.command, envelope.by) {
+            (Command::Pad(step), Some(by)) => {
+                let PadCommand::Edit { interview, edit } = &**step else { return };
+                let Some(handle) = self.lock_rooms().get(interview).cloned() else { return };
+                let edit = Box::new(StoredEdit::new(edit.clone(), by, envelope.at));
+                // If the queue is full, clients detect the gap at the next edit.
+                let _ = handle.commits.try_send(RoomCommit::Edit(edit));
+            }
+            (Command::SaveNotebook(save), Some(by)) if save.shared => {
+                self.send_to_room(save.interview, RoomInput::NotebookShared(by));
+            }
+            _ => {}
         }
     }
 

@@ -11,6 +11,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
+use super::pad_frames::EditFrame;
 use super::word_timestamps::{check_duration, check_words};
 use super::{BadFrame, ClientFrame, ClientRequest, HelloFrame, ListenRequest};
 
@@ -40,7 +41,10 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
     let frame = match kind.as_str() {
         "start" => (act(text, |_: IdOnlyFrame| Ok(ClientRequest::Start))?, "start"),
         "finish" => (act(text, |_: IdOnlyFrame| Ok(ClientRequest::Finish))?, "finish"),
-        "ask" => (act(text, AskFrame::into_request)?, "ask"),
+        "ask" => (act(text, TextFrame::into_question)?, "ask"),
+        "chat" => (act(text, TextFrame::into_message)?, "chat"),
+        "edit" => (edit(text)?, "edit"),
+        "cursor" => (ClientFrame::Cursor(fields(text)?), "cursor"),
         "skip" => (act(text, SkipFrame::into_request)?, "skip"),
         "say" => (act(text, SayFrame::into_request)?, "say"),
         "correct" => (act(text, CorrectFrame::into_request)?, "correct"),
@@ -74,7 +78,7 @@ pub fn read(text: &str) -> Result<(ClientFrame, &'static str), BadFrame> {
         "hello" => return Err(bad(None, "`hello` was already sent".to_owned())),
         other => {
             let known = "ask, skip, say, correct, answer, partial, note, start, finish, listen, \
-                         hush, signal, set and ping";
+                         hush, chat, edit, cursor, signal, set and ping";
             let shown: String = other.chars().take(40).collect();
             return Err(bad(None, format!("unknown type `{shown}`; the types are {known}")));
         }
@@ -92,7 +96,7 @@ struct IdOnlyFrame {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct AskFrame {
+struct TextFrame {
     #[serde(rename = "type")]
     _type: IgnoredAny,
     id: String,
@@ -217,22 +221,18 @@ macro_rules! has_id {
     })*};
 }
 
-has_id!(
-    IdOnlyFrame,
-    SkipFrame,
-    AskFrame,
-    SayFrame,
-    CorrectFrame,
-    ListenFrame,
-    AnswerFrame,
-    NoteFrame
-);
+has_id!(IdOnlyFrame, SkipFrame, TextFrame, SayFrame, CorrectFrame);
+has_id!(ListenFrame, AnswerFrame, NoteFrame, EditFrame);
 
-impl AskFrame {
-    fn into_request(self) -> Result<ClientRequest, Refusal> {
-        Ok(ClientRequest::Ask {
-            text: text_validation::prose("text", &self.text, limit::QUESTION_BYTES_MAX)?,
-        })
+impl TextFrame {
+    fn into_question(self) -> Result<ClientRequest, Refusal> {
+        let text = text_validation::prose("text", &self.text, limit::QUESTION_BYTES_MAX)?;
+        Ok(ClientRequest::Ask { text })
+    }
+
+    fn into_message(self) -> Result<ClientRequest, Refusal> {
+        let text = text_validation::prose("text", &self.text, limit::CHAT_MESSAGE_BYTES_MAX)?;
+        Ok(ClientRequest::Chat { text })
     }
 }
 
@@ -327,6 +327,13 @@ fn act<T: DeserializeOwned + HasId>(
         Ok(request) => Ok(ClientFrame::Act { id, wish: request }),
         Err(refusal) => Err(BadFrame { id: Some(id), refusal }),
     }
+}
+
+fn edit(text: &str) -> Result<ClientFrame, BadFrame> {
+    let frame: EditFrame = fields(text)?;
+    let id = frame_id(&frame)?;
+    let edit = frame.into_edit().map_err(|error| BadFrame { id: Some(id), refusal: error.into() });
+    edit.map(ClientFrame::Edit)
 }
 
 fn listen(text: &str) -> Result<ListenRequest, BadFrame> {

@@ -163,6 +163,7 @@ pub fn replay_policy(text: &str) -> ReplayPolicy {
         ("start" | "finish" | "ask" | "skip" | "say" | "correct" | "answer" | "note", Some(id)) => {
             ReplayPolicy::Act(id.into_owned())
         }
+        ("chat" | "edit", Some(id)) => ReplayPolicy::Act(id.into_owned()),
         _ => ReplayPolicy::Nothing,
     }
 }

@@ -19,10 +19,25 @@ use crate::disconnect::reconnect_delay_ms;
 use crate::event_buffer::EventRing;
 use crate::protocol::CloseReason;
 use crate::send_queue::SendQueue;
+use crate::task_messages::RoomCommit;
 use crate::{event_replay, view};
 
 impl RoomLoop {
-    pub(super) async fn take(&mut self, events: &[Event]) {
+    pub(super) async fn take(&mut self, commit: RoomCommit) {
+        match commit {
+            RoomCommit::Events(events) => self.take_events(&events).await,
+            RoomCommit::Edit(edit) => self.relay_edit(&edit),
+        }
+    }
+
+    /// Handles the queued commits. Those of a proposal are sent before its outcome.
+    pub(super) async fn take_pending(&mut self) {
+        while let Ok(commit) = self.commits.try_recv() {
+            self.take(commit).await;
+        }
+    }
+
+    async fn take_events(&mut self, events: &[Event]) {
         for event in events {
             if event.seq <= self.room.last_seq {
                 continue;
@@ -174,6 +189,11 @@ impl RoomLoop {
             }
             EventKind::MemberAdded { person_id, .. } if self.declined.contains(person_id) => {
                 self.roster.stop_audio_streams(&speech::other_participant_declined(), |_| true);
+            }
+            EventKind::Reset {} => {
+                self.begun.clear();
+                let undone = Refusal::conflict("the start was undone; the interview has not begun");
+                self.roster.stop_audio_streams(&undone, |_| true);
             }
             EventKind::Finished {} => {
                 self.deadline = Some(Instant::now() + Duration::from_secs(limit::GOODBYE_SECONDS));

@@ -114,6 +114,14 @@ impl RoomLoop {
         self.roster.assist(person, intensity);
     }
 
+    /// Tells the other interviewers to read the notebook again.
+    pub(super) fn announce_notebook(&self, author: PersonId) {
+        let notes = AccessRequest::Room(RoomPermission::Note, &self.room);
+        self.roster.send_ephemeral(FrameTopic::Single, &r#"{"type":"notebook"}"#.into(), |_, c| {
+            c.person != author && may(c.person, notes).is_ok()
+        });
+    }
+
     pub(super) fn signal(&self, from: ConnectionId, by: PersonId, to: PersonId, data: &RawValue) {
         if self.room.part(to).is_none() {
             let refusal = Refusal::not_found("member");

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use greenroom_domain::id::PersonId;
+use greenroom_domain::id::{ConnectionId, PersonId};
 use greenroom_domain::limit;
 use serde_json::json;
 use tokio::time::Instant;
@@ -43,6 +43,13 @@ impl RoomLoop {
         }
     }
 
+    pub(super) fn mark_in_call(&mut self, id: ConnectionId) {
+        if let Some(connection) = self.roster.get_mut(id) {
+            connection.activity.in_call = true;
+            self.presence_changed();
+        }
+    }
+
     /// Handles the end of a person's connection.
     pub(super) fn on_left(&mut self, person: PersonId, disconnect: Disconnect) {
         if disconnect == Disconnect::Broke && !self.roster.has(person) {
@@ -63,8 +70,14 @@ impl RoomLoop {
         let people: Vec<_> = roster
             .present(members)
             .into_iter()
-            .map(|(person, (part, sockets))| {
-                json!({"person_id": person, "part": part, "sockets": sockets})
+            .map(|(person, (part, sockets, activity))| {
+                let mut entry = json!({"person_id": person, "part": part, "sockets": sockets});
+                let flags =
+                    [("in_call", activity.in_call), ("transcribing", activity.transcribing)];
+                for (flag, _) in flags.into_iter().filter(|(_, is_set)| *is_set) {
+                    entry[flag] = true.into();
+                }
+                entry
             })
             .collect();
         let away: Vec<_> = (self.presence.away.keys())

@@ -1,6 +1,7 @@
 //! Decides who may stream audio in a room, and shows their interim transcription to the others.
 
 use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
+use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::room_rules::{decide, declined};
@@ -26,7 +27,13 @@ impl RoomLoop {
             SpeechInput::Murmur(interim) if self.speech_refusal(by).is_none() => {
                 self.show(from, by, interim.question_id, &interim.text, &interim.whole);
             }
-            SpeechInput::Murmur(_) => {}
+            SpeechInput::Streaming(is_open) if self.room.plan.kind == InterviewKind::Live => {
+                if let Some(connection) = self.roster.get_mut(from) {
+                    connection.activity.transcribing = is_open;
+                }
+                self.presence_changed();
+            }
+            SpeechInput::Murmur(_) | SpeechInput::Streaming(_) => {}
         }
     }
 

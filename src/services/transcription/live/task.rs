@@ -130,7 +130,12 @@ impl SpeechLoop {
     pub(super) async fn run(mut self) {
         let mut ticks = interval(Duration::from_secs(1));
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut is_streaming = false;
         loop {
+            if is_streaming != self.audio_stream.is_some() {
+                is_streaming = !is_streaming;
+                self.room_handle.set_streaming(is_streaming).await;
+            }
             self.advance().await;
             let busy = self.audio_stream.is_some() || self.active.is_some();
             let has_room = self.jobs.len() < limit::SPEECH_JOBS_MAX;
