@@ -7,7 +7,12 @@ use std::sync::OnceLock;
 use axum::body::Body;
 use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
+use base64::prelude::{BASE64_STANDARD, Engine};
 use greenroom_http::error::Problem;
+use sha2::{Digest, Sha256};
+
+/// The page in which browsers run the code of a pad.
+const RUNNER: &str = "runner.html";
 
 /// Returns a file of the built web app by its path.
 pub type WebFiles = fn(&str) -> Option<Cow<'static, [u8]>>;
@@ -28,6 +33,7 @@ pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
     }
     let name = file_of(path);
     match pick(&name, &headers) {
+        Some((file, encoding)) if name == RUNNER => sandboxed(respond(&name, file, encoding)),
         Some((file, encoding)) => respond(&name, file, encoding),
         // Falling back to `index.html` here would hide a broken build.
         None => not_found("there is no such file"),
@@ -39,6 +45,7 @@ fn file_of(path: &str) -> Cow<'_, str> {
     let is_page = !path.rsplit('/').next().unwrap_or_default().contains('.');
     match path.strip_prefix("help").map(|rest| rest.trim_matches('/')) {
         _ if !is_page => path.into(),
+        _ if path == "runner" => RUNNER.into(),
         Some("") => "help/index.html".into(),
         Some(name) if path.starts_with("help/") => format!("help/{name}.html").into(),
         _ => "index.html".into(),
@@ -81,6 +88,24 @@ fn respond(name: &str, file: Cow<'static, [u8]>, encoding: Option<&'static str>)
     response
 }
 
+/// Gives the runner an origin of its own and no network, and allows only its one inline script.
+/// Someone else's code can then reach neither the app nor its cookies.
+fn sandboxed(mut response: Response) -> Response {
+    let page = FILES.get().and_then(|file| file(RUNNER)).unwrap_or_default();
+    let page = String::from_utf8_lossy(&page);
+    let script = page.split_once("<script>").and_then(|(_, rest)| rest.split_once("</script>"));
+    let hash = BASE64_STANDARD.encode(Sha256::digest(script.unwrap_or_default().0));
+    let policy = format!(
+        "sandbox allow-scripts; default-src 'none'; script-src 'sha256-{hash}' \
+         'wasm-unsafe-eval'; worker-src blob:; base-uri 'none'; form-action 'none'; \
+         frame-ancestors 'self'"
+    );
+    let policy = HeaderValue::try_from(policy).expect("invariant: base64 is ASCII");
+    response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, policy);
+    response.headers_mut().insert(header::X_FRAME_OPTIONS, HeaderValue::from_static("SAMEORIGIN"));
+    response
+}
+
 fn content_type(name: &str) -> &'static str {
     match name.rsplit('.').next().unwrap_or_default() {
         "html" => "text/html; charset=utf-8",
@@ -111,6 +136,7 @@ mod tests {
             ("", "index.html"),
             ("people", "index.html"),
             ("helpers", "index.html"),
+            ("runner", "runner.html"),
             ("help", "help/index.html"),
             ("help/", "help/index.html"),
             ("help/backup", "help/backup.html"),

@@ -14,6 +14,7 @@ mod job_ads;
 pub(crate) mod kits;
 mod me;
 pub(crate) mod models;
+mod pad;
 mod people;
 mod people_list;
 pub mod practice;

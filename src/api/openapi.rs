@@ -292,6 +292,10 @@ fn kit_schema() -> Value {
                 "required": ["id", "text", "competency"],
                 "properties": {"id": text, "text": text, "competency": text,
                     "looks_for": texts, "focus": texts, "probes": texts,
+                    "code": {
+                        "type": "object", "description": "Starter code by language",
+                        "additionalProperties": {"$ref": "#/components/schemas/CodeTemplate"},
+                    },
                     "follow_ups": texts, "red_flags": texts,
                     "example": {"type": ["string", "null"]},
                     "reference": {"type": ["string", "null"]},

@@ -11,6 +11,7 @@ mod models;
 mod people;
 mod pipeline;
 mod practices;
+mod room;
 mod schedule;
 mod services;
 mod transcripts;
@@ -38,6 +39,7 @@ pub(crate) fn table() -> Vec<Route> {
     table.extend(two_factor_routes());
     table.extend(people::table());
     table.extend(interview_routes());
+    table.extend(room::table());
     table.extend(report_routes());
     table.extend(feedback::table());
     table.extend(practices::table());
@@ -62,6 +64,7 @@ pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     candidates::BODIES,
     pipeline::BODIES,
     practices::BODIES,
+    room::BODIES,
     schedule::BODIES,
     imports::BODIES,
     services::BODIES,

@@ -1,11 +1,12 @@
 //! Exports a candidate's scorecards, decisions, notes and transcripts as CSV rows or a printable
 //! page. Both are built from the API's JSON, so that all three agree.
 
+use greenroom_store::query::chat_and_code::ChatAndCode;
 use greenroom_store::query::conversation::Conversation;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::conversation::{COLUMNS, as_html, with_columns};
+use super::conversation::{as_html, columns, sections, with_columns};
 use super::escape::html as safe;
 
 /// The same stylesheet as for reports.
@@ -26,11 +27,12 @@ const HEAD: [&str; 12] = [
     "decision",
 ];
 
-/// One row per rating; amended ratings get extra rows. The last two columns have each interview's
-/// notes and transcript, starting in its first row.
+/// One row per rating; amended ratings get extra rows. The last columns have each interview's
+/// notes, transcript, chat and code, starting in its first row.
 pub fn rows(record: &Value) -> Vec<Vec<String>> {
+    let columns = columns(list(&record["interviews"]).iter().any(|one| !written(one).is_empty()));
     let mut rows: Vec<Vec<String>> =
-        vec![HEAD.into_iter().chain(COLUMNS).map(str::to_owned).collect()];
+        vec![HEAD.iter().chain(columns).copied().map(str::to_owned).collect()];
     for interview in list(&record["interviews"]) {
         let mut start = vec![
             text(&record["position"]["title"]),
@@ -41,7 +43,9 @@ pub fn rows(record: &Value) -> Vec<Vec<String>> {
         ];
         let ratings = rating_rows(interview, &start);
         start.resize(HEAD.len(), String::new());
-        rows.extend(with_columns(ratings, &start, &conversation(interview)));
+        let (conversation, written) = (conversation(interview), written(interview));
+        let sections = sections(&conversation, &written);
+        rows.extend(with_columns(ratings, &start, &sections[..columns.len()]));
     }
     rows
 }
@@ -148,13 +152,17 @@ fn section(out: &mut String, interview: &Value) {
             safe(&text(&one["text"]))
         ));
     }
-    out.push_str(&as_html(&conversation(interview), "h3"));
+    out.push_str(&as_html(&sections(&conversation(interview), &written(interview)), "h3"));
     out.push_str("</section>\n");
 }
 
 /// An interview's notes and transcript. It has neither until its scorecards are open.
 fn conversation(interview: &Value) -> Conversation {
     Conversation::deserialize(interview).unwrap_or_default()
+}
+
+fn written(interview: &Value) -> ChatAndCode {
+    ChatAndCode::deserialize(interview).unwrap_or_default()
 }
 
 fn list(value: &Value) -> &[Value] {

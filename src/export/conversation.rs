@@ -1,8 +1,10 @@
-//! Adds a live interview's notes and transcript to CSV, Markdown and HTML exports.
+//! Adds an interview's notes, transcript, chat and code to CSV, Markdown and HTML exports.
 
+use greenroom_domain::code_run::RunStatus;
 use greenroom_domain::time::Time;
 use greenroom_insight::reports::report::Report;
 use greenroom_store::Fault;
+use greenroom_store::query::chat_and_code::{ChatAndCode, NamedRun};
 use greenroom_store::query::conversation::{
     Conversation, ConversationLine, ConversationLineKind, ConversationNote,
 };
@@ -13,7 +15,10 @@ use super::escape::{html as safe, markdown, markdown_lines};
 use super::{ReportFormat, render, table};
 
 /// The CSV columns, which follow the existing ones so that rows keep their meaning.
-pub(super) const COLUMNS: [&str; 2] = ["notes", "transcript"];
+const COLUMNS: [&str; 5] = ["notes", "transcript", "chat", "code", "runs"];
+
+/// How many of them every file has. The others are there only if they are used.
+const FIXED_COLUMNS: usize = 2;
 
 /// Excel holds 32,767 characters in a cell. The rest is left for the formula guards of `CsvWriter`.
 const CELL_BYTES_MAX: usize = 16_000;
@@ -25,13 +30,23 @@ struct Entry<'a> {
     text: &'a str,
 }
 
-/// A report's fields, followed by the notes and the transcript.
+/// A titled list of entries.
+pub(super) struct Section<'a> {
+    title: &'static str,
+    entries: Vec<Entry<'a>>,
+    /// Whether its entries keep their indentation. Such a section is left out if it is empty.
+    is_code: bool,
+}
+
+/// A report's fields, followed by what was said and written.
 #[derive(Serialize)]
 struct LiveReport<'a> {
     #[serde(flatten)]
     report: &'a Report,
     notes: &'a [ConversationNote],
     transcript: &'a [ConversationLine],
+    #[serde(flatten)]
+    written: &'a ChatAndCode,
 }
 
 /// Renders the report of a live interview with its notes and transcript.
@@ -40,37 +55,67 @@ pub fn report(
     conversation: &Conversation,
     format: ReportFormat,
 ) -> Result<String, Fault> {
+    report_with_code(report, conversation, &ChatAndCode::default(), format)
+}
+
+/// The same with its chat and code.
+pub fn report_with_code(
+    report: &Report,
+    conversation: &Conversation,
+    written: &ChatAndCode,
+    format: ReportFormat,
+) -> Result<String, Fault> {
+    let sections = sections(conversation, written);
     Ok(match format {
         ReportFormat::Json => {
             let Conversation { notes, transcript } = conversation;
-            serde_json::to_string_pretty(&LiveReport { report, notes, transcript })? + "\n"
+            serde_json::to_string_pretty(&LiveReport { report, notes, transcript, written })? + "\n"
         }
         ReportFormat::Csv => {
             let mut head = report_head();
             let mut blank = vec![String::new(); head.len()];
             blank[0].clone_from(&report.interview_id);
-            head.extend(COLUMNS.map(str::to_owned));
+            let columns = columns(!written.is_empty());
+            head.extend(columns.iter().copied().map(str::to_owned));
             let answers = report.answers.iter().map(|item| answer_cells(report, item)).collect();
-            table(&[vec![head], with_columns(answers, &blank, conversation)].concat())
+            let rows = with_columns(answers, &blank, &sections[..columns.len()]);
+            table(&[vec![head], rows].concat())
         }
-        ReportFormat::Md => render(report, format) + &as_markdown(conversation),
-        ReportFormat::Html => {
-            let mut page = render(report, format);
-            let end = page.rfind("</main>").unwrap_or(page.len());
-            page.insert_str(end, &as_html(conversation, "h2"));
-            page
-        }
+        ReportFormat::Md | ReportFormat::Html => append(render(report, format), &sections, format),
     })
 }
 
-/// Adds [`COLUMNS`] to one interview's rows. The text starts in the first row, and continues in the
-/// following ones if it is too long for a cell. Copies of `blank` are added if the rows run out.
+/// Adds a practice's code to its report in Markdown or HTML.
+pub fn append_code(file: String, written: &ChatAndCode, format: ReportFormat) -> String {
+    append(file, &written_sections(written), format)
+}
+
+fn append(mut file: String, sections: &[Section<'_>], format: ReportFormat) -> String {
+    match format {
+        ReportFormat::Md => file.push_str(&as_markdown(sections)),
+        ReportFormat::Html => {
+            let end = file.rfind("</main>").unwrap_or(file.len());
+            file.insert_str(end, &as_html(sections, "h2"));
+        }
+        ReportFormat::Json | ReportFormat::Csv => {}
+    }
+    file
+}
+
+/// The headings of the CSV columns, in the order of [`sections`].
+pub(super) fn columns(has_chat_or_code: bool) -> &'static [&'static str] {
+    if has_chat_or_code { &COLUMNS } else { &COLUMNS[..FIXED_COLUMNS] }
+}
+
+/// Adds a column for each section to one interview's rows. The text starts in the first row, and
+/// continues in the following ones if it is too long for a cell. Copies of `blank` are added if the
+/// rows run out.
 pub(super) fn with_columns(
     mut rows: Vec<Vec<String>>,
     blank: &[String],
-    conversation: &Conversation,
+    sections: &[Section<'_>],
 ) -> Vec<Vec<String>> {
-    let columns = sections(conversation).map(|(_, entries)| cells(&entries));
+    let columns: Vec<_> = sections.iter().map(|section| cells(&section.entries)).collect();
     let needed = columns.iter().map(Vec::len).fold(rows.len(), usize::max);
     rows.resize(needed, blank.to_vec());
     for (n, row) in rows.iter_mut().enumerate() {
@@ -103,19 +148,23 @@ fn cells(entries: &[Entry<'_>]) -> Vec<String> {
     cells
 }
 
-/// Two HTML sections under headings with this tag.
-pub(super) fn as_html(conversation: &Conversation, heading: &str) -> String {
+/// The sections as HTML, under headings with this tag.
+pub(super) fn as_html(sections: &[Section<'_>], heading: &str) -> String {
     let mut out = String::new();
-    for (title, entries) in sections(conversation) {
+    for Section { title, entries, is_code } in sections.iter().filter(|one| one.is_shown()) {
         out.push_str(&format!("<section>\n<{heading}>{title}</{heading}>\n"));
         if entries.is_empty() {
             out.push_str("<p>None.</p>\n");
         }
+        let (open, close) = if *is_code {
+            ("<pre style=\"white-space: pre-wrap\">\n", "</pre>")
+        } else {
+            ("<div dir=\"auto\">", "</div>")
+        };
         for Entry { label, text } in entries {
             out.push_str(&format!(
-                "<blockquote><small dir=\"auto\">{}</small><div dir=\"auto\">{}</div>\
-                 </blockquote>\n",
-                safe(&label),
+                "<blockquote><small dir=\"auto\">{}</small>{open}{}{close}</blockquote>\n",
+                safe(label),
                 safe(text)
             ));
         }
@@ -124,23 +173,39 @@ pub(super) fn as_html(conversation: &Conversation, heading: &str) -> String {
     out
 }
 
-fn as_markdown(conversation: &Conversation) -> String {
+fn as_markdown(sections: &[Section<'_>]) -> String {
     let mut out = String::new();
-    for (title, entries) in sections(conversation) {
+    for Section { title, entries, is_code } in sections.iter().filter(|one| one.is_shown()) {
         out.push_str(&format!("\n## {title}\n"));
         if entries.is_empty() {
             out.push_str("\nNone.\n");
         }
         for Entry { label, text } in entries {
-            out.push_str(&format!("\n{}\n\n", markdown(&label)));
-            out.extend(markdown_lines(text).map(|line| format!("> {line}\n")));
+            out.push_str(&format!("\n{}\n\n", markdown(label)));
+            if *is_code {
+                // The fence is longer than any run of backticks inside, so the text cannot close it.
+                let longest = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
+                let fence = "`".repeat(longest.max(2) + 1);
+                out.push_str(&format!("{fence}\n{}\n{fence}\n", text.trim_end()));
+            } else {
+                out.extend(markdown_lines(text).map(|line| format!("> {line}\n")));
+            }
         }
     }
     out
 }
 
-/// The notes and the transcript with their titles, in the order of [`COLUMNS`].
-fn sections(conversation: &Conversation) -> [(&'static str, Vec<Entry<'_>>); 2] {
+impl Section<'_> {
+    fn is_shown(&self) -> bool {
+        !(self.is_code && self.entries.is_empty())
+    }
+}
+
+/// The notes, the transcript, the chat, the code and its runs.
+pub(super) fn sections<'a>(
+    conversation: &'a Conversation,
+    written: &'a ChatAndCode,
+) -> Vec<Section<'a>> {
     let notes = conversation.notes.iter().map(|note| {
         let about = note.question.as_ref().map(|text| format!(" on “{text}”")).unwrap_or_default();
         let label = format!("{} {}{about}", clock(note.at), note.display_name);
@@ -154,7 +219,42 @@ fn sections(conversation: &Conversation) -> [(&'static str, Vec<Entry<'_>>); 2] 
         };
         Entry { label: format!("{} {speaker}", clock(line.at)), text: &line.text }
     });
-    [("Interviewers’ notes", notes.collect()), ("Transcript", lines.collect())]
+    let spoken = [("Interviewers’ notes", notes.collect()), ("Transcript", lines.collect())];
+    let spoken = spoken.map(|(title, entries)| Section { title, entries, is_code: false });
+    spoken.into_iter().chain(written_sections(written)).collect()
+}
+
+fn written_sections(written: &ChatAndCode) -> [Section<'_>; 3] {
+    let chat = written.chat.iter().map(|line| Entry {
+        label: format!("{} {}", clock(line.at), line.display_name),
+        text: &line.text,
+    });
+    let code = written.code.iter().map(|code| {
+        let about = code.question.as_ref().map(|text| format!(" for “{text}”")).unwrap_or_default();
+        Entry { label: format!("Code in {}{about}", code.language), text: &code.text }
+    });
+    let runs =
+        written.runs.iter().map(|one| Entry { label: run_label(one), text: &one.run.output });
+    [("Chat", chat.collect()), ("Final code", code.collect()), ("Runs", runs.collect())]
+        .map(|(title, entries)| Section { title, entries, is_code: true })
+}
+
+fn run_label(NamedRun { at, display_name, run }: &NamedRun) -> String {
+    let status = match run.status {
+        RunStatus::Ok => "finished",
+        RunStatus::Error => "failed",
+        RunStatus::Timeout => "reached the time limit",
+        RunStatus::OutOfMemory => "ran out of memory",
+        RunStatus::OutputLimit => "reached the output limit",
+    };
+    let mut label = format!("{} Run by {display_name}, {status}", clock(*at));
+    if let Some(tests) = run.tests {
+        label.push_str(&format!(", {} of {} example tests passed", tests.passed, tests.total));
+    }
+    if run.truncated {
+        label.push_str(" (only the start of the output was kept)");
+    }
+    label
 }
 
 /// The time of day, such as `09:30:05 UTC`.

@@ -21,6 +21,7 @@ const FILES: &[(&str, &str)] = files! {
     "accounts-office"
     "any-job"
     "backend-engineer"
+    "coding"
     "common-questions"
     "customer-success-manager"
     "customer-support"

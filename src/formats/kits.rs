@@ -6,7 +6,11 @@
 pub mod file;
 pub mod question_bank;
 
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
 use greenroom_domain::kit::Kit;
+use greenroom_domain::kit::code::KitCode;
 
 macro_rules! built_in {
     ($($name:literal)*) => {
@@ -32,6 +36,7 @@ const FILES: &[(&str, &str)] = built_in! {
     "product-designer"
     "product-manager"
     "site-reliability-engineer"
+    "coding"
     "common-questions"
 };
 
@@ -43,6 +48,15 @@ pub fn built_in() -> Vec<Kit> {
     FILES.iter().map(|file| Kit { practice: true, ..read(file) }).collect()
 }
 
+/// The starter code of the built-in kits, by the kit's id.
+pub fn built_in_code() -> &'static BTreeMap<&'static str, KitCode> {
+    static CODE: LazyLock<BTreeMap<&str, KitCode>> = LazyLock::new(|| {
+        let code = toml::from_str(include_str!("../../assets/kits/code/coding.toml"));
+        BTreeMap::from([("coding", code.expect("invariant: a test reads the built-in code"))])
+    });
+    &CODE
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -52,7 +66,9 @@ mod tests {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../assets/kits");
         let mut files: Vec<String> = std::fs::read_dir(folder)
             .unwrap()
-            .map(|entry| entry.unwrap().path().file_stem().unwrap().to_str().unwrap().to_owned())
+            .map(|entry| entry.unwrap().path())
+            .filter(|path| path.is_file())
+            .map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned())
             .collect();
         let mut listed: Vec<String> = FILES.iter().map(|(name, _)| (*name).to_owned()).collect();
         files.sort();
@@ -68,6 +84,18 @@ mod tests {
                 let is_whole = question.follow_up(0).is_some() && question.example.is_some();
                 assert!(is_whole, "{name}: {} lacks follow-ups or an example", question.id);
             }
+        }
+    }
+
+    #[test]
+    fn every_question_of_the_coding_kit_has_valid_code_with_tests_and_a_solution() {
+        let kit = built_in().into_iter().find(|kit| kit.id == "coding").unwrap();
+        let code = &built_in_code()["coding"];
+        assert_eq!(code.len(), kit.questions.len());
+        for question in &kit.questions {
+            let templates = &code[&question.id];
+            assert_eq!(greenroom_domain::kit::code::errors(0, templates), []);
+            assert!(templates.values().all(|one| one.tests.is_some() && one.solution.is_some()));
         }
     }
 }

@@ -206,7 +206,9 @@ pub(crate) async fn kit(
                 competencies: competencies.clone(),
             })
             .collect();
-        Ok(InterviewKitResponse { kit: kit.as_ref().map(whole), questions, assigned })
+        let code = kit.as_ref().map(|kit| crate::kits::code::of(db, kit)).transpose()?;
+        let kit = kit.zip(code).map(|(kit, code)| whole(&kit, &code));
+        Ok(InterviewKitResponse { kit, questions, assigned })
     };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -18,6 +18,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::Fault;
+use greenroom_store::query::chat_and_code::ChatAndCode;
 use greenroom_store::query::conversation::{ConversationLine, ConversationNote};
 use greenroom_store::query::guest_request::StoredContest;
 use greenroom_store::query::interview::StoredAnswer;
@@ -95,6 +96,8 @@ pub(crate) struct RecordInterview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     transcript: Option<Vec<ConversationLine>>,
+    #[serde(flatten)]
+    written: ChatAndCode,
 }
 
 /// The kit version that an interview used.
@@ -228,6 +231,7 @@ fn interview(
         contested: None,
         notes: None,
         transcript: None,
+        written: ChatAndCode::default(),
     };
     if !view.open {
         return Ok(Some(view));
@@ -264,6 +268,7 @@ fn interview(
     view.answers = Some(query::interview::answers(db, id)?.into_iter().map(answer).collect());
     view.contested =
         Some(query::guest_request::contests(db, id, None)?.into_iter().map(contest).collect());
+    view.written = query::chat_and_code::of(db, id)?;
     let conversation = query::conversation::of(db, id)?;
     (view.notes, view.transcript) = (Some(conversation.notes), Some(conversation.transcript));
     Ok(Some(view))

@@ -31,6 +31,7 @@ use crate::interview_context::interview_id;
 use crate::interview_context::scorecards::{
     self, CardAccess, OwnScorecardResponse, ScorecardState, card_access, names,
 };
+use crate::interviews::held;
 
 /// The reason for declining to rate, or for opening scorecards early.
 #[derive(Deserialize, ToSchema)]
@@ -144,6 +145,7 @@ pub(crate) async fn submit(
         if !missing.is_empty() {
             return Err(Refusal::fields(missing).into());
         }
+        write.staged.after(held::if_past(&app, &access.room).await?);
         let deliveries = notification_log::hooks(&app, interview, "scorecard.submitted");
         let card = Box::new(ScorecardCommand::Submit {});
         Ok(Command::Hire(Box::new(HiringCommand::Rate { interview, card, tell: deliveries })))

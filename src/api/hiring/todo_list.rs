@@ -122,7 +122,10 @@ fn tasks(
     if !viewer.can_interview() {
         return Ok(items);
     }
-    for pending in query::hiring_todos::pending(db, viewer.id)? {
+    let mut pending = query::hiring_todos::pending(db, viewer.id)?;
+    pending.extend(query::hiring_todos::unstarted(db, viewer.id, now)?);
+    pending.sort_by_key(|pending| (!pending.rates, pending.at, pending.interview));
+    for pending in pending {
         let group = if pending.rates { 1 } else { 2 };
         let cursor = TaskCursor { group, at: pending.at, interview: pending.interview };
         if is_wanted(cursor, items.len())? {
@@ -141,7 +144,7 @@ fn tasks(
     Ok(items)
 }
 
-/// The viewer's task for a finished interview, by priority: their own scorecard, a dispute, others'
+/// The viewer's task for a past interview, by priority: their own scorecard, a dispute, others'
 /// missing scorecards, the decision.
 fn of(
     db: &Connection,
@@ -150,9 +153,6 @@ fn of(
     now: Time,
 ) -> Result<Option<TaskResponse>, Fault> {
     let Some(room) = query::room::load(db, pending.interview)? else { return Ok(None) };
-    if room.state != InterviewState::Finished {
-        return Ok(None);
-    }
     let progress = query::scorecard::standing(db, pending.interview)?;
     let missing = progress.missing(&room);
     let title = query::interview::named(db, pending.interview)?;
@@ -165,7 +165,8 @@ fn of(
         return Ok(task(TaskKind::Card, &[]));
     }
     let position = position_access::position_of(db, pending.interview)?;
-    if !position_access::manages(db, viewer.id, position)? {
+    if room.state != InterviewState::Finished || !position_access::manages(db, viewer.id, position)?
+    {
         return Ok(None);
     }
     let decided = decided(db, viewer, &room, &progress)?.last().map(|last| last.at);

@@ -224,6 +224,9 @@ impl TurnCollector {
 
     /// Processes the next event. Returns `false` once the size limit is reached.
     fn take(&mut self, event: &StoredEvent) -> Result<bool, Fault> {
+        if &*event.kind == "interview.reset" {
+            (self.bytes, self.turns) = (0, Vec::new());
+        }
         let relevant_kinds = [
             "question.asked",
             "transcript.final",

@@ -15,6 +15,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::Room;
 use greenroom_domain::text_validation;
 use greenroom_export::ReportFormat;
+use greenroom_export::conversation::{append_code, report_with_code};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{Created, Reply};
@@ -36,7 +37,7 @@ pub(crate) struct ExportQuery {
     format: Option<String>,
 }
 
-/// An exported report. That of a live interview also has the notes and the transcript.
+/// An exported report. That of a live interview also has the notes, transcript, chat and code.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ReportExport {
     #[serde(flatten)]
@@ -45,6 +46,8 @@ pub(crate) struct ReportExport {
     notes: Option<Vec<query::conversation::ConversationNote>>,
     #[schema(nullable = false)]
     transcript: Option<Vec<query::conversation::ConversationLine>>,
+    #[serde(flatten)]
+    written: query::chat_and_code::ChatAndCode,
 }
 
 /// Feedback on whether a report is accurate.
@@ -119,13 +122,15 @@ pub(crate) async fn download(
         InterviewKind::Practice => Some(review::load(&app, interview, Reader::Member).await?),
         InterviewKind::Live => None,
     };
+    let written = app.replica.read(move |db| query::chat_and_code::of(db, interview)).await?;
     let render = move |_: &StopSignal| {
         let report: Report = serde_json::from_str(&body)?;
         match (&conversation, &review) {
-            (Some(conversation), _) => {
-                greenroom_export::conversation::report(&report, conversation, format)
+            (Some(conversation), _) => report_with_code(&report, conversation, &written, format),
+            (_, Some(review)) => {
+                let file = greenroom_export::render_practice(&report, review, format);
+                Ok(append_code(file, &written, format))
             }
-            (_, Some(review)) => Ok(greenroom_export::render_practice(&report, review, format)),
             _ => Ok(greenroom_export::render(&report, format)),
         }
     };

@@ -136,6 +136,14 @@ pub(crate) async fn start(
     lifecycle(&app, &id, &write, RoomCommand::Start {}).await
 }
 
+pub(crate) async fn undo_start(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<InterviewView>, ApiError> {
+    lifecycle(&app, &id, &write, RoomCommand::UndoStart {}).await
+}
+
 pub(crate) async fn finish(
     State(app): State<SharedApp>,
     Path(id): Path<String>,

@@ -7,8 +7,9 @@ use axum::extract::{Path, Query, State};
 use axum::http::HeaderMap;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{AccessCommand, Command, CommandOutcome};
-use greenroom_domain::id::PersonId;
-use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::kit::code::KitCode;
+use greenroom_domain::kit::{Kit, KitQuestion};
+use greenroom_domain::pad::PadCommand;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::Role;
 use greenroom_domain::refusal::Refusal;
@@ -26,8 +27,10 @@ use responses::{
     KitDraftSummary, KitListResponse, KitQuestionDefinition, KitResponse, ModeListResponse, ModeMix,
 };
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::body::KitBody;
+use super::code;
 use super::preconditions::{Target, require, tagged};
 
 /// Pagination, and an optional mode or mix of modes to describe.
@@ -68,7 +71,7 @@ pub(crate) async fn list(
         for kit in query::kit::list(db)? {
             taken.push(kit.id.clone());
             if query::kit::is_seen_by(db, &kit, role)? {
-                visible.push(kit);
+                visible.push((code::of(db, &kit)?, kit));
             }
         }
         Ok((visible, taken, if may_edit { query::kit::drafts(db)? } else { Vec::new() }))
@@ -78,8 +81,8 @@ pub(crate) async fn list(
         .kits
         .iter()
         .filter(|kit| !taken.contains(&kit.id))
-        .map(|kit| view(kit, true))
-        .chain(own.iter().map(|kit| view(kit, false)))
+        .map(|kit| view(kit, &code::built_in(kit), true))
+        .chain(own.iter().map(|(code, kit)| view(kit, code, false)))
         .collect();
     let Page { items, next } = paging.paginate(items)?;
     let to_summary = |draft: StoredDraft| KitDraftSummary {
@@ -110,7 +113,7 @@ pub(crate) async fn show(
     } else {
         tag_of(&app, id, kit.version).await?
     };
-    Ok(tagged(Reply::new(view(&kit, built_in)), tag))
+    Ok(tagged(Reply::new(view(&kit, &code::load(&app, &kit).await?, built_in)), tag))
 }
 
 async fn tag_of(app: &SharedApp, id: String, version: u32) -> Result<Option<String>, ApiError> {
@@ -141,48 +144,6 @@ pub(crate) async fn version(
     }
 }
 
-/// A kit in a request: either as `GET` returned it, or just its questions and competencies.
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct KitBody {
-    id: Option<String>,
-    title: Option<String>,
-    role: Option<String>,
-    #[serde(default)]
-    description: String,
-    #[serde(default)]
-    practice: bool,
-    competencies: Vec<Competency>,
-    questions: Vec<KitQuestion>,
-    /// This field and the next are set by the server. They are accepted and ignored.
-    #[serde(rename = "version")]
-    _version: Option<u32>,
-    #[serde(rename = "built_in")]
-    _built_in: Option<bool>,
-    /// Part of the response to a write, which a client may edit and send back.
-    #[serde(rename = "warnings")]
-    _warnings: Option<Value>,
-}
-
-impl KitBody {
-    /// Builds the kit, using `id` if the body has none.
-    pub(crate) fn kit(&self, id: String) -> Kit {
-        let title = self.title.as_ref().or(self.role.as_ref());
-        // Candidates may see the title, so the default is never derived from a question.
-        let title = title.cloned().unwrap_or_else(|| "Interview".to_owned());
-        Kit {
-            id: self.id.clone().unwrap_or(id),
-            version: 0,
-            role: self.role.clone().unwrap_or_else(|| title.clone()),
-            title,
-            description: self.description.clone(),
-            practice: self.practice,
-            competencies: self.competencies.clone(),
-            questions: self.questions.clone(),
-        }
-    }
-}
-
 pub(crate) async fn create(
     State(app): State<SharedApp>,
     headers: HeaderMap,
@@ -199,7 +160,7 @@ pub(crate) async fn create(
             )
             .into());
         }
-        put(&app, author.id, kit.clone()).await
+        put(&app, &write, kit.clone()).await
     };
     let done = write.run(&app, command).await?;
     let body = stored(&app, &done.outcome, &kit).await?;
@@ -226,7 +187,7 @@ pub(crate) async fn replace(
         }
         Some((_, false)) => {
             require(&app, &write, &headers, (Target::Kit, &id)).await?;
-            put(&app, author.id, kit.clone()).await
+            put(&app, &write, kit.clone()).await
         }
     };
     let done = write.run(&app, command).await?;
@@ -278,10 +239,31 @@ pub(crate) async fn find_storable(
     Ok(find(app, id, role).await?.map(|(kit, _)| schema_version::storable(kit, level)))
 }
 
-async fn put(app: &SharedApp, author: PersonId, kit: Kit) -> Result<Command, ApiError> {
-    kit.check().map_err(Refusal::fields)?;
+/// The command that publishes a kit. Its starter code is staged to follow in the same batch.
+async fn put(
+    app: &SharedApp,
+    write: &WriteRequest<KitBody>,
+    kit: Kit,
+) -> Result<Command, ApiError> {
+    let author = write.caller.person()?.id;
+    let errors = [kit.check().err().unwrap_or_default(), write.body.code_errors()].concat();
+    if !errors.is_empty() {
+        return Err(Refusal::fields(errors).into());
+    }
     let kit = kit.normalized();
-    let (id, bytes) = (kit.id.clone(), json!(kit).to_string().len());
+    let code = write.body.code(&kit);
+    let (id, mut bytes) = (kit.id.clone(), json!(kit).to_string().len());
+    if !code.is_empty() {
+        // Without batches, the kit would be published before its code is refused.
+        let version = app.replica.read(query::schema_version::current).await?;
+        if version < schema_version::CODE_PAD {
+            let detail = schema_version::too_low(schema_version::CODE_PAD, version);
+            return Err(Refusal::conflict(detail).into());
+        }
+        bytes += json!(code).to_string().len();
+        let step = PadCommand::SetKitCode { kit: id.clone(), code };
+        write.staged.after([Command::Pad(Box::new(step))]);
+    }
     if bytes > limit::KIT_BYTES_MAX {
         let detail = format!("a kit has at most {} bytes", limit::KIT_BYTES_MAX);
         return Err(Refusal::field("questions", detail).into());
@@ -314,23 +296,25 @@ async fn stored(
     // Read this version and not the newest, so that a replay returns what it created.
     let kit = app.replica.read(move |db| query::kit::version(db, &id, version)).await?;
     let warnings = unless_empty(&sent.warnings());
-    Ok(KitResponse { warnings, ..view(&kit.ok_or_else(not_found)?, false) })
+    let kit = kit.ok_or_else(not_found)?;
+    Ok(KitResponse { warnings, ..view(&kit, &code::load(app, &kit).await?, false) })
 }
 
-fn view(kit: &Kit, built_in: bool) -> KitResponse {
-    KitResponse { kit: whole(kit), built_in, warnings: None }
+fn view(kit: &Kit, code: &KitCode, built_in: bool) -> KitResponse {
+    KitResponse { kit: whole(kit, code), built_in, warnings: None }
 }
 
 /// Serialises a kit with every field, including empty ones.
-pub(crate) fn whole(kit: &Kit) -> KitDefinition {
+pub(crate) fn whole(kit: &Kit, code: &KitCode) -> KitDefinition {
     let Kit { id, version, title, role, description, practice, competencies, questions } =
         kit.clone();
-    let questions = questions.into_iter().map(question).collect();
+    let questions = questions.into_iter().map(|one| question(one, code)).collect();
     KitDefinition { id, version, title, role, description, practice, competencies, questions }
 }
 
-fn question(question: KitQuestion) -> KitQuestionDefinition {
+fn question(question: KitQuestion, code: &KitCode) -> KitQuestionDefinition {
     KitQuestionDefinition {
+        code: code.get(&question.id).cloned(),
         id: question.id,
         text: question.text,
         competency: question.competency,

@@ -5,7 +5,7 @@ use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use greenroom_domain::command::{Command, HiringCommand};
-use greenroom_domain::kit::diff::{KitChange, changes};
+use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_domain::text_validation::{slug, wrong};
@@ -23,8 +23,10 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
+use super::body::KitBody;
+use super::code;
 use super::preconditions::{Target, require, tagged};
-use crate::kits::catalog::{KitBody, find, version};
+use crate::kits::catalog::{find, version};
 
 /// A kit draft. Any field may be missing.
 #[derive(Deserialize, ToSchema)]
@@ -85,7 +87,8 @@ pub(crate) async fn file(
         (header::CONTENT_TYPE, format.content_type().to_owned()),
         (header::CONTENT_DISPOSITION, name),
     ];
-    Ok((headers, file::write(&kit, format)).into_response())
+    let code = code::load(&app, &kit).await?;
+    Ok((headers, file::write_with_code(&kit, &code, format)).into_response())
 }
 
 /// Replaces the characters of an id that are unsafe in a header.
@@ -118,7 +121,8 @@ pub(crate) async fn differences(
     let role = caller.person()?.role;
     let (before, _) = version(&app, &id, Some(params.from), role).await?;
     let (after, _) = version(&app, &id, Some(params.to), role).await?;
-    Ok(Json(Page::whole(changes(&before, &after))))
+    let (old, new) = (code::load(&app, &before).await?, code::load(&app, &after).await?);
+    Ok(Json(Page::whole(code::changes((&before, &old), (&after, &new)))))
 }
 
 pub(crate) async fn show(
@@ -198,7 +202,7 @@ fn missing(draft: &StoredDraft) -> Vec<FieldError> {
         }
     }
     match serde_json::from_value::<KitBody>(kit) {
-        Ok(body) => body.kit(draft.id.clone()).problems(),
+        Ok(body) => [body.kit(draft.id.clone()).problems(), body.code_errors()].concat(),
         Err(error) => vec![wrong("kit", error.to_string())],
     }
 }

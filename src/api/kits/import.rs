@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_domain::kit::diff::{KitChange, changes};
+use greenroom_domain::kit::diff::KitChange;
 use greenroom_domain::refusal::{FieldError, Refusal};
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::kit::{KitFile, ParsedKit};
@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::catalog::{KitDefinition, find, whole};
+use super::code::{changes, load};
 
 /// A kit as text, or the options for the file of a form.
 #[derive(Deserialize, ToSchema)]
@@ -61,17 +62,17 @@ pub(crate) async fn read(
         _ => return Err(Refusal::field("text", "send either a text or a file").into()),
     };
     let options = KitFile { name, format, sheet: fields.sheet.clone() };
-    let ParsedKit { kit, wrong, warnings, format, text, sheets } =
+    let ParsedKit { kit, code, wrong, warnings, format, text, sheets } =
         uploads::run_json(&options, bytes).await??;
     let mut found = None;
     if let Some(kit) = &kit {
         let role = write.caller.person()?.role;
         if let Some((before, _)) = find(&app, &kit.id, role).await? {
-            found = Some(changes(&before, kit));
+            found = Some(changes((&before, &load(&app, &before).await?), (kit, &code)));
         }
     }
     Ok(Json(KitPreviewResponse {
-        kit: kit.as_ref().map(whole),
+        kit: kit.as_ref().map(|kit| whole(kit, &code)),
         wrong,
         changes: found,
         warnings,

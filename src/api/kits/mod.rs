@@ -1,6 +1,8 @@
 //! Routes for question kits, their drafts and their files.
 
+mod body;
 pub(crate) mod catalog;
+pub(crate) mod code;
 pub(crate) mod drafts;
 pub(crate) mod import;
 mod preconditions;

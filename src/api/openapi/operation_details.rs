@@ -115,6 +115,16 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
             let cursor = ("cursor", "An alias of `after`", seq.clone());
             vec![("after", "Return events after this `seq`", seq), cursor, limit, stale]
         }
+        ("GET", "/api/v1/interviews/{id}/pad/edits" | "/api/v1/interviews/{id}/pad/runs") => {
+            let position = json!({"type": "integer", "minimum": 0});
+            let cursor = ("cursor", "An alias of `after`", position.clone());
+            vec![
+                ("after", "A version of the pad, or a run's `seq`", position),
+                cursor,
+                limit,
+                stale,
+            ]
+        }
         ("GET", "/api/v1/interviews/{id}/export") => {
             let formats = json!({"type": "string", "enum": ["json", "csv", "md", "html"]});
             vec![("format", "Defaults to `json`", formats), stale]

@@ -3,6 +3,7 @@
 use axum::Json;
 use axum::extract::State;
 use greenroom_domain::kit::Kit;
+use greenroom_domain::kit::code::KitCode;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_insight::coach::nearest_kit::keywords;
@@ -13,8 +14,13 @@ use greenroom_store::query;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::kits::code;
+
 /// An answer, its feedback and a follow-up question.
 const MINUTES_PER_QUESTION: usize = 3;
+
+/// Solving and explaining a programming problem.
+const MINUTES_PER_PROBLEM: usize = 10;
 
 /// All kits that you can practise with.
 #[derive(Serialize, ToSchema)]
@@ -48,13 +54,16 @@ pub(crate) async fn list(
     let role = caller.person()?.role;
     let read = move |db: &query::Connection| {
         let kits = query::kit::list(db)?.into_iter();
-        kits.map(|kit| Ok((query::kit::is_seen_by(db, &kit, role)?, kit))).collect()
+        kits.map(|kit| Ok((query::kit::is_seen_by(db, &kit, role)?, code::of(db, &kit)?, kit)))
+            .collect()
     };
-    let own: Vec<(bool, Kit)> = app.replica.read(read).await?;
+    let own: Vec<(bool, KitCode, Kit)> = app.replica.read(read).await?;
     // A kit of the organisation hides a built-in one with its id.
-    let built_in = app.kits.iter().filter(|kit| own.iter().all(|(_, own)| own.id != kit.id));
-    let visible = own.iter().filter(|(is_seen, _)| *is_seen).map(|(_, kit)| view(&app, kit, false));
-    let mut items: Vec<_> = visible.chain(built_in.map(|kit| view(&app, kit, true))).collect();
+    let built_in = app.kits.iter().filter(|kit| own.iter().all(|(.., own)| own.id != kit.id));
+    let built_in = built_in.map(|kit| view(&app, kit, &code::built_in(kit), true));
+    let visible = own.iter().filter(|(is_seen, ..)| *is_seen);
+    let visible = visible.map(|(_, code, kit)| view(&app, kit, code, false));
+    let mut items: Vec<_> = visible.chain(built_in).collect();
     items.sort_by_key(|kit| kit.id != COMMON_KIT);
     Ok(Json(PracticeKitList {
         items,
@@ -63,8 +72,13 @@ pub(crate) async fn list(
     }))
 }
 
-fn view(app: &SharedApp, kit: &Kit, built_in: bool) -> PracticeKit {
-    let questions = Planner { kits: &app.kits, answered: &[] }.for_kit(kit).len();
+fn view(app: &SharedApp, kit: &Kit, code: &KitCode, built_in: bool) -> PracticeKit {
+    let planner = Planner { kits: &app.kits, answered: &[] };
+    let (questions, minutes_each) = if code::is_all_code(kit, code) {
+        (planner.for_problems(kit).len(), MINUTES_PER_PROBLEM)
+    } else {
+        (planner.for_kit(kit).len(), MINUTES_PER_QUESTION)
+    };
     let known = keywords(&kit.id).iter().filter(|_| built_in).cloned();
     PracticeKit {
         id: kit.id.clone(),
@@ -73,6 +87,6 @@ fn view(app: &SharedApp, kit: &Kit, built_in: bool) -> PracticeKit {
         keywords: known.chain([kit.role.to_lowercase()]).collect(),
         built_in,
         questions,
-        minutes: (questions * MINUTES_PER_QUESTION).next_multiple_of(5),
+        minutes: (questions * minutes_each).next_multiple_of(5),
     }
 }

@@ -29,6 +29,7 @@ use super::answer_in;
 use crate::interview_context::view::view_after;
 use crate::interview_context::{interview_id, room_for};
 use crate::kits::catalog;
+use crate::kits::code;
 
 /// Answers whose questions are asked last: about six practices.
 const ANSWERS_REMEMBERED: usize = 100;
@@ -84,7 +85,9 @@ async fn with_kit(
     let unknown = || Refusal::field("kit_id", "no such kit; GET /api/v1/me/practice-kits");
     let kit = catalog::find_storable(app, kit_id, person.role).await?.ok_or_else(unknown)?;
     let answered = answered_lately(app, person.id).await?;
-    let chosen = Planner { kits: &app.kits, answered: &answered }.for_kit(&kit);
+    let planner = Planner { kits: &app.kits, answered: &answered };
+    let is_all_code = code::is_all_code(&kit, &code::load(app, &kit).await?);
+    let chosen = if is_all_code { planner.for_problems(&kit) } else { planner.for_kit(&kit) };
     let questions = chosen.iter().map(|one| Question {
         competency: kit.questions.contains(one).then(|| one.competency.clone()),
         ..question(one)

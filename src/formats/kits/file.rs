@@ -17,7 +17,8 @@ mod yaml_parser;
 
 mod build;
 
-use greenroom_domain::kit::Kit;
+use greenroom_domain::kit::code::{KitCode, QuestionCode};
+use greenroom_domain::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::refusal::{FieldError, Refusal};
 use serde::{Deserialize, Serialize};
 use tree::{FileLocation, KitFileError, TreeNode, TreeValue};
@@ -131,16 +132,22 @@ pub fn draft(format: KitFormat, text: &str) -> (Option<Kit>, Vec<FieldError>) {
 
 /// Like [`draft`], with warnings.
 pub fn preview(format: KitFormat, text: &str) -> KitPreview {
-    let (kit, found) = match tree(format, text) {
+    preview_with_code(format, text).0
+}
+
+/// Like [`preview`], with the starter code of the questions.
+pub fn preview_with_code(format: KitFormat, text: &str) -> (KitPreview, KitCode) {
+    let (kit, code, found) = match tree(format, text) {
         Ok((root, mut wrong)) => {
-            let (kit, more) = build::kit(root);
+            let (kit, code, more) = build::kit(root);
             wrong.extend(more);
-            (Some(kit), wrong)
+            (Some(kit), code, wrong)
         }
-        Err(wrong) => (None, wrong),
+        Err(wrong) => (None, KitCode::new(), wrong),
     };
     let (warnings, wrong) = found.into_iter().partition(|one| one.is_warning);
-    KitPreview { kit, wrong: first_of(wrong, "errors"), warnings: first_of(warnings, "warnings") }
+    let (wrong, warnings) = (first_of(wrong, "errors"), first_of(warnings, "warnings"));
+    (KitPreview { kit, wrong, warnings }, code)
 }
 
 fn first_of(mut found: Vec<KitFileError>, noun: &str) -> Vec<FieldError> {
@@ -166,13 +173,47 @@ pub fn sheet_text(sheet: &Sheet) -> String {
 
 /// Writes a kit as a file.
 pub fn write(kit: &Kit, format: KitFormat) -> String {
+    write_with_code(kit, &KitCode::new(), format)
+}
+
+/// Writes a kit with its starter code. CSV has no column for the code and leaves it out.
+pub fn write_with_code(kit: &Kit, code: &KitCode, format: KitFormat) -> String {
+    let Kit { id, version, title, role, description, practice, competencies, questions } = kit;
+    let questions = questions.iter();
+    let questions =
+        questions.map(|question| FileQuestion { question, code: code.get(&question.id) });
+    let questions = questions.collect();
+    let (version, practice) = (*version, *practice);
+    let file = FileKit { id, version, title, role, description, practice, competencies, questions };
     match format {
         KitFormat::Toml => {
-            toml::to_string_pretty(kit).expect("invariant: a kit is a table of texts and numbers")
+            toml::to_string_pretty(&file).expect("invariant: a kit is a table of texts and numbers")
         }
-        KitFormat::Yaml => yaml_parser::write(kit),
+        KitFormat::Yaml => yaml_parser::write(&file),
         KitFormat::Csv => spreadsheet::write(kit),
     }
+}
+
+/// A kit as a file has it: with the code inside its questions.
+#[derive(Serialize)]
+struct FileKit<'a> {
+    id: &'a str,
+    version: u32,
+    title: &'a str,
+    role: &'a str,
+    description: &'a str,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    practice: bool,
+    competencies: &'a [Competency],
+    questions: Vec<FileQuestion<'a>>,
+}
+
+#[derive(Serialize)]
+struct FileQuestion<'a> {
+    #[serde(flatten)]
+    question: &'a KitQuestion,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    code: Option<&'a QuestionCode>,
 }
 
 /// Parses a file into a tree and its non-fatal errors.

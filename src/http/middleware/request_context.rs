@@ -29,10 +29,10 @@ const SPEECH: &str = "/api/v1/speech";
 
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
-/// Forbids inline scripts and styles, other origins and framing.
+/// Forbids inline scripts and styles, other origins and being framed. The code runner is a frame.
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; \
     img-src 'self' data:; connect-src 'self'; font-src 'self'; manifest-src 'self'; \
-    base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    base-uri 'none'; form-action 'self'; frame-ancestors 'none'; frame-src 'self'";
 
 /// The request details needed for logs, metrics and traces.
 struct RequestRecord {

@@ -5,6 +5,8 @@ use std::sync::LazyLock;
 
 use greenroom_domain::kit::Kit;
 
+use super::practice_plan::{CODING_KIT, COMMON_KIT};
+
 static KEYWORDS: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
     toml::from_str(include_str!("../../../assets/questions/kit-keywords.toml"))
         .expect("invariant: a test reads the file")
@@ -24,7 +26,7 @@ pub fn keywords(kit_id: &str) -> &'static [String] {
 /// The kit that is nearest to a job, or else the kit for any job.
 pub fn nearest<'a>(kits: &'a [Kit], title: &str, ad: &str) -> Option<&'a Kit> {
     let (title, ad) = (padded_words(title), padded_words(ad));
-    let suited = || kits.iter().rev().filter(|kit| kit.id != super::practice_plan::COMMON_KIT);
+    let suited = || kits.iter().rev().filter(|kit| ![COMMON_KIT, CODING_KIT].contains(&&*kit.id));
     let by_title = suited().filter_map(|kit| {
         let longest = found(kit, &title).map(String::len).max()?;
         Some(((!GENERAL.contains(&kit.id.as_str()), longest), kit))

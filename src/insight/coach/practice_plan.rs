@@ -9,13 +9,19 @@ use greenroom_domain::kit::{Kit, KitQuestion};
 /// The kit with the questions that every interview has.
 pub const COMMON_KIT: &str = "common-questions";
 
-/// Its question that ends a practice.
+/// The kit of programming problems.
+pub const CODING_KIT: &str = "coding";
+
+/// The common question that ends a practice.
 pub const CLOSING: &str = "your-questions";
 
 const OPENING: [&str; 2] = ["about-you", "why-this-job"];
 
 /// Questions from a kit: about 25 minutes with the opening and the closing.
 const KIT_QUESTIONS_MAX: usize = 5;
+
+/// Programming problems: about half an hour.
+const PROBLEMS_MAX: usize = 3;
 
 /// Questions on the lines of a job ad.
 const AD_QUESTIONS_MAX: usize = 4;
@@ -48,6 +54,11 @@ impl Planner<'_> {
         chosen.extend(open.into_iter().take(KIT_QUESTIONS_MAX - chosen.len()));
         let in_order = kit.questions.iter().filter(|question| chosen.contains(question));
         self.frame(in_order.cloned().collect())
+    }
+
+    /// A practice with a kit of programming problems, which has no opening or closing question.
+    pub fn for_problems(&self, kit: &Kit) -> Vec<KitQuestion> {
+        self.least_recent(kit, &[]).into_iter().take(PROBLEMS_MAX).cloned().collect()
     }
 
     /// A practice for a job. `questions` is cut to those on the ad and the CV that are asked.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use greenroom_domain::analysis::{CalibrationId, QuestionType};
 use greenroom_domain::kit::Competency;
+use greenroom_domain::kit::code::CodeTemplate;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::time::Time;
 use greenroom_insight::calibration::Mode;
@@ -115,4 +116,8 @@ pub(crate) struct KitQuestionDefinition {
     /// Null if the type is inferred from the wording.
     #[schema(required)]
     pub(super) asks: Option<QuestionType>,
+    /// Starter code, example tests and a solution, by language.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(super) code: Option<BTreeMap<String, CodeTemplate>>,
 }

@@ -6,6 +6,7 @@ use std::str::FromStr;
 
 use greenroom_config::did_you_mean;
 use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::kit::code::{self, CodeTemplate, KitCode, QuestionCode};
 use greenroom_domain::kit::{Competency, Kit, KitQuestion};
 use greenroom_domain::limit;
 
@@ -15,7 +16,7 @@ use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
 const KIT: [&str; 8] =
     ["title", "id", "version", "role", "description", "practice", "competencies", "questions"];
 const COMPETENCY: [&str; 4] = ["name", "id", "about", "anchors"];
-const QUESTION: [&str; 12] = [
+const QUESTION: [&str; 13] = [
     "text",
     "id",
     "competency",
@@ -28,12 +29,14 @@ const QUESTION: [&str; 12] = [
     "example",
     "reference",
     "red_flags",
+    "code",
 ];
+const CODE: [&str; 3] = ["starter", "tests", "solution"];
 
 /// The length limit of a generated id, leaving space for a numeric suffix.
 const GENERATED_ID_CHARS: usize = 56;
 
-pub(super) fn kit(root: TreeNode) -> (Kit, Vec<KitFileError>) {
+pub(super) fn kit(root: TreeNode) -> (Kit, KitCode, Vec<KitFileError>) {
     let mut builder = KitBuilder::default();
     let [title, id, version, role, description, practice, competencies, questions] =
         builder.fields("", root, KIT);
@@ -67,7 +70,8 @@ pub(super) fn kit(root: TreeNode) -> (Kit, Vec<KitFileError>) {
     builder.link(&mut kit);
     builder.levels(&kit);
     builder.rules(&kit);
-    (kit, builder.wrong)
+    let code = code::by_question(&kit, builder.code);
+    (kit, code, builder.wrong)
 }
 
 /// Tracks the location of each field and the errors. Paths are those of [`Kit::check`].
@@ -76,6 +80,8 @@ struct KitBuilder {
     places: BTreeMap<String, FileLocation>,
     paths: BTreeSet<String>,
     wrong: Vec<KitFileError>,
+    /// The code of each question so far.
+    code: Vec<QuestionCode>,
 }
 
 impl KitBuilder {
@@ -218,7 +224,8 @@ impl KitBuilder {
         let of = |name: &str| format!("{path}.{name}");
         let [text, id, competency, looks_for, focus, probes, minutes, asks, rubric @ ..] =
             self.fields(path, node, QUESTION);
-        let [follow_ups, example, reference, red_flags] = rubric;
+        let [follow_ups, example, reference, red_flags, code] = rubric;
+        self.question_code(&of("code"), code);
         KitQuestion {
             id: self.text(&of("id"), id),
             text: self.text(&of("text"), text),
@@ -233,6 +240,30 @@ impl KitBuilder {
             minutes: self.parsed(&of("minutes"), minutes, "a whole number such as 7"),
             asks: self.asks(&of("asks"), asks),
         }
+    }
+
+    fn question_code(&mut self, path: &str, value: TreeValue) {
+        let mut found = QuestionCode::new();
+        match value {
+            TreeValue::Table(languages) => {
+                for (language, node) in languages {
+                    let path = format!("{path}.{language}");
+                    let [starter, tests, solution] = self.fields(&path, node, CODE);
+                    let template = CodeTemplate {
+                        starter: self.text(&path, starter),
+                        tests: self.optional_text(&path, tests),
+                        solution: self.optional_text(&path, solution),
+                    };
+                    found.insert(language.to_lowercase(), template);
+                }
+            }
+            TreeValue::Nothing => {}
+            _ => self.wrong(path, "must have an entry for each language, such as `python`"),
+        }
+        for error in code::errors(self.code.len(), &found) {
+            self.wrong(&error.field, error.detail);
+        }
+        self.code.push(found);
     }
 
     fn asks(&mut self, path: &str, value: TreeValue) -> Option<QuestionType> {

@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::kit::Kit;
 use serde_saphyr::granit_parser::{ErrorKind, Event, Parser, ScalarStyle, ScanError, Span};
 
 use super::FILE_BYTES_MAX;
@@ -30,7 +29,7 @@ pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileE
 }
 
 /// Quotes multi-line texts, because block scalars are less exact about trailing whitespace.
-pub(super) fn write(kit: &Kit) -> String {
+pub(super) fn write(kit: &impl serde::Serialize) -> String {
     let options = serde_saphyr::ser_options! { prefer_block_scalars: false };
     let text = serde_saphyr::to_string_with_options(kit, options);
     text.expect("invariant: a kit is a table of texts and numbers")

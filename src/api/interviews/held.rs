@@ -1,0 +1,52 @@
+//! Finishes an interview that took place elsewhere, so that it gets its scorecards and decision.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::command::Command;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::interview::InterviewState;
+use greenroom_domain::room::{Room, RoomCommand};
+use greenroom_domain::schema_version::CODE_PAD;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_room::view::InterviewView;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+
+use super::room_commands::command;
+use crate::interview_context::interview_id;
+use crate::interview_context::view::view_for;
+
+pub(crate) async fn mark(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<InterviewView>, ApiError> {
+    let (interview, person) = (interview_id(&id)?, write.caller.person()?);
+    let mark = async || {
+        let now = app.replica.now();
+        let (from, to) = appointed(&app, interview).await?.unwrap_or((now, now));
+        Ok(command(interview, RoomCommand::MarkHeld { from: from.min(now), to: to.min(now) }))
+    };
+    let done = write.run(&app, mark).await?;
+    Ok(done.reply(Json(view_for(&app, interview, person).await?)))
+}
+
+/// The command that marks an interview as held, if nobody started it and its appointment is over.
+pub(crate) async fn if_past(app: &SharedApp, room: &Room) -> Result<Option<Command>, ApiError> {
+    if !matches!(room.state, InterviewState::Scheduled | InterviewState::Lobby)
+        || app.replica.read(query::schema_version::current).await? < CODE_PAD
+    {
+        return Ok(None);
+    }
+    let past = appointed(app, room.plan.id).await?.filter(|(_, to)| *to <= app.replica.now());
+    Ok(past.map(|(from, to)| command(room.plan.id, RoomCommand::MarkHeld { from, to })))
+}
+
+/// The start and end of the interview's appointment.
+async fn appointed(app: &SharedApp, id: InterviewId) -> Result<Option<(Time, Time)>, ApiError> {
+    let stored = app.replica.read(move |db| query::appointment::of(db, id)).await?;
+    Ok(stored.map(|stored| (stored.appointment.starts_at, stored.appointment.ends_at())))
+}

@@ -1,0 +1,99 @@
+//! Handlers for the notes and ticks that interviewers save as they type.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::command::Command;
+use greenroom_domain::notebook::NotebookSave;
+use greenroom_domain::permission::{AccessRequest, CardPermission, RoomPermission, may};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::{limit, text_validation};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query;
+use greenroom_store::query::notebook::NotebookEntry;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::interview_context::interview_id;
+use crate::interview_context::scorecards::card_access;
+
+/// In place of a question's id: the notes on the whole interview.
+const GENERAL: &str = "general";
+
+/// Your notes on one question.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct NotebookBody {
+    /// At most 16,384 bytes.
+    text: String,
+    /// The indexes of the key points that you heard.
+    #[serde(default)]
+    ticks: Vec<u32>,
+    /// Whether the other interviewers can read it before they rate.
+    #[serde(default)]
+    shared: bool,
+    /// The revision that you last read; 0 for a new entry.
+    base_revision: u32,
+}
+
+/// Your own entries, the shared ones and, once you can read the scorecards, all others.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct NotebookResponse {
+    items: Vec<NotebookEntry>,
+}
+
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<NotebookResponse>, ApiError> {
+    let (interview, reader) = (interview_id(&id)?, caller.person()?);
+    let access = card_access(&app, interview, reader, CardPermission::SeeStates).await?;
+    let reads_all = access.may(CardPermission::Read);
+    if may(reader, AccessRequest::Room(RoomPermission::Note, &access.room)).is_err() {
+        // Notes contain opinions, so managers and admins can read them only with the scorecards.
+        reads_all.clone()?;
+    }
+    let mut items = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
+    items.retain(|entry| entry.by == reader.id || entry.shared || reads_all.is_ok());
+    Ok(Json(NotebookResponse { items }))
+}
+
+pub(crate) async fn save(
+    State(app): State<SharedApp>,
+    Path((id, question)): Path<(String, String)>,
+    write: WriteRequest<NotebookBody>,
+) -> Result<Reply<NotebookEntry>, ApiError> {
+    let (interview, author) = (interview_id(&id)?, write.caller.person()?);
+    let question_id = (question != GENERAL).then(|| question.parse()).transpose();
+    let question_id = question_id.map_err(|_| Refusal::not_found("question"))?;
+    let NotebookBody { shared, base_revision, .. } = write.body;
+    let text =
+        text_validation::optional_prose("text", &write.body.text, limit::NOTEBOOK_BYTES_MAX)?;
+    let mut ticks = write.body.ticks.clone();
+    ticks.sort_unstable();
+    ticks.dedup();
+    if ticks.len() > limit::TICKS_MAX {
+        return Err(Refusal::field("ticks", format!("at most {}", limit::TICKS_MAX)).into());
+    }
+    let entry = NotebookEntry {
+        by: author.id,
+        author: author.display_name.clone(),
+        question_id,
+        text: text.clone(),
+        ticks: ticks.clone(),
+        shared,
+        revision: base_revision.saturating_add(1),
+        saved_at: app.replica.now(),
+    };
+    let save = NotebookSave { interview, question_id, text, ticks, shared, base_revision };
+    let done = write.run(&app, async || Ok(Command::SaveNotebook(Box::new(save)))).await?;
+    // Another tab may have saved since. The response is of this write.
+    let stored = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
+    let key = |one: &NotebookEntry| (one.by, one.question_id, one.revision);
+    let stored = stored.into_iter().find(|one| key(one) == key(&entry));
+    Ok(done.reply(Json(stored.unwrap_or(entry))))
+}

@@ -1,0 +1,104 @@
+//! The request body that creates or replaces a kit.
+
+use greenroom_domain::analysis::QuestionType;
+use greenroom_domain::kit::code::{self, KitCode, QuestionCode};
+use greenroom_domain::kit::{Competency, Kit, KitQuestion};
+use greenroom_domain::refusal::FieldError;
+use serde::Deserialize;
+use serde_json::Value;
+
+/// A kit in a request: either as `GET` returned it, or just its questions and competencies.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct KitBody {
+    id: Option<String>,
+    title: Option<String>,
+    role: Option<String>,
+    #[serde(default)]
+    description: String,
+    #[serde(default)]
+    practice: bool,
+    competencies: Vec<Competency>,
+    questions: Vec<QuestionBody>,
+    /// This field and the next are set by the server. They are accepted and ignored.
+    #[serde(rename = "version")]
+    _version: Option<u32>,
+    #[serde(rename = "built_in")]
+    _built_in: Option<bool>,
+    /// Part of the response to a write, which a client may edit and send back.
+    #[serde(rename = "warnings")]
+    _warnings: Option<Value>,
+}
+
+impl KitBody {
+    /// Builds the kit, using `id` if the body has none.
+    pub(crate) fn kit(&self, id: String) -> Kit {
+        let title = self.title.as_ref().or(self.role.as_ref());
+        // Candidates may see the title, so the default is never derived from a question.
+        let title = title.cloned().unwrap_or_else(|| "Interview".to_owned());
+        Kit {
+            id: self.id.clone().unwrap_or(id),
+            version: 0,
+            role: self.role.clone().unwrap_or_else(|| title.clone()),
+            title,
+            description: self.description.clone(),
+            practice: self.practice,
+            competencies: self.competencies.clone(),
+            questions: self.questions.iter().cloned().map(QuestionBody::into_question).collect(),
+        }
+    }
+
+    /// The starter code, under the question ids of `kit`, which was built from this body.
+    pub(crate) fn code(&self, kit: &Kit) -> KitCode {
+        code::by_question(kit, self.questions.iter().map(|question| question.code.clone()))
+    }
+
+    /// The errors in the starter code.
+    pub(crate) fn code_errors(&self) -> Vec<FieldError> {
+        self.questions.iter().enumerate().flat_map(|(n, one)| code::errors(n, &one.code)).collect()
+    }
+}
+
+/// A [`KitQuestion`] with its code. Flattening it would accept unknown fields.
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct QuestionBody {
+    id: String,
+    text: String,
+    competency: String,
+    #[serde(default)]
+    looks_for: Vec<String>,
+    #[serde(default)]
+    follow_ups: Vec<String>,
+    example: Option<String>,
+    reference: Option<String>,
+    #[serde(default)]
+    red_flags: Vec<String>,
+    #[serde(default)]
+    focus: Vec<String>,
+    #[serde(default)]
+    probes: Vec<String>,
+    minutes: Option<u32>,
+    asks: Option<QuestionType>,
+    #[serde(default)]
+    code: QuestionCode,
+}
+
+impl QuestionBody {
+    fn into_question(self) -> KitQuestion {
+        KitQuestion {
+            id: self.id,
+            text: self.text,
+            competency: self.competency,
+            looks_for: self.looks_for,
+            follow_ups: self.follow_ups,
+            example: self.example,
+            reference: self.reference,
+            red_flags: self.red_flags,
+            focus: self.focus,
+            probes: self.probes,
+            minutes: self.minutes,
+            asks: self.asks,
+        }
+    }
+}

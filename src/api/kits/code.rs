@@ -1,0 +1,39 @@
+//! Finds the starter code of a kit, which is stored beside it.
+
+use greenroom_domain::kit::Kit;
+use greenroom_domain::kit::code::{self, KitCode, QuestionCode};
+use greenroom_domain::kit::diff::{self, KitChange};
+use greenroom_http::error::ApiError;
+use greenroom_services::app::SharedApp;
+use greenroom_store::{Fault, query};
+
+/// The code of this version of a kit. The organisation's kit hides a built-in one with its id.
+pub(crate) fn of(db: &query::Connection, kit: &Kit) -> Result<KitCode, Fault> {
+    Ok(query::kit::code(db, &kit.id, kit.version)?.unwrap_or_else(|| built_in(kit)))
+}
+
+/// The same for a handler.
+pub(crate) async fn load(app: &SharedApp, kit: &Kit) -> Result<KitCode, ApiError> {
+    let kit = kit.clone();
+    Ok(app.replica.read(move |db| of(db, &kit)).await?)
+}
+
+/// The code of a built-in kit.
+pub(crate) fn built_in(kit: &Kit) -> KitCode {
+    greenroom_formats::kits::built_in_code().get(kit.id.as_str()).cloned().unwrap_or_default()
+}
+
+/// Whether a kit has only programming problems.
+pub(crate) fn is_all_code(kit: &Kit, code: &KitCode) -> bool {
+    kit.questions.iter().all(|question| code.contains_key(&question.id))
+}
+
+/// The text of each question that has code, with that code.
+pub(crate) fn by_text(kit: &Kit, mut code: KitCode) -> Vec<(String, QuestionCode)> {
+    kit.questions.iter().filter_map(|one| Some((one.text.clone(), code.remove(&one.id)?))).collect()
+}
+
+/// All differences between two versions of a kit.
+pub(super) fn changes(before: (&Kit, &KitCode), after: (&Kit, &KitCode)) -> Vec<KitChange> {
+    [diff::changes(before.0, after.0), code::changes(before, after)].concat()
+}
