@@ -23,6 +23,7 @@ mod node;
 #[path = "../../it/org.rs"]
 #[allow(dead_code)]
 mod org;
+mod pads;
 mod target;
 
 use std::time::Duration;
@@ -76,6 +77,9 @@ async fn main() {
     }
     let connects = async |target: &Target| load::connect(target, STORM).await;
     compare("connections a second, with ticket and welcome", &ours, &bare, connects).await;
+    if is_selected("pads") {
+        pads::compare(&ours).await;
+    }
     if is_selected("resume") {
         let mut times: Vec<Duration> = Vec::new();
         for _ in 0..ROUNDS {

@@ -5,7 +5,7 @@
 
 #![no_main]
 
-use greenroom_domain::{limit};
+use greenroom_domain::{limit, pad};
 use greenroom_room::protocol::{self, BadFrame, ClientFrame, tunnel_frames};
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
@@ -23,6 +23,9 @@ fuzz_target!(|bytes: &[u8]| {
         Ok((ClientFrame::Ping { at }, _)) => {
             let pong: Result<Value, _> = serde_json::from_str(&protocol::pong(&at));
             assert!(pong.is_ok(), "what comes back can be read");
+        }
+        Ok((ClientFrame::Edit(edit), _)) => {
+            let _ = pad::apply_changes("a\u{1f35e}\u{e9}\r\n", &edit.changes);
         }
         Ok(_) => {}
         Err(bad) => check(&bad),

@@ -1,6 +1,7 @@
 //! Three-node cluster tests: any node accepts any request, and one may die at any time.
 
 mod chaos;
+mod code_pad;
 mod files;
 mod forwarding;
 mod idempotency;

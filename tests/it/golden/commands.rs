@@ -420,7 +420,7 @@ fn all_commands() -> Vec<Command> {
     commands.extend(super::schedule::commands());
     commands.extend(super::outbox::commands());
     commands.extend(super::application::commands());
-    commands.extend(super::practices::commands());
+    commands.extend(super::practices::commands().into_iter().chain(super::code_pad::commands()));
     commands
 }
 

@@ -69,6 +69,9 @@ fn event_kinds() -> Vec<EventKind> {
             }),
         },
         EventKind::Corrected { of: 15, text: "caf\u{e9}s".to_owned() },
+        EventKind::Reset {},
+        EventKind::Chat { text: "    x = 1".to_owned() },
+        EventKind::CodeRan(super::code_pad::run()),
     ]
 }
 
@@ -87,6 +90,9 @@ fn variant_index(what: &EventKind) -> usize {
         EventKind::ReportReady {} => 8,
         EventKind::Skipped { .. } => 9,
         EventKind::Corrected { .. } => 10,
+        EventKind::Reset {} => 11,
+        EventKind::Chat { .. } => 12,
+        EventKind::CodeRan(_) => 13,
     }
 }
 
@@ -94,7 +100,7 @@ fn variant_index(what: &EventKind) -> usize {
 fn every_event_matches_its_golden_serialisation() {
     let kinds = event_kinds();
     let indices: BTreeSet<usize> = kinds.iter().map(variant_index).collect();
-    assert!(indices.into_iter().eq(0..=10), "one of each kind at least");
+    assert!(indices.into_iter().eq(0..=13), "one of each kind at least");
     let event = |(n, what): (usize, EventKind)| {
         let by = if n % 2 == 0 { Some(id(1)) } else { None };
         Event { seq: n as u64 + 1, at: Time(1_795_000_000_120 + n as i64), by, what }

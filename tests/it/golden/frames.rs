@@ -16,7 +16,7 @@ const QUESTION: &str = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a02";
 const PERSON: &str = "019a0b1c-2d3e-7f40-8a5b-6c7d8e9f0a01";
 
 /// Valid and invalid client frames. `Q` and `P` are placeholders for a question and a person.
-const CLIENT: [&str; 31] = [
+const CLIENT: [&str; 36] = [
     r#"{"type":"start","id":"1"}"#,
     r#"{"type":"finish","id":"1"}"#,
     r#"{"type":"ask","id":"1","text":"Why?"}"#,
@@ -48,6 +48,11 @@ const CLIENT: [&str; 31] = [
     r#"{"type":"listen","id":"1","sample_rate":16000,"from_s":-1}"#,
     r#"{"type":"listen","id":"1"}"#,
     r#"{"type":"hush","id":"1"}"#,
+    r#"{"type":"chat","id":"1","text":"Hello."}"#,
+    r#"{"type":"edit","id":"1","base_version":7,"changes":[[0,2,"x"]]}"#,
+    r#"{"type":"edit","id":"1","base_version":0,"changes":[],"language":"sql","question_id":"Q"}"#,
+    r#"{"type":"edit","id":"1","base_version":0,"changes":[],"language":"<b>"}"#,
+    r#"{"type":"cursor","version":7,"anchor":0,"head":2}"#,
 ];
 
 /// First frames.

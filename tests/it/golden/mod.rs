@@ -7,6 +7,7 @@ mod access;
 mod application;
 mod backups;
 mod candidate_profile;
+mod code_pad;
 mod commands;
 mod content;
 mod events;

@@ -1,9 +1,10 @@
 //! Numbers each kind of command, so that the golden file has a sample of every one.
 
 use greenroom_domain::command::{Command, KeyStep, RecruitingCommand};
+use greenroom_domain::pad::PadCommand;
 use greenroom_domain::room::RoomCommand;
 
-use super::{application, candidate_profile, outbox, pipeline, practices, schedule};
+use super::{application, candidate_profile, code_pad, outbox, pipeline, practices, schedule};
 
 const PROFILE: usize = 102;
 const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
@@ -11,9 +12,10 @@ const SCHEDULE: usize = PIPELINE + pipeline::KINDS;
 const OUTBOX: usize = SCHEDULE + schedule::KINDS;
 const APPLICATION: usize = OUTBOX + outbox::KINDS;
 const PRACTICE: usize = APPLICATION + application::KINDS;
+const PAD: usize = PRACTICE + practices::KINDS;
 
 /// The number of kinds of command.
-pub(super) const KINDS: usize = PRACTICE + practices::KINDS;
+pub(super) const KINDS: usize = PAD + code_pad::KINDS;
 
 /// A command's index. A new command fails to compile here, and then fails the test until it has a
 /// sample.
@@ -79,6 +81,11 @@ pub(super) fn variant_index(command: &Command) -> usize {
         Command::Practice(step) => PRACTICE + practices::variant_index(step),
         Command::Recruit(step) => index_of_recruiting(step),
         Command::Import(step) => super::imports::variant_index(step),
+        Command::Pad(step) => match **step {
+            PadCommand::Edit { .. } => PAD,
+            PadCommand::SetKitCode { .. } => PAD + 1,
+        },
+        Command::SaveNotebook(_) => PAD + 2,
     }
 }
 
@@ -110,5 +117,9 @@ fn index_of_room_command(act: &RoomCommand) -> usize {
         RoomCommand::Lapse { .. } => 36,
         RoomCommand::Next { .. } => 41,
         RoomCommand::Correct { .. } => 83,
+        RoomCommand::UndoStart {} => PAD + 3,
+        RoomCommand::MarkHeld { .. } => PAD + 4,
+        RoomCommand::Chat { .. } => PAD + 5,
+        RoomCommand::RecordRun { .. } => PAD + 6,
     }
 }

@@ -48,6 +48,18 @@ async fn every_response_has_the_security_headers() {
 }
 
 #[tokio::test]
+async fn the_runner_has_its_own_origin_and_no_network() {
+    let api = shared().await.node.api();
+    for path in ["/runner", "/runner.html"] {
+        let reply = api.get(path).await;
+        let csp = reply.header("content-security-policy");
+        assert!(csp.starts_with("sandbox allow-scripts; default-src 'none';"), "{path}: {csp}");
+        assert!(!csp.contains("connect-src") && !csp.contains("'unsafe"), "{path}: {csp}");
+        assert!(csp.ends_with("frame-ancestors 'self'"), "{path}: {csp}");
+    }
+}
+
+#[tokio::test]
 async fn request_id_is_kept_or_generated() {
     let api = shared().await.node.api();
     let get_with_id =

@@ -16,7 +16,7 @@ use crate::org::{Org, Person, fresh_email, token_of};
 use crate::socket::Socket;
 
 /// Markers in the kit, which interviewers may read.
-const KIT_MARKERS: [&str; 9] = [
+const KIT_MARKERS: [&str; 11] = [
     "vonktitle",
     "vonkabout",
     "vonkname",
@@ -26,14 +26,25 @@ const KIT_MARKERS: [&str; 9] = [
     "vonkfocus",
     "vonklooks",
     "vonkcompetency",
+    "vonkstarter",
+    "vonksolution",
 ];
 
 /// Markers in the interview, for its interviewers only.
-const INTERVIEW_MARKERS: [&str; 2] = ["vonkplanned", "vonknote"];
+const INTERVIEW_MARKERS: [&str; 3] = ["vonkplanned", "vonknote", "vonkprivate"];
 
 /// Markers in another person's data.
-const OTHER_USER_MARKERS: [&str; 7] =
-    ["vonkperson", "vonkcv", "vonkjob", "vonkfile", "vonkanswer", "vonkfeedback", "vonkmeeting"];
+const OTHER_USER_MARKERS: [&str; 9] = [
+    "vonkperson",
+    "vonkcv",
+    "vonkjob",
+    "vonkfile",
+    "vonkanswer",
+    "vonkfeedback",
+    "vonkmeeting",
+    "vonkcode",
+    "vonkchat",
+];
 
 /// Skipped routes, which return no data and would end the caller's session, account or CV.
 const SKIPPED_ROUTES: [&str; 4] = [
@@ -62,7 +73,8 @@ fn kit(id: &str) -> Value {
         "competencies": [{"id": "vonkcompetency", "name": "vonkname", "about": "vonkwhat",
             "anchors": ["vonkanchor", "2", "3", "4", "5"]}],
         "questions": [{"id": "q1", "text": "vonkquestion?", "competency": "vonkcompetency",
-            "looks_for": ["vonklooks"], "focus": ["vonkfocus"]}],
+            "looks_for": ["vonklooks"], "focus": ["vonkfocus"],
+            "code": {"python": {"starter": "vonkstarter", "solution": "vonksolution"}}}],
     })
 }
 
@@ -74,6 +86,8 @@ async fn hide(org: &Org) -> Hidden {
     let live = owner.api.post("/api/v1/interviews", plan).await.ok(201);
     let mut socket = Socket::join(&owner.api, &live, None).await;
     socket.act(json!({"type": "note", "id": "n", "text": "vonknote"})).await;
+    let private = json!({"text": "vonkprivate", "shared": true, "base_revision": 0});
+    owner.api.put(&fixtures::path(&live, "/notebook/general"), private).await.ok(200);
     owner.api.post(&fixtures::path(&live, "/start"), json!({})).await.ok(200);
     let asked = json!({"text": "What brings you here?"});
     owner.api.post(&fixtures::path(&live, "/questions"), asked).await.ok(201);
@@ -84,6 +98,9 @@ async fn hide(org: &Org) -> Hidden {
     let context = json!({"cv_text": "vonkcv", "job_description": "vonkjob", "mode": "general"});
     api.put("/api/v1/me/context", context).await.ok(200);
     let practice = fixtures::started(api).await;
+    let code = json!({"text": "vonkcode", "base_version": 0});
+    api.put(&fixtures::path(&practice, "/pad"), code).await.ok(200);
+    api.post(&fixtures::path(&practice, "/messages"), json!({"text": "vonkchat"})).await.ok(201);
     let words = format!("{} vonkanswer", fixtures::ANSWER);
     let answer = text(&fixtures::answer(api, &practice, 0, &words).await["answer_id"]);
     api.post(&fixtures::path(&practice, "/finish"), json!({})).await.ok(200);

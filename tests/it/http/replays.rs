@@ -15,6 +15,7 @@ use crate::fixtures;
 use crate::job_ads;
 use crate::node::Node;
 use crate::org::{ADMIN, Org, PASSWORD, Person, fresh_email};
+use crate::rooms::code_pad::run;
 
 /// Everyone uses the same key, because keys are scoped per person.
 const KEY: &str = "the same key for everybody";
@@ -256,7 +257,9 @@ async fn interview_case(org: &Org, rest: &str) -> Option<Case> {
     let created = match rest {
         "/start" | "/cancel" => fixtures::practice(&owner, &fixtures::QUESTIONS).await,
         "/shares" | "/feedback" => fixtures::reported(&owner).await,
-        "/members" | "/consent" => make(json!({"kind": "live", "questions": ["Why?"]})).await,
+        "/members" | "/consent" | "/held" => {
+            make(json!({"kind": "live", "questions": ["Why?"]})).await
+        }
         "/questions/next" => {
             let plan = json!({"kind": "practice", "questions": ["Why?"], "auto_ask": false});
             let created = make(plan).await;
@@ -269,7 +272,11 @@ async fn interview_case(org: &Org, rest: &str) -> Option<Case> {
     let owner_case = |body| Case::new(&owner, &path, body).watch(&fixtures::path(&created, ""));
     Some(match rest {
         "/start" | "/cancel" | "/finish" | "/questions/next" | "/ticket" => owner_case(json!({})),
-        "/questions" => owner_case(json!({"text": "Why?"})).other(json!({"text": "How?"})),
+        "/held" => owner_case(json!({})),
+        "/questions" | "/messages" => {
+            owner_case(json!({"text": "Why?"})).other(json!({"text": "How?"}))
+        }
+        "/pad/runs" => owner_case(run(0, "One")).other(run(0, "Two")),
         "/answers" => {
             let body = |text| json!({"question_id": question(0), "text": text});
             owner_case(body(fixtures::ANSWER)).other(body("Other words."))
@@ -314,8 +321,8 @@ async fn write_footprint(org: &Org, case: &Case) -> Vec<Value> {
 
 /// Waits for the background work that a request starts.
 async fn settled(case: &Case) {
-    if case.path.ends_with("/finish") {
-        let report = case.path.replace("/finish", "/report");
+    if let Some((interview, "finish" | "held")) = case.path.rsplit_once('/') {
+        let report = format!("{interview}/report");
         until("the report", async || (case.api.get(&report).await.status == 200).then_some(()))
             .await;
     }

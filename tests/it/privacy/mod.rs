@@ -1,6 +1,7 @@
 //! Privacy guarantees: data export, erasure on request, and retention limits.
 
 mod audit;
+mod code_and_chat;
 mod consent;
 mod erasure;
 mod export;
@@ -22,7 +23,10 @@ pub(crate) struct Marks {
 
 impl Marks {
     pub(crate) fn of(name: &str) -> Marks {
-        let fields = ["cv", "job", "role", "answer", "file", "feedback", "title", "question"];
+        let fields = [
+            "cv", "job", "role", "answer", "file", "feedback", "title", "question", "code", "chat",
+            "output",
+        ];
         Marks { all: fields.map(|field| format!("Quxolatl{name}{field}zyn")).to_vec() }
     }
 
@@ -40,6 +44,12 @@ impl Marks {
         let body = json!({"kind": "practice", "title": self.at(6), "questions": [self.at(7)]});
         let practice = person.api.post("/api/v1/interviews", body).await.ok(201);
         person.api.post(&fixtures::path(&practice, "/start"), json!({})).await.ok(200);
+        let code = json!({"text": self.at(8), "base_version": 0});
+        person.api.put(&fixtures::path(&practice, "/pad"), code).await.ok(200);
+        let message = json!({"text": self.at(9)});
+        person.api.post(&fixtures::path(&practice, "/messages"), message).await.ok(201);
+        let ran = crate::rooms::code_pad::run(1, self.at(10));
+        person.api.post(&fixtures::path(&practice, "/pad/runs"), ran).await.ok(201);
         let words = format!("{} {}", self.at(3), fixtures::ANSWER);
         let body = json!({"question_id": fixtures::question(&practice, 0), "text": words});
         let path = fixtures::path(&practice, "/answers");

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
+use greenroom_domain::pad::apply_changes;
 use greenroom_domain::refusal::RefusalCode;
 use greenroom_room::protocol::{
     self, BadFrame, ClientFrame, ClientRequest, ListenRequest, tunnel_frames,
@@ -143,6 +144,7 @@ fn check_bounds(frame: &ClientFrame, text: &str) {
             (text.as_deref().unwrap_or_default(), 32_768)
         }
         ClientFrame::Act { wish: ClientRequest::Note { text, .. }, .. } => (text.as_str(), 8_192),
+        ClientFrame::Act { wish: ClientRequest::Chat { text }, .. } => (text.as_str(), 8_192),
         ClientFrame::Partial { text, .. } => (text.as_str(), 32_768),
         _ => ("", 0),
     };
@@ -162,6 +164,12 @@ fn check_bounds(frame: &ClientFrame, text: &str) {
             assert!((1..=64).contains(&id.chars().count()), "{text:.200}");
             protocol::hushed(id, 1)
         }
+        ClientFrame::Edit(edit) => {
+            // Any offsets are applied or refused, and never split a character.
+            let _ = apply_changes("a\u{1f35e}\u{e9}\r\n", &edit.changes);
+            protocol::ack(&edit.id, None, None)
+        }
+        ClientFrame::Cursor(cursor) => json!(cursor).to_string(),
         ClientFrame::Set { assist_intensity } => {
             assert!((1..=3).contains(assist_intensity), "{text:.200}");
             return;
@@ -169,6 +177,11 @@ fn check_bounds(frame: &ClientFrame, text: &str) {
     };
     let read: Result<Value, _> = serde_json::from_str(&relayed);
     assert!(read.is_ok(), "{read:?} in {relayed:.200}");
+}
+
+fn with_type(kind: &str, mut fields: Value) -> Value {
+    fields["type"] = kind.into();
+    fields
 }
 
 /// Serialises a frame.
@@ -190,6 +203,8 @@ fn write(frame: &ClientFrame) -> String {
             "from_s": from_s,
         }),
         ClientFrame::Hush { id } => json!({"type": "hush", "id": id}),
+        ClientFrame::Edit(edit) => with_type("edit", json!(edit)),
+        ClientFrame::Cursor(cursor) => with_type("cursor", json!(cursor)),
         ClientFrame::Act { id, wish: request } => match request {
             ClientRequest::Start => json!({"type": "start", "id": id}),
             ClientRequest::Finish => json!({"type": "finish", "id": id}),
@@ -197,6 +212,7 @@ fn write(frame: &ClientFrame) -> String {
                 json!({"type": "skip", "id": id, "question_id": question_id})
             }
             ClientRequest::Ask { text } => json!({"type": "ask", "id": id, "text": text}),
+            ClientRequest::Chat { text } => json!({"type": "chat", "id": id, "text": text}),
             ClientRequest::Say { question_id, text, words } => json!({"type": "say", "id": id,
                 "question_id": question_id, "text": text, "words": words}),
             ClientRequest::Correct { seq, text } => {

@@ -2,6 +2,8 @@
 
 mod admission;
 mod bad_frames;
+mod chat;
+pub(crate) mod code_pad;
 mod corrections;
 mod deduplication;
 mod disconnects;
@@ -14,6 +16,7 @@ mod permissions;
 mod practice;
 mod resume;
 mod stress;
+mod undo_start;
 
 use serde_json::{Value, json};
 

@@ -10,6 +10,8 @@ use greenroom_domain::file::NewFile;
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, InterviewPlan, Member, MemberRole, Question};
+use greenroom_domain::notebook::NotebookSave;
+use greenroom_domain::pad::{PadCommand, PadEdit};
 use greenroom_domain::person::{CandidateContext, Role, Session};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::Email;
@@ -126,12 +128,38 @@ fn room_command((_, a, b, c): Draw, n: u8) -> Command {
             duration_s: Some(Milli(1_500)),
             analysis: None,
         },
+        9 if c % 2 == 0 => return written_in_room((0, a, b, c), n),
         9 => RoomCommand::Note { note_id: id(7, n), text, question_id: None },
         10 | 11 => RoomCommand::AddMember { person: person(c), part },
         12 => RoomCommand::RemoveMember { person: person(c) },
         _ => RoomCommand::ReportReady { report: "{}".to_owned(), score: Some(Milli(n.into())) },
     };
     Command::Act { interview: interview(a), act: Box::new(act) }
+}
+
+/// Edits, notebook entries, chat, and starts that are undone or skipped.
+fn written_in_room((_, a, _, c): Draw, n: u8) -> Command {
+    let (interview, text, base) = (interview(a), format!("Words {n}"), c / 16 % 2);
+    let act = |act| Command::Act { interview, act: Box::new(act) };
+    match c / 2 % 6 {
+        0 | 1 => {
+            let (id, changes) = (format!("{}", n % 4), vec![(0, usize::from(base), text)]);
+            let base_version = base.into();
+            let edit = PadEdit { id, base_version, changes, language: None, question_id: None };
+            Command::Pad(Box::new(PadCommand::Edit { interview, edit }))
+        }
+        2 => Command::SaveNotebook(Box::new(NotebookSave {
+            interview,
+            question_id: None,
+            text,
+            ticks: vec![1],
+            shared: false,
+            base_revision: base.into(),
+        })),
+        3 => act(RoomCommand::Chat { text }),
+        4 => act(RoomCommand::UndoStart {}),
+        _ => act(RoomCommand::MarkHeld { from: Time(1_000), to: Time(2_000) }),
+    }
 }
 
 fn command(draw: Draw, n: u8, at: Time) -> Command {

@@ -1,0 +1,30 @@
+//! A start by mistake can be undone.
+
+use serde_json::{Value, json};
+
+use super::code_pad::Panel;
+use super::say;
+use crate::fixtures::path;
+use crate::org::shared;
+use crate::socket::Socket;
+
+#[tokio::test]
+async fn a_start_can_be_undone_until_the_candidate_speaks() {
+    let panel = Panel::new(shared().await).await;
+    let (start, owner) = (path(&panel.live, "/start"), &panel.owner.api);
+    owner.delete(&start).await.refused(409, "conflict.state");
+    panel.step("/start").await;
+    panel.step("/questions/next").await;
+    let mut socket = Socket::join(&panel.candidate.api, &panel.live, None).await;
+    panel.candidate.api.delete(&start).await.refused(403, "access.denied");
+    let undone = owner.delete(&start).await.ok(200);
+    assert_eq!((&undone["state"], &undone["started_at"]), (&json!("lobby"), &Value::Null));
+    socket.wait_event("interview.reset").await;
+    socket.refused(say("1", "Hello?"), "conflict.state").await;
+
+    panel.step("/start").await;
+    panel.step("/questions/next").await;
+    assert_eq!(socket.wait_event("question.asked").await["data"]["text"], "Sum a list.");
+    socket.act(say("2", "Hello.")).await;
+    owner.delete(&start).await.refused(409, "conflict.state");
+}
