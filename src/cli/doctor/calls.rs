@@ -91,3 +91,34 @@ async fn site_addresses(settings: &Settings) -> Vec<IpAddr> {
     let Some(url) = &settings.public_url else { return Vec::new() };
     resolve(host_of(url).trim_matches(['[', ']'])).await.unwrap_or_default()
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::super::finding::CheckStatus;
+    use super::*;
+
+    async fn check(site: &str, announced: &[&str], fallback: &[&str]) -> CheckResult {
+        let text = format!("listen = \"0.0.0.0:443\"\npublic_url = \"https://{site}\"");
+        let report = json!({
+            "media_port": 7_490, "media_addresses": announced, "media_fallback_addresses": fallback,
+        });
+        port(&Settings::of_text("test", &text).unwrap(), &report).await
+    }
+
+    #[tokio::test]
+    async fn a_public_site_needs_a_public_address_for_calls() {
+        let behind_nat = check("203.0.113.7", &["10.0.0.5:7490", "[2001:db8::1]:7490"], &[]).await;
+        assert_eq!(behind_nat.status, CheckStatus::Warn, "{behind_nat:?}");
+        assert!(behind_nat.fix.unwrap().contains("media.public_address"));
+
+        let forwarded = check("203.0.113.7", &["203.0.113.7:7490"], &["203.0.113.7:443"]).await;
+        assert_eq!(forwarded.status, CheckStatus::Ok, "{forwarded:?}");
+        assert!(forwarded.what.contains("use TCP port 443"), "{forwarded:?}");
+
+        let internal = check("10.0.0.5", &["10.0.0.5:7490"], &[]).await;
+        assert_eq!(internal.status, CheckStatus::Ok, "{internal:?}");
+        assert!(internal.what.contains("need media.fallback_port"), "{internal:?}");
+    }
+}
