@@ -20,7 +20,7 @@ pub struct MediaSettings {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct CallNetworkSettings {
-    /// `media.public_address` if it is a host name, with its port. Port 0 stands for the media port.
+    /// `media.public_address` if it is a host name, with its port. Port 0 means the media port.
     pub public_name: Option<(String, u16)>,
     /// The public TCP port for networks that block the media port; 0 for none.
     pub fallback_port: Option<u16>,

@@ -183,7 +183,7 @@ fn as_markdown(sections: &[Section<'_>]) -> String {
         for Entry { label, text } in entries {
             out.push_str(&format!("\n{}\n\n", markdown(label)));
             if *is_code {
-                // The fence is longer than any run of backticks inside, so the text cannot close it.
+                // The fence is longer than any run of backticks inside, so no text can close it.
                 let longest = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
                 let fence = "`".repeat(longest.max(2) + 1);
                 out.push_str(&format!("{fence}\n{}\n{fence}\n", text.trim_end()));

@@ -18,7 +18,8 @@ use super::limits::{
 /// A packet from a connection, or `None` when the connection has closed.
 pub(super) type TcpInput = (SocketAddr, Option<Vec<u8>>);
 
-/// Serves a connection until it fails or the returned send queue is dropped. `held` is closed with it.
+/// Serves a connection until it fails or the returned send queue is dropped. `held` is closed with
+/// it.
 pub(super) fn spawn(
     mut stream: TcpStream,
     held: Option<OwnedFd>,

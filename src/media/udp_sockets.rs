@@ -68,7 +68,8 @@ impl UdpSockets {
             if self.sockets.len() <= UDP_SOCKETS_MAX
                 && self.sockets.iter().all(|(open, _)| *open != ip)
                 // This fails for the public address of a NAT.
-                && let Ok(socket) = ports::bind_beside((ip, port).into()).and_then(UdpSocket::from_std)
+                && let Ok(socket) = ports::bind_beside((ip, port).into())
+                && let Ok(socket) = UdpSocket::from_std(socket)
             {
                 self.sockets.push((ip, socket));
             }
@@ -92,8 +93,8 @@ impl UdpSockets {
         .await
     }
 
-    /// Follows a packet that a connection has accepted. A client checks all addresses with STUN from
-    /// one port, so only its other packets show which one it has chosen.
+    /// Follows a packet that a connection has accepted. A client checks all addresses with STUN
+    /// from one port, so only its other packets show which one it has chosen.
     pub(super) fn confirm(&mut self, Arrival { from, at }: Arrival, packet: &[u8]) {
         let route = self.routes.entry(from).or_insert(at);
         if !is_stun(packet) {

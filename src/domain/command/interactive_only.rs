@@ -13,10 +13,7 @@ impl Command {
         // No catch-all, so that every new command has to be classified.
         match self {
             Command::Batch(_) => self.parts().any(Command::is_personal),
-            // Choosing an account's password gives access that outlives the token.
-            Command::AddPerson { person } => {
-                person.role == Role::Admin || person.password_hash.is_some()
-            }
+            Command::AddPerson { person } => outlives_token(person),
             Command::ChangePerson { role, email: None, .. } => *role == Some(Role::Admin),
             Command::Hire(step) => is_personal_step(step),
             Command::Recruit(step) => step.is_personal(),
@@ -81,6 +78,11 @@ impl Command {
             | Command::RaiseLevel { .. } => false,
         }
     }
+}
+
+/// Making an admin or choosing an account's password gives access that outlives the token.
+fn outlives_token(person: &super::NewPerson) -> bool {
+    person.role == Role::Admin || person.password_hash.is_some()
 }
 
 /// Decisions, removals and early access to scorecards must be attributable to a person.

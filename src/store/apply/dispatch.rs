@@ -6,12 +6,13 @@ use greenroom_domain::command::{
 use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
+use super::access_policies::{set_rate_limits, sign_in_external};
 use super::{Applied, ApplyError, ApplyResult, Fault, RoomCache};
 use super::{
-    access_policies, calibrations, candidate_profile, clock_rewind, content_checks, credentials,
-    cv_corrections, guest_and_token_access, hiring, interviews, job_ads, key_rotation, kits,
-    legacy_import, llm_reviews, metrics_history, nodes, outbox, people, pipeline, privacy, rooms,
-    schedule, schema_version, shares, tokens_and_keys, uploaded_files,
+    calibrations, candidate_profile, clock_rewind, content_checks, credentials, cv_corrections,
+    guest_and_token_access, hiring, interviews, job_ads, key_rotation, kits, legacy_import,
+    llm_reviews, metrics_history, nodes, outbox, people, pipeline, privacy, rooms, schedule,
+    schema_version, shares, tokens_and_keys, uploaded_files,
 };
 use crate::audit;
 
@@ -60,9 +61,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::SetRateLimits { .. }
         | Command::KeepMinute(_)
         | Command::Import(_) => standalone(db, envelope)?,
-        Command::Welcome { outsider: external, person } => {
-            access_policies::sign_in_external(db, envelope, external, person)?
-        }
+        Command::Welcome { outsider, person } => sign_in_external(db, envelope, outsider, person)?,
         Command::Consent { .. }
         | Command::SetRetention { .. }
         | Command::Hold { .. }
@@ -170,7 +169,7 @@ fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
         Command::JobAd(step) => job_ads::apply(db, envelope, step),
         Command::Practice(step) => super::practices::apply(db, envelope, step),
         Command::SaveNotebook(save) => super::notebook::save(db, envelope, save),
-        Command::SetRateLimits { rules } => access_policies::set_rate_limits(db, envelope, rules),
+        Command::SetRateLimits { rules } => set_rate_limits(db, envelope, rules),
         Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
         _ => Err(no_handler()),

@@ -25,7 +25,8 @@ pub(super) fn save(
     let question = save.question_id.map(|id| id.to_string()).unwrap_or_default();
     let revision: Option<u32> = db
         .prepare_cached(
-            "SELECT revision FROM notebook WHERE interview = ?1 AND person = ?2 AND question_id = ?3",
+            "SELECT revision FROM notebook
+             WHERE interview = ?1 AND person = ?2 AND question_id = ?3",
         )?
         .query_row(params![interview, person, question], |row| row.get(0))
         .optional()?;

@@ -150,7 +150,8 @@ const INTERVIEW: [(&str, &str, u32); 15] = [
         "code",
         "SELECT nullif(question_id, '') AS question_id, version, language, text FROM pad_solution
          WHERE interview = ?1 AND ?2 = ?2 UNION ALL
-         SELECT question_id, version, language, text FROM pad WHERE interview = ?1 ORDER BY version",
+         SELECT question_id, version, language, text FROM pad WHERE interview = ?1
+         ORDER BY version",
         CODE_PAD,
     ),
     (

@@ -29,13 +29,18 @@ pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Res
         }
         for mut edit in page {
             version = edit.version;
-            // Opening a question loads the kit's code or the candidate's, not the interviewer's own.
+            // Opening a question loads the kit's code or the candidate's, not the interviewer's.
             if edit.by.to_string() == person && (is_candidate || edit.question_id.is_none()) {
                 edit.changes.iter_mut().for_each(|change| change.2 = asterisks(&change.2));
                 db.prepare_cached(
-                    "UPDATE pad_edit SET changes = ?3, id = '' WHERE interview = ?1 AND version = ?2",
+                    "UPDATE pad_edit SET changes = ?3, id = ''
+                     WHERE interview = ?1 AND version = ?2",
                 )?
-                .execute(params![key, version as i64, serde_json::to_string(&edit.changes)?])?;
+                .execute(params![
+                    key,
+                    version as i64,
+                    serde_json::to_string(&edit.changes)?
+                ])?;
                 masked += 1;
             }
             // Masking keeps every offset valid. A fault here would stop all nodes.
