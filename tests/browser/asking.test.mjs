@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import { inLobby, join, openTab, start } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const PASSWORD = 'a quiet river at dawn';
@@ -66,7 +67,8 @@ test('an interviewer alone sees what is wrong with a question, and may ask it', 
   await call('POST', `${path}/start`, {}, maya.token);
   const asks = await inRoom(maya, live.id);
   const hears = await inRoom(sam, live.id);
-  await hears.getByRole('heading', { name: 'Transcript', exact: true }).waitFor();
+  for (const page of [asks, hears]) await join(page);
+  await asks.getByRole('button', { name: 'Ask a question' }).click();
 
   const box = asks.getByLabel('Your question');
   const concern = asks.locator('[data-rule="interviewer.unlawful.family"]');
@@ -89,13 +91,17 @@ test('an interviewer alone sees what is wrong with a question, and may ask it', 
   await concern.waitFor();
   assert.equal(await place.getAttribute('data-concerns'), 'asked');
   assert.ok((await place.textContent()).includes('About the question you just asked'));
+  await openTab(asks, 'Transcript');
   await asks.getByRole('log').getByText(FLAGGED).waitFor();
+  await openTab(asks, 'Guide');
   assert.equal(await box.inputValue(), '');
 
   await box.fill('How did the night shift go?');
   await concern.waitFor({ state: 'detached' });
   await asks.keyboard.press('Control+Enter');
-  await hears.getByText('How did the night shift go?').first().waitFor();
+  for (const page of [hears, asks]) {
+    await page.getByRole('heading', { name: 'How did the night shift go?' }).waitFor();
+  }
   for (const page of [hears, asks]) {
     const frames = page.heard.join();
     assert.ok(frames.includes('Do you have children'), 'the question itself');
@@ -125,22 +131,32 @@ test('the owner starts and asks what was planned; the others wait, and an observ
     await inRoom(lee, live.id),
     await inRoom(ola, live.id),
   ];
-  await hears.getByRole('heading', { name: 'You are in the right place' }).waitFor();
-  await looks.getByText('Kim will start the interview').waitFor();
+  await asks.getByText(planned).waitFor();
   for (const page of [hears, looks]) {
+    await inLobby(page);
+    assert.ok(!(await page.locator('body').textContent()).includes(planned), 'not in the lobby');
+    await join(page);
+    await page.getByText('Not started', { exact: true }).waitFor();
     assert.equal(await page.getByRole('button', { name: 'Start' }).count(), 0);
     assert.ok(!(await page.locator('body').textContent()).includes(planned), 'not asked yet');
   }
-  await asks.getByRole('button', { name: 'Start' }).click();
-  await looks.getByText('You are observing').waitFor();
+  await join(asks);
+  await start(asks);
+  await looks.locator('[data-room="live"]').waitFor();
+  await openTab(looks, 'Chat');
   assert.equal(await looks.getByRole('textbox').count(), 0, 'an observer writes nothing');
 
+  await openTab(looks, 'Transcript');
+  await asks.getByRole('button', { name: 'All questions' }).click();
   const list = asks.getByRole('list', { name: 'Planned questions not yet asked' });
   await browser.look(asks, 'asking-planned');
   await list.getByRole('button', { name: planned }).click();
   for (const page of [hears, looks]) await page.getByText(planned).first().waitFor();
-  await list.getByRole('button', { name: planned }).waitFor({ state: 'detached' });
+  await asks.getByRole('heading', { name: planned }).waitFor();
+  await asks.getByRole('button', { name: 'All questions' }).click();
   assert.equal(await list.getByRole('button').count(), 1);
+  await asks.getByRole('button', { name: 'Skip current question' }).click();
+  await hears.getByRole('heading', { name: 'Why nights?' }).waitFor();
   await browser.look(looks, 'looking-on');
   assert.deepEqual(browser.trouble, []);
 });

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { inLobby } from './room-steps.mjs';
 
 export const PASSWORD = 'a quiet river at dawn';
 export const MEETING = 'https://meet.example.org/lighthouse';
@@ -43,8 +44,8 @@ export async function request(url, method, path, body, token) {
   return text && JSON.parse(text);
 }
 
-// Sets up the server and creates a live interview with a meeting link. The first person owns it.
-export async function createInterview(server, url, members) {
+// Sets up the server and creates a live interview in ten minutes. The first person owns it.
+export async function createInterview(server, url, members, place = MEETING) {
   const token = server.setupLink().split('#').at(-1);
   const account = { display_name: 'Amara Osei', email: 'amara@example.org', password: PASSWORD };
   const setup = { token, organisation: 'Lighthouse', ...account };
@@ -64,7 +65,7 @@ export async function createInterview(server, url, members) {
     await asOwner('POST', `/interviews/${id}/members`, { person_id, part });
   }
   const starts_at = new Date(Date.now() + 600_000).toISOString();
-  const appointment = { starts_at, minutes: 45, time_zone: 'Etc/UTC', place: MEETING };
+  const appointment = { starts_at, minutes: 45, time_zone: 'Etc/UTC', place };
   await asOwner('PUT', `/interviews/${id}/appointment`, appointment);
   return { id, people, admin };
 }
@@ -107,7 +108,7 @@ export async function enter(browser, person, interview, script) {
   await page.getByLabel('Email').fill(person.email);
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
   await button(page, 'Sign in').click();
-  await button(page, 'Open call').waitFor();
+  await inLobby(page);
   return page;
 }
 

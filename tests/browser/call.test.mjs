@@ -1,5 +1,5 @@
-// A call between an interviewer and a candidate on loopback. `call-network.mjs` has the cases that
-// need a network.
+// A call between an interviewer and a candidate on loopback. `call-network.mjs` and
+// `call-failover.mjs` have the cases that need a network or a cluster.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -8,7 +8,7 @@ import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
-import { Browser } from './browser.mjs';
+import { Browser, resize } from './browser.mjs';
 import {
   button,
   createInterview,
@@ -16,12 +16,12 @@ import {
   fakeDevices,
   hears,
   inPhase,
-  MEETING,
   request,
   sees,
   tile,
   until,
 } from './call.mjs';
+import * as room from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-call-'));
@@ -59,12 +59,13 @@ async function say(page, interview, person, text) {
   );
 }
 
-test('two people see and hear each other, and muting also stops transcription', async () => {
+test('one Join starts the call, interview and transcription, and a reload keeps them', async () => {
   await server.start();
-  const { id, people } = await createInterview(server, server.url, [
+  const members = [
     ['Ines Duarte', 'interviewer'],
     ['Sam Okafor', 'candidate'],
-  ]);
+  ];
+  const { id, people } = await createInterview(server, server.url, members, null);
   // One browser has one camera.
   const [ines, sam] = people.map((person) => ({ ...person, colour: 0 }));
   const as = (person, method, path, body) =>
@@ -72,44 +73,60 @@ test('two people see and hear each other, and muting also stops transcription', 
   browser = await Browser.open(server.url, { flags: fakeDevices(folder, 0) });
   const [host, guest] = await Promise.all([enter(browser, ines, id), enter(browser, sam, id)]);
 
-  await button(host, 'Open call').click();
-  await button(host, 'Mute').waitFor();
-  await host.getByLabel('Microphone', { exact: true }).selectOption({ index: 1 });
-  const meeting = host.getByRole('link', { name: 'Use the meeting link' });
-  assert.equal(await meeting.getAttribute('href'), MEETING);
-  await until('a level', () => host.locator('meter').evaluate((meter) => meter.value > 0.1));
-  await browser.accessible(host, 'the call lobby');
-  await button(host, 'Join call').click();
-  await guest.getByText('In the call: Ines Duarte').waitFor();
-  await button(guest, 'Open call').press('Enter');
-  await button(guest, 'Join call').press('Enter');
-  await Promise.all([inPhase(host, 'connected'), inPhase(guest, 'connected')]);
-
-  // The call continues while the page changes from the lobby to the interview.
-  const { sha256 } = await as(sam, 'GET', '/consent');
-  await as(sam, 'POST', '/consent', { given: true, sha256 });
-  await as(ines, 'POST', '/start', {});
-  await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);
-
   await host.evaluate(() => {
     const { getUserMedia } = MediaDevices.prototype;
     MediaDevices.prototype.getUserMedia = function (wanted) {
-      window.transcribed = wanted.audio.deviceId.exact;
+      if (wanted.audio) (window.opened ??= []).push(wanted.audio.deviceId?.exact);
       return getUserMedia.call(this, wanted);
     };
   });
-  await host.keyboard.press('m');
-  await button(host, 'Turn on transcription').click();
-  await host.getByText('Muted: nothing is being transcribed').waitFor();
-  await tile(guest, ines).getByText('Muted').waitFor({ state: 'attached' });
-  const [called, transcribed] = await host.evaluate(() => [
+  await button(host, 'Mute').waitFor();
+  await until('a level', () => host.locator('meter').evaluate((meter) => meter.value > 0.1));
+  await button(host, 'Devices').click();
+  await host.getByLabel('Microphone', { exact: true }).selectOption({ index: 1 });
+  await host.keyboard.press('Escape');
+  await browser.accessible(host, 'the briefing');
+
+  // The candidate waits in the lobby, outside the call, until an interviewer joins.
+  await room.agree(guest);
+  await button(guest, 'Join interview').press('Enter');
+  await guest.getByRole('heading', { name: 'Waiting for an interviewer' }).waitFor();
+  assert.deepEqual((await as(ines, 'GET', '/call')).participants, []);
+  await browser.accessible(guest, 'the lobby');
+  await button(host, 'Join interview').click();
+  await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);
+  const transcribed = (isOn) => host.locator(`[data-transcribing="${isOn}"]`).waitFor();
+  await transcribed(true);
+  const { width, height } = await tile(host, sam).boundingBox();
+  assert.ok(width > 800 && height > 600, 'the candidate fills the stage');
+  await until('transcription', async () => (await host.title()).startsWith('Microphone on'));
+  const [called, opened] = await host.evaluate(() => [
     window.connection.getSenders()[0].track.getSettings().deviceId,
-    window.transcribed,
+    window.opened.slice(-2),
   ]);
-  assert.ok(called !== 'default' && called === transcribed, 'both use the chosen microphone');
-  await host.keyboard.press('m');
-  await host.getByText('Your microphone is on', { exact: true }).waitFor();
-  await hears(guest, 1);
+  assert.notEqual(called, 'default');
+  assert.deepEqual(opened, [called, called], 'call and transcription use the chosen microphone');
+
+  // An undone start stays undone, also after a reload.
+  await button(host, 'Undo start').click();
+  await guest.getByText('Not started', { exact: true }).waitFor();
+  await host.reload();
+  await sees(host, sam);
+  assert.notEqual((await as(ines, 'GET', '')).state, 'live');
+  await room.start(host);
+  await transcribed(true);
+
+  // Muting stops transcription, and a reload restores the call as it was.
+  await guest.keyboard.press('m');
+  await guest.keyboard.press('v');
+  await transcribed(false);
+  await guest.reload();
+  await inPhase(guest, 'connected');
+  await tile(host, sam).getByText('Muted').waitFor({ state: 'attached' });
+  await button(guest, 'Start video').click();
+  await button(guest, 'Unmute').click();
+  await Promise.all([transcribed(true), hears(host, 1), sees(host, sam)]);
+  await room.nextQuestion(host);
 
   await button(guest, 'Captions').click();
   await say(host, id, ines, 'Tell me about a night shift.');
@@ -119,10 +136,12 @@ test('two people see and hear each other, and muting also stops transcription', 
   await guest.keyboard.press('v');
   await sees(host, sam);
 
-  await button(host, 'Share screen').click();
-  const screen = guest.getByRole('figure', { name: 'Screen shared by Ines' }).locator('video');
+  await button(guest, 'Share screen').click();
+  const screen = host.getByRole('figure', { name: 'Screen shared by Sam' }).locator('video');
   await until('the shared screen', () => screen.evaluate((video) => video.videoWidth > 0));
-  await button(host, 'Stop sharing').click();
+  const box = await room.notes(host).boundingBox();
+  assert.ok(box.y + box.height <= host.viewportSize().height, 'the notes stay in view');
+  await button(guest, 'Stop sharing').click();
   await screen.waitFor({ state: 'detached' });
   await browser.look(guest, 'call');
 
@@ -133,7 +152,20 @@ test('two people see and hear each other, and muting also stops transcription', 
   await Promise.all([inPhase(host, 'connected'), inPhase(guest, 'connected')]);
   await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);
 
+  await resize(guest, { width: 390, height: 844 });
   await button(guest, 'Leave call').click();
-  await host.getByText('You are the only one in the call.').waitFor();
-  assert.equal(await guest.evaluate(() => document.activeElement.textContent.trim()), 'Open call');
+  await host.getByText('Sam Okafor is here, but not in the call').waitFor();
+  await transcribed(false);
+  assert.equal(await guest.evaluate(() => document.activeElement.tagName), 'H1');
+  await button(guest, 'Join interview').click();
+  await guest.getByRole('heading', { name: 'Why this ward?' }).waitFor();
+
+  // The call goes on through the wrap-up, until it is ended for everyone.
+  await button(host, 'Wrap up').click();
+  await host.getByRole('heading', { name: 'Wrap-up' }).waitFor();
+  await sees(guest, ines);
+  await room.endForEveryone(host);
+  await guest.getByRole('heading', { name: 'Thank you, Sam Okafor' }).waitFor();
+  assert.equal(await guest.evaluate(() => window.connection.connectionState), 'closed');
+  assert.deepEqual(browser.trouble, []);
 });

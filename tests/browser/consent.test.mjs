@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import * as room from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const PASSWORD = 'a quiet river at dawn';
@@ -10,7 +11,7 @@ const PASSWORD = 'a quiet river at dawn';
 const SENTENCE =
   'I agree that what I say and write in this interview is kept as text and analysed on this ' +
   'organisation\'s own machine, so that the interviewers can assess my answers. If I decline, only the ' +
-  'interviewers\' notes are kept. I can change my mind any time.';
+  'interviewers\' notes, chat messages and code are kept. I can change my mind any time.';
 const ANSWER = 'I measured where the night shift lost its time, and moved the handover by an hour.';
 
 const server = new Server();
@@ -61,7 +62,7 @@ async function inRoom(name, id) {
   await page.getByLabel('Email').fill(people[name].email);
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
   await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await page.getByText(SENTENCE, { exact: true }).waitFor();
+  if (name !== 'Ines') await page.getByText(SENTENCE, { exact: true }).waitFor();
   return page;
 }
 
@@ -95,28 +96,32 @@ test('of whoever declines only notes are kept, and whoever agrees is heard', asy
   }
   const ines = await inRoom('Ines', live.id);
   const said = (name) => ines.getByRole('listitem').filter({ hasText: name });
-  await said('Sam').getByText('has not yet responded').waitFor();
-  await ines.getByText('What candidates type here is stored unless they have declined.').waitFor();
+  await said('Sam').getByText('has not answered the consent request').waitFor();
+  await said('Sam').getByText('Typed answers are stored unless they decline.').waitFor();
   await browser.look(ines, 'consent-interviewer');
 
   const sam = await inRoom('Sam', live.id);
-  await sam.getByRole('heading', { name: 'Consent to transcription' }).waitFor();
+  await sam.getByText('Chat and code are kept either way.').waitFor();
+  assert.equal(await room.consentBox(sam).isChecked(), false);
   await browser.look(sam, 'consent-asked');
-  await sam.getByRole('button', { name: 'Decline' }).click();
-  await sam.getByText('You have declined. Only the interviewers’ notes are stored.').first().waitFor();
-  await said('Sam').getByText('has declined. Take notes').waitFor();
+  // Joining with the box empty declines.
+  await room.join(sam);
+  await said('Sam').getByText('has declined transcription, so take notes').waitFor();
   const noor = await inRoom('Noor', live.id);
-  await noor.getByRole('button', { name: 'I agree' }).click();
-  await said('Noor').getByText('has consented').waitFor();
+  await room.agree(noor);
+  await room.join(noor);
+  await said('Noor').getByText('has agreed').waitFor();
 
   const question = { text: 'What did you change?' };
-  await ines.getByRole('button', { name: 'Start', exact: true }).click();
-  await noor.getByRole('heading', { name: 'Transcript', exact: true }).waitFor();
+  await room.join(ines);
+  await room.start(ines);
+  await room.openTab(ines, 'Transcript');
+  assert.equal(await noor.getByText(SENTENCE).count(), 0, 'the text is shown once');
   const asked = await call('POST', `${path}/questions`, question, Ines.token);
 
   // There is no place to write in, and whoever writes past the page is refused.
   await sam.getByRole('heading', { name: question.text }).waitFor();
-  await sam.getByText('Written answers are turned off').waitFor();
+  await sam.getByText('Typed answers are off').waitFor();
   assert.equal(await sam.getByRole('textbox').count(), 0);
   await browser.look(sam, 'consent-declined');
   const answer = { question_id: asked.question_id, text: 'Said by Sam.' };
@@ -138,15 +143,18 @@ test('of whoever declines only notes are kept, and whoever agrees is heard', asy
   assert.ok(words.includes(ANSWER) && !words.includes('Said by Sam.'), words);
 
   // Both change their minds.
-  await sam.getByRole('button', { name: 'I agree' }).click();
-  await sam.getByText('You have given consent. You can withdraw it at any time.').first().waitFor();
+  await room.consentBox(sam).click();
+  await sam.getByLabel('Your answer', { exact: true }).waitFor();
   await call('POST', `${path}/questions`, { text: 'And then?' }, Ines.token);
+  await sam.getByRole('heading', { name: 'And then?' }).waitFor();
   await sam.getByLabel('Your answer', { exact: true }).fill('Then it was quiet at five.');
   await sam.getByRole('button', { name: 'Send' }).click();
   await ines.getByText('Then it was quiet at five.').first().waitFor();
-  await noor.getByRole('button', { name: 'Withdraw consent' }).click();
-  await noor.getByText('Written answers are turned off').waitFor();
-  await said('Noor').getByText('has declined. Take notes').waitFor();
+  await room.fromMenu(noor, 'Consent to transcription');
+  await room.consentBox(noor.getByRole('dialog')).uncheck();
+  await noor.keyboard.press('Escape');
+  await noor.getByText('Typed answers are off').waitFor();
+  await said('Noor').getByText('has declined transcription, so take notes').waitFor();
   const kept = await call('GET', `${path}/consent`, undefined, Ines.token);
   const answers = kept.answers.map(({ person_id, given, text }) => [person_id, given, text]);
   const of = ({ id }) => answers.filter(([person]) => person === id);

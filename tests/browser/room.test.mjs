@@ -1,9 +1,10 @@
-// First impressions and the live room: the welcome page, the navigation, Today, the console on a
+// First impressions and the live room: the welcome page, the navigation, Today, the room on a
 // laptop, a manager who observes, and the notes and transcript in the debrief.
 import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { Browser, resize } from './browser.mjs';
 import { button, heading, link, PASSWORD, story } from './hiring.mjs';
+import * as room from './room-steps.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
 import { Server } from './server.mjs';
 
@@ -12,6 +13,7 @@ const PHONE = { width: 390, height: 844 };
 const MEETING = 'https://meet.example.org/ward-4';
 const NOTE = 'Called the doctor herself.';
 const ANSWER = 'I called the doctor at once and told the family myself. '.repeat(12).trim();
+const CODE = 'for bed in ward:\n    check(bed)';
 const DAY_MS = 86_400_000;
 
 const server = new Server();
@@ -20,6 +22,7 @@ const people = {};
 const step = story(pages);
 let browser;
 let interview;
+let nextWeeks;
 let candidateScripts;
 
 async function call(who, method, path, body) {
@@ -119,7 +122,7 @@ step('Today lists each interview once, at its own time', async () => {
     return (await call('ilse', 'POST', '/interviews', body)).id;
   };
   const nextWeek = new Date(Date.now() + 7 * DAY_MS);
-  await schedule('Day nurse', nextWeek);
+  nextWeeks = await schedule('Day nurse', nextWeek);
   interview = await schedule('Night nurse', new Date(Date.now() + 600_000));
   const member = { person_id: people.noor.id, part: 'candidate' };
   await call('ilse', 'POST', `/interviews/${interview}/members`, member);
@@ -130,27 +133,64 @@ step('Today lists each interview once, at its own time', async () => {
   await look(ilse, 'today');
 });
 
-step('the question, key points, notes, transcript and meeting link fit a laptop', async () => {
+step('an early start asks first and can be undone; an interview is marked as held', async () => {
   const { ilse } = pages;
+  const state = async () => (await call('ilse', 'GET', `/interviews/${nextWeeks}`)).state;
+  await ilse.goto(`${server.url}/rooms/${nextWeeks}`);
+  await room.join(ilse);
+  await button(ilse, 'Start interview').click();
+  await ilse.getByRole('dialog', { name: 'Start ahead of time?' }).waitFor();
+  assert.equal(await state(), 'scheduled');
+  await button(ilse, 'Start now').click();
+  await button(ilse, 'Undo start').click();
+  await button(ilse, 'Start interview').waitFor();
+  await room.fromMenu(ilse, 'Mark as held');
+  await button(ilse.getByRole('dialog'), 'Mark as held').click();
+  await ilse.waitForURL(`**/scorecards/${nextWeeks}`);
+  assert.equal(await state(), 'finished');
+  await ilse.goto(server.url);
+});
+
+step('the briefing has the plan and adjustments, and chat works before the start', async () => {
+  const { ilse } = pages;
+  const wishes = { more_time: 50, text_only: false, no_delivery: false, note: 'A short break' };
+  await call('noor', 'PUT', `/interviews/${interview}/adjustments`, wishes);
   const noor = await signIn('noor', `/rooms/${interview}`);
-  await button(noor, 'I agree').click();
+  await room.agree(noor);
   await ilse.getByRole('link', { name: /^Open interview/ }).click();
-  await button(ilse, 'Start').click();
-  await button(ilse, 'Ask the first question').click();
-  await noor.getByLabel('Your answer').fill(ANSWER);
-  await button(noor, 'Send').click();
+  const { questions } = await call('ilse', 'GET', `/interviews/${interview}`);
+  for (const text of ['50% extra time', 'A short break', questions[0].text]) {
+    await ilse.getByText(text).waitFor();
+  }
+  for (const page of [ilse, noor]) {
+    assert.equal(await page.locator('main .primary').getAttribute('href'), MEETING);
+  }
+  await look(ilse, 'briefing');
+  await room.join(ilse);
+  await noor.locator('summary').getByText('Chat').click();
+  await noor.getByLabel('Message', { exact: true }).fill(CODE);
+  await noor.keyboard.press('Enter');
+  await ilse.getByRole('tab', { name: 'Chat 1 unread' }).click();
+  assert.equal(await ilse.getByText('check(bed)').innerText(), CODE);
+  await ilse.getByRole('tab', { name: 'Chat', exact: true }).waitFor();
+});
+
+step('the question, key points, notes and meeting link fit a laptop', async () => {
+  const { ilse, noor } = pages;
+  await room.join(noor);
+  await room.start(ilse);
+  await room.nextQuestion(ilse);
+  await room.answer(noor, ANSWER);
+  await room.openTab(ilse, 'Transcript');
   await ilse.getByText(ANSWER).waitFor();
-  const note = ilse.getByLabel('Note on this question');
-  await note.fill(NOTE);
-  await button(ilse, 'Save note').click();
-  await ilse.getByRole('log').getByText(NOTE).waitFor();
+  await room.writeNote(ilse, NOTE);
+  const points = ilse.getByRole('group', { name: 'Listen for' }).getByRole('checkbox');
   const { kit } = await call('ilse', 'GET', `/interviews/${interview}/kit`);
   const [{ text, looks_for }] = kit.questions;
   for (const locator of [
     ilse.getByRole('heading', { name: text }),
-    ilse.getByText(looks_for.at(-1)),
-    note,
-    ilse.getByRole('log').getByText(NOTE),
+    points.nth(looks_for.length - 1),
+    room.notes(ilse),
     button(ilse, 'Next question'),
     link(ilse, 'Open meeting link'),
     link(noor, 'Open meeting link'),
@@ -159,7 +199,7 @@ step('the question, key points, notes, transcript and meeting link fit a laptop'
   }
   assert.equal(await ilse.evaluate(() => document.documentElement.scrollHeight), LAPTOP.height);
   assert.equal(await link(noor, 'Open meeting link').getAttribute('href'), MEETING);
-  await look(ilse, 'console');
+  await look(ilse, 'guide');
 });
 
 step('a manager reads the interview, and everyone sees them once they join', async () => {
@@ -172,8 +212,8 @@ step('a manager reads the interview, and everyone sees them once they join', asy
   await button(marta, 'Join as an observer').click();
   for (const page of [ilse, noor]) await page.getByText('Observing: Marta Keller').waitFor();
   await link(marta, 'Open meeting link').waitFor();
-  await ilse.locator('summary').getByText('Your scorecard').click();
-  await ilse.getByLabel('Private note').waitFor();
+  await room.openTab(ilse, 'Scorecard');
+  await ilse.getByRole('radio').first().waitFor();
   await look(ilse, 'scoring', 'dark');
   await look(noor, 'candidate');
   await button(marta, 'Stop observing').click();
@@ -181,10 +221,27 @@ step('a manager reads the interview, and everyone sees them once they join', asy
   await assertNoStaffCode(candidateScripts, ['Room', 'SignIn']);
 });
 
+step('a note that is being typed survives the next question and the end', async () => {
+  const { ilse } = pages;
+  const path = `/interviews/${interview}`;
+  await room.openTab(ilse, 'Guide');
+  await room.notes(ilse).focus();
+  const { questions } = await call('ilse', 'GET', path);
+  await call('ilse', 'POST', `${path}/questions`, { text: questions[1].text });
+  await button(ilse, 'Go to current question').waitFor();
+  await call('ilse', 'POST', `${path}/finish`, {});
+  await link(ilse, 'Complete your scorecard').waitFor();
+  await ilse.keyboard.press('Control+End');
+  await ilse.keyboard.type(' Calm.');
+  await ilse.locator('[data-notes="saved"]').first().waitFor();
+  const { items } = await call('ilse', 'GET', `${path}/notebook`);
+  const saved = items.map(({ question_id, text }) => [question_id, text]);
+  assert.deepEqual(saved, [[questions[0].question_id, `${NOTE} Calm.`]]);
+});
+
 step('the debrief and its printout have the notes and the transcript', async () => {
   const { marta } = pages;
   const path = `/interviews/${interview}`;
-  await call('ilse', 'POST', `${path}/finish`, {});
   await marta.goto(`${server.url}/rooms/${interview}`);
   await link(marta, 'Go to the debrief').click();
   await marta.getByRole('heading', { name: 'Waiting for scorecards' }).waitFor();
@@ -196,7 +253,7 @@ step('the debrief and its printout have the notes and the transcript', async () 
   await call('ilse', 'PUT', `${path}/scorecards/me`, card);
   await call('ilse', 'POST', `${path}/scorecards/me/submit`, {});
   await marta.reload();
-  await marta.getByRole('log').getByText(NOTE).waitFor();
+  await marta.getByText(NOTE).first().waitFor();
   const colours = await marta.locator('[data-recommendation]').evaluateAll((all) => {
     return all.map((one) => getComputedStyle(one).getPropertyValue('--recommendation'));
   });

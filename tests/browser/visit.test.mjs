@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import { fromMenu } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const PASSWORD = 'a quiet river at dawn';
@@ -45,7 +46,7 @@ test('a link leads into one interview and no further', async () => {
   await leads.getByLabel('Email').fill(ines.email);
   await leads.getByLabel('Password', { exact: true }).fill(PASSWORD);
   await leads.getByRole('button', { name: 'Sign in', exact: true }).click();
-  await leads.getByRole('button', { name: 'Show noor’s invitation link' }).click();
+  await fromMenu(leads, 'Show noor’s invitation link');
   const link = await leads.getByLabel('Link for noor (this interview only)').inputValue();
 
   const guest = await browser.person();
@@ -55,7 +56,7 @@ test('a link leads into one interview and no further', async () => {
   await guest.getByLabel('Your name').fill('Noor Haddad');
   await guest.getByRole('button', { name: 'Go to the interview' }).click();
   await guest.waitForURL(`**/rooms/${room}`);
-  await guest.getByRole('heading', { name: 'Porter, first round' }).waitFor();
+  await guest.getByText('Lighthouse · Porter, first round').waitFor();
   assert.equal(await guest.getByRole('link', { name: 'Progress' }).count(), 0);
   for (const elsewhere of ['/', '/account', '/progress']) {
     await guest.goto(server.url + elsewhere);

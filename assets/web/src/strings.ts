@@ -100,18 +100,6 @@ export const t = {
 
   consent: {
     title: 'Consent to transcription',
-    agree: 'I agree',
-    decline: 'Decline',
-    withdraw: 'Withdraw consent',
-    given: 'You have given consent. You can withdraw it at any time.',
-    declined: 'You have declined. Only the interviewers’ notes are stored.',
-    untaken:
-      'Written answers are turned off because they would not be stored. You can still speak in ' +
-      'the interview.',
-    theirTitle: 'Candidate consent to transcription',
-    theyAgree: 'has consented to their answers being stored.',
-    theyDecline: 'has declined. Take notes, because nothing they say or write is stored.',
-    theyWait: 'has not yet responded to the consent request.',
     link: (name: string): string => `Show ${name}’s invitation link`,
     linkLabel: (name: string): string => `Link for ${name} (this interview only)`,
     noLink: (name: string): string => `${name} has an account and does not need a link.`,
@@ -139,7 +127,6 @@ export const t = {
     tooLong: 'This answer is too long. Shorten it and try again.',
     questionTooLong: 'This question is too long. Shorten it and try again.',
     full: 'Too many answers are waiting to be sent. Wait for the connection to be restored.',
-    waitNext: 'Waiting for the next question.',
     skip: 'Skip question',
     finish: 'Finish',
     finishing: 'Finishing…',
@@ -151,18 +138,14 @@ export const t = {
     logLabel: 'Transcript of questions and answers',
     logEmpty: 'Questions and answers appear here.',
     asked: 'Question',
-    answered: 'You',
     anAnswer: 'Answer',
     said: 'Spoken',
     newLines: (n: number): string => `${n} new ↓`,
-    watching: 'You are observing. Questions and answers appear here.',
     questionLive: (n: number, of: number, text: string): string =>
       `Question ${n} of ${of}: ${text}`,
     hint: 'Hint',
     otherWords: 'In other words',
     writtenBy: (model: string): string => `Written by a language model (${model}); it may be wrong.`,
-    noteTooLong: 'This note is too long. Split it into two notes.',
-    notesFull: 'Too much is waiting to be sent. Your note stays here until you are reconnected.',
     unsent: 'not sent yet',
   },
 

@@ -2,8 +2,7 @@
 import './runes.ts';
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Consent, Interview } from '../src/api/types.ts';
-import { isRead, together } from '../src/parts/consent.ts';
+import { together } from '../src/parts/consent.ts';
 import { stricter } from '../src/parts/retention.ts';
 
 const { meant } = await import('../src/commands.svelte.ts');
@@ -19,14 +18,6 @@ test('one refusal is enough, and a missing answer leaves the consent open', () =
   ] as const) {
     assert.equal(together(answers), expected, JSON.stringify(answers));
   }
-});
-
-test('an interviewer’s page asks on until it knows who the candidates are', () => {
-  const consent = (asked: boolean): Consent => ({ asked, text: '', sha256: '', now: [], answers: [] });
-  assert.equal(isRead(null, null), false);
-  assert.equal(isRead(consent(true), null), true);
-  assert.equal(isRead(consent(false), null), false);
-  assert.equal(isRead(consent(false), {} as Interview), true);
 });
 
 test('rules that are new or shorter are named before they erase', () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { sections } from '../src/rating/notes.ts';
 import type { Line } from '../src/room/fold.ts';
-import { corrections, lastHeard, mended, topics } from '../src/speech/live/conversation.ts';
+import { corrections, mended, topics } from '../src/speech/live/conversation.ts';
 import { inPieces, parts } from '../src/visit/kept.ts';
 
 const at = (second: number): string => new Date(Date.UTC(2027, 0, 5, 10, 0, second)).toISOString();
@@ -104,13 +104,6 @@ test('a correction shows while it waits for the connection', () => {
   assert.equal(first, lines[0]);
   assert.deepEqual([second?.text, second?.corrected], ['two', true]);
   assert.equal(mended(lines, [{ type: 'finish', id: 'f' }]), lines);
-});
-
-test('a microphone is known by the words that came from it', () => {
-  const typed = said(3, 'noor', 30, 30, { kind: 'answer', spoken: undefined });
-  const lines = [said(1, 'noor', 8, 9), said(2, 'noor', 2, 5), typed, said(4, 'ilse', 40, 41)];
-  assert.equal(lastHeard(lines, 'noor'), at(8));
-  assert.equal(lastHeard([typed], 'noor'), null);
 });
 
 test('kept words that were said in one go are read together, and contested one by one', () => {

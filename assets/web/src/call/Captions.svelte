@@ -5,7 +5,7 @@
   import { session } from '../session.svelte.ts';
   import { strings as s } from './strings.ts';
 
-  let { room }: { room: Room } = $props();
+  let { room, nameOf }: { room: Room; nameOf: (person: string | null) => string } = $props();
   const SHOWN_MS = 8_000;
   const LINES_MAX = 2;
 
@@ -22,15 +22,45 @@
     const saying = Object.entries(room.saying).map(([by, text]) => ({ by, text: `${text}…` }));
     return [...said, ...saying].filter(({ by }) => by !== session.me?.id).slice(-LINES_MAX);
   });
-  const nameOf = (person: string | null | undefined): string =>
-    room.view.members.find((member) => member.person_id === person)?.display_name ?? '';
+  // The hint is for the first seconds, and must not cover the video in every pause.
+  let hinting = $state(true);
+  $effect(() => {
+    const timer = setTimeout(() => (hinting = false), SHOWN_MS);
+    return () => clearTimeout(timer);
+  });
 </script>
 
 <!-- Not a live region: the transcript already announces final lines. -->
-<div class="call-captions" data-captions>
+<div class:empty={captions.length === 0 && !hinting} data-captions>
   {#each captions as { by, text }, n (n)}
-    <p><strong><bdi>{nameOf(by)}</bdi>:</strong> {text}</p>
+    <p><strong><bdi>{nameOf(by ?? null)}</bdi>:</strong> {text}</p>
   {:else}
-    <p class="small soft">{room.listening.available ? s.noCaptions : s.captionsUnavailable}</p>
+    <p class="small">{room.listening.available ? s.noCaptions : s.captionsUnavailable}</p>
   {/each}
 </div>
+
+<style>
+  /* When the text overflows, the newest words stay visible. */
+  div {
+    display: flex;
+    flex-direction: column;
+    justify-content: flex-end;
+    max-width: 44rem;
+    max-height: calc(4.5em + 2 * var(--s2));
+    overflow: hidden;
+    border: solid transparent;
+    border-width: var(--s2) var(--s4);
+    border-radius: var(--round);
+    background: #0b0e0d;
+    color: #fff;
+    font-size: 1rem;
+    overflow-wrap: anywhere;
+  }
+  .empty {
+    display: none;
+  }
+  strong {
+    color: #a7b3ad;
+    font-weight: 500;
+  }
+</style>

@@ -15,7 +15,7 @@
   }
 </script>
 
-<div class="call-devices">
+<div class="stack tight">
   {#each offered as device (device)}
     {@const options = devices.list.filter(({ kind }) => kind === KINDS[device])}
     {#if options.length > 0}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { strings as s } from './strings.ts';
 
-  let { track }: { track: MediaStreamTrack | null } = $props();
+  let { track, compact = false }: { track: MediaStreamTrack | null; compact?: boolean } = $props();
   const REPAINT_MS = 120;
   const id = $props.id();
 
@@ -25,7 +25,17 @@
   });
 </script>
 
-<div class="call-level">
-  <label class="small soft" for={id}>{s.level}</label>
+<div class:compact>
+  <label class="small soft" class:hidden-text={compact} for={id}>{s.level}</label>
   <meter {id} value={level}></meter>
 </div>
+
+<style>
+  meter {
+    display: block;
+    width: 100%;
+  }
+  .compact {
+    width: 3.5rem;
+  }
+</style>

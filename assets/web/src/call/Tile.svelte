@@ -1,6 +1,8 @@
 <!-- One participant: their video or initials, name, role, and the state of their connection. -->
 <script lang="ts">
-  import Icon from './Icon.svelte';
+  import MicOff from '@lucide/svelte/icons/mic-off';
+  import WifiLow from '@lucide/svelte/icons/wifi-low';
+  import Avatar from '../live/Avatar.svelte';
   import type { Participant } from './protocol.ts';
   import { strings as s } from './strings.ts';
   import Video from './Video.svelte';
@@ -10,41 +12,88 @@
     video: MediaStream | MediaStreamTrack | null;
     isOwn: boolean;
     speaks: boolean;
+    // Fills the list, behind the other tiles.
+    large: boolean;
   }
-  let { participant, video, isOwn, speaks }: Props = $props();
+  let { participant, video, isOwn, speaks, large }: Props = $props();
 
   let { display_name, part, quality, microphone, camera } = $derived(participant);
-  let initials = $derived(
-    display_name
-      .split(/\s+/, 2)
-      .map((word) => [...word][0])
-      .join(''),
-  );
-  // Only what explains a missing picture or sound is written across the tile.
   let note = $derived.by(() => {
-    if (quality === 'poor' || quality === 'connecting') return s.quality[quality];
+    if (quality !== 'good') return s.quality[quality];
     return camera && !video && !isOwn ? s.videoPaused : '';
   });
 </script>
 
-<li class="call-tile" class:call-speaking={speaks} data-person={participant.person_id}>
-  {#if video}
-    <Video source={video} mirrored={isOwn} />
-  {:else}
-    <span class="call-placeholder call-initials" aria-hidden="true">{initials}</span>
-  {/if}
-  <p class="call-label call-name">
+<li class:large class:speaks={speaks && !large} data-person={participant.person_id}>
+  {#if video}<Video source={video} mirrored={isOwn} />{:else}<Avatar name={display_name} />{/if}
+  <p class="name">
+    {#if !microphone}<MicOff /><span class="hidden-text">{s.muted}</span>{/if}
     <bdi>{isOwn ? s.you : display_name}</bdi>
-    {#if !microphone}
-      <Icon name="microphone" crossed /><span class="hidden-text">{s.muted}</span>
-    {:else if speaks}
-      <Icon name="microphone" /><span class="hidden-text">{s.speaking}</span>
-    {/if}
+    <span class:hidden-text={part !== 'observer'}>· {s.parts[part]}</span>
+    {#if speaks}<span class="hidden-text">{s.speaking}</span>{/if}
   </p>
-  <div class="call-badges">
-    <p class={part === 'observer' ? 'call-label' : 'hidden-text'}>{s.parts[part]}</p>
-    <p class="call-label call-quality" title={s.quality[quality]}>
-      <Icon name={quality} /><span class:hidden-text={!note}>{note || s.quality[quality]}</span>
-    </p>
-  </div>
+  {#if note}<p class="note" title={note}><WifiLow /><span>{note}</span></p>{/if}
 </li>
+
+<style>
+  li {
+    --avatar: min(4rem, calc(var(--tile-height) * 0.48));
+    --fit: cover;
+    --icon: 0.875rem;
+    position: relative;
+    display: grid;
+    flex: 0 1 auto;
+    place-items: center;
+    width: var(--tile-width);
+    min-width: 0;
+    height: var(--tile-height);
+    min-height: 0;
+    overflow: hidden;
+    border-radius: var(--round-big);
+    background: #2c3632;
+    color: #dfe7e3;
+  }
+  .large {
+    --avatar: 4rem;
+    --fit: contain;
+    position: absolute;
+    inset: 0;
+    width: auto;
+    height: auto;
+    background: #222b27;
+  }
+  .speaks::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+    border: 2px solid #74d3ac;
+    border-radius: inherit;
+  }
+  p {
+    position: absolute;
+    inset-inline-start: var(--s1);
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    max-width: calc(100% - 2 * var(--s1));
+    padding: 0.0625rem 0.375rem;
+    border-radius: 0.375rem;
+    font-size: 0.78125rem;
+    white-space: nowrap;
+  }
+  li:has(:global(video)) p {
+    background: rgb(11 14 13 / 0.72);
+    color: #fff;
+  }
+  .name {
+    inset-block-end: var(--s1);
+  }
+  .note {
+    inset-block-start: var(--s1);
+  }
+  bdi,
+  .note span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

@@ -1,4 +1,4 @@
-<!-- Plays a video track or stream without sound. -->
+<!-- Plays a video track or stream without sound. It fills its parent as `--fit` says. -->
 <script lang="ts">
   interface Props {
     source: MediaStream | MediaStreamTrack;
@@ -15,5 +15,18 @@
   });
 </script>
 
-<video class:call-mirrored={mirrored} autoplay muted playsinline aria-hidden="true" bind:this={video}
+<video class:mirrored autoplay muted playsinline aria-hidden="true" bind:this={video}
 ></video>
+
+<style>
+  video {
+    position: absolute;
+    inset: 0;
+    width: 100%;
+    height: 100%;
+    object-fit: var(--fit, contain);
+  }
+  .mirrored {
+    transform: scaleX(-1);
+  }
+</style>

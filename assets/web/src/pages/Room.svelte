@@ -17,23 +17,12 @@
   import { session } from '../session.svelte.ts';
   import { isUnread } from '../speech/unread.ts';
   import { t } from '../strings.ts';
-  import { names, roomOf } from '../strings/visit.ts';
-  import RoomFacts from '../visit/RoomFacts.svelte';
 
   let { id }: { id: string } = $props();
   const room = new Room(untrack(() => id));
 
-  // The candidate of a live interview does not want their words kept.
-  let declined = $state(false);
   let view = $derived(room.view);
   let title = $derived(view.title || t.room.fallbackTitle);
-  // For those who interview or look on; candidates know who they are.
-  let candidates = $derived(
-    view.asks || view.watches ? view.members.filter(({ part }) => part === 'candidate') : [],
-  );
-  let heading = $derived(
-    candidates.length > 0 ? roomOf(names(candidates.map((one) => one.display_name)), title) : title,
-  );
   let over = $derived(
     view.state === 'finished' || (room.link.state === 'ended' && room.link.why === 'finished'),
   );
@@ -70,7 +59,11 @@
     let alive = true;
     stillHere = () => alive;
     if (!entered) void checkMembership();
-    const forget = register([
+    return () => (alive = false);
+  });
+  $effect(() => {
+    if (!practises) return;
+    return register([
       { id: 'answer', label: t.keys.answer, keys: ['a'], run: toAnswer },
       {
         id: 'submit',
@@ -81,24 +74,19 @@
       },
       { id: 'report', label: t.keys.report, keys: ['g', 'r'], run: toReport },
     ]);
-    return () => {
-      alive = false;
-      forget();
-    };
   });
-  const loadConsole = () => import('../rating/Console.svelte');
-  const loadDuring = () => import('../visit/During.svelte');
-  // Fetched in the lobby, so that an outage or an upgrade cannot block the start of the interview.
-  $effect(() => {
-    if (view.state !== 'lobby' && view.state !== 'scheduled') return;
-    if (view.kind !== 'live' || view.watches) return;
-    void (view.asks ? loadConsole() : loadDuring()).catch(() => undefined);
-  });
-  // The events of an interview that is over begin it once more as they are replayed: it stays over.
+  // A live room opens once its events are replayed, because the replay passes through old states.
+  // It stays open through the end, to save what was being written.
+  let opened = $state(false);
   let ended = $state(false);
   $effect(() => {
     if (over || view.state === 'cancelled') ended = true;
+    else if (!ended && view.kind === 'live' && view.seq >= view.last_seq) opened = true;
   });
+  let expelled = $derived(room.link.state === 'ended' && room.link.why !== 'finished');
+  let meets = $derived(
+    opened && !expelled && (!ended || (view.asks && view.state !== 'cancelled')),
+  );
   // The event may come over the socket; if the room closes before it, the interview is asked.
   let asked = false;
   $effect(() => {
@@ -130,19 +118,18 @@
   <Lazy load={() => import('../practice/PracticeRoom.svelte')}>
     {#snippet children(PracticeRoom)}<PracticeRoom {room} {title} {over} />{/snippet}
   </Lazy>
+{:else if meets && (view.asks || view.watches)}
+  <Lazy load={() => import('../live/StaffRoom.svelte')}>
+    {#snippet children(StaffRoom)}<StaffRoom {room} />{/snippet}
+  </Lazy>
+{:else if meets}
+  <Lazy load={() => import('../live/CandidateRoom.svelte')}>
+    {#snippet children(CandidateRoom)}<CandidateRoom {room} />{/snippet}
+  </Lazy>
 {:else}
-  <div class="stack wide" data-room>
-    {#if entered || !outside}
-      <PageHead title={heading} modest>
-        {#if view.kind === 'live' && !ended}<RoomFacts {room} />{/if}
-      </PageHead>
-    {/if}
+  <div class="stack wide" class:closing={ended && view.kind === 'live'}>
+    {#if entered || !outside}<PageHead {title} modest />{/if}
     {#if entered && room.link.state !== 'ended' && !over}<Banner {room} />{/if}
-    {#if entered && view.kind === 'live' && room.link.state !== 'ended' && !ended}
-      <Lazy load={() => import('../call/CallEntry.svelte')}>
-        {#snippet children(CallEntry)}<CallEntry {room} />{/snippet}
-      </Lazy>
-    {/if}
 
     {#if !entered && outside}
       {@const interview = outside}
@@ -174,33 +161,17 @@
         <p class="soft">{t.room.makingAbout}</p>
         <p><a class="button" href="/reports/{id}">{t.room.toReport}</a></p>
       </section>
-    {:else if view.state === 'live' && view.asks}
-      <Lazy load={loadConsole}>
-        {#snippet children(Console)}<Console {room} />{/snippet}
-      </Lazy>
-    {:else if view.state === 'live' && view.watches}
-      <Lazy load={() => import('../rating/Observing.svelte')}>
-        {#snippet children(Observing)}<Observing {room} />{/snippet}
-      </Lazy>
-    {:else if view.state === 'live' && view.kind === 'live'}
-      <Lazy load={loadDuring}>
-        {#snippet children(During)}<During {id} {room} bind:declined />{/snippet}
-      </Lazy>
-    {:else if view.members.length === 0}
-      <p class="soft" role="status">{t.link.connecting}</p>
-    {:else if view.asks || view.watches}
-      <Lazy load={() => import('../visit/Panel.svelte')}>
-        {#snippet children(Panel)}<Panel {id} {room} here={room.here} />{/snippet}
-      </Lazy>
     {:else}
-      <Lazy load={() => import('../visit/Welcome.svelte')}>
-        {#snippet children(Welcome)}<Welcome {id} {room} here={room.here} bind:declined />{/snippet}
-      </Lazy>
+      <p class="soft" role="status">{t.link.connecting}</p>
     {/if}
   </div>
 {/if}
 
 <style>
+  .closing {
+    max-width: 40rem;
+    margin-inline: auto;
+  }
   .centre {
     align-items: center;
     padding-block: var(--s7);

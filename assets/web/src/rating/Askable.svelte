@@ -1,6 +1,6 @@
 <!-- A question that one press puts to the candidate. -->
 <script lang="ts">
-  import { rating as s } from '../strings/rating.ts';
+  import { guide as s } from '../strings/guide.ts';
 
   interface Props {
     text: string;

@@ -67,9 +67,9 @@
   }
 </script>
 
-<section class="card log" class:running aria-labelledby="log-{uid}">
+<section class="log" class:card={!running} class:running aria-labelledby="log-{uid}">
   <div class="row apart">
-    <h2 id="log-{uid}">{title}</h2>
+    <h2 id="log-{uid}" class:hidden-text={running}>{title}</h2>
     {@render children?.()}
   </div>
   <Following label={t.room.logLabel} count={lines.length + notes.length} {tail} {running} {live}>
@@ -107,9 +107,6 @@
   .row {
     row-gap: 0;
   }
-  .running > :global(.lines) {
-    max-height: 24rem;
-  }
   /* Beside the scorecard it scrolls by itself; below it, on narrow screens, with the page. */
   @media (min-width: 64rem) {
     .log:not(.running) > :global(.lines) {
@@ -117,17 +114,15 @@
       min-height: 16rem;
     }
   }
-  /* In the console it takes the height that is left. */
-  @media screen and (min-width: 64rem) and (min-height: 36rem) {
-    .running {
-      flex: 1;
-      gap: var(--s2);
-      min-height: 0;
-    }
-    .running > :global(.lines) {
-      flex: 1;
-      gap: var(--s2);
-      max-height: none;
-    }
+  /* In the room's side panel it takes the height that is left. */
+  .running {
+    flex: 1;
+    gap: var(--s2);
+    min-height: 0;
+  }
+  .running > :global(.lines) {
+    flex: 1;
+    gap: var(--s2);
+    min-height: 4rem;
   }
 </style>

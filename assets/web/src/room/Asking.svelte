@@ -16,8 +16,10 @@
     about: (question: Question) => string;
     // Texts that were asked or are on their way.
     sent: ReadonlySet<string>;
+    // A question was asked, and there is no hint on it to read.
+    onasked: () => void;
   }
-  let { room, planned, about, sent }: Props = $props();
+  let { room, planned, about, sent, onasked }: Props = $props();
   const uid = $props.id();
   // After a pause this long somebody has stopped to think; each key for itself would cost too much.
   const PAUSE_MS = 400;
@@ -46,6 +48,7 @@
     if (mine !== wanted) return;
     told = found;
     asked = isAsked;
+    if (isAsked && !found?.concerns.length && text === '') onasked();
   }
   function type(value: string): void {
     [text, error] = [value, ''];
@@ -77,8 +80,7 @@
   }
 </script>
 
-<section class="card stack" aria-labelledby="asking-{uid}">
-  <h2 id="asking-{uid}">{staffText.asking.title}</h2>
+<section class="stack" aria-label={staffText.asking.title}>
   <form class="stack tight" onsubmit={submit} novalidate>
     <label for="question-{uid}">{staffText.asking.label}</label>
     <textarea
@@ -86,7 +88,7 @@
       class="input"
       id="question-{uid}"
       name="question"
-      rows="3"
+      rows="2"
       aria-describedby="concerns-{uid}{error ? ` error-${uid}` : ''}"
       aria-invalid={error ? 'true' : undefined}
       value={text}

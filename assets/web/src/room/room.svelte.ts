@@ -40,7 +40,6 @@ const REPAINT_MS = 500;
 // The server's own bound for an answer, in UTF-8.
 const ANSWER_BYTES_MAX = 32_768;
 const QUESTION_BYTES_MAX = 2_000;
-const NOTE_BYTES_MAX = 8_192;
 // What somebody else is saying is shown until it is final, or until nothing more comes of it.
 const SAYING_MS = 8_000;
 
@@ -56,7 +55,7 @@ export class Room {
   saying = $state.raw<Readonly<Record<Id, string>>>({});
   // What the interviewers wrote down, oldest first; for them alone.
   notes = $state.raw<readonly Note[]>([]);
-  // The words of a note that the server did not take.
+  // Chat messages that the server refused, until the chat's field has them again.
   returned = $state('');
   refusal = $state('');
   resumed = $state<number | null>(null);
@@ -181,13 +180,6 @@ export class Room {
   // Shows what another tab has typed, so that this one does not overwrite it.
   reloadDraft(): void {
     if (this.draftOf && this.draftKept) this.draft = this.drafts.read(this.draftOf);
-  }
-
-  // Keeps an interviewer's note; empty on success, else why not.
-  note(text: string, question_id: Id | null): string {
-    if (bytes(text) > NOTE_BYTES_MAX) return t.room.noteTooLong;
-    const about = question_id === null ? {} : { question_id };
-    return this.queue({ type: 'note', id: freshId(), text, ...about }) ? '' : t.room.notesFull;
   }
 
   // Leaves the open question without an answer; what was typed for it stays on this device.
@@ -359,7 +351,9 @@ export class Room {
     if (frame?.type === 'answer' && frame.question_id === this.draftOf && this.draft === '') {
       this.draft = frame.text;
     }
-    if (frame?.type === 'note') this.returned = `${this.returned}\n${frame.text}`.trim();
+    if (frame?.type === 'chat') {
+      this.returned = [this.returned, frame.text].filter(Boolean).join('\n');
+    }
   }
 }
 

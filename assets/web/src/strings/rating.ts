@@ -1,58 +1,10 @@
-// Every sentence of the interviewers' side of a live interview: their room, and the scorecard.
+// Every sentence of the interviewers' side of a live interview: the transcript and the scorecard.
 import type { Recommendation } from '../api/hiring.ts';
 
-const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ? one : more}`;
-
 export const rating = {
-  // The room.
-  nothingAsked: 'No questions asked yet',
-  nothingPlanned: 'No questions are planned. Enter the first one under “Ask the candidate”.',
-  followsUp: (text: string): string => `Follow-up to: ${text}`,
-  guidance: 'Key points and follow-ups',
-  looksFor: 'Key points of a good answer',
-  probes: 'Follow-up questions',
-  ask: 'Ask',
-  askNamed: (text: string): string => `Ask: ${text}`,
-  asked: 'Asked',
-  askedNamed: (text: string): string => `Asked: ${text}`,
-  next: 'Next question',
-  first: 'Ask the first question',
-  orPress: 'or press',
-  asksFor: (wishes: string): string => `Requested adjustments: ${wishes}`,
-  timeIncluded: 'The time shown for each question includes the extra time.',
-  nextIs: 'Next',
-  allAsked: 'All planned questions have been asked.',
-  yours: 'assigned to you',
-  noKit: 'The question kit could not be loaded.',
-  pace: (minutes: number, left: number): string => {
-    if (left >= 1) return `About ${Math.round(left)} of ${many(minutes, 'minute', 'minutes')} left`;
-    if (left >= 0) return `Less than a minute left of ${minutes}`;
-    const over = Math.floor(-left);
-    return over < 1
-      ? `Time is up (${many(minutes, 'minute', 'minutes')} planned)`
-      : `${many(over, 'minute', 'minutes')} over the planned ${minutes}`;
-  },
-
-  note: 'Note on this question',
-  noteFirst: 'Note',
-  noteOn: (text: string): string => `Note on “${text}”`,
-  noteAbout: 'Shared with the panel and in the debrief. Saved at the next question.',
-  keepNote: 'Save note',
   noteBy: (name: string): string => `Note by ${name}`,
   colleague: 'a colleague',
-
-  cv: 'CV',
-  finishTitle: 'Finish the interview?',
-  finishLeft: (n: number): string =>
-    `${many(n, 'planned question was', 'planned questions were')} not asked:`,
-  finishAbout: 'No more questions or answers can be added. Next, you will complete your scorecard.',
-  goOn: 'Continue interview',
-
-  keys: {
-    own: 'Write your own question',
-    note: 'Write a note',
-    card: 'Go to the scorecard',
-  },
+  yours: 'assigned to you',
 
   // What was said, and quotes of it for the evidence.
   transcript: 'Transcript',

@@ -4,20 +4,6 @@ const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ?
 
 export const spoken = {
   // One's own microphone.
-  title: 'Your microphone',
-  offer: 'What you say appears in the transcript under your name. Greenroom does not store audio.',
-  on: 'Turn on transcription',
-  off: 'Turn off',
-  offInCall: 'Turn off transcription',
-  states: {
-    asking: 'Starting your microphone. Allow access if your browser asks.',
-    listening: 'Your microphone is on',
-    muted: 'Muted: nothing is being transcribed',
-    finishing: 'Transcribing your last words…',
-  },
-  mute: 'Mute',
-  unmute: 'Unmute',
-  key: 'Mute or unmute your microphone',
   behind: (seconds: number): string =>
     `The transcript is ${many(seconds, 'second', 'seconds')} behind. Keep talking; nothing is ` +
     'lost.',
@@ -39,12 +25,6 @@ export const spoken = {
 
   // For whoever interviews.
   none: 'Transcription is not available for this interview, so take notes.',
-  waits: 'Transcription is available once the candidate has given consent.',
-  heard: (name: string, when: string): string =>
-    `${name} is being transcribed, most recently at ${when}.`,
-  speaks: (name: string): string => `${name} is speaking.`,
-  unheard: (name: string): string =>
-    `No audio from ${name} yet. They need to turn on transcription on their own page.`,
 
   // What was said.
   you: 'You',

@@ -37,33 +37,22 @@ export const staffText = {
   },
 
   panel: {
-    title: 'Before you start',
     people: 'Participants',
     parts: { interviewer: 'interviewer', candidate: 'candidate', observer: 'observer' } as Record<
       string,
       string
     >,
-    here: 'joined',
-    absent: 'not joined yet',
     plan: (questions: number, minutes: number, extra: boolean): string =>
       minutes === 0 ? many(questions, 'question', 'questions')
         : `${many(questions, 'question', 'questions')}, about ${many(minutes, 'minute', 'minutes')}` +
           (extra
         ? ' including extra time'
         : ''),
-    planTitle: 'Interview plan',
     noPlan: 'No questions are planned. You can enter them during the interview.',
     tight: 'This is longer than the scheduled time. Decide which questions to skip.',
     keepFree: (minutes: number, planned: number): string =>
       `Allow ${minutes} minutes instead of ${planned}: the candidate requested extra time.`,
     asks: 'Requested adjustments',
-    unanswered:
-      'You can start before the candidate responds to the consent request below. What candidates ' +
-      'type here is stored unless they have declined. They can only turn on transcription after ' +
-      'they consent.',
-    wait: (name: string): string =>
-      `${name || 'The lead interviewer'} will start the interview. This page updates ` +
-      'automatically.',
   },
 
   asking: {

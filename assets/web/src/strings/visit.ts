@@ -2,7 +2,6 @@
 // wait for them; and what waits for those who hire.
 import type { Adjustments } from '../api/hiring.ts';
 import type { Verdict } from '../visit/line.ts';
-import type { Wait } from '../visit/when.ts';
 
 const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ? one : more}`;
 const LIST = new Intl.ListFormat('en', { type: 'conjunction' });
@@ -20,34 +19,12 @@ export const visit = {
   },
 
   lobby: {
-    title: 'You are in the right place',
-    what: (organisation: string): string => `This is your interview with ${organisation}.`,
     in: (minutes: number): string => `It starts in ${many(minutes, 'minute', 'minutes')}.`,
-    waits: {
-      open: 'Keep this page open. It updates automatically when the interview starts.',
-      later:
-        'You are early. You can close this page and come back shortly before the start. The ' +
-        'questions below can wait until then.',
-      soon: 'Keep this page open. It updates automatically when the interview starts.',
-      due: 'Your interview is due to start. This page updates automatically when it does.',
-      late:
-        'Your interview is running late. Keep this page open; it updates automatically. If no ' +
-        'one joins, contact the person who invited you.',
-    } satisfies Record<Wait, string>,
-    here: 'An interviewer has already joined.',
     begins: 'The interview is starting.',
-    when: 'When',
-    yours: 'your time',
     theirs: 'organiser’s time',
-    long: 'Duration',
-    minutes: (n: number): string => many(n, 'minute', 'minutes'),
-    who: 'Interviewers',
     parts: { interviewer: 'interviewer', observer: 'observer' } as Record<string, string>,
-    where: 'Video call',
     place: 'Location',
     meet: 'Open meeting link',
-    meetAbout:
-      'The call opens in a new tab. Keep this page open too, because questions may appear here.',
     calendar: 'Add to my calendar',
     trouble: 'The interview details could not be loaded.',
   },
@@ -165,7 +142,6 @@ export const visit = {
   },
 
   observing: (people: string): string => `Observing: ${people}`,
-  anObserver: 'an observer',
 
   list: {
     untimed: 'No date set',

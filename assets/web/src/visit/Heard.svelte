@@ -39,8 +39,8 @@
   }
 </script>
 
-<section class="card stack tight" aria-labelledby="heard">
-  <h2 id="heard">{t.room.logTitle}</h2>
+<section class="stack tight" aria-labelledby="heard">
+  <h2 id="heard" class="hidden-text">{t.room.logTitle}</h2>
   {#if isHeard}<p class="small soft">{s.misheard}</p>{/if}
   <Following label={t.room.logLabel} count={shown.length} {tail} running live={room.fresh}>
     {#each parts as { question, said } (question?.seq ?? 0)}
@@ -77,8 +77,10 @@
 </section>
 
 <style>
+  section,
   section > :global(.lines) {
-    max-height: 20rem;
+    flex: 1;
+    min-height: 4rem;
   }
   .question,
   .said {

@@ -68,12 +68,12 @@
   }
 </script>
 
-<section class="card stack" aria-labelledby="thanks">
+<section class="stack tight" aria-labelledby="thanks">
   <h2 id="thanks">{cancelled ? s.cancelled : s.thanks(session.me?.display_name ?? '')}</h2>
   <p>{cancelled ? s.cancelledAbout : s.thanksAbout}</p>
 </section>
 
-<section class="card stack" aria-labelledby="kept">
+<section class="part stack" aria-labelledby="kept">
   <h2 id="kept">{s.title}</h2>
   {#if trouble}
     <Notice kind="bad" text={trouble}>
@@ -116,7 +116,7 @@
   {/if}
 </section>
 
-<section class="card stack tight" aria-labelledby="erase">
+<section class="part stack tight" aria-labelledby="erase">
   <h2 id="erase">{s.eraseTitle}</h2>
   <p>{s.erase}</p>
   {#if session.me && !session.me.interview}
@@ -127,6 +127,14 @@
 <ContestForm {id} lines={wrong} {selected} onsent={sent} onclose={() => (wrong = null)} />
 
 <style>
+  #thanks {
+    font-size: 1.75rem;
+    overflow-wrap: anywhere;
+  }
+  .part {
+    padding-block-start: var(--s6);
+    border-block-start: 1px solid var(--line);
+  }
   .line {
     padding-inline-start: var(--s4);
     border-inline-start: 3px solid var(--accent);

@@ -46,7 +46,7 @@
   }
 </script>
 
-<section class="card stack" aria-labelledby="question-{uid}">
+<section class="stack" aria-labelledby="question-{uid}">
   <h2 id="question-{uid}" tabindex="-1" bind:this={heading}>
     {room.question?.text ?? (newest ? s.wait : s.first)}
   </h2>
@@ -81,7 +81,6 @@
       </div>
     </form>
   {/if}
-  {#if room.refusal}<p class="bad small" role="alert">{room.refusal}</p>{/if}
   {#if meanwhile}
     <div class="meanwhile row apart">
       <p><strong>{s.meanwhile}</strong> {meanwhile.text}</p>
@@ -92,9 +91,9 @@
 
 <style>
   h2 {
-    max-width: 34ch;
-    font-size: clamp(1.375rem, 1.1rem + 1.2vw, 1.75rem);
-    line-height: 1.25;
+    font-size: 1.125rem;
+    line-height: 1.35;
+    text-wrap: pretty;
     overflow-wrap: anywhere;
   }
   h2:focus {

@@ -4,7 +4,7 @@
   let { name, text }: { name: string | null; text: string } = $props();
 </script>
 
-<div class="now" class:on={name === null} aria-live="off" data-speaking>
+<div class="now" aria-live="off" data-speaking>
   {#if name !== null}<p class="eyebrow">{name}</p>{/if}
   <p class="soft">{text}…</p>
 </div>
@@ -14,8 +14,5 @@
     padding-inline-start: var(--s4);
     border-inline-start: 3px dotted var(--accent);
     overflow-wrap: anywhere;
-  }
-  .on {
-    margin-block-start: calc(-1 * var(--s4));
   }
 </style>

@@ -56,12 +56,6 @@ export function placeOf<T extends { question: Line | null }>(
   return own || (found.findLast(by) as T);
 }
 
-// When the voice of somebody was last heard; null where it never was.
-export function lastHeard(lines: readonly Line[], person: Id): Time | null {
-  const own = lines.filter((line) => line.spoken && line.by === person);
-  return inOrder(own).at(-1)?.at ?? null;
-}
-
 // One's own corrections are seen at once, also while they wait for the connection.
 export function mended(lines: readonly Line[], waiting: readonly DurableFrame[]): readonly Line[] {
   const texts = new Map<number, string>();
