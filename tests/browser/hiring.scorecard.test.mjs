@@ -60,7 +60,7 @@ before(async () => {
   const starts_at = new Date(Date.now() - 86_400_000).toISOString();
   for (const name of ['Ada', 'Bo', 'Cy']) {
     const person = { email: `${name}@example.org`, display_name: `${name} Testwell` };
-    await call('amara', 'POST', `${position}/candidates`, { people: [person] });
+    await call('amara', 'POST', `${position}/candidates`, { candidates: [person] });
   }
   for (const { person_id, display_name } of (await call('amara', 'GET', position)).people) {
     const body = { candidate: person_id, round: 'one', starts_at, minutes: 45, time_zone: 'UTC' };
