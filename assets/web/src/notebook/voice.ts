@@ -15,15 +15,12 @@ const PRONOUNS: Readonly<Record<string, string>> = {
   ours: 'theirs',
   ourselves: 'themselves',
 };
-// Quotations are matched so that they are skipped. "I/O", "Type I", "US" and "a mine" are no
-// pronouns.
-const FIRST_PERSON = new RegExp(
-  '"[^"]*"|“[^”]*”|`[^`]*`|(?<![\\p{L}\\d/._-])(?:' +
-    "(?<!\\b(?:[Tt]ype|[Pp]hase|[Cc]lass|[Ll]evel|[Pp]art|War) )I(?: am| was|'m)?|" +
-    '[Mm]y|[Ww]e|[Oo]ur|me|us|myself|ours|ourselves|(?<=\\b(?:of|was|is|were|are) )mine' +
-    ')(?![\\p{L}\\d/_-])',
-  'gu',
-);
+// Matches whole words, and quotations so that they are skipped. "I/O" and "US" are no pronouns.
+const WORD = /"[^"]*"|“[^”]*”|`[^`]*`|I(?: am| was|'m)\b|[\p{L}\d]+(?:[/._-][\p{L}\d]+)*/gu;
+const FIRST_PERSON = /^(?:I(?: am| was|'m)?|[Mm]y|[Ww]e|[Oo]ur|me|us|mine|myself|ours|ourselves)$/;
+// The words before "I" and "mine" decide, as in "Type I" and "a mine".
+const BEFORE_NUMERAL = /\b(?:[Tt]ype|[Pp]hase|[Cc]lass|[Ll]evel|[Pp]art|War) $/;
+const BEFORE_POSSESSIVE = /\b(?:of|was|is|were|are) $/;
 
 const IRREGULAR: Readonly<Record<string, string>> = { am: 'is', have: 'has', do: 'does' };
 // Verbs that read the same without their subject: modals, and past tenses that lack "-ed".
@@ -66,10 +63,12 @@ function withoutSubject(sentence: string): string | null {
 }
 
 function thirdPerson(text: string): string {
-  return text.replace(FIRST_PERSON, (found, at: number) => {
-    const changed = PRONOUNS[found.toLowerCase()];
-    if (!changed) return found;
-    const startsSentence = /(?:^|[.!?] )$/.test(text.slice(0, at));
+  return text.replace(WORD, (found, at: number) => {
+    const before = text.slice(0, at);
+    const changed = FIRST_PERSON.test(found) && PRONOUNS[found.toLowerCase()];
+    if (!changed || (found === 'I' && BEFORE_NUMERAL.test(before))) return found;
+    if (found === 'mine' && !BEFORE_POSSESSIVE.test(before)) return found;
+    const startsSentence = /(?:^|[.!?] )$/.test(before);
     return startsSentence ? capitalised(changed) : changed;
   });
 }
