@@ -5,6 +5,7 @@ export const runnerText = {
   tooDeep:
     'The recursion went deeper than the browser allows. Check the base case, or use a loop.',
   noModules: 'Modules cannot be imported here. Put all the code in the pad.',
+  noNetwork: 'Code in the pad has no network access.',
   neverSettled: 'The code waits for a promise that never settles.',
   sql: {
     error: (line: number, message: string) => `Error on line ${line}: ${message}`,

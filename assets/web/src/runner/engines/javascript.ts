@@ -31,10 +31,20 @@ export function javascriptEngine(quickjs: QuickJSWASMModule): Engine {
       if (/^InternalError: (out of memory|string too long)/.test(message)) {
         return { status: 'out_of_memory' };
       }
-      checks.write(`${message}\n`);
+      checks.endLine();
+      checks.write(`${message}\n${explanation(message, job.code)}`);
       return checks.outcome('error', job.tests);
     }
   };
+}
+
+/** Says why code that would work elsewhere does not work here. */
+function explanation(message: string, code: string): string {
+  if (/'?(fetch|XMLHttpRequest|WebSocket|EventSource)'? is not defined/.test(message)) {
+    return `${t.noNetwork}\n`;
+  }
+  const isImport = message.startsWith('SyntaxError') && /^\s*import\s/m.test(code);
+  return isImport || /could not load module/.test(message) ? `${t.noModules}\n` : '';
 }
 
 class Program {
