@@ -100,8 +100,8 @@ const digest = createHash('sha256').update(readFileSync(binary)).digest('hex');
 sbom.metadata.component.hashes = [{ alg: 'SHA-256', content: digest }];
 sbom.components.push(
   ...cComponents(target),
-  ...pages.map(({ name, version, identifier }) => {
-    const purl = `pkg:npm/${name.replace('@', '%40')}@${version}`;
+  ...pages.map(({ name, version, identifier, ...page }) => {
+    const purl = page.purl ?? `pkg:npm/${name.replace('@', '%40')}@${version}`;
     const licenses = identifier ? [{ expression: identifier }] : [];
     return { type: 'library', 'bom-ref': purl, name, version, scope: 'required', licenses, purl };
   }),
@@ -113,7 +113,7 @@ const line = '='.repeat(78);
 const notices = [
   cargo('about', ...about, '--target', target, 'packaging/notices.hbs'),
   ...pages.map(
-    (page) => `${line}\n${page.name} ${page.version} (npm)\n${line}\n\n${page.text ?? page.identifier}\n`,
+    (page) => `${line}\n${page.name} ${page.version}${page.purl ? '' : ' (npm)'}\n${line}\n\n${page.text ?? page.identifier}\n`,
   ),
 ];
 writeFileSync(join(folder, 'NOTICES.txt'), notices.join('\n'));
