@@ -3,6 +3,7 @@
   import type { KitChange } from '../api/hiring.ts';
   import { kits as s } from '../strings/kits.ts';
   import { grouped, parted } from './changes.ts';
+  import { codeField } from './code.ts';
   import { short } from './edit.ts';
   import { fieldName } from './places.ts';
 
@@ -35,11 +36,12 @@
         {#if change.before !== undefined || change.after !== undefined}
           {@const [before, after] = [said(change, change.before), said(change, change.after)]}
           {@const parts = parted(before, after)}
-          <p class="words">
+          {@const code = codeField(change.field ?? '') !== null}
+          <p class="words" class:code>
             <span class="small soft">{s.changes.before}</span>
             {#if before}{parts.start}<del>{parts.before}</del>{parts.end}{:else}{s.none}{/if}
           </p>
-          <p class="words">
+          <p class="words" class:code>
             <span class="small soft">{s.changes.after}</span>
             {#if after}{parts.start}<ins>{parts.after}</ins>{parts.end}{:else}{s.none}{/if}
           </p>
@@ -58,6 +60,13 @@
   .words {
     white-space: pre-line;
     overflow-wrap: anywhere;
+  }
+  .code {
+    font: var(--small) / 1.5 var(--mono);
+    white-space: pre-wrap;
+  }
+  .code span {
+    display: block;
   }
   del {
     background: var(--bad-soft);

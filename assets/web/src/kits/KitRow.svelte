@@ -4,6 +4,7 @@
   import Menu from '../parts/Menu.svelte';
   import { access } from '../strings/access.ts';
   import { kits as s } from '../strings/kits.ts';
+  import { formatName } from './formatName.ts';
 
   interface Props {
     kit: WholeKit;
@@ -48,7 +49,7 @@
       >
       {#each FORMATS as format (format)}
         <a class="item" href={hiring.kitFileUrl(kit.id, format)} download onclick={close}
-          >{s.list.download(s.formats[format])}</a
+          >{s.list.download(formatName(format, kit))}</a
         >
       {/each}
       <button class="item" type="button" onclick={() => (close(), ondelete())}

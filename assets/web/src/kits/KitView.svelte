@@ -2,6 +2,7 @@
 <script lang="ts">
   import { saying } from '../api/client.ts';
   import { hiring, type KitFormat, type WholeKit } from '../api/hiring.ts';
+  import { inInterviewerVoice } from '../notebook/voice.ts';
   import { announce } from '../parts/announce.svelte.ts';
   import Menu from '../parts/Menu.svelte';
   import Notice from '../parts/Notice.svelte';
@@ -10,6 +11,8 @@
   import { kits as s } from '../strings/kits.ts';
   import { duplicated } from './begin.ts';
   import { LEVELS } from './edit.ts';
+  import { formatName } from './formatName.ts';
+  import QuestionCode from './QuestionCode.svelte';
   import Spread from './Spread.svelte';
 
   let { kit }: { kit: WholeKit } = $props();
@@ -41,7 +44,7 @@
       {#snippet children(close)}
         {#each FORMATS as format (format)}
           <a class="item" href={hiring.kitFileUrl(kit.id, format)} download onclick={close}
-            >{s.formats[format]}</a
+            >{formatName(format, kit)}</a
           >
         {/each}
       {/snippet}
@@ -84,14 +87,15 @@
               )}{/if}
           </p>
           <div class="sides">
-            {@render words(s.fields.looks_for, question.looks_for)}
+            {@render words(s.fields.looks_for, question.looks_for.map(inInterviewerVoice))}
             {@render words(s.fields.follow_ups, question.follow_ups ?? [])}
             {@render words(s.fields.example, question.example ? [question.example] : [])}
             {@render words(s.fields.reference, question.reference ? [question.reference] : [])}
-            {@render words(s.fields.red_flags, question.red_flags ?? [])}
+            {@render words(s.fields.red_flags, question.red_flags?.map(inInterviewerVoice))}
             {@render words(s.fields.probes, question.probes)}
             {@render words(s.fields.asks, question.asks ? [s.asks[question.asks]] : [])}
           </div>
+          {#if question.code}<QuestionCode code={question.code} place="questions[{at}]" />{/if}
         </li>
       {/each}
     </ol>

@@ -19,6 +19,7 @@
     time,
   } from './edit.ts';
   import Item from './Item.svelte';
+  import QuestionCode from './QuestionCode.svelte';
 
   interface Props {
     kit: KitEdit;
@@ -168,6 +169,7 @@
       {#each kit.questions as one, at (one.key)}
         {@const place = `questions[${at}]`}
         {@const name = short(one.text) || s.questionN(at + 1)}
+        {@const written = [one.text, one.looks_for, one.probes]}
         <Item
           bind:open={one.open}
           {name}
@@ -175,7 +177,7 @@
           {at}
           of={kit.questions.length}
           onmove={(by) => shift(kit.questions, at, by)}
-          onremove={() => ask('questions', one.key, name, [one.text, one.looks_for, one.probes])}
+          onremove={() => ask('questions', one.key, name, [...written, ...Object.keys(one.code)])}
         >
           {@render words(place, 'text', one, 3)}
           <div class="pair">
@@ -228,6 +230,7 @@
           {@render words(place, 'reference', one, 2, s.edit.referenceAbout, true)}
           {@render words(place, 'red_flags', one, 2, s.edit.redFlagsAbout, true)}
           {@render words(place, 'probes', one, 3, s.edit.probesAbout, true)}
+          <QuestionCode code={one.code} {place} {errors} onchange={(code) => (one.code = code)} />
         </Item>
       {/each}
     </ol>

@@ -1,6 +1,7 @@
 // What differs between two texts of a kit, told as the server tells it for two published versions
 // (`src/domain/kit/changes.rs`).
 import type { KitChange, KitText } from '../api/hiring.ts';
+import { codeFields } from './code.ts';
 
 interface Part {
   id: string;
@@ -96,6 +97,7 @@ function questions(kit: KitText, names: ReadonlyMap<string, string>): Part[] {
       minutes: one.minutes === null ? '' : String(one.minutes),
       asks: one.asks ?? '',
       focus: one.focus.join('\n'),
+      ...codeFields(one.code),
     },
   }));
 }
@@ -119,8 +121,8 @@ function changed(
   before: Record<string, string>,
   after: Record<string, string>,
 ): KitChange[] {
-  return Object.entries(after).flatMap(([field, text]): KitChange[] => {
-    const old = before[field] ?? '';
+  return Object.keys({ ...after, ...before }).flatMap((field): KitChange[] => {
+    const [old, text] = [before[field] ?? '', after[field] ?? ''];
     if (old === text) return [];
     const both = { ...(old ? { before: old } : {}), ...(text ? { after: text } : {}) };
     return [{ kind: 'changed', of, name, field, ...both }];

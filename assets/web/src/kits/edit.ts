@@ -1,6 +1,7 @@
 // A kit while it is written: lists are lines of text, and a question knows its competency by a key
 // that no change of wording touches.
 import type { Asks, Competency, KitText, WholeKit, WholeQuestion } from '../api/hiring.ts';
+import { normalized, type QuestionCode, withCode } from './code.ts';
 import { free, slug } from './ids.ts';
 
 export const LEVELS = [0, 1, 2, 3, 4] as const;
@@ -33,6 +34,7 @@ export interface QuestionEdit {
   minutes: number | null;
   // Empty: it is read from the words.
   asks: Asks | '';
+  code: QuestionCode;
 }
 
 export interface KitEdit {
@@ -79,6 +81,7 @@ export function newQuestion(): QuestionEdit {
     focus: [],
     minutes: null,
     asks: '',
+    code: {},
   };
 }
 
@@ -115,6 +118,7 @@ export function opened(kit: LooseKit): KitEdit {
       focus: [...(one.focus ?? [])],
       minutes: one.minutes ?? null,
       asks: one.asks ?? '',
+      code: normalized(one.code),
     })),
   };
 }
@@ -146,6 +150,7 @@ export function closed(kit: KitEdit): KitText {
       minutes: one.minutes === null ? null : Math.max(0, Math.round(one.minutes)),
       asks: one.asks || null,
       ...rubric(one),
+      ...withCode(one.code),
     })),
   };
 }

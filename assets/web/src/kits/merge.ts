@@ -1,5 +1,6 @@
 // A three-way merge of two edits of one kit.
-import type { KitText } from '../api/hiring.ts';
+import type { KitText, WholeQuestion } from '../api/hiring.ts';
+import { mergedCode, withCode } from './code.ts';
 import { free } from './ids.ts';
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -14,8 +15,17 @@ export function merged(base: KitText, mine: KitText, theirs: KitText): KitText {
     // Two new questions can get the same id from their first words.
     questions: items(base.questions, mine.questions, theirs.questions, (a, b, ids) =>
       a.text === b.text ? [a] : [a, { ...b, id: free(b.id, ids) }],
-    ),
+    ).map((question) => withMergedCode(question, [base, mine, theirs])),
   };
+}
+
+// Two people may write the code of one question in different languages.
+function withMergedCode(question: WholeQuestion, sides: KitText[]): WholeQuestion {
+  const [old, own, other] = sides.map((kit) => kit.questions.find(({ id }) => id === question.id));
+  if (!own || !other || (!old && own.text !== other.text)) return question;
+  const result = { ...question };
+  delete result.code;
+  return { ...result, ...withCode(mergedCode(old?.code, own.code, other.code)) };
 }
 
 function fields<T extends object>(base: T, mine: T, theirs: T): T {

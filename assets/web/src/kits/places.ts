@@ -1,6 +1,9 @@
 // From a place in a kit, as the server names it (`questions[2].text`), to words and to a field.
+import { languageName } from '../pad/languages.ts';
 import { plain } from '../strings.ts';
+import { kitCodeText } from '../strings/kitCode.ts';
 import { kits as s } from '../strings/kits.ts';
+import { codeField } from './code.ts';
 
 const PLACE = /^(competencies|questions)\[(\d+)\](?:\.(.+))?$/;
 
@@ -16,6 +19,8 @@ export function placeName(place: string): string {
 // What a field is called on the page; of a list's entry, what the list is called. Where something
 // is wrong, a level is `anchors[2]`; in a difference it is `level 3`.
 export function fieldName(field: string): string {
+  const code = codeField(field);
+  if (code) return kitCodeText.field(languageName(code.language), code.part);
   const level = /^level (\d)$/.exec(field)?.[1];
   if (level) return s.level(Number(level) - 1);
   const [, name = field, at] = /^(\w+)\[(\d+)\]$/.exec(field) ?? [];
