@@ -24,6 +24,8 @@
   const question = room.question;
   const because = question?.because;
   const isFollowUp = !!because?.about && because.rule !== 'retry';
+  const { prompt, explainsCode } = untrack(() => answering);
+  const isShort = isFollowUp || explainsCode;
   // Notices about the server are shown once: with the first question, or in a mock's lobby.
   const isFirst = room.view.answers.length === 0 && !untrack(() => flow.isMock);
 
@@ -50,8 +52,10 @@
     {#if because?.about}
       <p class="eyebrow" data-because={because.rule}>{isFollowUp ? s.followUp : s.retry}</p>
     {/if}
-    <h2 class="question" id="question" tabindex="-1" bind:this={heading}>{question?.text}</h2>
-    {#if because && !because.about}
+    <h2 class="question" id="question" tabindex="-1" bind:this={heading}>{prompt}</h2>
+    {#if explainsCode}
+      <p class="soft">{s.code.promptAbout}</p>
+    {:else if because && !because.about}
       <p class="small soft" data-because={because.rule}>{because.text}</p>
     {:else if isFollowUp && flow.hasLlm}
       <!-- It says so if a language model wrote the question. -->
@@ -67,14 +71,14 @@
     {/if}
   </div>
   <AnswerBox bind:this={box} {answering} />
-  {#if liveFeedback && !flow.isMock}
+  {#if liveFeedback && !flow.isMock && !flow.coding.questionId}
     <LiveFeedback {room} text={answering.text} ondismiss={() => box?.focus()} />
   {/if}
   {#if isFirst && session.me?.careful_reader}
     <p class="small soft" data-announced>{t.model.announced(session.me.careful_reader)}</p>
   {/if}
   {#if isFirst || speech.installing}<SpeechNote {speech} listening={answering.listening} />{/if}
-  <Dock bind:this={dock} {flow} {answering} {isFollowUp} ontype={useKeyboard} />
+  <Dock bind:this={dock} {flow} {answering} {isShort} ontype={useKeyboard} />
 </section>
 
 <style>
@@ -87,11 +91,11 @@
     width: 100%;
     max-width: var(--column);
     margin-inline: auto;
-    padding-block-start: clamp(1.5rem, 5vw, 4rem);
+    padding-block-start: var(--space-above, clamp(1.5rem, 5vw, 4rem));
   }
   h2 {
     outline: none;
-    font-size: clamp(1.3125rem, 1rem + 1.3vw, 1.75rem);
+    font-size: var(--question, clamp(1.3125rem, 1rem + 1.3vw, 1.75rem));
     font-weight: 620;
     letter-spacing: -0.02em;
     line-height: 1.28;

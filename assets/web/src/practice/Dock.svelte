@@ -18,10 +18,11 @@
   interface Props {
     flow: Flow;
     answering: Answering;
-    isFollowUp: boolean;
+    // Whether a few sentences are enough, so that no length is suggested.
+    isShort: boolean;
     ontype: () => void;
   }
-  let { flow, answering, isFollowUp, ontype }: Props = $props();
+  let { flow, answering, isShort, ontype }: Props = $props();
   const SPEAK_KEY = 's';
 
   let microphone = $state<HTMLElement>();
@@ -86,11 +87,11 @@
           {s.limit(clockTime(answering.limit))}
         {:else if isOn || (answering.seconds > 0 && !answering.prefersTyping)}
           <strong role="timer">{clockTime(answering.seconds)}</strong>
-          {#if !isFollowUp}<span class="optional">· {s.aim}</span>{/if}
+          {#if !isShort}<span class="optional">· {s.aim}</span>{/if}
         {:else if count > 0}
           {s.words(count)}
           {#if room.draftKept}<span class="optional">· {s.saved}</span>{/if}
-        {:else if listening.available === false && !isFollowUp}
+        {:else if listening.available === false && !isShort}
           {s.aimTyped}
         {/if}
       </p>

@@ -44,7 +44,7 @@
     </div>
   {/if}
   <div class="end">
-    {#if step === 'question' && !flow.isMock}
+    {#if step === 'question' && !flow.isMock && !flow.coding.questionId}
       <QuietButton
         icon={Gauge}
         label={s.liveFeedback}

@@ -9,6 +9,7 @@
   import { practiceText as s } from '../strings/practice.ts';
   import { Answering } from './answering.svelte.ts';
   import AnswerScreen from './AnswerScreen.svelte';
+  import CodingScreen from './CodingScreen.svelte';
   import FinishDialog from './FinishDialog.svelte';
   import { Flow } from './flow.svelte.ts';
   import Interlude from './Interlude.svelte';
@@ -26,6 +27,7 @@
   let dialog = $state<FinishDialog>();
   let liveFeedback = $state(load(LIVE_FEEDBACK_KEY) !== null);
   let step = $derived(over ? 'finishing' : flow.step);
+  let problem = $derived(flow.loader.problem || flow.coding.problem);
 
   $effect(() => save(LIVE_FEEDBACK_KEY, liveFeedback ? 'on' : null));
   $effect(() => {
@@ -36,14 +38,22 @@
 <svelte:head><title>{t.title(title)}</title></svelte:head>
 <svelte:window onstorage={(event) => flow.sync(event)} onpagehide={() => answering.leave()} />
 
+{#snippet answerScreen()}
+  {#key room.question?.question_id}
+    <AnswerScreen {flow} {answering} {speech} {liveFeedback} />
+  {/key}
+{/snippet}
+
 <div class="practice" data-practice={step}>
   <PracticeBar {flow} {answering} {title} {step} bind:liveFeedback onfinish={() => dialog?.ask()} />
   <div class="body">
     {#if !over}<div class="connection"><Banner {room} /></div>{/if}
-    {#if step === 'question' && room.question}
-      {#key room.question.question_id}
-        <AnswerScreen {flow} {answering} {speech} {liveFeedback} />
+    {#if (step === 'code' || step === 'question') && flow.coding.questionId}
+      {#key flow.coding.questionId}
+        <CodingScreen {flow} {answering} children={answerScreen} />
       {/key}
+    {:else if step === 'question' && room.question}
+      {@render answerScreen()}
     {:else if step === 'feedback' && room.reviewing}
       {#key room.reviewing.answer_id}<RoomFeedback {flow} submitted={room.reviewing} />{/key}
     {:else if step === 'lobby'}
@@ -56,8 +66,8 @@
       <Interlude text={over ? t.room.making : t.room.finishing}>
         {#if over}<a href="/reports/{room.id}">{t.room.toReport}</a>{/if}
       </Interlude>
-    {:else if flow.loader.problem}
-      <div class="problem"><Notice kind="bad" text={flow.loader.problem} /></div>
+    {:else if problem}
+      <div class="problem"><Notice kind="bad" text={problem} /></div>
     {:else}
       <Interlude text={t.loading} />
     {/if}

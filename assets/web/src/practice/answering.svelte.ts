@@ -1,5 +1,5 @@
 // Answering the open question: reading it aloud, the microphone, the clock and submitting.
-import { onDestroy, untrack } from 'svelte';
+import { onDestroy, tick, untrack } from 'svelte';
 import type { Id } from '../api/types.ts';
 import { words } from '../report/spans.ts';
 import type { Room } from '../room/room.svelte.ts';
@@ -9,6 +9,7 @@ import { type Pcm, RATE } from '../speech/kept.ts';
 import type { Listening } from '../speech/listening.svelte.ts';
 import { joined } from '../speech/measure.ts';
 import { recordings } from '../speech/recordings.ts';
+import { practiceText as s } from '../strings/practice.ts';
 import { LIMIT_S } from './clock.ts';
 import type { Flow } from './flow.svelte.ts';
 import { SilenceDetector } from './silence.ts';
@@ -42,6 +43,11 @@ export class Answering {
   speaks = $derived.by(() => this.listening.available === true && !this.prefersTyping);
   limit = $derived(this.speaks ? LIMIT_S.spoken : LIMIT_S.typed);
   voiceOn = $derived.by(() => (this.flow.isMock ? this.mockVoice : aloud.on));
+  // The code is written, and the answer explains it.
+  explainsCode = $derived.by(() => !!this.flow.coding.questionId && !this.flow.coding.isFollowUp);
+  prompt = $derived.by(() =>
+    this.explainsCode ? s.code.prompt : (this.room.question?.text ?? ''),
+  );
   private questionId = $derived.by(() =>
     this.flow.step === 'question' ? (this.room.question?.question_id ?? null) : null,
   );
@@ -95,7 +101,7 @@ export class Answering {
     if (this.flow.isMock) this.mockVoice = !this.mockVoice;
     else aloud.on = !aloud.on;
     if (!this.voiceOn) aloud.hush();
-    else if (this.questionId && !this.isOn) void aloud.say(this.room.question?.text ?? '');
+    else if (this.questionId && !this.isOn) void aloud.say(this.prompt);
   }
 
   useKeyboard(): void {
@@ -122,14 +128,23 @@ export class Answering {
 
   // Finishes the practice, after sending the answer that has been begun.
   async finish(): Promise<void> {
+    // An explanation may have been begun before the person went back to the code.
+    if (this.flow.step === 'code' && this.text.trim() !== '') {
+      this.flow.coding.explain(true);
+      await tick();
+    }
     if (!this.questionId || this.text.trim() === '') return this.flow.finish();
     await this.submit();
     this.finishesAfterAnswer = this.room.sending;
   }
 
   // Saves the words that are still being transcribed as part of the draft.
-  leave(): void {
+  keepWords(): void {
     if (this.dictation.soft !== '' && !this.room.sending) this.room.type(this.text);
+  }
+
+  leave(): void {
+    this.keepWords();
     this.listening.leave();
   }
 
@@ -141,7 +156,7 @@ export class Answering {
     this.isReading = question !== null && this.voiceOn && aloud.possible;
     if (!question) return;
     window.scrollTo(0, 0);
-    if (this.isReading) await aloud.say(this.room.question?.text ?? '');
+    if (this.isReading) await aloud.say(this.prompt);
     if (this.flow.isMock && this.listening.available === null) await this.listening.look();
     if (question !== this.questionId) return;
     this.isReading = false;

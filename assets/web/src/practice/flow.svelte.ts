@@ -11,12 +11,14 @@ import { type Answered, isCoached, mainAnswer, open } from '../room/fold.ts';
 import type { Room } from '../room/room.svelte.ts';
 import { session } from '../session.svelte.ts';
 import { practiceText as s } from '../strings/practice.ts';
+import { Coding } from './coding.svelte.ts';
 import { hasUnasked, isCatchingUp } from './steps.ts';
-import { activeTabKey, load, passedKey, save } from './storage.ts';
+import { activeTabKey, explainingKey, load, passedKey, save } from './storage.ts';
 
 export type Step =
   | 'loading'
   | 'lobby'
+  | 'code'
   | 'question'
   | 'feedback'
   | 'thinking'
@@ -29,6 +31,7 @@ const CHECK_WAIT_MS = 20_000;
 // Create it while a component initialises: its effects end with that component.
 export class Flow {
   readonly room: Room;
+  readonly coding: Coding;
   readonly loader = new ReviewLoader();
   readonly hasLlm = session.me?.model_answers ?? false;
   problem = $state('');
@@ -59,6 +62,7 @@ export class Flow {
 
   constructor(room: Room) {
     this.room = room;
+    this.coding = new Coding(room);
     room.pass(load(passedKey(room.id)));
     onMount(() =>
       this.loader.watch(
@@ -141,16 +145,18 @@ export class Flow {
   clearStorage(): void {
     save(passedKey(this.room.id), null);
     save(activeTabKey(this.room.id), null);
+    save(explainingKey(this.room.id), null);
   }
 
   private currentStep(): Step {
     const { view, reviewing, question, finishing, refusal } = this.room;
     if (finishing || (this.finishRequested && !refusal)) return 'finishing';
     if (!this.caughtUp || !this.loader.review || isCatchingUp(view)) return 'loading';
+    if (!this.coding.isLoaded) return 'loading';
     if (view.state !== 'live') return this.style === 'coached' && !refusal ? 'loading' : 'lobby';
     if (this.isMock && !this.resumed) return 'lobby';
     if (reviewing) return this.isMock ? 'thinking' : 'feedback';
-    if (question) return 'question';
+    if (question) return this.coding.isSolving ? 'code' : 'question';
     return view.auto_ask && hasUnasked(view) ? 'loading' : 'noQuestion';
   }
 

@@ -35,6 +35,19 @@ export function positionOf(view: RoomView, question: Id | undefined): Position |
   return index < 0 ? null : { number: index + 1, total: isCoached(view) ? null : main.length };
 }
 
+// The programming problem that a question is, or that it follows up on. `tasks` need not list a
+// retry, which is a problem of its own.
+export function problemOf(
+  view: RoomView,
+  question: Id | undefined,
+  tasks: readonly Id[],
+): Id | null {
+  const because = view.questions.find((one) => one.question_id === question)?.because;
+  if (!question || !because?.about) return question && tasks.includes(question) ? question : null;
+  const earlier = problemOf(view, because.about, tasks);
+  return earlier && because.rule === 'retry' ? question : earlier;
+}
+
 export function hasUnasked(view: RoomView): boolean {
   return view.questions.some(({ asked_seq }) => asked_seq === null);
 }

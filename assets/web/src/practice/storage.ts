@@ -6,6 +6,8 @@ export const LIVE_FEEDBACK_KEY = 'greenroom.live-feedback';
 export const passedKey = (interview: Id): string => `greenroom.passed.${interview}`;
 // Written by the tab that starts or resumes a mock interview, so that other tabs pause.
 export const activeTabKey = (interview: Id): string => `greenroom.tab.${interview}`;
+// The programming problem whose solution the person has begun to explain.
+export const explainingKey = (interview: Id): string => `greenroom.explaining.${interview}`;
 
 export function load(key: string): string | null {
   try {

@@ -7,6 +7,7 @@
   import Careful from '../report/Careful.svelte';
   import { session } from '../session.svelte.ts';
   import { reviewText as s } from '../strings/review.ts';
+  import AnswerCode from './AnswerCode.svelte';
   import AnswerTabs from './AnswerTabs.svelte';
   import BandBadge from './BandBadge.svelte';
   import Disclosure from './Disclosure.svelte';
@@ -16,6 +17,7 @@
   import MarkedText from './MarkedText.svelte';
   import { isWarning } from './marks.ts';
   import PointList from './PointList.svelte';
+  import type { WrittenCode } from './practiceCode.ts';
 
   interface Props {
     answer: ReviewedAnswer;
@@ -23,6 +25,8 @@
     // The text of the attempt that this one replaces.
     previous?: string | null;
     reading?: Reading | null;
+    // For a programming problem, the code that the answer explains.
+    code?: WrittenCode | undefined;
     // Only for the owner, who can change the review through it.
     own: ReviewLoader | null;
     // Whether "How this was scored" is open, and the signal that is highlighted in it.
@@ -38,6 +42,7 @@
     analysis,
     previous = null,
     reading = null,
+    code,
     own,
     scoresOpen = $bindable(false),
     signal = $bindable(''),
@@ -92,15 +97,19 @@
       {#if hasPoints}<PointList {answer} {own} />{/if}
     {/if}
     {@render actions?.()}
-    {#if band && !answer.pending}<p class="small soft">{s.checkedBy[answer.method]}</p>{/if}
+    {#if band && !answer.pending}
+      <p class="small soft">{code ? s.code.graded : ''} {s.checkedBy[answer.method]}</p>
+    {/if}
   </div>
 
   <div class="stack words">
+    {#if code}<AnswerCode {code} />{/if}
     <AnswerTabs
       {answer}
       {previous}
       example={showsExample ? null : answer.example}
       isOwn={own !== null}
+      explainsCode={code !== undefined}
     />
     {#if showsExample && answer.example}
       <div class="part example" data-example>
@@ -121,7 +130,7 @@
           </ul>
         </Disclosure>
       {/if}
-      {#if analysis && isEnglish && !answer.pending}
+      {#if analysis && isEnglish && !answer.pending && !code}
         <Disclosure title={s.scored} bind:open={scoresOpen}>
           <Lazy load={() => import('../report/AnalysisView.svelte')}>
             {#snippet children(AnalysisView)}

@@ -8,14 +8,17 @@
   import BandBadge from './BandBadge.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
+  import type { WrittenCode } from './practiceCode.ts';
+  import TestsBadge from './TestsBadge.svelte';
 
   interface Props {
     answer: ReviewedAnswer;
     analysis: Analysis | null;
     reading: Reading | null;
+    code: WrittenCode | undefined;
     own: ReviewLoader | null;
   }
-  let { answer, analysis, reading, own }: Props = $props();
+  let { answer, analysis, reading, code, own }: Props = $props();
 
   let summary = $state<HTMLElement>();
   let open = $state(false);
@@ -36,7 +39,10 @@
 <article>
   <details class="on-paper" bind:open>
     <summary bind:this={summary}>
-      <span class="question">{answer.question}</span>
+      <span class="question">
+        {answer.question}
+        {#if code?.tests && !code.tests.isOutdated}<TestsBadge tests={code.tests} />{/if}
+      </span>
       <span class="pips">
         {#if band && answer.points.length > 0}
           <span class="hidden-text">{s.confirmed(answer.confirmed, answer.points.length)}</span>
@@ -55,7 +61,7 @@
       <Icon name="chevron" />
     </summary>
     <div class="inside">
-      <AnswerFeedback {answer} {analysis} {reading} {own} bind:scoresOpen bind:signal />
+      <AnswerFeedback {answer} {analysis} {reading} {code} {own} bind:scoresOpen bind:signal />
     </div>
   </details>
 </article>

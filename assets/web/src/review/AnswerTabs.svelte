@@ -11,13 +11,14 @@
     previous: string | null;
     example: string | null;
     isOwn: boolean;
+    explainsCode: boolean;
   }
-  let { answer, previous, example, isOwn }: Props = $props();
+  let { answer, previous, example, isOwn, explainsCode }: Props = $props();
   const uid = $props.id();
 
   let tabs = $derived(
     [
-      { name: isOwn ? s.yours : s.theirs, text: answer.text },
+      { name: explainsCode ? s.code.explanation : isOwn ? s.yours : s.theirs, text: answer.text },
       { name: s.example, text: example },
       { name: s.previous, text: previous },
     ].filter((tab) => tab.text != null),

@@ -9,7 +9,10 @@
   import { t } from '../strings.ts';
   import { reportText } from '../strings/report.ts';
   import { reviewText as s } from '../strings/review.ts';
+  import AnswerCode from './AnswerCode.svelte';
   import AnswerRow from './AnswerRow.svelte';
+  import { CodeLoader } from './codeLoader.svelte.ts';
+  import CodeProblem from './CodeProblem.svelte';
   import Disclosure from './Disclosure.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
@@ -29,8 +32,20 @@
 
   let root = $state<HTMLElement>();
   let rows = $state<Record<string, ReturnType<typeof AnswerRow>>>({});
-  // The scores describe English text only.
-  let hasScores = $derived(review.answers.some((one) => one.feedback.next.kind !== 'language'));
+  // A link to the report does not share the code.
+  const code = new CodeLoader();
+  let ownId = $derived(own ? review.interview_id : null);
+  $effect(() => {
+    if (ownId) void code.load(ownId);
+  });
+  let unexplained = $derived(review.unanswered.filter((one) => code.of(one.question_id)?.text));
+  let unanswered = $derived(review.unanswered.filter((one) => !unexplained.includes(one)));
+  // The scores describe English text only, and say little about an explanation of code.
+  let hasScores = $derived(
+    review.answers.some(
+      (one) => one.feedback.next.kind !== 'language' && !code.of(one.question_id),
+    ),
+  );
   // A shared review has no analyses; the shared report has.
   const analysisOf = (id: string) =>
     report.answers.find((item) => item.answer.answer_id === id)?.analysis ?? null;
@@ -48,8 +63,9 @@
 </script>
 
 <div class="stack report" bind:this={root} data-practice-report>
+  <CodeProblem {code} />
   {#if review.answers.length === 0}
-    <p class="soft">{s.noAnswers}</p>
+    {#if unexplained.length === 0}<p class="soft">{s.noAnswers}</p>{/if}
   {:else}
     <div class="summary keep">
       <Totals {review} {own} />
@@ -89,6 +105,7 @@
             {answer}
             analysis={answer.analysis ?? analysisOf(answer.answer_id)}
             reading={readings[answer.answer_id] ?? null}
+            code={code.of(answer.question_id)}
             {own}
           />
         {/each}
@@ -100,10 +117,18 @@
         <Conflicts conflicts={report.conflicts} />
       </section>
     {/if}
-    {#if review.unanswered.length > 0}
-      <Disclosure title={s.unanswered(review.unanswered.length)}>
+    {#each unexplained as { question_id, text } (question_id)}
+      {@const written = code.of(question_id)}
+      <section class="stack tight unexplained" aria-labelledby="code-{question_id}">
+        <p class="eyebrow">{s.code.unexplained}</p>
+        <h2 id="code-{question_id}">{text}</h2>
+        {#if written}<AnswerCode code={written} />{/if}
+      </section>
+    {/each}
+    {#if unanswered.length > 0}
+      <Disclosure title={s.unanswered(unanswered.length)}>
         <ul class="unanswered">
-          {#each review.unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
+          {#each unanswered as { question_id, text } (question_id)}<li>{text}</li>{/each}
         </ul>
       </Disclosure>
     {/if}
@@ -161,6 +186,10 @@
     grid-template-columns: minmax(0, 1fr) 18rem;
     padding-block-end: var(--s2);
   }
+  .unexplained h2 {
+    font-size: inherit;
+  }
+  .unexplained,
   .conflicts {
     padding-block: var(--s4);
     border-block-start: 1px solid var(--line);

@@ -11,6 +11,8 @@
   import { reportText } from '../strings/report.ts';
   import { reviewText as s } from '../strings/review.ts';
   import AnswerFeedback from './AnswerFeedback.svelte';
+  import { CodeLoader } from './codeLoader.svelte.ts';
+  import CodeProblem from './CodeProblem.svelte';
   import Icon from './Icon.svelte';
   import MarkedText from './MarkedText.svelte';
 
@@ -39,6 +41,12 @@
   let reworded = $derived(
     rewordings.find(({ code, source }) => code === shownHint && source === 'model'),
   );
+
+  const code = new CodeLoader();
+  let problemId = $derived(flow.coding.problemOf(main.question_id));
+  $effect(() => {
+    if (problemId) void code.load(room.id);
+  });
 
   let hasAsked = false;
   $effect(() => {
@@ -95,11 +103,13 @@
       analysis={answer.analysis ?? null}
       previous={previousAttempt(room.view, main)?.text ?? null}
       reading={flow.readings[submitted.answer_id] ?? null}
+      code={code.of(problemId)}
       own={loader}
       {heading}
       {afterStep}
       {actions}
     >
+      <CodeProblem {code} />
       {#if conflicts.length > 0}
         <h3>{reportText.report.conflicts}</h3>
         <Conflicts {conflicts} />

@@ -4,6 +4,7 @@ import Briefcase from '@lucide/svelte/icons/briefcase';
 import Calculator from '@lucide/svelte/icons/calculator';
 import ChartColumn from '@lucide/svelte/icons/chart-column';
 import ClipboardList from '@lucide/svelte/icons/clipboard-list';
+import Code from '@lucide/svelte/icons/code';
 import Compass from '@lucide/svelte/icons/compass';
 import Database from '@lucide/svelte/icons/database';
 import GraduationCap from '@lucide/svelte/icons/graduation-cap';
@@ -23,6 +24,7 @@ const ICONS = new Map<string, Component>([
   ['accounts-office', Calculator],
   ['any-job', Briefcase],
   ['backend-engineer', Server],
+  ['coding', Code],
   ['common-questions', MessageCircle],
   ['customer-success-manager', Handshake],
   ['customer-support', Headset],

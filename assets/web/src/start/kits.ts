@@ -2,7 +2,7 @@
 import type { PracticeKit } from '../api/start.ts';
 
 const COMMON = 'common-questions';
-const POPULAR = ['first-job', 'customer-support', 'backend-engineer', 'nurse-or-carer'];
+const POPULAR = ['first-job', 'coding', 'backend-engineer', 'nurse-or-carer', 'customer-support'];
 const GENERAL = [COMMON, 'any-job'];
 // With "All roles", two rows of three tiles.
 const FEATURED_MAX = 5;

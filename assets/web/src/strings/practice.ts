@@ -52,6 +52,14 @@ export const practiceText = {
   installing: (share: string): string =>
     `The speech model is being installed${share && ` (${share})`}. You can type until it is ready.`,
 
+  code: {
+    about: 'Write your solution and run the example tests. Then explain it, as in an interview.',
+    explain: 'Explain your solution',
+    back: 'Back to the code',
+    prompt: 'Talk me through your solution.',
+    promptAbout: 'How does it work, what does it cost, and what did you test?',
+  },
+
   metersIdle: 'Appears after a few sentences in English.',
   metersOffline: 'Resumes when the connection is restored.',
   dismiss: 'Dismiss',

@@ -53,6 +53,20 @@ export const reviewText = {
     `Rewritten by a language model (${model}). Check that it is true, and fill in any [gaps].`,
   notImproved:
     'The language model gave no version that keeps to what you said. Try again in a moment.',
+  code: {
+    compare: 'Code to compare',
+    yours: 'Your code',
+    solution: 'Worked solution',
+    explanation: 'Your explanation',
+    none: 'You wrote no code for this question.',
+    passed: (passed: number, total: number): string =>
+      `${passed} of ${total} ${total === 1 ? 'test' : 'tests'} passed`,
+    outdated: 'before your last edit',
+    graded: 'The grade is for your explanation. Only the example tests check the code.',
+    notLoaded: (reason: string): string => `Any code that you wrote could not be loaded. ${reason}`,
+    reload: 'Load it again',
+    unexplained: 'Code without an explanation',
+  },
 
   styles: { coached: 'Coached practice', mock: 'Mock interview' },
   minutes: (minutes: number): string => `${minutes} min`,
