@@ -54,7 +54,7 @@
     return register([{ id: 'answer', label: t.keys.answer, keys: ['a'], run: type }]);
   });
   $effect(() => {
-    if (running && untrack(() => room.fresh)) announce(visit.lobby.begins);
+    if (running) untrack(() => room.fresh && announce(visit.lobby.begins));
   });
 </script>
 
