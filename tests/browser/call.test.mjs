@@ -94,6 +94,7 @@ test('one Join starts the call, interview and transcription, and a reload keeps 
   assert.deepEqual((await as(ines, 'GET', '/call')).participants, []);
   await browser.accessible(guest, 'the lobby');
   await button(host, 'Join interview').click();
+  await Promise.all([inPhase(host, 'connected'), inPhase(guest, 'connected')]);
   await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);
   const transcribed = (isOn) => host.locator(`[data-transcribing="${isOn}"]`).waitFor();
   await transcribed(true);

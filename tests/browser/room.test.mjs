@@ -171,7 +171,7 @@ step('the briefing has the plan and adjustments, and chat works before the start
   await noor.getByLabel('Message', { exact: true }).fill(CODE);
   await noor.keyboard.press('Enter');
   await ilse.getByRole('tab', { name: 'Chat 1 unread' }).click();
-  assert.equal(await ilse.getByText('check(bed)').innerText(), CODE);
+  assert.equal(await ilse.getByRole('log').getByText('check(bed)').innerText(), CODE);
   await ilse.getByRole('tab', { name: 'Chat', exact: true }).waitFor();
 });
 

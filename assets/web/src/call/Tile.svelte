@@ -52,6 +52,7 @@
     border-radius: var(--round-big);
     background: #2c3632;
     color: #dfe7e3;
+    box-shadow: 0 0 0 1px rgb(11 14 13 / 0.45);
   }
   .large {
     --avatar: 4rem;
@@ -61,6 +62,12 @@
     width: auto;
     height: auto;
     background: #222b27;
+  }
+  /* On an upright phone, a whole wide picture would leave the face small. */
+  @container stage (max-aspect-ratio: 1) {
+    .large {
+      --fit: cover;
+    }
   }
   .speaks::after {
     content: '';

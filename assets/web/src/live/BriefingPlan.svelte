@@ -18,6 +18,12 @@
     const each = questions.map((one) => inKit(kit, one.question_id)?.minutes ?? 0);
     return withExtra(each.reduce((sum, one) => sum + one, 0), extra);
   });
+  let advice = $derived.by(() => {
+    if (booked === null) return '';
+    const allowed = withExtra(booked, extra);
+    const longer = extra > 0 ? s.keepFree(allowed, booked) : '';
+    return `${longer} ${minutes > allowed ? s.tight : ''}`.trim();
+  });
 </script>
 
 <section class="stack tight" aria-labelledby="plan">
@@ -27,10 +33,7 @@
       <p class="small soft">{s.plan(questions.length, minutes, extra > 0)}</p>
     {/if}
   </div>
-  {#if booked !== null}
-    {#if minutes > withExtra(booked, extra)}<p class="warning">{s.tight}</p>{/if}
-    {#if extra > 0 && minutes > booked}<p class="warning">{s.keepFree(minutes, booked)}</p>{/if}
-  {/if}
+  {#if advice}<p class="warning">{advice}</p>{/if}
   {#if questions.length > 0}
     <ol>
       {#each questions as question, n (question.question_id)}

@@ -14,6 +14,10 @@
     border-radius: 0;
     background: none;
   }
+  .folds > :global(details > summary > .words) {
+    row-gap: 0;
+    padding-block: var(--s1);
+  }
   .folds > :global(details > summary h2) {
     font-size: 0.875rem;
     font-weight: 560;

@@ -60,6 +60,12 @@
     if (currentId !== before) untrack(moveOn);
   });
 
+  // The list that had the focus is about to be hidden.
+  $effect.pre(() => {
+    if (page === 'all' || !document.activeElement?.closest('[data-all-questions]')) return;
+    untrack(() => root)?.closest<HTMLElement>('[role="tabpanel"]')?.focus();
+  });
+
   function open(question: Id): void {
     pinned = question === currentId ? undefined : question;
     interviewer.page = 'question';
@@ -72,7 +78,9 @@
       <Button onclick={() => kit.load()}>{t.retry}</Button>
     </Notice>
   {/if}
-  <div hidden={page !== 'all'}><AllQuestions {room} {interviewer} onopen={open} /></div>
+  <div hidden={page !== 'all'} data-all-questions>
+    <AllQuestions {room} {interviewer} onopen={open} />
+  </div>
   {#if page !== 'all'}
     {#if isEarlier}<p class="earlier small" role="status">{s.earlier}</p>{/if}
     {#if shown}

@@ -50,6 +50,11 @@
     if (wait.state === 'soon') return visit.lobby.in(wait.minutes);
     return wait.state === 'later' ? s.early : '';
   });
+
+  // On a phone, the heading that explains the wait may have been scrolled away.
+  $effect(() => {
+    if (meeting.waiting) window.scrollTo(0, 0);
+  });
 </script>
 
 <div class="lobby" class:wide={venue === 'call'}>

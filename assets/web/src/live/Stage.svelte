@@ -154,8 +154,8 @@
   }
   @container stage (max-width: 34rem) {
     ul {
-      --tile-width: 5.25rem;
-      --tile-height: min(7rem, 50cqh);
+      --tile-width: min(5.25rem, 30cqh);
+      --tile-height: min(7rem, 30cqh);
       padding: var(--s2);
     }
   }

@@ -49,7 +49,7 @@ export const staffText = {
         ? ' including extra time'
         : ''),
     noPlan: 'No questions are planned. You can enter them during the interview.',
-    tight: 'This is longer than the scheduled time. Decide which questions to skip.',
+    tight: 'The questions need more time than there is, so decide which to skip.',
     keepFree: (minutes: number, planned: number): string =>
       `Allow ${minutes} minutes instead of ${planned}: the candidate requested extra time.`,
     asks: 'Requested adjustments',
