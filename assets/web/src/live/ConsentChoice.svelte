@@ -11,7 +11,7 @@
   const uid = $props.id();
   let { consent } = $derived(meeting);
   let isRead = $derived(consent.value !== null);
-  let open = $derived(isRead && untrack(() => consent.of(meeting.me)) === null);
+  let open = $derived(isRead && untrack(() => consent.pending ?? consent.of(meeting.me)) === null);
 </script>
 
 {#if consent.value?.asked}

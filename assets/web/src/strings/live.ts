@@ -52,7 +52,7 @@ export const live = {
   stage: {
     label: 'Stage',
     elsewhere: 'The call takes place in another app.',
-    noCall: 'You are not in a call on this page.',
+    noCall: 'This page is not connected to a call.',
     joinCall: 'Join call',
     inLobby: (people: readonly string[]): string => `${are(people)} here, but not in the call`,
     question: (n: number): string => `Question ${n}`,
