@@ -144,7 +144,8 @@ test('of whoever declines only notes are kept, and whoever agrees is heard', asy
 
   // Both change their minds.
   await room.consentBox(sam).click();
-  await sam.getByLabel('Your answer', { exact: true }).waitFor();
+  await sam.getByText('Typed answers are off').waitFor({ state: 'detached' });
+  await said('Sam').getByText('has agreed').waitFor();
   await call('POST', `${path}/questions`, { text: 'And then?' }, Ines.token);
   await sam.getByRole('heading', { name: 'And then?' }).waitFor();
   await sam.getByLabel('Your answer', { exact: true }).fill('Then it was quiet at five.');
