@@ -17,6 +17,7 @@ import { firefox } from 'playwright-core';
 import { Browser } from './browser.mjs';
 import { Network, run } from './call-namespaces.mjs';
 import * as call from './call.mjs';
+import { joinCall } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const CHROMIUM = process.env.CHROMIUM_BIN ?? '/usr/bin/chromium';
@@ -82,24 +83,19 @@ async function host(context, settings = {}, flags = []) {
     ['Ines Duarte', 'interviewer'],
     ['Sam Okafor', 'candidate'],
   ];
-  const { id, people } = await call.createInterview(server, plain, members);
+  const { id, people, admin } = await call.createInterview(server, plain, members);
   const joinAs = async (n, open, ...more) => {
     const browser = await open(`https://${network.host}`, n, ...more);
     context.after(() => browser.close());
     const page = await call.enter(browser, people[n], id);
-    await pressJoin(page);
+    await joinCall(page);
     return page;
   };
   const interviewer = await joinAs(INTERVIEWER, openChromium, flags);
   await call.inPhase(interviewer, 'connected');
-  const metrics = async () => (await fetch(`${plain}/metrics`)).text();
+  const headers = { Authorization: `Bearer ${admin}` };
+  const metrics = async () => (await fetch(`${plain}/metrics`, { headers })).text();
   return { interviewer, metrics, admit: (open) => joinAs(CANDIDATE, open) };
-}
-
-async function pressJoin(page) {
-  await call.button(page, 'Open call').click();
-  await call.button(page, 'Stop video').waitFor();
-  await call.button(page, 'Join call').click();
 }
 
 function restrict(context) {
@@ -179,7 +175,7 @@ test('Firefox says why it cannot join a server that listens on loopback', async 
   const browser = await openFirefox(url);
   context.after(() => browser.close());
   const page = await call.enter(browser, people[0], id);
-  await pressJoin(page);
+  await joinCall(page);
   await page.getByRole('alert').filter({ hasText: 'only at a loopback address' }).waitFor();
 });
 
