@@ -17,6 +17,9 @@ const BASELINE_DRIFT: Duration = Duration::from_millis(2);
 /// The share of the delivered rate that remains after a cut, which lets the queue drain.
 const CUT: f32 = 0.7;
 
+/// The most of one second's video that counts as queued, because a busy client also adds delay.
+const QUEUED_SHARE_MAX: f32 = 0.5;
+
 /// The seconds that a cut takes to show in the measurements.
 const SETTLE_SECONDS: u32 = 2;
 
@@ -40,6 +43,7 @@ pub(super) struct VideoBudget {
     /// What got through at the last cut.
     ceiling: f32,
     baseline_rtt: Option<Duration>,
+    last_delay: Duration,
     settle_seconds: u32,
     calm_seconds: u32,
 }
@@ -49,34 +53,44 @@ impl VideoBudget {
     pub(super) fn measure(&mut self, loss: Option<f32>, rtt: Option<Duration>) -> bool {
         let sent = 8.0 * std::mem::take(&mut self.forwarded_bytes) as f32;
         let (loss, floor) = (loss.unwrap_or(0.0), self.floor as f32);
-        let is_congested = self.queue_delay(rtt) >= QUEUE_DELAY_CONGESTED || loss >= LOSS_CONGESTED;
+        let (delay, growth) = self.queue_delay(rtt);
+        let is_congested = delay >= QUEUE_DELAY_CONGESTED || loss >= LOSS_CONGESTED;
         self.calm_seconds = if is_congested { 0 } else { self.calm_seconds.saturating_add(1) };
-        if self.settle_seconds > 0 {
-            self.settle_seconds -= 1;
-            return true;
-        }
-        if self.floor == 0 {
-            return false;
-        }
-        if is_congested && self.limit.is_none_or(|limit| limit > floor) {
-            self.ceiling = (sent * (1.0 - loss)).min(self.limit.unwrap_or(UNLIMITED));
+        let is_settling = self.settle_seconds > 0;
+        self.settle_seconds = self.settle_seconds.saturating_sub(1);
+        // The first cut may rest on a second that was congested only at its end.
+        let is_worsening = loss >= LOSS_CONGESTED || growth >= QUEUE_DELAY_CONGESTED.as_secs_f32();
+        let can_cut = self.floor > 0 && self.limit.is_none_or(|limit| limit > floor);
+        if can_cut && is_congested && (is_worsening || !is_settling) {
+            // What was neither lost nor added to the queue.
+            let delivered = sent * (1.0 - loss) * (1.0 - growth.clamp(0.0, QUEUED_SHARE_MAX));
+            let highest = if is_settling { self.ceiling } else { self.limit.unwrap_or(UNLIMITED) };
+            self.ceiling = delivered.min(highest);
             self.limit = Some((CUT * self.ceiling).max(floor));
-            self.settle_seconds = SETTLE_SECONDS;
+            if !is_settling {
+                self.settle_seconds = SETTLE_SECONDS;
+            }
             return true;
+        }
+        if is_settling || self.floor == 0 {
+            return is_settling;
         }
         if let Some(limit) = self.limit.filter(|_| self.calm_seconds >= CALM_SECONDS) {
-            let is_near = (0.75 * self.ceiling..1.1 * self.ceiling).contains(&limit);
+            let is_near = (0.75 * self.ceiling..1.3 * self.ceiling).contains(&limit);
             let grown = limit * GROWTH[usize::from(!is_near)];
             self.limit = (grown < UNLIMITED).then_some(grown);
         }
         false
     }
 
-    fn queue_delay(&mut self, rtt: Option<Duration>) -> Duration {
-        let Some(rtt) = rtt else { return Duration::ZERO };
+    /// The delay above the usual round-trip time, and by how many seconds it has grown.
+    fn queue_delay(&mut self, rtt: Option<Duration>) -> (Duration, f32) {
+        let Some(rtt) = rtt else { return (Duration::ZERO, 0.0) };
         let baseline = self.baseline_rtt.map_or(rtt, |last| rtt.min(last + BASELINE_DRIFT));
         self.baseline_rtt = Some(baseline);
-        rtt.saturating_sub(baseline)
+        let delay = rtt.saturating_sub(baseline);
+        let last = std::mem::replace(&mut self.last_delay, delay);
+        (delay, delay.as_secs_f32() - last.as_secs_f32())
     }
 
     /// The rate for one of the viewer's videos, whose own floor is `floor`; `None` if it is not
@@ -120,8 +134,23 @@ mod tests {
         assert!(run(&mut budget, 5_000_000, 10).iter().all(|(rate, _)| *rate == CAMERA));
         let slow = run(&mut budget, 350_000, 120);
         assert!(slow[2..].iter().all(|(rate, loss)| *rate > 200_000 && *loss < 0.05), "{slow:?}");
-        run(&mut budget, 5_000_000, 60);
+        run(&mut budget, 5_000_000, 90);
         assert_eq!(budget.share(FLOOR), None);
+    }
+
+    #[test]
+    fn a_growing_queue_or_continued_loss_corrects_the_first_cut_at_once() {
+        for (loss, rtt_ms) in [(0.0, 820), (0.5, 320)] {
+            let mut budget = VideoBudget { floor: FLOOR, ..VideoBudget::default() };
+            let mut second = |loss, rtt_ms| {
+                budget.forwarded_bytes = CAMERA as usize / 8;
+                budget.measure(Some(loss), Some(Duration::from_millis(rtt_ms)));
+                budget.share(FLOOR).unwrap_or(CAMERA)
+            };
+            assert_eq!(second(0.0, 20), CAMERA);
+            assert!((400_000..500_000).contains(&second(0.0, 320)));
+            assert!((300_000..330_000).contains(&second(loss, rtt_ms)));
+        }
     }
 
     #[test]
