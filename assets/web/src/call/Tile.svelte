@@ -25,7 +25,9 @@
 </script>
 
 <li class:large class:speaks={speaks && !large} data-person={participant.person_id}>
-  {#if video}<Video source={video} mirrored={isOwn} />{:else}<Avatar name={display_name} />{/if}
+  <!-- The initials show until the video's first frame covers them. -->
+  <Avatar name={display_name} />
+  {#if video}<Video source={video} mirrored={isOwn} />{/if}
   <p class="name">
     {#if !microphone}<MicOff /><span class="hidden-text">{s.muted}</span>{/if}
     <bdi>{isOwn ? s.you : display_name}</bdi>
