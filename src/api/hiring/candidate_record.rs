@@ -18,7 +18,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_store::Fault;
-use greenroom_store::query::chat_and_code::ChatAndCode;
+use greenroom_store::query::chat_and_code::{ChatAndCode, ChatLine, FinalCode, NamedRun};
 use greenroom_store::query::conversation::{ConversationLine, ConversationNote};
 use greenroom_store::query::guest_request::StoredContest;
 use greenroom_store::query::interview::StoredAnswer;
@@ -96,8 +96,15 @@ pub(crate) struct RecordInterview {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     transcript: Option<Vec<ConversationLine>>,
-    #[serde(flatten)]
-    written: ChatAndCode,
+    /// The chat, oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    chat: Vec<ChatLine>,
+    /// The final code of each question.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    code: Vec<FinalCode>,
+    /// The runs, oldest first, as the members' browsers reported them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    runs: Vec<NamedRun>,
 }
 
 /// The kit version that an interview used.
@@ -231,7 +238,9 @@ fn interview(
         contested: None,
         notes: None,
         transcript: None,
-        written: ChatAndCode::default(),
+        chat: Vec::new(),
+        code: Vec::new(),
+        runs: Vec::new(),
     };
     if !view.open {
         return Ok(Some(view));
@@ -268,7 +277,8 @@ fn interview(
     view.answers = Some(query::interview::answers(db, id)?.into_iter().map(answer).collect());
     view.contested =
         Some(query::guest_request::contests(db, id, None)?.into_iter().map(contest).collect());
-    view.written = query::chat_and_code::of(db, id)?;
+    ChatAndCode { chat: view.chat, code: view.code, runs: view.runs } =
+        query::chat_and_code::of(db, id)?;
     let conversation = query::conversation::of(db, id)?;
     (view.notes, view.transcript) = (Some(conversation.notes), Some(conversation.transcript));
     Ok(Some(view))

@@ -42,10 +42,14 @@ async fn every_kit_opens_and_closes_as_an_interview_does_and_has_search_words() 
         let practice =
             Practice::styled(&api, json!({"style": "coached", "kit_id": kit["id"]})).await;
         let mut asked = questions(&practice);
-        assert_opens_and_closes(&asked);
+        // Programming problems take long, and are practised without the common questions.
+        let count = if kit["id"] == "coding" { 3 } else { 8 };
+        if count == 8 {
+            assert_opens_and_closes(&asked);
+        }
         asked.sort();
         asked.dedup();
-        assert_eq!((asked.len(), &kit["questions"]), (8, &json!(8)), "{}", kit["id"]);
+        assert_eq!((asked.len(), &kit["questions"]), (count, &json!(count)), "{}", kit["id"]);
         assert!(kit["keywords"].as_array().unwrap().len() > 5, "{}", kit["id"]);
     }
     for body in [json!({"style": "mock"}), json!({"style": "mock", "kit_id": "none"})] {

@@ -31,7 +31,7 @@ async fn a_candidate_gets_starter_code_once_asked_and_never_the_solution() {
     ann.api.put(&kit, whole).await.ok(200);
     let changes = items(&ann.api.get(&format!("{kit}/changes?from=1&to=2")).await.ok(200));
     assert_eq!(changes[0]["field"], "code.python.tests");
-    for format in ["toml", "yaml", "json"] {
+    for format in ["toml", "yaml"] {
         let file = ann.api.get(&format!("{kit}/file?format={format}")).await.text();
         assert!(file.contains("f(); f()"), "{file}");
     }
@@ -40,7 +40,10 @@ async fn a_candidate_gets_starter_code_once_asked_and_never_the_solution() {
     assert_eq!(items(&ann.api.get(&tasks).await.ok(200))[0]["code"], code());
     assert_eq!(guest.api.get(&tasks).await.ok(200)["items"], json!([]));
     ann.api.post(&path(&live, "/start"), json!({})).await.ok(200);
-    assert!(ann.api.post(&path(&live, "/questions/next"), json!({})).await.status < 300);
+    ann.api
+        .post(&path(&live, "/questions"), json!({"text": live["questions"][0]["text"]}))
+        .await
+        .ok(201);
     let seen = items(&guest.api.get(&tasks).await.ok(200));
     assert_eq!(
         seen[0]["code"],

@@ -322,9 +322,8 @@ async fn write_footprint(org: &Org, case: &Case) -> Vec<Value> {
 /// Waits for the background work that a request starts.
 async fn settled(case: &Case) {
     if let Some((interview, "finish" | "held")) = case.path.rsplit_once('/') {
-        let report = format!("{interview}/report");
-        until("the report", async || (case.api.get(&report).await.status == 200).then_some(()))
-            .await;
+        let is_ready = async || case.api.get(interview).await.ok(200)["report_ready"] == true;
+        until("the report", async || is_ready().await.then_some(())).await;
     }
 }
 

@@ -28,6 +28,12 @@ impl Panel {
         Panel { live, owner, candidate, observer }
     }
 
+    /// The owner asks the n-th planned question.
+    pub(crate) async fn ask(&self, n: usize) {
+        let body = json!({"text": self.live["questions"][n]["text"]});
+        self.owner.api.post(&path(&self.live, "/questions"), body).await.ok(201);
+    }
+
     /// The owner posts to a route that needs no body.
     pub(crate) async fn step(&self, rest: &str) {
         let reply = self.owner.api.post(&path(&self.live, rest), json!({})).await;
@@ -109,7 +115,7 @@ async fn each_question_keeps_its_final_code_and_runs_are_recorded() {
         let mut open = edit(code, n as u64, (0, old, code));
         open["question_id"] = json!(fixtures::question(live, n));
         socket.refused(open.clone(), "not_found").await;
-        panel.step("/questions/next").await;
+        panel.ask(n).await;
         socket.act(open).await;
     }
     let solutions = items(&panel.owner.api.get(&path(live, "/pad/solutions")).await.ok(200));

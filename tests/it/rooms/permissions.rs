@@ -12,9 +12,9 @@ use crate::org::{Person, shared};
 use crate::socket::Socket;
 
 /// In sending order. Frames that end the interview come last.
-const FRAMES: [&str; 14] = [
+const FRAMES: [&str; 17] = [
     "ping", "set", "partial", "signal", "say", "correct", "listen", "hush", "note", "ask", "skip",
-    "answer", "start", "finish",
+    "answer", "chat", "edit", "cursor", "start", "finish",
 ];
 
 /// A member with their socket.
@@ -30,6 +30,7 @@ struct Cast {
     /// The open question, if any.
     open: Option<String>,
     sent: usize,
+    pad_version: u64,
 }
 
 impl Cast {
@@ -39,7 +40,7 @@ impl Cast {
             let socket = Socket::join(&person.api, interview, None).await;
             participants.push(Participant { name, id: person.id, socket });
         }
-        Cast { participants, open: None, sent: 0 }
+        Cast { participants, open: None, sent: 0, pad_version: 0 }
     }
 
     /// The frames that each member received since the last call, except presence. The sender is
@@ -73,7 +74,9 @@ impl Cast {
             "listen" => json!({"type": "listen", "id": id, "sample_rate": 16_000}),
             "hush" => bare("hush", &id),
             "note" => json!({"type": "note", "id": id, "text": "A shelf."}),
-            "ask" => json!({"type": "ask", "id": id, "text": "Which shelf?"}),
+            "ask" | "chat" => json!({"type": frame, "id": id, "text": "Which shelf?"}),
+            "edit" => super::code_pad::edit(&id, self.pad_version, (0, 0, "shelf")),
+            "cursor" => json!({"type": "cursor", "version": 0, "anchor": 0, "head": 0}),
             "skip" => json!({"type": "skip", "id": id, "question_id": open}),
             "answer" => answer(&id, &open, fixtures::ANSWER),
             "start" | "finish" => bare(frame, &id),
@@ -87,6 +90,7 @@ impl Cast {
             let what = format!("what came of {frame}");
             let reply = participant.socket.find(what, |f| f["id"] == id.as_str()).await;
             refused = (reply["type"] == "refused").then(|| text(&reply["code"]));
+            self.pad_version = reply["version"].as_u64().unwrap_or(self.pad_version);
         }
         if frame == "finish" && refused.is_none() {
             return "ok".to_owned();

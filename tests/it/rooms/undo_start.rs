@@ -14,7 +14,7 @@ async fn a_start_can_be_undone_until_the_candidate_speaks() {
     let (start, owner) = (path(&panel.live, "/start"), &panel.owner.api);
     owner.delete(&start).await.refused(409, "conflict.state");
     panel.step("/start").await;
-    panel.step("/questions/next").await;
+    panel.ask(0).await;
     let mut socket = Socket::join(&panel.candidate.api, &panel.live, None).await;
     panel.candidate.api.delete(&start).await.refused(403, "access.denied");
     let undone = owner.delete(&start).await.ok(200);
@@ -23,7 +23,7 @@ async fn a_start_can_be_undone_until_the_candidate_speaks() {
     socket.refused(say("1", "Hello?"), "conflict.state").await;
 
     panel.step("/start").await;
-    panel.step("/questions/next").await;
+    panel.ask(0).await;
     assert_eq!(socket.wait_event("question.asked").await["data"]["text"], "Sum a list.");
     socket.act(say("2", "Hello.")).await;
     owner.delete(&start).await.refused(409, "conflict.state");
