@@ -27,7 +27,7 @@ function change({ sync }: Member, changes: Change[]): void {
   sync.edit(toChangeSet(changes, sync.doc.length));
 }
 
-test('three random typists converge despite lost replies, reloads and a killed leader', async () => {
+test('three random typists converge with lost replies, reloads and a killed leader', async () => {
   const totals = { lost: 0, resent: 0, acknowledged: 0 };
   for (let seed = 1; seed <= RUNS; seed += 1) {
     const random = seeded(seed);
@@ -180,7 +180,8 @@ test('a cursor is moved through later edits and unsaved text', async () => {
 });
 
 test('no change splits a surrogate pair', () => {
-  const repaired = (changes: Change[]) => toList(wellFormed(toChangeSet(changes, 3), toText('a😀')));
+  const doc = toText('a😀');
+  const repaired = (changes: Change[]) => toList(wellFormed(toChangeSet(changes, 3), doc));
   assert.deepEqual(repaired([[2, 3, '\ude01']]), [[1, 3, '😁']]);
   assert.deepEqual(repaired([[0, 0, '\ud83d']]), [[0, 0, '\uFFFD']]);
   assert.deepEqual(difference('\u{1F600}', '\u{1FA00}'), [[0, 2, '\u{1FA00}']]);

@@ -29,7 +29,9 @@
   const SAVED_DELAY_MS = 700;
 
   let shownState = $state<SaveState | null>(null);
-  const offered = $derived([...new Set([...LANGUAGES.keys(), ...Object.keys(task ?? {}), language])]);
+  const offered = $derived([
+    ...new Set([...LANGUAGES.keys(), ...Object.keys(task ?? {}), language]),
+  ]);
   const groups = $derived([
     { label: padText.runnable, languages: offered.filter(canRun) },
     { label: padText.notRunnable, languages: offered.filter((one) => !canRun(one)) },

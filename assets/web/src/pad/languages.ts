@@ -33,7 +33,10 @@ export const LANGUAGES: ReadonlyMap<string, Language> = new Map(
     sql: {
       name: 'SQL',
       indent: TWO,
-      load: () => import('@codemirror/lang-sql').then(({ sql, SQLite }) => sql({ dialect: SQLite })),
+      async load() {
+        const { sql, SQLite } = await import('@codemirror/lang-sql');
+        return sql({ dialect: SQLite });
+      },
     },
     c: { name: 'C', indent: FOUR, load: cpp },
     cpp: { name: 'C++', indent: FOUR, load: cpp },
