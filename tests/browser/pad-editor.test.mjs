@@ -30,13 +30,13 @@ before(async () => {
   const position = await code.createPosition(server, server.url, ['Ilse Brandt']);
   const id = await position.schedule();
   path = `/interviews/${id}`;
-  const { url } = await position.api('POST', `${path}/members/${position.candidate.id}/link`, {});
+  const guest = await position.api('POST', `${path}/members/${position.candidate.id}/link`, {});
   [ilse, ada] = [await browser.person(), await browser.person()];
   Object.assign(pages, { ilse, ada });
   await ilse.goto(`${server.url}/rooms/${id}`);
   await code.signIn(ilse, position.staff[0].email);
   api = await code.apiAs(server.url, position.staff[0]);
-  await ada.goto(url);
+  await code.enterAsGuest(ada, guest.invite_url);
   for (const page of [ilse, ada]) await room.join(page);
   await room.start(ilse);
 });
@@ -54,6 +54,9 @@ step('a question opens its starter code, and both type in it', async () => {
   await button(ilse, 'Solution').waitFor();
   assert.equal(await button(ada, 'Solution').count(), 0);
 
+  await code.editor(ilse).press('ControlOrMeta+a');
+  await ilse.keyboard.type('typed over');
+  await code.shows(ada, 'typed over');
   await code.write(ada, SOLUTION.replaceAll('\n', '\r\n'));
   await code.shows(ilse, 'prices.some');
   await code.editor(ilse).press('ControlOrMeta+Home');
@@ -109,7 +112,7 @@ step('the next question keeps the code, and the review replays it', async () => 
   await code.shows(ada, (await stored()).text);
   await room.endForEveryone(ilse);
   await button(ilse, 'Transcript and code').click();
-  await ilse.getByRole('radio', { name: 'Code' }).check();
+  await ilse.getByRole('radio', { name: 'Code', exact: true }).check();
   const first = ilse.getByRole('article').filter({ hasText: 'gift card' });
   const shown = () => code.codeIn(first.getByRole('textbox'));
   await first.getByText('// offline').waitFor();

@@ -53,6 +53,11 @@ export async function signIn(page, email) {
   await button(page, 'Sign in').click();
 }
 
+export async function enterAsGuest(page, link) {
+  await page.goto(link);
+  await button(page, 'Go to the interview').click();
+}
+
 // Sets up the server and a position with the coding kit. `schedule` creates its interview.
 export async function createPosition(server, url, interviewerNames) {
   const account = (name) => {
@@ -72,7 +77,7 @@ export async function createPosition(server, url, interviewerNames) {
   const opening = { title: 'Backend engineer', kit_id: 'coding', rounds };
   const position = `/positions/${(await api('POST', '/positions', opening)).id}`;
   const candidate = { name: 'Ada Testwell', email: 'ada@example.org' };
-  const candidates = [{ email: candidate.email, display_name: candidate.name }];
+  const candidates = [{ email: candidate.email, name: candidate.name }];
   await api('POST', `${position}/candidates`, { candidates });
   candidate.id = (await api('GET', position)).people[0].person_id;
 

@@ -4,7 +4,7 @@
 // It is not part of `npm test`. It needs Firefox (`FIREFOX_BIN`), which it drives over WebDriver
 // BiDi. Screenshots go to `shots/technical-*.png`.
 //
-//   GREENROOM_BIN=... node --test-reporter=spec technical-interview.mjs
+//   GREENROOM_BIN=... node --experimental-websocket --test-reporter=spec technical-interview.mjs
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -13,20 +13,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
-import { firefox } from 'playwright-core';
 import { Browser, resize } from './browser.mjs';
-import { fakeDevices, inPhase, tile, until } from './call.mjs';
+import { fakeDevices, inPhase, until } from './call.mjs';
 import { button, link, story, submitScorecard } from './hiring.mjs';
 import { Cluster } from './pad-cluster.mjs';
 import * as code from './pad-steps.mjs';
 import * as room from './room-steps.mjs';
+import { Firefox } from './technical-interview-firefox.mjs';
 
-const FIREFOX_PREFERENCES = {
-  'media.navigator.streams.fake': true,
-  'media.navigator.permission.disabled': true,
-  'media.autoplay.default': 0,
-  'media.peerconnection.ice.loopback': true,
-};
+const EDITOR = '[aria-label="Code pad"] .editor .host';
 const SOLUTION = `def can_spend(prices: list[int], value: int) -> bool:
     seen = set()
     for price in prices:
@@ -56,16 +51,14 @@ const smtp = createServer((socket) => {
 const browsers = [];
 const pages = {};
 const step = story(pages);
-const firefoxErrors = [];
+const ada = new Firefox();
 let cluster;
 let position;
 let path;
 let api;
 let ilse;
 let mei;
-let ada;
 
-const everyone = (act) => Promise.all([ilse, mei, ada].map(act));
 const shot = (page, name) =>
   page.screenshot({ path: new URL(`./shots/technical-${name}.png`, import.meta.url).pathname });
 
@@ -83,43 +76,50 @@ async function openChromium(colour) {
   return page;
 }
 
-async function openFirefox() {
-  const browser = await firefox.launch({
-    channel: 'moz-firefox',
-    executablePath: process.env.FIREFOX_BIN ?? '/usr/bin/firefox-esr',
-    firefoxUserPrefs: FIREFOX_PREFERENCES,
-  });
-  browsers.push(browser);
-  const page = await browser.newPage({ viewport: code.LAPTOP });
-  page.setDefaultTimeout(120_000);
-  page.on('pageerror', (error) => firefoxErrors.push(String(error)));
-  return page;
-}
-
 // Waits until the page has played further video frames of this person.
-async function seesVideo(page, person) {
-  const video = tile(page, person).locator('video');
-  const frames = () => video.evaluate((one) => one.getVideoPlaybackQuality().totalVideoFrames);
-  let last = await frames();
-  await until(`video of ${person.name}`, async () => last < (last = await frames()));
+async function seesVideo(page, { id, name }) {
+  const frames = (person) =>
+    document.querySelector(`[data-person="${person}"] video`)?.mozPaintedFrames ??
+    document.querySelector(`[data-person="${person}"] video`)?.webkitDecodedFrameCount;
+  let last = await page.evaluate(frames, id);
+  await until(`video of ${name}`, async () => last < (last = await page.evaluate(frames, id)));
 }
 
 async function callWorks() {
-  await everyone((page) => inPhase(page, 'connected'));
-  await Promise.all([
-    seesVideo(ilse, position.candidate),
-    seesVideo(mei, position.candidate),
-    ...position.staff.map((person) => seesVideo(ada, person)),
-  ]);
+  for (const page of [ilse, mei]) await inPhase(page, 'connected');
+  await ada.waitFor('[data-call="connected"]');
+  for (const page of [ilse, mei]) await seesVideo(page, position.candidate);
+  for (const person of position.staff) await seesVideo(ada, person);
+}
+
+async function everyoneSees(part) {
+  for (const page of [ilse, mei]) await code.shows(page, part);
+  const read = (host) => {
+    const lines = document.querySelector(host)?.shadowRoot.querySelectorAll('.cm-line') ?? [];
+    return [...lines].map((line) => line.textContent).join('\n');
+  };
+  await until(`${part} in Firefox`, async () => (await ada.evaluate(read, EDITOR)).includes(part));
+}
+
+async function pasteInFirefox(source) {
+  await ada.click(EDITOR);
+  await ada.press('Control', 'a');
+  const paste = (host, text) => {
+    const event = new Event('paste', { bubbles: true, cancelable: true });
+    event.clipboardData = { getData: () => text };
+    document.querySelector(host).shadowRoot.querySelector('.cm-content').dispatchEvent(event);
+  };
+  await ada.evaluate(paste, EDITOR, source);
 }
 
 // The candidate runs code in Firefox and an interviewer runs it in Chromium. The third sees both.
 async function bothRun(source, outcome, output = /(?:)/) {
-  await code.write(ada, source);
-  await code.shows(ilse, source);
-  for (const [page, name] of [[ada, 'Ada Testwell'], [ilse, 'Ilse Brandt']]) {
-    await code.run(page);
-    await code.results(mei).getByText(`Run by ${name}`).waitFor();
+  await pasteInFirefox(source);
+  await everyoneSees(source);
+  for (const name of ['Ada Testwell', 'Ilse Brandt']) {
+    if (name === 'Ilse Brandt') await button(ilse, 'Run').click();
+    else await ada.click('button', 'Run');
+    await code.results(mei).getByText(`Run by ${name}`).waitFor({ timeout: 180_000 });
     await code.results(mei).getByText(outcome).waitFor();
     assert.match(await code.results(mei).getByRole('group').innerText(), output);
   }
@@ -137,22 +137,24 @@ before(async () => {
   await cluster.grow();
   path = `/interviews/${await position.schedule()}`;
   api = await code.apiAs(cluster.url, position.staff[0]);
-  [ilse, mei, ada] = [await openChromium(0), await openChromium(1), await openFirefox()];
+  [ilse, mei] = [await openChromium(0), await openChromium(1)];
+  await ada.open(mkdtempSync(join(folder, 'firefox-')), code.LAPTOP);
   Object.assign(pages, { ilse, mei, ada });
 });
 
 after(async () => {
-  for (const browser of browsers) await browser.close();
+  for (const browser of [ada, ...browsers]) await browser.close();
   await cluster?.remove();
   smtp.close();
-  rmSync(folder, { recursive: true });
+  rmSync(folder, { recursive: true, maxRetries: 5 });
 });
 
 step('everyone follows their emailed link and joins the call', async () => {
   await ada.goto(await emailedLink(position.candidate));
-  await room.inLobby(ada);
+  await ada.click('button', 'Go to the interview');
+  await ada.waitFor('[data-join]');
   await shot(ada, 'lobby');
-  await room.joinCall(ada);
+  await ada.click('button', 'Join interview');
   for (const [n, page] of [ilse, mei].entries()) {
     await page.goto(await emailedLink(position.staff[n]));
     await code.signIn(page, position.staff[n].email);
@@ -164,7 +166,7 @@ step('everyone follows their emailed link and joins the call', async () => {
 
 step('the candidate solves the first problem in Python', async () => {
   await room.nextQuestion(ilse);
-  await everyone((page) => code.shows(page, 'def can_spend'));
+  await everyoneSees('def can_spend');
   await bothRun(SOLUTION, '5 of 5 example tests passed', /^True/);
   await room.writeNote(mei, NOTE);
   await shot(mei, 'interviewer');
@@ -175,15 +177,16 @@ step('no keystroke is lost when the leader is killed while two people type', asy
   const answer = '# Each price is looked up once, so the time is linear.';
   const question = '# How does the running time grow with the prices?\n';
   const leader = await cluster.leader();
-  await code.editor(ada).press('ControlOrMeta+End');
+  await ada.click(EDITOR);
+  await ada.press('Control', 'End');
   await code.editor(mei).press('ControlOrMeta+Home');
   await Promise.all([
-    ada.keyboard.type(answer, { delay: 150 }),
+    ada.type(answer, 150),
     mei.keyboard.type(question, { delay: 150 }),
     code.shows(ilse, '# Each price').then(() => cluster.kill(leader)),
   ]);
   const expected = question + SOLUTION + answer;
-  await everyone((page) => code.shows(page, expected));
+  await everyoneSees(expected);
   assert.equal((await api('GET', `${path}/pad`)).text, expected);
   await code.cursorOf(ilse, 'Ada Testwell').waitFor();
   await callWorks();
@@ -192,7 +195,7 @@ step('no keystroke is lost when the leader is killed while two people type', asy
 
 step('an endless loop, a memory bomb and a request to the API end only their run', async () => {
   await room.nextQuestion(ilse);
-  await everyone((page) => code.shows(page, 'def is_balanced'));
+  await everyoneSees('def is_balanced');
   const me = `${cluster.url}/api/v1/me`;
   await bothRun('while True:\n    pass', 'Stopped at the time limit');
   await bothRun('a = []\nwhile True:\n    a.append(bytearray(10**7))', 'Stopped at the memory');
@@ -200,7 +203,7 @@ step('an endless loop, a memory bomb and a request to the API end only their run
   await bothRun(request, 'Ended with an error', /Error/);
   console.log(await code.results(mei).innerText());
 
-  await code.chooseLanguage(ada, 'JavaScript');
+  await code.chooseLanguage(ilse, 'JavaScript');
   await bothRun('for (;;);', 'Stopped at the time limit');
   await bothRun('const a = [];\nfor (;;) a.push(new Array(1e6).fill(1));', 'Stopped at the memory');
   await bothRun(`fetch("${me}").then(console.log);`, 'Ended with an error', /fetch.* not defined/);
@@ -222,12 +225,12 @@ step('both interviewers submit a scorecard, and the debrief has the code', async
   }
   await link(mei, 'Go to the debrief').click();
   await mei.getByText(NOTE).first().waitFor();
-  await mei.getByRole('radio', { name: 'Code' }).check();
+  await mei.getByRole('radio', { name: 'Code', exact: true }).check();
   const first = mei.getByRole('article').filter({ hasText: 'gift card' });
   await first.getByText('so the time is linear').waitFor();
   await button(first, 'Run again').click();
   await first.getByText('Run in your browser').getByText('5 of 5').waitFor({ timeout: 180_000 });
   await shot(mei, 'debrief');
   await shot(ada, 'end');
-  assert.deepEqual([...firefoxErrors, ...browsers.flatMap((one) => one.trouble ?? [])], []);
+  assert.deepEqual([...ada.errors, ...browsers.flatMap((one) => one.trouble)], []);
 });

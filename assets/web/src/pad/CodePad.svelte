@@ -218,7 +218,8 @@
     width: 100%;
     min-width: 0;
     height: 100%;
-    min-height: 14rem;
+    min-height: 8rem;
+    container: pad / size;
     border-radius: var(--round-big);
     background: var(--card);
     color: var(--ink);
@@ -246,6 +247,10 @@
     visibility: hidden;
   }
   @media (any-hover: hover) {
+    /* The hint covers no code. */
+    .editor:has(.hint) .host {
+      inset-block-end: 1.375rem;
+    }
     .editor:focus-within .hint {
       visibility: visible;
     }

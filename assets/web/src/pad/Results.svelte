@@ -162,6 +162,16 @@
     overflow: auto;
     outline-offset: -2px;
   }
+  /* Above an open side panel on a phone there is room for the code and one line about its run. */
+  @container pad (max-height: 14rem) and (max-width: 30rem) {
+    section {
+      min-height: 0;
+    }
+    button,
+    .body {
+      display: none;
+    }
+  }
   .code {
     padding: 0 var(--s1) var(--s2);
   }

@@ -24,7 +24,8 @@ const editing: Extension = [
   closeBrackets(),
   indentOnInput(),
   bracketMatching(),
-  EditorView.clipboardInputFilter.of((text) => text.replace(/\r\n?/g, LINE_SEPARATOR)),
+  EditorView.clipboardInputFilter.of(withLineFeeds),
+  EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
   keymap.of([
     { key: 'Escape', run: allowLeaving },
     { key: 'Tab', run: indent, shift: indentLess },
@@ -106,6 +107,25 @@ export class Editor {
     this.language = '';
     this.view.destroy();
   }
+}
+
+/** Chromium would copy the selection's colour to a `style` attribute, which the CSP forbids. */
+function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): boolean {
+  const { from, to, empty } = view.state.selection.main;
+  if (inputType !== 'insertText' || !data || empty) return false;
+  const text = withLineFeeds(data);
+  const insert = () =>
+    view.state.update(view.state.replaceSelection(text), {
+      userEvent: 'input.type',
+      scrollIntoView: true,
+    });
+  const handlers = view.state.facet(EditorView.inputHandler);
+  if (!handlers.some((handle) => handle(view, from, to, text, insert))) view.dispatch(insert());
+  return true;
+}
+
+function withLineFeeds(text: string): string {
+  return text.replace(/\r\n?/g, LINE_SEPARATOR);
 }
 
 function allowLeaving(view: EditorView): boolean {
