@@ -63,7 +63,8 @@ const shot = (page, name) =>
   page.screenshot({ path: new URL(`./shots/technical-${name}.png`, import.meta.url).pathname });
 
 async function emailedLink({ email }) {
-  const isInvitation = (text) => text.includes(`<${email}>`) && text.includes('METHOD:REQUEST');
+  const recipient = new RegExp(`^To: .*${email}`, 'm');
+  const isInvitation = (text) => recipient.test(text) && text.includes('METHOD:REQUEST');
   const invitation = await until(`the invitation to ${email}`, () => emails.find(isInvitation));
   return new RegExp(`${cluster.url}/\\S+`).exec(invitation)[0];
 }
