@@ -22,12 +22,11 @@ const RUNTIME_BYTES_MAX: [(&str, u64); 3] =
 /// The sandboxed page that runs code. Its own policy allows one inline script, by its hash.
 const RUNNER: &str = "assets/web/dist/runner.html";
 
-/// Components that load together, beyond a page and one part. A lobby prefetches the interview's
-/// screen, the console prefetches the scorecard, and the navigation counts tasks.
-const LOADED_TOGETHER: [&[&str]; 4] = [
-    &["Room", "Welcome", "During", "CallEntry"],
-    &["Room", "Panel", "Console", "CallEntry"],
-    &["Room", "Console", "Scorecard", "CallEntry"],
+/// Components that load together, beyond a page and one part. A lobby may show a CV, the staff's
+/// room prefetches the scorecard, and the navigation counts tasks.
+const LOADED_TOGETHER: [&[&str]; 3] = [
+    &["Room", "CandidateRoom", "OwnCv"],
+    &["Room", "StaffRoom", "ScorecardPanel", "RoomCv"],
     &["Home", "TaskCount"],
 ];
 

@@ -13,10 +13,11 @@ const STAFF_TEXT = {
   admin: 'Erasure receipts',
   audit: 'Filter by action',
   debrief: 'Change decision',
+  guide: 'End for everyone',
   kits: 'Duplicate to edit',
   operation: 'Transfer leadership',
   positions: 'Add another round',
-  rating: 'Review and submit',
+  rating: 'Quote selected text',
   staff: 'Interviewer insights',
 };
 

@@ -107,11 +107,10 @@ async function loadAll(urls) {
 const lazyImports = ([url, { text }]) =>
   [...text.matchAll(LAZY_IMPORT)].map(([, path]) => new URL(path, url).href);
 
-// A lobby prefetches the interview's screen, and the console the scorecard.
+// A lobby may show a CV, and the staff's room prefetches the scorecard.
 const LOADED_TOGETHER = [
-  ['Room', 'Welcome', 'During', 'CallEntry'],
-  ['Room', 'Panel', 'Console', 'CallEntry'],
-  ['Room', 'Console', 'Scorecard', 'CallEntry'],
+  ['Room', 'CandidateRoom', 'OwnCv'],
+  ['Room', 'StaffRoom', 'ScorecardPanel', 'RoomCv'],
   ['Home', 'TaskCount'],
 ];
 // The code editor loads after the page, and tests/architecture/web.rs holds it to its own limit.
