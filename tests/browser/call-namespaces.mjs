@@ -1,8 +1,9 @@
 // A private network for the call benchmarks: the servers on a bridge, and each browser in a
 // network namespace of its own, with a firewall and a line that can be slowed.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 
 export const run = (line, input) => execFileSync('sh', ['-ec', line], { input, encoding: 'utf8' });
@@ -39,6 +40,18 @@ export class Network {
     const script = `#!/bin/sh\nexec ip netns exec browser${n} ${program} "$@"\n`;
     writeFileSync(path, script, { mode: 0o755 });
     return path;
+  }
+
+  // Returns a server that forwards a loopback port to the same port in a browser's namespace.
+  forward(n, port) {
+    const script = `process.stdin.pipe(net.connect(${port}, '127.0.0.1')).pipe(process.stdout)`;
+    const words = ['netns', 'exec', `browser${n}`, process.execPath, '-e', script];
+    return createServer((socket) => {
+      const child = spawn('ip', words, { stdio: ['pipe', 'pipe', 'ignore'] });
+      socket.pipe(child.stdin).on('error', () => socket.destroy());
+      child.stdout.pipe(socket).on('close', () => child.kill());
+      socket.on('error', () => child.kill());
+    }).listen(port, '127.0.0.1');
   }
 
   // Replaces the firewall rule of a browser. It applies in both directions, where packets arrive:

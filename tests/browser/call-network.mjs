@@ -22,6 +22,8 @@ import { Server } from './server.mjs';
 
 const CHROMIUM = process.env.CHROMIUM_BIN ?? '/usr/bin/chromium';
 const FIREFOX = process.env.FIREFOX_BIN ?? '/usr/bin/firefox-esr';
+// It is free, because the namespaces are new.
+const CONTROL_PORT = 9222;
 const ONLY_HTTPS = 'tcp sport 443 accept; tcp dport 443 accept; drop';
 const [INTERVIEWER, CANDIDATE] = [0, 1];
 // One-second samples of the slow line, and the frames in one that count as moving.
@@ -59,18 +61,21 @@ function openChromium(origin, n, more = []) {
 
 // `n` is the namespace; without it Firefox runs on the server's machine.
 async function openFirefox(origin, n) {
+  // Playwright controls Firefox through a loopback port, which it passes as the first argument.
+  const command = `sh -c 'shift; exec ${FIREFOX} --remote-debugging-port=${CONTROL_PORT} "$@"' sh`;
+  const relay = n === undefined ? null : network.forward(n, CONTROL_PORT).unref();
   const program = await firefox.launch({
     channel: 'moz-firefox',
-    executablePath: n === undefined ? FIREFOX : network.launcher(folder, n, FIREFOX),
+    executablePath: relay ? network.launcher(folder, n, command) : FIREFOX,
     firefoxUserPrefs: {
       'media.navigator.streams.fake': true,
       'media.navigator.permission.disabled': true,
-      // Playwright changes this from Firefox's default.
-      'media.peerconnection.ice.loopback': false,
     },
   });
-  const person = () => program.newPage({ ignoreHTTPSErrors: true });
-  return { origin, person, close: () => program.close() };
+  // Firefox lacks the command that emulates these.
+  const media = { colorScheme: null, reducedMotion: null, forcedColors: null, contrast: null };
+  const person = () => program.newPage({ ...media, ignoreHTTPSErrors: true });
+  return { origin, person, close: () => program.close().finally(() => relay?.close()) };
 }
 
 // Starts a server on port 443 with an interview, in whose call the interviewer waits.
