@@ -21,6 +21,7 @@ import { Browser } from './browser.mjs';
 import { Network } from './call-namespaces.mjs';
 import { microphones, speak } from './call-speech.mjs';
 import * as call from './call.mjs';
+import { agree, joinCall, openTab } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const network = new Network('10.77.0');
@@ -68,11 +69,12 @@ async function openBrowser(n) {
 before(async () => {
   network.create(3);
   await nodes[0].start();
-  interview = await call.createInterview(nodes[0], plain(nodes[0]), [
+  const members = [
     ['Ines Duarte', 'interviewer'],
     ['Sam Okafor', 'candidate'],
     ['Noor Haddad', 'observer'],
-  ]);
+  ];
+  interview = await call.createInterview(nodes[0], plain(nodes[0]), members, null);
   for (const node of nodes.slice(1)) {
     const token = greenroom(nodes[0], 'cluster', 'token');
     greenroom(node, 'cluster', 'join', plain(nodes[0]), '--token', token);
@@ -113,23 +115,21 @@ async function measure(context, protocols) {
 }
 
 test('everyone sees and hears the others', async (context) => {
-  for (const page of pages) await call.button(page, 'Open call').click();
+  await agree(pages[1]);
+  for (const page of pages.slice(0, 2)) {
+    await call.button(page, 'Mute').waitFor();
+    await page.evaluate(() => (window.audio.transcribing = true));
+  }
+  await shot(1, 'lobby');
+  for (const page of pages) await joinCall(page);
+  await Promise.all(pages.map((page) => call.inPhase(page, 'connected')));
   // An observer starts muted and without video.
   await call.button(pages[2], 'Start video').click();
   await call.button(pages[2], 'Unmute').click();
-  await call.button(pages[1], 'Stop video').waitFor();
-  await shot(1, 'lobby');
-  for (const page of pages) await call.button(page, 'Join call').click();
-  await Promise.all(pages.map((page) => call.inPhase(page, 'connected')));
-  const start = `/interviews/${interview.id}/start`;
-  await call.request(plain(nodes[1]), 'POST', start, {}, interview.people[0].token);
   await measure(context, ['udp', 'udp', 'udp']);
   await call.tile(pages[1], interview.people[2]).getByText('Observer').waitFor();
-  await call.button(pages[1], 'I agree').click();
   for (const page of pages.slice(0, 2)) {
-    await page.evaluate(() => (window.audio.transcribing = true));
-    await call.button(page, 'Turn on transcription').click();
-    await page.locator('[data-microphone="listening"]').waitFor();
+    await call.until('transcription', async () => (await page.title()).startsWith('Microphone on'));
   }
   await call.button(pages[1], 'Captions').click();
   await say(SCRIPT.clear);
@@ -216,6 +216,7 @@ test('the transcript has each sentence once, under the right name', async (conte
   });
   const speaker = ({ by }) => interview.people.findIndex(({ id }) => id === by);
   for (const line of lines) context.diagnostic(`${speaker(line)}: ${line.data.text}`);
+  await openTab(pages[0], 'Transcript');
   await shot(0, 'transcript');
   assert.equal(await pages[0].getByRole('button', { name: /^\d+ new/ }).count(), 0, 'it follows');
   const script = Object.values(SCRIPT);

@@ -72,9 +72,12 @@ async function openFirefox(origin, n) {
       'media.navigator.permission.disabled': true,
     },
   });
-  // Firefox lacks the command that emulates these.
-  const media = { colorScheme: null, reducedMotion: null, forcedColors: null, contrast: null };
-  const person = () => program.newPage({ ...media, ignoreHTTPSErrors: true });
+  // Playwright sends this command for every context, and Firefox ESR does not know it.
+  const session = program._connection.toImpl(program)._browserSession;
+  const send = session.send.bind(session);
+  session.send = (method, options) =>
+    method === 'emulation.setMediaFeaturesOverride' ? Promise.resolve({}) : send(method, options);
+  const person = () => program.newPage({ ignoreHTTPSErrors: true });
   return { origin, person, close: () => program.close().finally(() => relay?.close()) };
 }
 
