@@ -57,9 +57,9 @@ async fn https_status(node: &Node) -> [u8; 12] {
 }
 
 /// Waits until the metrics have all these lines, each without its `greenroom_`.
-async fn wait_for_metrics(node: &Node, lines: &[&str]) {
+async fn wait_for_metrics(org: &Org, lines: &[&str]) {
     until(&lines.join(", "), async || {
-        let page = node.api().get("/metrics").await.text();
+        let page = org.admin.api.get("/metrics").await.text();
         lines.iter().all(|line| page.contains(&format!("\ngreenroom_{line}\n"))).then_some(())
     })
     .await;
@@ -89,8 +89,8 @@ async fn the_https_port_carries_calls_beside_https_and_each_transport_is_counted
         "call_joins_total 4",
         "call_connect_failures_total 1",
     ];
-    wait_for_metrics(&org.node, &counted).await;
-    let page = org.node.api().get("/metrics").await.text();
+    wait_for_metrics(&org, &counted).await;
+    let page = org.admin.api.get("/metrics").await.text();
     assert!(!page.contains("greenroom_call_sent_bytes_total 0\n"), "{page}");
     let live = org.admin.api.get("/api/v1/admin/overview").await.ok(200)["live"].clone();
     assert_eq!((&live["calls"], &live["call_participants"]), (&json!(1), &json!(3)));
@@ -104,7 +104,7 @@ async fn the_https_port_carries_calls_beside_https_and_each_transport_is_counted
     receives(&again, 1, 21).await;
     owner.api.post(&interview.path("/cancel"), json!({})).await.ok(200);
     wait_for_bye(&other, "finished").await;
-    wait_for_metrics(&org.node, &["calls 0", "call_participants{transport=\"https\"} 0"]).await;
+    wait_for_metrics(&org, &["calls 0", "call_participants{transport=\"https\"} 0"]).await;
 }
 
 #[tokio::test]

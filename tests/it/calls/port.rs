@@ -21,7 +21,7 @@ async fn off_warning(org: &Org) -> Option<String> {
     let admin = org.admin.api.at(org.node.address());
     let overview = admin.get("/api/v1/admin/overview").await.ok(200);
     let warnings = overview["warnings"].as_array().unwrap();
-    let warning = warnings.iter().find(|warning| warning["code"] == "calls.off");
+    let warning = warnings.iter().find(|warning| warning["id"] == "calls.off");
     assert_eq!(admin.get("/api/v1/admin/features").await.ok(200)["calls"], warning.is_none());
     warning.map(Value::to_string)
 }
