@@ -12,6 +12,7 @@ import { model, Unavailable } from '../speech/model.mjs';
 import { RATE, samplesOf, scene, wav } from '../speech/sound.mjs';
 import { errors, wordsOf } from '../speech/words.mjs';
 import { Browser } from './browser.mjs';
+import * as room from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const run = promisify(execFile);
@@ -296,18 +297,25 @@ spoken('two people talk, and the transcript has both with their names', async ()
   await call('POST', `/api/v1/interviews/${id}/members`, member, Ines.token);
   const [hers, his] = [await mouth(dickens), await mouth(austen)];
   const [ines, sam] = [await inRoom(hers, 'Ines', id), await inRoom(his, 'Sam', id)];
-  await button(ines, 'Start').click();
+  for (const page of [ines, sam]) await room.join(page);
+  await room.start(ines);
 
   // Nobody can turn a microphone on before the candidate has agreed.
   const on = 'Turn on transcription';
-  await ines.locator('[data-microphone="waits"]').waitFor();
-  await button(sam, 'I agree').waitFor();
-  for (const page of [ines, sam]) assert.equal(await button(page, on).count(), 0);
-  await button(sam, 'I agree').click();
-  for (const page of [sam, ines]) {
-    await button(page, on).click();
-    await page.locator('[data-microphone="listening"]').waitFor();
+  for (const page of [ines, sam]) {
+    await page.locator('[data-transcribing="false"]').waitFor();
+    await button(page, 'More').last().click();
+    assert.equal(await button(page, on).count(), 0);
+    await page.keyboard.press('Escape');
   }
+  await room.consentBox(sam).click();
+  for (const page of [sam, ines]) {
+    await room.fromMenu(page, on);
+    await button(page, 'Pause transcription').waitFor();
+  }
+  await ines.locator('[data-transcribing="true"]').waitFor();
+  await room.openTab(ines, 'Transcript');
+  await room.fromMenu(sam, 'Show transcript');
   await Promise.all([
     comes(() => saidBy(ines, 'You'), dickens),
     comes(() => saidBy(ines, 'Sam'), austen),
@@ -320,9 +328,9 @@ spoken('two people talk, and the transcript has both with their names', async ()
   await hers.look(ines, 'speech-interviewer');
   await his.look(sam, 'speech-candidate');
 
-  // A muted microphone says that nothing is being transcribed.
-  await button(sam, 'Mute').click();
-  await sam.locator('[data-microphone="muted"]').getByText('nothing is being transcribed').waitFor();
+  // Both see that a paused microphone is not transcribed.
+  await button(sam, 'Pause transcription').click();
+  for (const page of [sam, ines]) await page.getByText('Not transcribing').waitFor();
   for (const browser of [hers, his]) assert.deepEqual(browser.trouble, []);
 });
 
