@@ -118,7 +118,13 @@ function findPlaces() {
   const found = document.getElementById('found');
   const places = document.getElementById('places');
   const count = document.getElementById('count');
-  const close = () => (found.hidden = true);
+  const close = () => setOpen(false);
+
+  // The results cover parts of the page's links, and a click on the rest would only be a slip.
+  function setOpen(isOpen) {
+    found.hidden = !isOpen;
+    document.querySelector('.sheet').inert = isOpen;
+  }
 
   async function show() {
     const typed = words.value;
@@ -127,7 +133,7 @@ function findPlaces() {
       sections ??= await load();
     } catch {
       count.textContent = 'Search could not be loaded. Reload the page to try again.';
-      found.hidden = false;
+      setOpen(true);
       return;
     }
     // Somebody has typed on meanwhile.
@@ -140,7 +146,7 @@ function findPlaces() {
         : all.length > SHOWN_MAX
           ? `Top ${SHOWN_MAX} of ${all.length} results`
           : `${all.length} ${all.length === 1 ? 'result' : 'results'}`;
-    found.hidden = false;
+    setOpen(true);
   }
 
   // From the field down through the places and up again.
