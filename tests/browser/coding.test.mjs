@@ -142,11 +142,14 @@ test('even the worker around the interpreter cannot reach the server', async () 
   browser.trouble = browser.trouble.filter((text) => !text.includes('/api/v1/me'));
 });
 
-test('the report has code that was never explained', async () => {
+test('finishing sends the last try, and the report has its code and the solution', async () => {
   await button('Finish').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finish' }).click();
-  await page.locator('[data-practice-report]').getByText('seen.has').waitFor();
-  await page.getByRole('radio', { name: 'Worked solution' }).first().check();
+  const row = page.locator('[data-practice-report] article');
+  await row.getByText('5 of 5 tests passed').first().click();
+  await row.getByRole('textbox', { name: 'Your code' }).getByText('seen.has').waitFor();
+  await row.getByRole('radio', { name: 'Worked solution' }).check();
+  await row.getByRole('textbox', { name: 'Worked solution' }).getByText('seen.has').waitFor();
   await browser.look(page, 'coding-report');
 });
 
