@@ -59,7 +59,7 @@ before(async () => {
   position = `/positions/${(await call('amara', 'POST', '/positions', opening)).id}`;
   const starts_at = new Date(Date.now() - 86_400_000).toISOString();
   for (const name of ['Ada', 'Bo', 'Cy']) {
-    const person = { email: `${name}@example.org`, display_name: `${name} Testwell` };
+    const person = { email: `${name}@example.org`, name: `${name} Testwell` };
     await call('amara', 'POST', `${position}/candidates`, { candidates: [person] });
   }
   for (const { person_id, display_name } of (await call('amara', 'GET', position)).people) {
@@ -106,6 +106,7 @@ step('Today leads to a scorecard that fits a laptop, with notes beside each rati
   await rows.last().getByRole('checkbox', { checked: true }).nth(1).waitFor();
   assert.equal(await rows.last().getByLabel(/^Your notes on/).first().inputValue(), NOTE);
   const height = await ilse.evaluate(() => document.documentElement.scrollHeight);
+  console.log(`The scorecard is ${height} pixels tall.`);
   assert.ok(height <= 1.1 * LAPTOP.height, `the scorecard is ${height} pixels tall`);
   await see(browser, ilse, 'card-notes', { dark: true });
 });
@@ -185,7 +186,7 @@ step('a manager marks interviews as held in the pipeline and on a candidate’s 
   await ilse.locator('[data-competency]').first().waitFor();
   await button(ilse, 'More actions').click();
   await button(ilse, 'I cannot rate this interview').click();
-  await ilse.getByLabel('Reason').fill('I was ill that day.');
+  await ilse.getByLabel('Reason', { exact: true }).fill('I was ill that day.');
   await button(ilse, 'Decline to rate').click();
   await ilse.getByRole('heading', { name: 'Rating declined' }).waitFor();
 });

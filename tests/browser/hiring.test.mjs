@@ -7,6 +7,7 @@ import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
 import { button, heading, link, PASSWORD, PHONE, see, story, submitScorecard } from './hiring.mjs';
+import { agree, ask, inLobby, join, notes, openTab, start } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const KIT = readFileSync(new URL('./night-nurse.csv', import.meta.url), 'utf8');
@@ -213,8 +214,9 @@ step('the candidate comes by the letter, asks for more time and agrees', async (
   await noor.getByText('You do not need an account or password.').waitFor();
   await look('noor', 'invited');
   await button(noor, 'Go to the interview').click();
-  await noor.getByRole('heading', { name: 'You are in the right place' }).waitFor();
+  await inLobby(noor);
   room = new URL(noor.url()).pathname.split('/').at(-1);
+  await noor.getByText('Test your connection').click();
   await noor.locator('[data-line="good"], [data-line="slow"]').waitFor();
   await look('noor', 'lobby', { dark: true });
   await noor.getByText('Request an adjustment').click();
@@ -222,8 +224,7 @@ step('the candidate comes by the letter, asks for more time and agrees', async (
   await noor.getByLabel('Anything else').fill('A break after the second question.');
   await button(noor, 'Save').click();
   await noor.getByText('Saved. Your interviewers will see this before the interview.').first().waitFor();
-  await button(noor, 'I agree').click();
-  await noor.getByText('You have given consent.').first().waitFor();
+  await agree(noor);
   await look('noor', 'lobby-agreed');
 });
 
@@ -234,13 +235,14 @@ step('the interviewers see what the candidate asks for; one of them starts', asy
     await page.getByRole('link', { name: /^Open interview/ }).click();
     await page.getByText('25% extra time').waitFor();
     await page.getByText('Allow 25 minutes instead of 20').waitFor();
-    await page.getByText('has consented').waitFor();
+    await page.getByText('has agreed to transcription').waitFor();
   }
   await look('ilse', 'panel');
   await look('idris', 'panel-waits');
-  assert.equal(await button(idris, 'Start').count(), 1);
-  await button(ilse, 'Start').click();
-  await ilse.getByRole('heading', { name: 'No questions asked yet' }).waitFor();
+  for (const page of [ilse, idris, noor]) await join(page);
+  await button(idris, 'Start interview').waitFor();
+  await start(ilse);
+  await ilse.getByRole('heading', { name: 'Introductions' }).waitFor();
   await noor.getByText('Waiting for the first question.').waitFor();
   await look('ilse', 'console-first');
 });
@@ -256,16 +258,20 @@ step('planned questions are asked by key, notes are kept, the candidate answers'
   }
   assert.equal(await noor.getByText(/cannot be scored/).count(), 0);
   await button(noor, 'Send').click();
-  await ilse.getByText(HANDOVER).waitFor();
+  await openTab(ilse, 'Transcript');
+  await ilse.getByRole('log').getByText(HANDOVER).waitFor();
   await ilse.keyboard.press('w');
+  await ilse.locator('textarea[name="note"]:focus').waitFor();
   await ilse.keyboard.type('Told the family herself.');
-  await ilse.keyboard.press('Control+Enter');
+  await ilse.locator('[data-notes="saved"]').waitFor();
+  assert.equal(await idris.getByText('Told the family herself.').count(), 0);
+  await ilse.getByRole('switch').check();
   await idris.getByText('Told the family herself.').waitFor();
-  await ilse.keyboard.press('Escape');
+  await ilse.getByText(/^\d follow-up question/).click();
   await button(ilse, 'Ask: What did you change afterwards?').click();
   await noor.getByRole('heading', { name: 'What did you change afterwards?' }).waitFor();
-  await heading(ilse, 'Noor Haddad · Night nurse, ward 4').waitFor();
-  await ilse.getByText('of 9 minutes left').waitFor();
+  await heading(ilse, /^Noor Haddad Night nurse, ward 4/).waitFor();
+  await ilse.getByText(/^[1-9] min left$/).waitFor();
   assert.equal(await ilse.getByText('greenroom speech').count(), 0, 'that is for admins');
   await look('ilse', 'console');
   // That one is answered aloud. The next question comes while the page still shows it.
@@ -273,8 +279,7 @@ step('planned questions are asked by key, notes are kept, the candidate answers'
   await noor.getByRole('heading', { name: /^Describe a night/ }).waitFor();
   await noor.getByLabel('Your answer').fill(NIGHT.slice(0, 40));
   // Somebody asks on while the candidate writes: nothing of it is lost.
-  await idris.getByLabel('Your question').fill('Who was with you that night?');
-  await button(idris, 'Ask').click();
+  await ask(idris, 'Who was with you that night?');
   await noor.getByText('Who was with you that night?').first().waitFor();
   assert.equal(await noor.getByLabel('Your answer').inputValue(), NIGHT.slice(0, 40));
   await look('noor', 'answering-on');
@@ -286,8 +291,7 @@ step('planned questions are asked by key, notes are kept, the candidate answers'
 
 step('a server killed in the middle of a scorecard costs no word', async () => {
   const { ilse, idris } = pages;
-  await idris.keyboard.press('Escape');
-  await idris.locator('summary').getByText('Your scorecard').click();
+  await openTab(idris, 'Scorecard');
   const evidence = idris.getByLabel('Evidence for Handover');
   await idris.getByLabel('Says what is open and who waits for it.').check();
   await evidence.fill('Reads changes aloud');
@@ -301,19 +305,21 @@ step('a server killed in the middle of a scorecard costs no word', async () => {
   await Promise.all([ilse.getByText('Reconnected').waitFor(), server.start()]);
   await idris.locator('[data-saving="saved"]').waitFor();
   await idris.reload();
-  await idris.locator('summary').getByText('Your scorecard').click();
+  await openTab(idris, 'Scorecard');
   assert.equal(await evidence.inputValue(), 'Reads changes aloud, at the bed');
   assert.ok(await idris.getByLabel('Says what is open and who waits for it.').isChecked());
   await look('idris', 'console-card');
-  await ilse.getByText('Told the family herself.').waitFor();
+  await button(ilse, 'All questions').click();
+  await button(ilse, 'Notes on: Tell me about a handover that went wrong.').click();
+  assert.equal(await notes(ilse).inputValue(), 'Told the family herself.');
 });
 
 step('the interview is finished, and everybody is led on', async () => {
   const { ilse, idris, noor } = pages;
-  await button(ilse, 'Finish').click();
-  await dialogOf('ilse').getByText('1 planned question was not asked:').waitFor();
+  await button(ilse, 'End interview').click();
+  await dialogOf('ilse').getByText('1 planned question was not asked.').waitFor();
   await look('ilse', 'finish');
-  await button(dialogOf('ilse'), 'Finish').click();
+  await button(dialogOf('ilse'), 'End for everyone').click();
   await ilse.waitForURL(`**/scorecards/${room}`);
   await idris.waitForURL(`**/scorecards/${room}`);
   await noor.getByRole('heading', { name: 'Thank you, Noor Haddad' }).waitFor();
@@ -331,6 +337,8 @@ async function rate(page, competency, level, evidence) {
 
 step('one rates with quotes of what was said', async () => {
   const { ilse } = pages;
+  const noted = ilse.getByLabel(/^Your notes on “Tell me about a handover/);
+  await noted.and(ilse.locator('[data-text^="Told the family"] > *')).waitFor();
   await look('ilse', 'card-empty');
   await rate(ilse, 'Handover', 'Also changed how the ward hands over.');
   await button(ilse, 'Transcript').click();

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser } from './browser.mjs';
 import { button, heading, link, PASSWORD, see, story, submitScorecard } from './hiring.mjs';
+import { endForEveryone, join, openTab, start } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
 const CV = 'Cleo Marsh\n\nExperience\nNight auditor, Quay Hotel, 2028 to 2034. Closed the books every night.';
@@ -172,13 +173,12 @@ step('a no-show is recorded, and a candidate is rejected before any interview', 
 
 step('an interviewer who is not the lead holds the interview and reads the CV', async () => {
   const ben = await signedIn('ben', `/rooms/${interview}`);
-  await ben.getByRole('button', { name: /^Start/ }).click();
-  await ben.locator('summary').getByText('CV', { exact: true }).click();
+  await join(ben);
+  await start(ben);
+  await openTab(ben, 'CV');
   await ben.getByText(/Night auditor/).waitFor();
   await see(browser, ben, 'week-console');
-  await button(ben, 'Finish').click();
-  await button(ben.locator('dialog[open]'), 'Finish').click();
-  await ben.waitForURL(/scorecards/);
+  await endForEveryone(ben);
   for (const rater of [ben, await signedIn('dora', `/scorecards/${interview}`)]) {
     await rater.getByLabel('Yes', { exact: true }).check();
     await submitScorecard(rater);
@@ -211,7 +211,7 @@ step('yesterday’s phone screen is logged, and nobody is invited to it', async 
   const invitations = () => emails.filter((email) => email.includes('METHOD:REQUEST')).length;
   const before = invitations();
   await button(page, 'Schedule an interview with Dan Roe').click();
-  const yesterday = new Date(Date.now() - 2 * 86_400_000).toISOString();
+  const yesterday = new Date(Date.now() - 86_400_000).toISOString();
   await dialog.getByLabel('Date', { exact: true }).fill(yesterday.slice(0, 10));
   await dialog.getByLabel('Time', { exact: true }).fill('10:00');
   await dialog.getByRole('checkbox', { name: 'Amara Osei' }).check();

@@ -11,10 +11,14 @@
     topics: readonly { id: string | null; text: string }[];
   }
   let { notebook, topics }: Props = $props();
+  let expanded = $state(false);
+  // One question without notes is offered if there is no other; the rest are shown on request.
+  let noted = $derived(topics.filter(({ id }) => id === null || notebook.questionIds.includes(id)));
+  let shown = $derived(expanded ? topics : noted.length > 0 ? noted : topics.slice(0, 1));
 </script>
 
 <div class="notes">
-  {#each topics as { id, text } (id)}
+  {#each shown as { id, text } (id)}
     {@const own = notebook.own(id)}
     <div>
       <p class="question">
@@ -35,6 +39,16 @@
       {/if}
     </div>
   {/each}
+  {#if expanded || shown.length < topics.length}
+    <button
+      class="small soft no-print"
+      type="button"
+      aria-expanded={expanded}
+      onclick={() => (expanded = !expanded)}
+    >
+      {expanded ? s.fewerQuestions : s.moreQuestions(topics.length - shown.length)}
+    </button>
+  {/if}
 </div>
 
 <style>
@@ -61,6 +75,15 @@
   strong {
     flex: none;
     font-weight: 560;
+  }
+  button {
+    justify-self: start;
+    min-height: calc(var(--target) - 0.5rem);
+    padding: 0;
+    border: 0;
+    background: none;
+    text-decoration: underline;
+    cursor: pointer;
   }
   .refused {
     color: var(--warn);

@@ -51,7 +51,7 @@ function withoutSubject(sentence: string): string | null {
   if (subject !== 'I') return null;
   const at = words.findIndex((word) => !ADVERB.test(word) || /^(?:ap|re|sup)ply$/.test(word));
   const verb = words[at] ?? '';
-  const isPast = /[^e]ed$|^(?:agreed|disagreed|freed|guaranteed)$/.test(verb);
+  const isPast = /[^e]ed,?$|^(?:agreed|disagreed|freed|guaranteed)$/.test(verb);
   if (!isPast && !UNCHANGED.has(verb)) {
     const changed = IRREGULAR[verb] ?? (PRESENT.has(verb) ? `${verb}s` : null);
     const isBaseForm = (word = ''): boolean => PRESENT.has(word) || Object.hasOwn(IRREGULAR, word);

@@ -80,9 +80,9 @@ export function readDraft(
   const minutes = wholeNumber(draft.minutes);
   const place = draft.place.trim();
   const over = !kept && moment !== null && Date.parse(moment.at) <= now;
-  const isNew = saved === undefined;
-  const isLogged = isNew && over && Date.parse(moment.at) + (minutes ?? 0) * 60_000 <= now;
-  const tooEarly = isNew ? heldText.stillRunning : s.appointment.over;
+  const mayLog = saved === undefined && minutes !== null;
+  const isLogged = mayLog && over && Date.parse(moment.at) + minutes * 60_000 <= now;
+  const tooEarly = mayLog ? heldText.stillRunning : s.appointment.over;
   const checks = {
     starts_at: draft.date === '' ? t.required : over && !isLogged ? tooEarly : undefined,
     time: draft.time === '' ? t.required : undefined,

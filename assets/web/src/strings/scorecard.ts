@@ -10,6 +10,8 @@ export const scorecardText = {
   notes: 'Your notes',
   notesOn: (question: string): string => `Your notes on “${question}”`,
   addNote: 'Add a note',
+  moreQuestions: (n: number): string => (n === 1 ? '1 more question' : `${n} more questions`),
+  fewerQuestions: 'Fewer questions',
   otherNotes: 'Other notes',
   noQuestion: 'No question was asked on this.',
   sharedNote: 'Shared',
