@@ -10,7 +10,6 @@ const PREFERENCES = {
   'media.navigator.streams.fake': true,
   'media.navigator.permission.disabled': true,
   'media.autoplay.default': 0,
-  'media.peerconnection.ice.loopback': true,
 };
 const KEYS = { Control: '\uE009', End: '\uE010', Enter: '\uE006', Backspace: '\uE003' };
 

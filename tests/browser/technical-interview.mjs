@@ -2,9 +2,10 @@
 // nodes, from the emailed links to submitted scorecards. The leader is killed while they type.
 //
 // It is not part of `npm test`. It needs Firefox (`FIREFOX_BIN`), which it drives over WebDriver
-// BiDi. Screenshots go to `shots/technical-*.png`.
+// BiDi. Firefox makes no calls over loopback, so the script also needs root and iproute2 for a
+// network of its own. Screenshots go to `shots/technical-*.png`.
 //
-//   GREENROOM_BIN=... node --experimental-websocket --test-reporter=spec technical-interview.mjs
+//   GREENROOM_BIN=... unshare --net --mount node --experimental-websocket technical-interview.mjs
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,6 +15,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser, resize } from './browser.mjs';
+import { Network, run } from './call-namespaces.mjs';
 import { fakeDevices, inPhase, until } from './call.mjs';
 import { button, link, story, submitScorecard } from './hiring.mjs';
 import { Cluster } from './pad-cluster.mjs';
@@ -35,6 +37,7 @@ print(can_spend([12, 30, 8, 25], 33))
 `;
 const NOTE = 'Chose a set at once, and said why.';
 
+const network = new Network('10.77.0');
 const folder = mkdtempSync(join(tmpdir(), 'greenroom-interview-'));
 const emails = [];
 // A mock SMTP server that accepts everything.
@@ -127,8 +130,12 @@ async function bothRun(source, outcome, output = /(?:)/) {
 }
 
 before(async () => {
+  network.create(1);
+  // Firefox finds its own address through the default route.
+  run(`ip route add default via ${network.address(0)}`);
   await once(smtp.listen(0, '127.0.0.1'), 'listening');
   cluster = await Cluster.start({
+    GREENROOM_MEDIA_LISTEN: `${network.host}:0`,
     GREENROOM_MAIL_HOST: '127.0.0.1',
     GREENROOM_MAIL_PORT: String(smtp.address().port),
     GREENROOM_MAIL_SECURITY: 'none',
@@ -201,8 +208,7 @@ step('an endless loop, a memory bomb and a request to the API end only their run
   await bothRun('while True:\n    pass', 'Stopped at the time limit');
   await bothRun('a = []\nwhile True:\n    a.append(bytearray(10**7))', 'Stopped at the memory');
   const request = `import js\nresponse = await js.fetch("${me}")\nprint("status", response.status)`;
-  await bothRun(request, 'Ended with an error', /Error/);
-  console.log(await code.results(mei).innerText());
+  await bothRun(request, 'Ended with an error', /JsException|NetworkError|Failed to fetch/);
 
   await code.chooseLanguage(ilse, 'JavaScript');
   await bothRun('for (;;);', 'Stopped at the time limit');
