@@ -18,3 +18,9 @@ export async function load(url: string, context: object, next: Next): Promise<ob
   const { js } = compileModule(await readFile(filename, 'utf8'), { filename, generate: 'server' });
   return { format: 'module', shortCircuit: true, source: js.code };
 }
+
+// The bundler turns such an import into the worker's URL.
+export function resolve(specifier: string, context: object, next: Next): Promise<object> {
+  const isWorkerUrl = specifier.endsWith('?worker&url');
+  return next(isWorkerUrl ? 'data:text/javascript,export default ""' : specifier, context);
+}
