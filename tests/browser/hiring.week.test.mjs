@@ -204,6 +204,22 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
   assert.equal(await dialog.getByRole('checkbox').isChecked(), false);
 });
 
+step('the position is exported, and the candidate page tells the week', async () => {
+  await openPosition();
+  await page.getByRole('button', { name: /^Export/ }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    link(page, 'CSV file (.csv)').click(),
+  ]);
+  const csv = readFileSync(await download.path(), 'utf8');
+  assert.match(csv, /Cleo Marsh,cleo@example.org,Offer,.*555 0101,Referral,.*"Ben, Dora"/);
+  assert.match(csv, /Dan Roe,dan@example.org,No-show/);
+  assert.match(csv, /Łucja Wójcik,lucja@example.org,Rejected/);
+  await link(page, 'Cleo Marsh').click();
+  await page.getByText(/recorded a decision/).waitFor();
+  await see(browser, page, 'week-candidate');
+});
+
 step('yesterday’s phone screen is logged, and nobody is invited to it', async () => {
   await openPosition();
   const { people } = await call('GET', `/positions/${position}`);
@@ -225,20 +241,4 @@ step('yesterday’s phone screen is logged, and nobody is invited to it', async 
   await call('POST', `/positions/${position}/decision-emails`, { emails: sent });
   await received('Thank you for the call.');
   assert.equal(invitations(), before);
-});
-
-step('the position is exported, and the candidate page tells the week', async () => {
-  await openPosition();
-  await page.getByRole('button', { name: /^Export/ }).click();
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    link(page, 'CSV file (.csv)').click(),
-  ]);
-  const csv = readFileSync(await download.path(), 'utf8');
-  assert.match(csv, /Cleo Marsh,cleo@example.org,Offer,.*555 0101,Referral,.*"Ben, Dora"/);
-  assert.match(csv, /Dan Roe,dan@example.org,No-show/);
-  assert.match(csv, /Łucja Wójcik,lucja@example.org,Rejected/);
-  await link(page, 'Cleo Marsh').click();
-  await page.getByText(/recorded a decision/).waitFor();
-  await see(browser, page, 'week-candidate');
 });

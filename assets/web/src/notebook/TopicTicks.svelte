@@ -1,4 +1,4 @@
-<!-- The key points of a competency's questions. A long list shows only the ticked ones at first. -->
+<!-- The key points of a competency's questions. A long list starts with the ticked ones. -->
 <script lang="ts">
   import ChevronDown from '@lucide/svelte/icons/chevron-down';
   import ChevronUp from '@lucide/svelte/icons/chevron-up';

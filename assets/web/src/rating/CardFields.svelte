@@ -23,8 +23,17 @@
     onedit: (edits: CardPatch) => void;
     onaim: (competency: string) => void;
   }
-  let { card, privateNote, competencies, who, errors, notebook, topics = [], onedit, onaim }: Props =
-    $props();
+  let {
+    card,
+    privateNote,
+    competencies,
+    who,
+    errors,
+    notebook,
+    topics = [],
+    onedit,
+    onaim,
+  }: Props = $props();
   const uid = $props.id();
   const CHOICES: readonly Recommendation[] = ['strong_no', 'no', 'yes', 'strong_yes'];
   let expanded = $state(false);

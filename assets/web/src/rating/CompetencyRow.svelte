@@ -1,4 +1,4 @@
-<!-- One competency of a scorecard: its rating and evidence, beside the reader's notes and ticks. -->
+<!-- One competency: its rating and evidence, beside the reader's notes and ticks. -->
 <script lang="ts">
   import type { CardPatch, Competency, Rating } from '../api/hiring.ts';
   import type { Notebook } from '../notebook/notebook.svelte.ts';

@@ -125,6 +125,8 @@
   }
   .running {
     background: var(--card);
+    /* Covers what scrolls through the panel's padding below it. */
+    box-shadow: 0 var(--s5) 0 var(--card);
   }
   .end {
     margin-inline-start: auto;

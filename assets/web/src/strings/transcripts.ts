@@ -28,7 +28,8 @@ export const transcripts = {
   regroupWarning:
     'Changing the number of voices sorts all lines again, and resets the people and ' +
     'corrections that you chose.',
-  regroup: (count: number): string => `Reset and use ${count === 1 ? '1 voice' : `${count} voices`}`,
+  regroup: (count: number): string =>
+    `Reset and use ${count === 1 ? '1 voice' : `${count} voices`}`,
   keepVoices: 'Keep my choices',
   speaker: (n: number): string => `Speaker ${n + 1}`,
   speakerCount: 'Number of voices',

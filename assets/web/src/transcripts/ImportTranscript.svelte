@@ -52,7 +52,8 @@
   );
   let nameOf = $derived(new Map(people.map((one) => [one.person_id, one.display_name])));
   let hasChoices = $derived(
-    lines.some(({ speaker }, n) => speaker !== detected[n]) || speakers.some(({ person }) => person),
+    lines.some(({ speaker }, n) => speaker !== detected[n]) ||
+      speakers.some(({ person }) => person),
   );
 
   onMount(() => {
@@ -179,7 +180,9 @@
       throw text ? new Error(text) : error;
     });
     let text = s.done(count);
-    if (mayFinish && finish) await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
+    if (mayFinish && finish) {
+      await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
+    }
     [open, result] = [false, text];
     onimported?.();
   }
