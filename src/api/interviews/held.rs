@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
-use greenroom_domain::command::Command;
+use greenroom_domain::command::{Command, CommandOutcome};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::room::{Room, RoomCommand};
@@ -17,7 +17,7 @@ use greenroom_store::query;
 
 use super::room_commands::command;
 use crate::interview_context::interview_id;
-use crate::interview_context::view::view_for;
+use crate::interview_context::view::{view_after, view_for};
 
 pub(crate) async fn mark(
     State(app): State<SharedApp>,
@@ -31,7 +31,14 @@ pub(crate) async fn mark(
         Ok(command(interview, RoomCommand::MarkHeld { from: from.min(now), to: to.min(now) }))
     };
     let done = write.run(&app, mark).await?;
-    Ok(done.reply(Json(view_for(&app, interview, person).await?)))
+    let view = match done.outcome {
+        // The first event is the start, and the second the end.
+        CommandOutcome::Acted { seq: Some(seq), .. } => {
+            view_after(&app, interview, person, seq + 1).await?
+        }
+        _ => view_for(&app, interview, person).await?,
+    };
+    Ok(done.reply(Json(view)))
 }
 
 /// The command that marks an interview as held, if nobody started it and its appointment is over.

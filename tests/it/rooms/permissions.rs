@@ -88,7 +88,9 @@ impl Cast {
         let mut refused = None;
         if acts {
             let what = format!("what came of {frame}");
-            let reply = participant.socket.find(what, |f| f["id"] == id.as_str()).await;
+            // A relayed edit has its author's id too.
+            let is_reply = |f: &Value| f["id"] == id.as_str() && f["type"] != "pad_edit";
+            let reply = participant.socket.find(what, is_reply).await;
             refused = (reply["type"] == "refused").then(|| text(&reply["code"]));
             self.pad_version = reply["version"].as_u64().unwrap_or(self.pad_version);
         }
