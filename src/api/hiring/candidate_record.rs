@@ -277,9 +277,13 @@ fn interview(
     view.answers = Some(query::interview::answers(db, id)?.into_iter().map(answer).collect());
     view.contested =
         Some(query::guest_request::contests(db, id, None)?.into_iter().map(contest).collect());
-    ChatAndCode { chat: view.chat, code: view.code, runs: view.runs } =
-        query::chat_and_code::of(db, id)?;
-    let conversation = query::conversation::of(db, id)?;
-    (view.notes, view.transcript) = (Some(conversation.notes), Some(conversation.transcript));
-    Ok(Some(view))
+    with_conversation(db, view).map(Some)
+}
+
+/// Adds what was said and written in the room.
+fn with_conversation(db: &Connection, view: RecordInterview) -> Result<RecordInterview, Fault> {
+    let ChatAndCode { chat, code, runs } = query::chat_and_code::of(db, view.interview_id)?;
+    let conversation = query::conversation::of(db, view.interview_id)?;
+    let (notes, transcript) = (Some(conversation.notes), Some(conversation.transcript));
+    Ok(RecordInterview { notes, transcript, chat, code, runs, ..view })
 }
