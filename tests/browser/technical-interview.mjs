@@ -207,8 +207,8 @@ step('an endless loop, a memory bomb and a request to the API end only their run
   const me = `${cluster.url}/api/v1/me`;
   await bothRun('while True:\n    pass', 'Stopped at the time limit');
   await bothRun('a = []\nwhile True:\n    a.append(bytearray(10**7))', 'Stopped at the memory');
-  const request = `import js\nresponse = await js.fetch("${me}")\nprint("status", response.status)`;
-  await bothRun(request, 'Ended with an error', /JsException|NetworkError|Failed to fetch/);
+  const request = `import js\nr = js.XMLHttpRequest.new()\nr.open("GET", "${me}", False)\nr.send()`;
+  await bothRun(request, 'Ended with an error', /NetworkError|AttributeError: XMLHttpRequest/);
 
   await code.chooseLanguage(ilse, 'JavaScript');
   await bothRun('for (;;);', 'Stopped at the time limit');
