@@ -24,8 +24,14 @@ async fn write_everywhere(panel: &Panel, word: &str) {
 }
 
 async fn gone_from_files(org: &Org, word: &str) {
+    let mut last = Vec::new();
     until("no file to have the word", async || {
-        files_with(&org.node.data_dir(), &[word.to_owned()]).is_empty().then_some(())
+        let found = files_with(&org.node.data_dir(), &[word.to_owned()]);
+        if found != last {
+            eprintln!("still on disk: {found:?}");
+            last = found;
+        }
+        last.is_empty().then_some(())
     })
     .await;
 }
@@ -46,6 +52,8 @@ async fn erasing_an_interviewer_masks_their_code_and_keeps_the_candidates() {
 #[tokio::test]
 async fn retention_deletes_code_chat_and_notes_unless_a_hold_keeps_them() {
     let mut org = Org::start().await;
+    // Retention does not rewrite backups, so the first one must not have the words.
+    org.wait_for_backup().await;
     let (held, expired) = (Panel::new(&org).await, Panel::new(&org).await);
     write_everywhere(&held, "Heldword").await;
     write_everywhere(&expired, "Expiredword").await;
