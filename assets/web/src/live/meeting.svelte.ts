@@ -43,6 +43,8 @@ export class Meeting {
 
   private serverHasCalls = $state<boolean | null>(null);
   private fetchedMembers = $state.raw<Member[] | null>(null);
+  // The last request for the members failed, so the next poll repeats it.
+  private membersStale = false;
   // A candidate connects once an interviewer is there, and stays if that interviewer drops out.
   private admitted = $state(false);
 
@@ -210,6 +212,7 @@ export class Meeting {
         this.now = Date.now();
         polls += 1;
         if (room.view.asks || !this.consent.value) void this.consent.refresh();
+        if (this.membersStale) void this.readMembers();
         const isStale = isAhead(room.view) || !this.details.value;
         if (isStale && polls % DETAILS_EVERY === 0) void this.details.load();
       }, POLL_MS);
@@ -244,6 +247,7 @@ export class Meeting {
 
   private async readMembers(): Promise<void> {
     const found = await api.interview(this.room.id).catch(() => null);
+    this.membersStale = found === null;
     if (found) this.fetchedMembers = found.members;
   }
 }
