@@ -35,18 +35,23 @@ pub(crate) async fn install(
     let kind = kind.ok_or_else(|| Refusal::not_found("kind of model"))?;
     let recommended = kind.recommended();
     let progress = Progress { from_node: None, done_bytes: 0, total_bytes: recommended.bytes };
-    match app.replica.models().begin(kind, progress) {
+    let transfer = match app.replica.models().begin(kind, progress) {
         Ok(transfer) => {
             let subject = recommended.name.to_owned();
             record_audit(&app, &write.caller, write.origin(), AuditedAction::ModelInstall, subject)
                 .await?;
-            download::start(app.clone(), kind, transfer);
+            Some(transfer)
         }
-        Err(Progress { from_node: None, .. }) => {}
+        Err(Progress { from_node: None, .. }) => None,
         Err(Progress { from_node: Some(node), .. }) => {
             let why = format!("a model is being copied from node {node}; try again afterwards");
             return Err(Refusal::conflict(why).into());
         }
+    };
+    // Read first: a download that fails at once would leave the response without its progress.
+    let status = ModelStatus::new(kind, &app.replica.model_reports().await);
+    if let Some(transfer) = transfer {
+        download::start(app.clone(), kind, transfer);
     }
-    Ok(Reply::new(ModelStatus::new(kind, &app.replica.model_reports().await)))
+    Ok(Reply::new(status))
 }
