@@ -1,14 +1,14 @@
 // An interviewer and a candidate hold calls on a server with one public IP address. The candidate's
 // network allows only TCP 443, or has 450 kbit/s. Each case has a control in the same run.
 //
-// It is not part of `npm test`. It needs root, iproute2, nftables, coturn and Firefox, and changes
-// nothing outside its own namespaces. Screenshots go to `shots/call-*.png`.
+// It is not part of `npm test`. It needs root, iproute2, nftables, coturn, OpenSSL and Firefox, and
+// changes nothing outside its own namespaces. Screenshots go to `shots/call-*.png`.
 //
 //   GREENROOM_BIN=... unshare --net --mount node --test-reporter=spec call-network.mjs
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -132,19 +132,42 @@ async function talk(interviewer, candidate) {
   });
 }
 
-// Starts coturn on port 443 of a second address, and returns the server's settings for it.
-async function startTurn(context) {
+// Writes the handbook's `turnserver.conf` with this network's addresses, and returns its path.
+function handbookTurnConfig(secret) {
+  run(
+    `openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=${TURN_HOST} ` +
+      `-keyout ${folder}/turn.key -out ${folder}/turn.pem 2>&1`,
+  );
+  const page = readFileSync(new URL('../../docs/handbook/calls.md', import.meta.url), 'utf8');
+  const config = /^listening-ip=[^`]+/m
+    .exec(page)[0]
+    .replace('203.0.113.8', TURN_HOST)
+    .replace('203.0.113.7', network.host)
+    .replace('SECRET', secret)
+    .replaceAll('/etc/ssl', folder);
+  const file = join(folder, 'turnserver.conf');
+  writeFileSync(file, config);
+  return file;
+}
+
+// Starts coturn on port 443 of a second address, and returns the server's settings for it. With
+// `turns` it has the configuration from the handbook.
+async function startTurn(context, scheme = 'turn') {
   const [secret, file] = [randomBytes(16).toString('hex'), join(folder, 'turn-secret')];
   writeFileSync(file, `${secret}\n`);
   run(`ip addr replace ${TURN_HOST}/24 dev lan`);
-  const options = `-n --no-cli --no-tls --no-dtls --listening-ip ${TURN_HOST} --listening-port 443
-    --relay-ip ${TURN_HOST} --realm greenroom --use-auth-secret --static-auth-secret ${secret}
+  const listener =
+    scheme === 'turns'
+      ? `-c ${handbookTurnConfig(secret)}`
+      : `-n --no-tls --no-dtls --listening-ip ${TURN_HOST} --listening-port 443
+        --relay-ip ${TURN_HOST} --realm greenroom --use-auth-secret --static-auth-secret ${secret}`;
+  const options = `${listener} --no-cli
     --pidfile ${folder}/turn.pid --db ${folder}/turn.db --log-file stdout`;
   const turn = spawn('turnserver', options.split(/\s+/), { stdio: 'ignore' });
   context.after(() => turn.kill('SIGKILL'));
   await call.until('coturn', () => run(`ss -Hltn src ${TURN_HOST}:443`));
   return {
-    GREENROOM_MEDIA_TURN_URLS: `turn:${TURN_HOST}:443?transport=tcp`,
+    GREENROOM_MEDIA_TURN_URLS: `${scheme}:${TURN_HOST}:443?transport=tcp`,
     GREENROOM_MEDIA_TURN_SECRET_FILE: file,
   };
 }
@@ -165,6 +188,13 @@ for (const [name, open] of Object.entries({ Chromium: openChromium, Firefox: ope
     assert.equal(await talk(interviewer, await admit(open)), 'relay');
   });
 }
+
+test("Chromium joins over TLS through the handbook's TURN server", async (context) => {
+  restrict(context);
+  const settings = { ...(await startTurn(context, 'turns')), GREENROOM_MEDIA_FALLBACK_PORT: '0' };
+  const { interviewer, admit } = await host(context, settings);
+  assert.equal(await talk(interviewer, await admit(openChromium)), 'relay');
+});
 
 test('control: without either, the page says why and offers the meeting link', async (context) => {
   restrict(context);
