@@ -24,7 +24,7 @@ const PHONE = { width: 390, height: 844 };
 // The narrowest screen that must do without scrolling sideways (WCAG 2.2, 1.4.10).
 const NARROW = { width: 320, height: 640 };
 // Only a fault takes this long: a shared machine may stand still for many seconds.
-const PATIENCE_MS = 60_000;
+const PATIENCE_MS = Number(process.env.BROWSER_TIMEOUT_MS ?? 60_000);
 const TOLD_CHARS = 700;
 
 // A wait that ended in vain says what was not there; this says what was.
@@ -45,6 +45,11 @@ export async function resize(page, size) {
   await page.waitForFunction(
     () => new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted))),
   );
+}
+
+// Saves a picture in shots/ if SCREENSHOTS is set. No check reads them, and they are slow to take.
+export async function screenshot(page, name, fullPage) {
+  if (process.env.SCREENSHOTS) await page.screenshot({ path: join(SHOTS, `${name}.png`), fullPage });
 }
 
 export class Browser {
@@ -110,12 +115,12 @@ export class Browser {
     const fullPage = (await page.locator('dialog[open]').count()) === 0;
     for (const colorScheme of ['light', 'dark']) {
       await page.emulateMedia({ colorScheme });
-      await page.screenshot({ path: join(SHOTS, `${name}-${colorScheme}.png`), fullPage });
+      await screenshot(page, `${name}-${colorScheme}`, fullPage);
       await this.accessible(page, `${name}, ${colorScheme}`);
     }
     await page.emulateMedia({ colorScheme: 'light' });
     await resize(page, PHONE);
-    await page.screenshot({ path: join(SHOTS, `${name}-phone.png`), fullPage });
+    await screenshot(page, `${name}-phone`, fullPage);
     await page.setViewportSize(NARROW);
     const widths = await page.evaluate(() => ({
       page: document.documentElement.scrollWidth,
@@ -133,10 +138,12 @@ export class Browser {
   }
 
   async accessible(page, name) {
-    await page.evaluate(AXE);
+    if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(AXE);
     const found = await page.evaluate(async () => {
       const { violations } = await window.axe.run(document, {
         runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
+        // Describing every element that passes takes longer than the checks.
+        resultTypes: ['violations'],
       });
       return violations
         .filter(({ impact }) => impact === 'serious' || impact === 'critical')

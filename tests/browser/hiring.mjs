@@ -2,7 +2,7 @@
 // and a look at a page in the sizes that matter.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { resize } from './browser.mjs';
+import { resize, screenshot } from './browser.mjs';
 
 export const PASSWORD = 'a quiet river at dawn';
 // The phone of somebody who opens a letter on the way.
@@ -47,7 +47,7 @@ export async function see(browser, page, name, { dark = false } = {}) {
   await page.evaluate(() => window.scrollTo(0, 0));
   const dialog = page.locator('dialog[open]');
   const fullPage = (await dialog.count()) === 0;
-  const shot = (end) => page.screenshot({ path: shots(`hiring-${name}${end}`), fullPage });
+  const shot = (end) => screenshot(page, `hiring-${name}${end}`, fullPage);
   const before = page.viewportSize();
   await resize(page, DESKTOP);
   await shot('');
