@@ -2,7 +2,7 @@
 <script lang="ts">
   import MicOff from '@lucide/svelte/icons/mic-off';
   import WifiLow from '@lucide/svelte/icons/wifi-low';
-  import Avatar from '../live/Avatar.svelte';
+  import Avatar from '../ui/Avatar.svelte';
   import type { Participant } from './protocol.ts';
   import { strings as s } from './strings.ts';
   import Video from './Video.svelte';

@@ -5,7 +5,7 @@
   import { untrack } from 'svelte';
   import { type JobAd, type JobAdRequirements, jobAds } from '../api/jobAds.ts';
   import Notice from '../parts/Notice.svelte';
-  import Disclosure from '../review/Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import CvChip from '../start/CvChip.svelte';
   import { Starter } from '../start/starter.svelte.ts';
   import { StyleChoice, STYLES } from '../start/style.svelte.ts';

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { LANGUAGES, languageName } from '../pad/languages.ts';
   import Lazy from '../parts/Lazy.svelte';
-  import Disclosure from '../review/Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import { canRun } from '../runner/run.ts';
   import { kitCodeText as s } from '../strings/kitCode.ts';
   import Button from '../ui/Button.svelte';

@@ -13,7 +13,7 @@
   import type { Action } from '../ui/ActionMenu.svelte';
   import Button from '../ui/Button.svelte';
   import Appointment from './Appointment.svelte';
-  import Avatar from './Avatar.svelte';
+  import Avatar from '../ui/Avatar.svelte';
   import BriefingPlan from './BriefingPlan.svelte';
   import ConsentStatus from './ConsentStatus.svelte';
   import Folds from './Folds.svelte';

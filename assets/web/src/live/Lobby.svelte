@@ -14,7 +14,7 @@
   import VoiceTest from '../visit/VoiceTest.svelte';
   import { waiting } from '../visit/when.ts';
   import Appointment from './Appointment.svelte';
-  import Avatar from './Avatar.svelte';
+  import Avatar from '../ui/Avatar.svelte';
   import ConsentChoice from './ConsentChoice.svelte';
   import Folds from './Folds.svelte';
   import JoinButtons from './JoinButtons.svelte';

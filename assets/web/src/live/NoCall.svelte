@@ -5,7 +5,7 @@
   import { live } from '../strings/live.ts';
   import { visit } from '../strings/visit.ts';
   import Button from '../ui/Button.svelte';
-  import Avatar from './Avatar.svelte';
+  import Avatar from '../ui/Avatar.svelte';
   import type { Meeting } from './meeting.svelte.ts';
 
   let { meeting }: { meeting: Meeting } = $props();

@@ -8,7 +8,7 @@
   import Notice from '../parts/Notice.svelte';
   import { live } from '../strings/live.ts';
   import Button from '../ui/Button.svelte';
-  import Avatar from './Avatar.svelte';
+  import Avatar from '../ui/Avatar.svelte';
   import DevicesDialog from './DevicesDialog.svelte';
   import DeviceToggles from './DeviceToggles.svelte';
   import { usesDevices } from './media.svelte.ts';

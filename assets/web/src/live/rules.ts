@@ -48,8 +48,3 @@ export function inAskedOrder(questions: readonly Question[]): Question[] {
   const asked = questions.filter((question) => question.asked_seq !== null);
   return asked.sort((a, b) => (a.asked_seq ?? 0) - (b.asked_seq ?? 0));
 }
-
-export function initials(name: string): string {
-  const words = name.trim().split(/\s+/, 2);
-  return words.map((word) => [...word][0] ?? '').join('').toUpperCase();
-}

@@ -7,7 +7,7 @@
   import PastPractices from '../progress/PastPractices.svelte';
   import RetryList from '../progress/RetryList.svelte';
   import Trend from '../progress/Trend.svelte';
-  import Disclosure from '../review/Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import { progressText as s } from '../strings/progress.ts';
   import Button from '../ui/Button.svelte';
   import EmptyState from '../ui/EmptyState.svelte';

@@ -16,9 +16,10 @@
     about?: string;
     error?: string | undefined;
     optional?: boolean;
+    hideLabel?: boolean;
     children: Snippet<[Wiring]>;
   }
-  let { name, label, about, error, optional = false, children }: Props = $props();
+  let { name, label, about, error, optional = false, hideLabel = false, children }: Props = $props();
 
   const uid = $props.id();
   let id = $derived(`${name}-${uid}`);
@@ -30,7 +31,7 @@
 </script>
 
 <div class="field">
-  <label for={id}>
+  <label for={id} class:hidden-text={hideLabel}>
     {label}{#if optional}{' '}<span class="soft">({t.optional})</span>{/if}
   </label>
   {#if about}<p class="about" id="{id}-about">{about}</p>{/if}
@@ -40,7 +41,7 @@
     'aria-describedby': described || undefined,
     'aria-invalid': error ? 'true' : undefined,
   })}
-  {#if error}<p class="error" id="{id}-error"><span aria-hidden="true">▲</span> {error}</p>{/if}
+  {#if error}<p class="error" id="{id}-error">{error}</p>{/if}
 </div>
 
 <style>

@@ -1,5 +1,6 @@
 <!-- Something that is there for whoever wants it, and in nobody's way. -->
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
 
   interface Props {
@@ -11,8 +12,9 @@
   let { title, hint = '', open = $bindable(false), children }: Props = $props();
 </script>
 
-<details class="card" bind:open>
+<details bind:open>
   <summary>
+    <ChevronRight />
     <span class="words">
       <h2>{title}</h2>
       {#if hint}<span class="small soft">{hint}</span>{/if}
@@ -22,21 +24,27 @@
 </details>
 
 <style>
+  details {
+    min-width: 0;
+    border-block-start: 1px solid var(--line);
+  }
+  h2 {
+    font-size: inherit;
+    font-weight: 560;
+  }
   summary {
     display: flex;
     align-items: center;
-    gap: var(--s3);
-    min-height: var(--target);
+    gap: var(--s2);
+    min-height: 2.75rem;
     font-weight: 400;
     list-style: none;
   }
-  summary::before {
-    content: '▸';
-    flex: none;
-    color: var(--accent);
+  summary::-webkit-details-marker {
+    display: none;
   }
-  [open] > summary::before {
-    content: '▾';
+  [open] > summary > :global(svg) {
+    rotate: 90deg;
   }
   .words {
     display: flex;
@@ -46,6 +54,6 @@
     min-width: 0;
   }
   .inside {
-    padding-block-start: var(--s5);
+    padding-block: var(--s2) var(--s4);
   }
 </style>

@@ -1,7 +1,7 @@
 <!-- The browser's own modal dialog: it keeps the focus, closes with Escape and gives the focus
      back. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { onDestroy, tick, type Snippet } from 'svelte';
   import { t } from '../strings.ts';
 
   interface Props {
@@ -11,24 +11,34 @@
     acts?: Snippet;
     // For what is shown only once: a press beside it does not close it.
     firm?: boolean;
+    wide?: boolean;
     onclose?: () => void;
   }
-  let { open = $bindable(), title, children, acts, firm = false, onclose }: Props = $props();
+  let { open = $bindable(), title, children, acts, firm = false, wide, onclose }: Props = $props();
   const uid = $props.id();
   let box = $state<HTMLDialogElement>();
   // Whether the press began beside it: whoever selects words often lets go there.
   let beside = false;
   // Whether somebody has begun to write in it.
   let written = false;
+  let opener: Element | null = null;
 
   $effect(() => {
     if (!box) return;
-    if (open && !box.open) box.showModal();
-    else if (!open && box.open) box.close();
+    if (open && !box.open) {
+      opener = document.activeElement;
+      box.showModal();
+    } else if (!open && box.open) box.close();
+  });
+  // The browser does not restore the focus when an open dialog is removed.
+  onDestroy(async () => {
+    await tick();
+    if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
   });
 
   function closed(): void {
     open = written = false;
+    opener = null;
     onclose?.();
   }
   function wrote(event: Event): void {
@@ -44,6 +54,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <dialog
   bind:this={box}
+  class:wide
   aria-labelledby="title-{uid}"
   onclose={closed}
   oninput={wrote}
@@ -72,6 +83,9 @@
 </dialog>
 
 <style>
+  .wide {
+    width: min(52rem, calc(100vw - 2rem));
+  }
   .inside {
     display: flex;
     flex-direction: column;

@@ -8,11 +8,12 @@
     title: string;
     documentTitle?: string;
     about?: string;
+    back?: { href: string; label: string };
     // For pages where something else is the main thing to read.
     modest?: boolean;
     children?: Snippet;
   }
-  let { title, documentTitle, about, modest = false, children }: Props = $props();
+  let { title, documentTitle, about, back, modest = false, children }: Props = $props();
   let heading = $state<HTMLElement>();
 
   onMount(() => {
@@ -25,6 +26,7 @@
 
 <div class="head" class:modest>
   <div class="words">
+    {#if back}<a class="back small no-print" href={back.href}>{back.label}</a>{/if}
     <h1 bind:this={heading} tabindex="-1">{title}</h1>
     {#if about}<p class="about">{about}</p>{/if}
   </div>
@@ -43,8 +45,17 @@
     display: flex;
     flex-direction: column;
     gap: var(--s1);
-    flex: 1 1 20rem;
+    flex: 1 1 auto;
     min-width: 0;
+  }
+  .back {
+    align-self: flex-start;
+    margin-block-end: calc(-1 * var(--s1));
+    color: var(--ink-soft);
+    line-height: 1.5rem;
+  }
+  .back:not(:hover) {
+    text-decoration: none;
   }
   .modest h1 {
     color: var(--ink-soft);

@@ -10,7 +10,7 @@
   import AnswerCode from './AnswerCode.svelte';
   import AnswerTabs from './AnswerTabs.svelte';
   import BandBadge from './BandBadge.svelte';
-  import Disclosure from './Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import Icon from './Icon.svelte';
   import ImprovedAnswer from './ImprovedAnswer.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';

@@ -13,7 +13,7 @@
   import AnswerRow from './AnswerRow.svelte';
   import { CodeLoader } from './codeLoader.svelte.ts';
   import CodeProblem from './CodeProblem.svelte';
-  import Disclosure from './Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import Icon from './Icon.svelte';
   import type { ReviewLoader } from './loader.svelte.ts';
   import { isWarning } from './marks.ts';

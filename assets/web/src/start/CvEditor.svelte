@@ -3,7 +3,7 @@
   import { saying } from '../api/client.ts';
   import Career from '../parts/Career.svelte';
   import Notice from '../parts/Notice.svelte';
-  import Disclosure from '../review/Disclosure.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import { t } from '../strings.ts';
   import { ownCvText as s } from '../strings/ownCv.ts';
   import { profileText } from '../strings/profile.ts';

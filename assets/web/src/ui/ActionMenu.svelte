@@ -1,13 +1,22 @@
 <!-- The rare actions of a page or a row, behind an ellipsis. -->
 <script lang="ts" module>
-  export type Action = { label: string; href: string } | { label: string; run: () => void };
+  // `divided` draws a hairline above the action.
+  export type Action = { label: string; divided?: boolean } & (
+    | { href: string; download?: string | boolean; newTab?: boolean }
+    | { run: () => void; danger?: boolean }
+  );
 </script>
 
 <script lang="ts">
   import Ellipsis from '@lucide/svelte/icons/ellipsis';
   import Menu from '../parts/Menu.svelte';
 
-  let { name, actions }: { name: string; actions: readonly Action[] } = $props();
+  interface Props {
+    name: string;
+    actions: readonly Action[];
+    framed?: boolean;
+  }
+  let { name, actions, framed = false }: Props = $props();
   let root = $state<HTMLElement>();
 
   function choose(close: () => void, run: () => void): void {
@@ -18,15 +27,23 @@
   }
 </script>
 
-<div bind:this={root}>
+<div bind:this={root} class:framed>
   <Menu trigger="button ellipsis">
     {#snippet label()}<Ellipsis /><span class="hidden-text">{name}</span>{/snippet}
     {#snippet children(close)}
       {#each actions as action (action.label)}
+        {#if action.divided}<hr />{/if}
         {#if 'href' in action}
-          <a class="item" href={action.href} onclick={close}>{action.label}</a>
+          {@const download = action.download === true ? '' : action.download || undefined}
+          {@const target = action.newTab ? '_blank' : undefined}
+          <a class="item" href={action.href} {download} {target} onclick={close}>{action.label}</a>
         {:else}
-          <button class="item" type="button" onclick={() => choose(close, action.run)}>
+          <button
+            class="item"
+            class:danger={action.danger}
+            type="button"
+            onclick={() => choose(close, action.run)}
+          >
             {action.label}
           </button>
         {/if}
@@ -43,5 +60,16 @@
   }
   div :global(.ellipsis:not(:hover)) {
     background: none;
+  }
+  div.framed :global(.ellipsis) {
+    border-color: var(--edge-soft);
+  }
+  button.item.danger {
+    color: var(--bad);
+  }
+  hr {
+    margin: var(--s1) 0;
+    border: 0;
+    border-block-start: 1px solid var(--line);
   }
 </style>

@@ -4,9 +4,11 @@
   import type { HTMLAttributes } from 'svelte/elements';
 
   interface Props extends HTMLAttributes<HTMLElement> {
-    variant?: 'plain' | 'primary' | 'quiet';
+    variant?: 'plain' | 'primary' | 'quiet' | 'danger';
     big?: boolean;
     href?: string;
+    download?: string | boolean;
+    target?: '_blank';
     submit?: boolean;
     // The id of the form that it submits, if it is outside that form.
     form?: string;

@@ -1,4 +1,4 @@
-<!-- Takes one file, dropped or chosen. The browser's file input covers the whole area. -->
+<!-- Takes files, dropped or chosen. The browser's file input covers the whole area. -->
 <script lang="ts">
   import Upload from '@lucide/svelte/icons/upload';
 
@@ -7,24 +7,28 @@
     about: string;
     accept: string;
     busy?: boolean;
-    onfile: (file: File) => void;
+    // Give `onfile` for one file, or `onfiles` for several.
+    onfile?: (file: File) => void;
+    onfiles?: (files: File[]) => void;
   }
-  let { label, about, accept, busy = false, onfile }: Props = $props();
+  let { label, about, accept, busy = false, onfile, onfiles }: Props = $props();
   const uid = $props.id();
   let dragging = $state(false);
 
-  function take(file: File | undefined): void {
-    if (file && !busy) onfile(file);
+  function take(files: FileList | null | undefined): void {
+    if (!files?.[0] || busy) return;
+    onfile?.(files[0]);
+    onfiles?.([...files]);
   }
   function choose(input: HTMLInputElement): void {
-    take(input.files?.[0]);
+    take(input.files);
     // Otherwise choosing the same file again would fire no event.
     input.value = '';
   }
   function drop(event: DragEvent): void {
     event.preventDefault();
     dragging = false;
-    take(event.dataTransfer?.files[0]);
+    take(event.dataTransfer?.files);
   }
 </script>
 
@@ -36,6 +40,7 @@
     id={uid}
     type="file"
     {accept}
+    multiple={onfiles !== undefined}
     aria-describedby="{uid}-about"
     aria-busy={busy}
     onchange={(event) => choose(event.currentTarget)}

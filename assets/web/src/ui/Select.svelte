@@ -9,13 +9,21 @@
     options: readonly { value: Value; label: string }[];
     about?: string;
     error?: string | undefined;
+    hideLabel?: boolean;
+    disabled?: boolean;
+    onchange?: (value: Value) => void;
   }
-  let { value = $bindable(), options, ...field }: Props = $props();
+  let { value = $bindable(), options, disabled = false, onchange, ...field }: Props = $props();
+
+  function choose(chosen: Value): void {
+    value = chosen;
+    onchange?.(chosen);
+  }
 </script>
 
 <Field {...field}>
   {#snippet children(wiring)}
-    <select {...wiring} class="input" bind:value>
+    <select {...wiring} class="input" {disabled} bind:value={() => value, choose}>
       {#each options as option (option.value)}
         <option value={option.value}>{option.label}</option>
       {/each}

@@ -5,17 +5,22 @@
 
   interface Props {
     label: string;
-    // Read by screen readers. On screen the cells explain themselves.
+    // Only screen readers get them, unless `showHeader` is set.
     columns: readonly string[];
+    showHeader?: boolean;
     rows: readonly Row[];
     cells: Snippet<[Row]>;
   }
-  let { label, columns, rows, cells }: Props = $props();
+  let { label, columns, showHeader = false, rows, cells }: Props = $props();
 </script>
 
 <table aria-label={label} class:short={columns.length <= 3}>
-  <thead class="hidden-text">
-    <tr>{#each columns as column (column)}<th scope="col">{column}</th>{/each}</tr>
+  <thead class:hidden-text={!showHeader}>
+    <tr>
+      {#each columns as column, index (index)}
+        {#if column}<th scope="col">{column}</th>{:else}<td></td>{/if}
+      {/each}
+    </tr>
   </thead>
   <tbody>
     {#each rows as row (row.id)}<tr>{@render cells(row)}</tr>{/each}
@@ -23,6 +28,17 @@
 </table>
 
 <style>
+  thead th {
+    padding-inline: clamp(1rem, 4vw, 3rem) 0;
+    font-size: 0.75rem;
+    white-space: nowrap;
+  }
+  thead th:first-child {
+    padding-inline: 0;
+  }
+  thead th:last-child {
+    text-align: end;
+  }
   tbody tr {
     border-block-start: 1px solid var(--line);
   }
@@ -42,14 +58,23 @@
     white-space: normal;
     overflow-wrap: anywhere;
   }
-  tbody :global(th a) {
+  tbody :global(th > button) {
+    gap: 0.625rem;
+    width: 100%;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-align: start;
+    cursor: pointer;
+  }
+  tbody :global(:is(th a, th > button)) {
     display: flex;
     align-items: center;
     min-height: var(--target);
     color: inherit;
     text-decoration: none;
   }
-  tbody :global(th a:hover) {
+  tbody :global(:is(th a, th > button):hover) {
     color: var(--accent);
     text-decoration: underline;
   }
@@ -57,6 +82,13 @@
     text-align: end;
   }
   @media (max-width: 40rem) {
+    thead {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
     tbody tr {
       display: flex;
       flex-wrap: wrap;

@@ -11,7 +11,11 @@
     error?: string | undefined;
     optional?: boolean;
     rows?: number;
-    type?: 'text' | 'email';
+    type?: 'text' | 'email' | 'url' | 'tel' | 'password' | 'date' | 'time';
+    placeholder?: string;
+    inputmode?: HTMLInputAttributes['inputmode'];
+    maxlength?: number;
+    hideLabel?: boolean;
     autocomplete?: HTMLInputAttributes['autocomplete'];
     readonly?: boolean;
   }
@@ -21,16 +25,20 @@
     type = 'text',
     autocomplete,
     readonly = false,
+    placeholder,
+    inputmode,
+    maxlength,
     ...field
   }: Props = $props();
+  let attributes = $derived({ readonly, placeholder, inputmode, maxlength });
 </script>
 
 <Field {...field}>
   {#snippet children(wiring)}
     {#if rows}
-      <textarea {...wiring} class="input" {rows} {readonly} bind:value></textarea>
+      <textarea {...wiring} {...attributes} class="input" {rows} bind:value></textarea>
     {:else}
-      <input {...wiring} class="input" {type} {autocomplete} {readonly} bind:value />
+      <input {...wiring} {...attributes} class="input" {type} {autocomplete} bind:value />
     {/if}
   {/snippet}
 </Field>

@@ -1,7 +1,7 @@
 <!-- A quiet, folded section. Its content is created when it is opened. -->
 <script lang="ts">
+  import ChevronRight from '@lucide/svelte/icons/chevron-right';
   import type { Snippet } from 'svelte';
-  import Icon from './Icon.svelte';
 
   interface Props {
     title: string;
@@ -12,7 +12,7 @@
 </script>
 
 <details bind:open>
-  <summary><Icon name="chevron" />{title}</summary>
+  <summary><ChevronRight />{title}</summary>
   {#if open}<div class="stack">{@render children()}</div>{/if}
 </details>
 
@@ -32,6 +32,12 @@
   }
   summary::-webkit-details-marker {
     display: none;
+  }
+  summary:hover {
+    color: var(--ink);
+  }
+  [open] > summary > :global(svg) {
+    rotate: 90deg;
   }
   div {
     padding-block: var(--s2) var(--s4);

@@ -1,11 +1,11 @@
 <!-- A person's initials in a circle. Set its size with `--avatar`. -->
 <script lang="ts">
-  import { initials } from './rules.ts';
-
   let { name }: { name: string } = $props();
+  let words = $derived(name.trim().split(/\s+/, 2));
+  let initials = $derived(words.map((word) => [...word][0] ?? '').join(''));
 </script>
 
-<span aria-hidden="true">{initials(name)}</span>
+<span aria-hidden="true">{initials.toUpperCase()}</span>
 
 <style>
   span {
