@@ -80,18 +80,19 @@ test('another password, a second factor, and the other browser is signed out', a
   await signIn(page, PERSON.password);
   await page.getByText('this browser').waitFor();
   await browser.look(page, 'account');
+  await page.getByRole('button', { name: 'Change password' }).click();
+  const dialog = page.getByRole('dialog');
   await page.getByLabel('Current password', { exact: true }).fill('not this one');
   await page.getByLabel('New password', { exact: true }).fill(FRESH);
-  await page.getByRole('button', { name: 'Change password' }).click();
+  await dialog.getByRole('button', { name: 'Change password' }).click();
   await page.getByText('this is not the password of this account').waitFor();
   await page.getByLabel('Current password', { exact: true }).fill(PERSON.password);
-  await page.getByRole('button', { name: 'Change password' }).click();
+  await dialog.getByRole('button', { name: 'Change password' }).click();
   await page.getByText('Your other sessions have been signed out.').first().waitFor();
   await other.reload();
   await other.getByRole('button', { name: 'Sign in', exact: true }).waitFor();
 
   await page.getByRole('button', { name: 'Set up' }).click();
-  const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Password', { exact: true }).fill(FRESH);
   await dialog.getByRole('button', { name: 'Next' }).click();
   const secret = await dialog.getByLabel('Key').inputValue();

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
 
 const PASSWORD = 'a quiet river at dawn';
@@ -106,8 +107,8 @@ test('facts show what does not fit together, the CV and the job', async () => {
   await page.locator('blockquote', { hasText: 'a team of four people' }).waitFor();
   const answer = page.getByRole('link', { name: 'One of your answers' });
   assert.equal(await answer.getAttribute('href'), `/reports/${id}`);
-  await page.getByRole('cell', { name: 'Lighthouse Works' }).waitFor();
-  const nice = page.getByRole('row', { name: /Kubernetes/ });
+  await page.getByText('Lighthouse Works', { exact: true }).waitFor();
+  const nice = page.getByRole('listitem').filter({ hasText: 'Kubernetes' });
   assert.match(await nice.textContent(), /nice to have.*not found in your CV/s);
   await browser.look(page, 'facts');
 });
@@ -170,7 +171,7 @@ test('interviewers see their side of a live interview, with the questions to loo
 
 test('an admin takes a calibration in, sees what it changes, and puts it in force', async () => {
   const page = await signedIn(ADMIN, '/calibrations');
-  await page.getByRole('heading', { name: 'core-12 is active' }).waitFor();
+  await page.locator('[data-version="core-12"]').getByText('Active').waitFor();
   await browser.look(page, 'calibrations');
   await page.getByRole('button', { name: 'Add a version' }).click();
   const dialog = page.getByRole('dialog');
@@ -184,17 +185,19 @@ test('an admin takes a calibration in, sees what it changes, and puts it in forc
   await dialog.getByRole('button', { name: 'Validate and add' }).click();
   const row = page.locator('[data-version="house-1"]');
   await row.waitFor();
+  await row.getByRole('button', { name: /^Actions/ }).click();
   await row.getByRole('button', { name: /^View/ }).click();
   await dialog.getByRole('cell').first().waitFor();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Preview changes with core-2' }).click();
+  await chooseAction(page, 'core-2', 'Preview changes');
   await dialog.getByRole('heading', { name: 'Changes with core-2' }).waitFor();
+  await dialog.getByText('Details').click();
   await browser.look(page, 'drift');
   await page.keyboard.press('Escape');
-  await row.getByRole('button', { name: /Preview changes/ }).click();
+  await chooseAction(page, 'house-1', 'Preview changes');
   await dialog.getByText('No differences found.').waitFor();
   await dialog.getByRole('button', { name: 'Activate house-1' }).click();
-  await row.getByRole('heading', { name: 'house-1 is active' }).waitFor();
+  await row.getByText('Active').waitFor();
   await page.getByText('Activation history').first().waitFor();
   await browser.look(page, 'calibrations-two');
 });

@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
+import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
 
 const ADMIN = { name: 'Amara Osei', email: 'amara@example.org', password: 'a quiet river at dawn' };
@@ -116,6 +117,7 @@ step('the admin adds a candidate and gets the invite link once', async () => {
   const dialog = admin.getByRole('dialog');
   await dialog.getByLabel('Name', { exact: true }).fill(CANDIDATE.name);
   await dialog.getByLabel('Email').fill(CANDIDATE.email);
+  await dialog.getByLabel('Role').selectOption('Candidate');
   await browser.look(admin, 'people-add');
   await button(dialog, 'Add person').click();
   inviteLink = await admin.getByLabel('Invite link', { exact: true }).inputValue();
@@ -494,7 +496,7 @@ step('a page whose script is gone offers a reload', async () => {
 step('a candidate loads no admin or hiring code', async () => {
   await candidate.goto(`${server.url}/account`);
   await heading(candidate, 'Account').waitFor();
-  const pages = ['Account', 'Invite', 'Practise', 'Progress', 'ReportPage', 'Room'];
+  const pages = ['AccountPage', 'InvitePage', 'Practise', 'Progress', 'ReportPage', 'Room'];
   await assertNoStaffCode(candidateScripts, pages);
 });
 
@@ -514,9 +516,9 @@ step('a practice is invisible to the admin, by its address too', async () => {
 
 step('a disabled person is signed out and named', async () => {
   await admin.goto(`${server.url}/people`);
-  await button(admin, `Disable ${CANDIDATE.name}`).click();
-  await button(admin.getByRole('dialog'), `Disable ${CANDIDATE.name}`).click();
-  await button(admin, `Enable ${CANDIDATE.name}`).waitFor();
+  await admin.getByRole('radio', { name: 'Candidates' }).check();
+  await chooseAction(admin, CANDIDATE.name, 'Disable');
+  await admin.getByRole('row', { name: CANDIDATE.name }).getByText('Disabled').waitFor();
   await candidate.goto(server.url);
   await heading(candidate, 'Sign in').waitFor();
 });

@@ -6,6 +6,7 @@ import { after, before } from 'node:test';
 import { promisify } from 'node:util';
 import { Browser } from './browser.mjs';
 import { button, heading, PASSWORD, see, story } from './hiring.mjs';
+import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
 
 const MINUTES = 24 * 60;
@@ -71,7 +72,7 @@ after(async () => {
 
 step('one node that is well says so, and makes a backup when asked', async () => {
   await heading(page, 'System status').waitFor();
-  await page.getByRole('heading', { name: 'All systems operational' }).waitFor();
+  await page.getByRole('heading', { name: /^Running without email, .*speech/ }).waitFor();
   await page.getByText('One node is enough to start with').waitFor();
   await page.getByText('No data yet.').waitFor();
   // The first backup is made by itself; two at once are refused.
@@ -112,7 +113,7 @@ step('what was imported without an owner is given to somebody', async () => {
   assert.equal(taken.rows[0].outcome, 'quarantined', JSON.stringify(taken));
   await page.reload();
   await page.getByRole('heading', { name: 'Imported without an owner' }).waitFor();
-  await page.getByRole('button', { name: /^Assign owner/ }).click();
+  await chooseAction(page, 'Practice interview', 'Assign owner');
   const dialog = page.getByRole('dialog');
   await button(dialog, 'Save').click();
   await dialog.getByText('Choose a person.').waitFor();
@@ -139,7 +140,7 @@ step('two machines join with the line that the page shows', async () => {
   await see(browser, page, 'operation-three');
 });
 
-step('a node that is killed stays in the picture, with what that means', async () => {
+step('a node that is killed stays in the list, with what that means', async () => {
   await third.kill();
   const silent = page.locator('[data-node="3"][data-stand="silent"]');
   await silent.waitFor();
@@ -150,10 +151,10 @@ step('a node that is killed stays in the picture, with what that means', async (
 });
 
 step('another node takes over, and the dead one is removed by its number', async () => {
-  await button(page, 'Transfer leadership').click();
+  await chooseAction(page, 'node 1', 'Transfer leadership');
   await button(page.getByRole('dialog'), 'Transfer leadership').click();
   await page.locator('[data-node="2"][data-stand="leads"]').waitFor();
-  await button(page, 'Remove node 3').click();
+  await chooseAction(page, 'node 3', 'Remove');
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('heading', { name: /^Remove node 3 at / }).waitFor();
   await button(dialog, 'Remove node 3').click();

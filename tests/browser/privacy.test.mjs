@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
 
 const ADMIN = { name: 'Amara Osei', email: 'amara@example.org', password: 'a quiet river at dawn' };
@@ -75,7 +76,7 @@ test('an admin sets rules and holds what must stay', async () => {
   await page.getByLabel('Person’s email address').fill(SAM.email);
   await page.getByLabel('Reason').fill('Case 7');
   await page.getByRole('dialog').getByRole('button', { name: 'Place legal hold' }).click();
-  await page.getByText('Case 7').waitFor();
+  await page.getByRole('listitem').filter({ hasText: 'Case 7' }).getByText(SAM.name).waitFor();
   await browser.look(page, 'privacy');
 });
 
@@ -98,9 +99,9 @@ test('somebody who is not held takes their data and goes', async () => {
   await browser.look(page, 'data-held');
 
   await releaseNewest();
-  // The cross beside the title has the same name.
-  await dialog.getByRole('button', { name: 'Close' }).last().click();
+  await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Erase my account' }).click();
+  await dialog.getByLabel(`Type ${SAM.email} to confirm`).fill(SAM.email);
   await dialog.getByRole('button', { name: 'Erase everything' }).click();
   await page.getByText('Your data has been erased').waitFor();
   await browser.look(page, 'data-erased');
@@ -115,9 +116,11 @@ test('an admin erases somebody who asks for it, once no hold keeps them', async 
   const { id } = await call('POST', '/api/v1/people', noor, key);
   await call('POST', '/api/v1/admin/holds', { person_id: id, reason: 'Case 8' }, key);
   const page = await signedIn(ADMIN, '/people');
-  await page.getByRole('button', { name: 'Edit Noor Haddad' }).click();
+  await page.getByRole('row', { name: ADMIN.name }).waitFor();
+  assert.equal(await page.getByRole('row', { name: 'Noor' }).count(), 0, 'only staff are listed');
+  await page.getByLabel('Search people').fill('noor');
+  await chooseAction(page, 'Noor Haddad', 'Erase…');
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', { name: 'Erase…' }).click();
   const erase = dialog.getByRole('button', { name: 'Erase Noor Haddad' });
   await erase.click();
   await dialog.getByText(`Type ${noor.email} exactly as shown.`).waitFor();
@@ -127,8 +130,7 @@ test('an admin erases somebody who asks for it, once no hold keeps them', async 
   await browser.look(page, 'people-erase');
   await releaseNewest();
   await erase.click();
-  await page.getByText('Noor Haddad was erased.').waitFor();
-  const focused = await page.evaluate(() => document.activeElement.textContent.trim());
-  assert.match(focused, /^Noor Haddad was erased/);
+  await page.getByText('Noor Haddad was erased.').first().waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.type), 'search');
   assert.equal(await page.getByRole('row', { name: /Noor Haddad/ }).count(), 0);
 });

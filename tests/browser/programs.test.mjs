@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
+import { chooseAction } from './menu.mjs';
 import { Server } from './server.mjs';
 
 const PERSON = { name: 'Amara Osei', email: 'amara@example.org', password: 'a quiet river at dawn' };
@@ -45,6 +46,7 @@ const status = async (token, path = '/api/v1/me', method = 'GET') => {
 
 test('an own token is made, shown once, and taken back', async () => {
   await page.getByRole('heading', { name: 'API tokens' }).waitFor();
+  await page.getByRole('button', { name: 'New token' }).click();
   await page.getByRole('button', { name: 'Create token' }).click();
   await page.getByText('This field is required.').first().waitFor();
   await page.getByLabel('Token name').fill('Nightly report');
@@ -57,7 +59,7 @@ test('an own token is made, shown once, and taken back', async () => {
   const add = page.getByRole('button', { name: 'Create token' });
   assert.equal(await add.count(), 0, 'nobody makes a second one by mistake');
   await page.getByRole('button', { name: 'Done' }).click();
-  await add.waitFor();
+  await page.waitForFunction(() => document.activeElement.textContent.trim() === 'New token');
   // The note is written after the request, and told to whoever looks.
   const used = page.getByText(/last used \d+ \w+ \d+/);
   for (let looks = 0; looks < 50 && !(await used.isVisible()); looks += 1) {
@@ -66,10 +68,9 @@ test('an own token is made, shown once, and taken back', async () => {
   }
   await used.waitFor();
   await browser.look(page, 'tokens-used');
-  const back = page.getByRole('button', { name: 'Revoke token Nightly report' });
-  await back.click();
+  await chooseAction(page, 'Nightly report', 'Revoke');
   await page.getByRole('dialog').getByRole('button', { name: 'Revoke', exact: true }).click();
-  await back.waitFor({ state: 'detached' });
+  await page.getByText('Nightly report', { exact: true }).waitFor({ state: 'detached' });
   assert.equal(await status(token), 401);
 });
 
@@ -82,15 +83,18 @@ test('a service account gets its token from an admin', async () => {
   await dialog.getByLabel('Role').selectOption({ label: 'Service account' });
   await dialog.getByRole('button', { name: 'Add person' }).click();
   await dialog.getByRole('heading', { name: 'API tokens for Applicant system' }).waitFor();
+  await dialog.getByRole('button', { name: 'New token' }).click();
   await dialog.getByLabel('Token name').fill('Applicants');
   await dialog.getByLabel('Read-only').uncheck();
   await dialog.getByRole('button', { name: 'Create token' }).click();
   const token = await dialog.getByLabel('Token', { exact: true }).inputValue();
   await browser.look(page, 'service-token');
+  await dialog.getByRole('button', { name: 'Done' }).click();
   await page.keyboard.press('Escape');
   assert.equal(await status(token), 200);
   assert.equal(await status(token, '/api/v1/people'), 403);
-  await page.getByRole('button', { name: 'API tokens for Applicant system' }).waitFor();
+  await chooseAction(page, 'Applicant system', 'API tokens');
+  await dialog.getByText('Applicants', { exact: true }).waitFor();
 });
 
 test('the audit log tells who did what and can be narrowed', async () => {
@@ -125,11 +129,10 @@ test('a pasted list adds its people, keeps what was refused and shows all links'
   await dialog.getByText('Line 2, “Somebody, nowhere”: “nowhere” is not an email address').waitFor();
   assert.equal(await list.inputValue(), 'Somebody, nowhere');
   await browser.look(page, 'people-several');
-  await dialog.getByRole('button', { name: 'Show invite links' }).click();
+  await dialog.getByRole('button', { name: 'Done' }).click();
   await dialog.getByRole('heading', { name: 'Links for 3 people' }).waitFor();
   const links = await dialog.getByLabel('All links as text').inputValue();
   assert.match(links, /^Noor Haddad\tnoor@example\.org\thttp.+\/invite#.+\nIda Holm\t.+\nbo\t.+$/);
-  assert.equal(await dialog.getByRole('row').count(), 4);
   await browser.look(page, 'people-links');
   await page.keyboard.press('Escape');
 });
@@ -144,7 +147,7 @@ test('an admin changes an address, a name and a role, and hears what does not go
   const first = await dialog.getByLabel('Invite link').inputValue();
   await page.keyboard.press('Escape');
 
-  await page.getByRole('button', { name: 'Edit Sam Berg' }).click();
+  await page.getByRole('button', { name: /^Sam Berg/ }).click();
   const email = dialog.getByLabel('Email');
   await email.fill(PERSON.email);
   await dialog.getByRole('button', { name: 'Save', exact: true }).click();
@@ -153,16 +156,16 @@ test('an admin changes an address, a name and a role, and hears what does not go
   await browser.look(page, 'person-change');
   await email.fill('sam@example.org');
   await dialog.getByLabel('Name').fill('Sam Holm');
-  await dialog.getByLabel('Role').selectOption({ label: 'Interviewer' });
+  await dialog.getByLabel('Role').selectOption({ label: 'Manager' });
   await dialog.getByRole('button', { name: 'Save', exact: true }).click();
   await dialog.getByRole('heading', { name: 'Link for Sam Holm' }).waitFor();
   assert.notEqual(await dialog.getByLabel('Invite link').inputValue(), first);
   await page.keyboard.press('Escape');
-  await page.getByRole('row', { name: /Sam Holm.*sam@example\.org.*Interviewer/ }).waitFor();
-  const change = page.getByRole('button', { name: 'Edit Sam Holm' });
+  await page.getByRole('row', { name: /Sam Holm.*sam@example\.org.*Manager/ }).waitFor();
+  const change = page.getByRole('button', { name: /^Sam Holm/ });
   assert.equal(await change.evaluate((button) => button === document.activeElement), true);
 
-  await page.getByRole('button', { name: `Edit ${PERSON.name}` }).click();
+  await chooseAction(page, PERSON.name, 'Edit');
   await dialog.getByLabel('Role').selectOption({ label: 'Observer' });
   await dialog.getByRole('button', { name: 'Save', exact: true }).click();
   await dialog.getByText('At least one admin must be able to sign in.').waitFor();

@@ -3,10 +3,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 
 const SOURCES = new URL('../../assets/web/src/', import.meta.url);
-// Scripts are named after their components, and speech has a `Missing` too.
-const PAGES = readdirSync(new URL('pages/', SOURCES))
-  .map((file) => file.replace('.svelte', ''))
-  .filter((name) => name !== 'Missing');
+// Scripts are named after their components.
+const PAGES = readdirSync(new URL('pages/', SOURCES)).map((file) => file.replace('.svelte', ''));
 // Staff screens take their text from these files, so a script with staff code contains or imports
 // one of them.
 const STAFF_TEXT = {

@@ -12,7 +12,7 @@ import type {
 } from '../src/api/types.ts';
 import { isServers, sentenceOf } from '../src/operation/audit.ts';
 import { areaOf, dayOf, lineOf, peakOf, ROWS_MAX, ticksOf, topOf, turnsOf } from '../src/operation/day.ts';
-import { isOnlyHere, placeOf, standOf, strengthOf } from '../src/operation/nodes.ts';
+import { isOnlyHere, standOf, strengthOf } from '../src/operation/nodes.ts';
 import { inOrder, isBad, keyOf, merged, orderedBy, toldOf } from '../src/operation/order.ts';
 import { FakeWorld } from './world.ts';
 
@@ -108,17 +108,6 @@ test('what may still fail is told from who votes and who answers', () => {
   assert.equal(standOf(three, overview([one, three], 2)), 'untold');
   assert.equal(isOnlyHere(overview([one])), false);
   assert.equal(isOnlyHere(overview([{ ...one, address: '127.0.0.1:8081' }])), true);
-});
-
-test('no two nodes of the picture lie on each other', () => {
-  for (let count = 1; count <= 7; count += 1) {
-    const places = Array.from({ length: count }, (_, n) => placeOf(n, count));
-    for (const [n, a] of places.entries()) {
-      for (const b of places.slice(n + 1)) {
-        assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > 40, `${count}: ${JSON.stringify([a, b])}`);
-      }
-    }
-  }
 });
 
 test('a warning at which somebody is keeps its place, and says when it is mended', () => {

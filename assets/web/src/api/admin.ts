@@ -59,7 +59,8 @@ export const api = {
   notices: () => get<Page<ServerNotice>>('/admin/notices'),
 
   person: (id: Id) => get<Person>(`/people/${enc(id)}`),
-  people: (cursor?: string) => get<Page<Person>>(`/people?${query(cursor)}`),
+  people: (cursor?: string, filter: { q?: string; staff?: string } = {}) =>
+    get<Page<Person>>(`/people?${query(cursor)}&${new URLSearchParams(filter)}`.replace(/&$/, '')),
   addPerson: (body: { email: string; display_name: string; role: Role }) =>
     post<Person & InviteLink>('/people', body),
   changePerson: (id: Id, changes: { email?: string; display_name?: string; role?: Role }) =>

@@ -6,8 +6,6 @@
   import type { KitText, WholeKit } from '../api/hiring.ts';
   import { asSentence } from '../errors.ts';
   import { announce } from '../parts/announce.svelte.ts';
-  import Field from '../parts/Field.svelte';
-  import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { browserShelf, Drafts } from '../room/outbox.ts';
@@ -15,15 +13,19 @@
   import { session } from '../session.svelte.ts';
   import { t } from '../strings.ts';
   import { kits as s } from '../strings/kits.ts';
+  import ActionMenu from '../ui/ActionMenu.svelte';
+  import Button from '../ui/Button.svelte';
+  import Confirm from '../ui/Confirm.svelte';
+  import { toast } from '../ui/toast.svelte.ts';
   import { isStale, loadStored, type Stored, type Tagged } from './api.ts';
   import Conflict from './Conflict.svelte';
   import { closed, opened } from './edit.ts';
+  import KitDetails from './KitDetails.svelte';
   import Meanwhile from './Meanwhile.svelte';
-  import Parts from './Parts.svelte';
+  import Outline from './Outline.svelte';
   import { nearest, partAt } from './places.ts';
   import PublishDialog from './PublishDialog.svelte';
   import { Saver } from './saver.svelte.ts';
-  import Spread from './Spread.svelte';
   import Versions from './Versions.svelte';
   import WrongList from './WrongList.svelte';
 
@@ -42,12 +44,10 @@
   const saver = untrack(() => new Saver(closed(kit), stored, new Drafts(id, browserShelf()), own));
 
   let form = $state<HTMLFormElement>();
-  let lacks = $state<HTMLElement>();
   // Until somebody wants to publish, no field is called wrong.
   let checked = $state(false);
   let publishing = $state(false);
   let dropping = $state(false);
-  let done = $state(0);
   let trouble = $state('');
 
   let text = $derived(closed(kit));
@@ -79,7 +79,6 @@
     fields.find((field) => field.name === found)?.focus();
   }
   async function publish(): Promise<void> {
-    done = 0;
     if (!(await saver.save())) return;
     const [first] = wrong;
     checked = first !== undefined;
@@ -90,8 +89,7 @@
   }
   function wasPublished(whole: Tagged<WholeKit>): void {
     begin(whole, whole.tag);
-    done = whole.version;
-    announce(s.publish.done(whole.version));
+    toast.show(s.publish.done(whole.version));
   }
   function begin(whole: WholeKit, tag: Stored['tag']): void {
     version = whole.version;
@@ -105,7 +103,6 @@
     saver.resolve(closed(kit));
   }
   async function drop(): Promise<void> {
-    dropping = false;
     trouble = '';
     try {
       await saver.drop();
@@ -122,110 +119,48 @@
       saver.offer(text);
     }
   }
-  function showLacks(): void {
-    lacks?.scrollIntoView();
-    lacks?.focus({ preventScroll: true });
-  }
 </script>
 
 <svelte:window onbeforeunload={(event) => pending && event.preventDefault()} />
 
-<div class="stack wide">
-  <p class="no-print"><a href="/kits">{s.all}</a></p>
-  <PageHead title={name} {about}>
-    {#if saver.draft}
-      <button class="button quiet" type="button" onclick={() => (dropping = true)}
-        >{s.drop.act}</button
-      >
-    {/if}
-  </PageHead>
+<div class="stack">
+  <div class="head">
+    <PageHead title={name} {about} back={{ href: '/kits', label: s.all }}>
+      <p class="small soft" role="status" data-save={saver.saving}>{s.saving[saver.saving]}</p>
+      {#if saver.draft}
+        {@const actions = [{ label: s.drop.act, danger: true, run: () => (dropping = true) }]}
+        <ActionMenu name={s.list.moreFor(name)} {actions} />
+      {/if}
+      {#if version > 0 && !saver.draft && !pending}
+        <Button variant="primary" href="/positions">{s.publish.next}</Button>
+      {:else if !saver.conflict}
+        <Button variant="primary" onclick={publish}>{s.publish.act}</Button>
+      {/if}
+    </PageHead>
+  </div>
   {#if trouble}<Notice kind="bad" text={trouble} />{/if}
-  {#if done > 0}
-    <Notice kind="good" text={s.publish.done(done)} />
-  {/if}
   <Meanwhile {saver} {text} ontake={(other) => (kit = opened({ ...other.kit, id }))} />
 
-  <form
-    class="stack wide"
-    novalidate
-    bind:this={form}
-    onsubmit={(event) => event.preventDefault()}
-  >
-    <section class="card stack" aria-labelledby="basics">
-      <h2 id="basics">{s.edit.basics}</h2>
-      <div class="pair">
-        <Field name="title" label={s.fields.title} error={errors['title']}>
-          {#snippet children(wiring)}
-            <input {...wiring} class="input" autocomplete="off" bind:value={kit.title} />
-          {/snippet}
-        </Field>
-        <Field name="role" label={s.fields.role} error={errors['role']}>
-          {#snippet children(wiring)}
-            <input {...wiring} class="input" autocomplete="off" bind:value={kit.role} />
-          {/snippet}
-        </Field>
-      </div>
-      <Field
-        name="description"
-        label={s.fields.description}
-        error={errors['description']}
-        optional
-      >
-        {#snippet children(wiring)}
-          <textarea {...wiring} class="input" rows="2" bind:value={kit.description}></textarea>
-        {/snippet}
-      </Field>
-      <div>
-        <label class="choice">
-          <input
-            type="checkbox"
-            name="practice"
-            aria-describedby="practice-about"
-            bind:checked={kit.practice}
-          />
-          {s.fields.practice}
-        </label>
-        <p class="small soft" id="practice-about">{s.edit.practiceAbout}</p>
-      </div>
-    </section>
-
-    <Parts bind:kit {errors} />
-    {#if kit.competencies.length > 0 && kit.questions.length > 0}
-      <div class="card"><Spread kit={text} /></div>
-    {/if}
-
-    {#if wrong.length > 0}
-      <section class="card stack tight" aria-labelledby="lacks">
-        <h2 id="lacks" tabindex="-1" bind:this={lacks}>{s.lacks.title}</h2>
-        <WrongList items={wrong} onpick={jump} />
-      </section>
-    {/if}
-
-    <div class="bar stack tight">
-      {#if saver.conflict}
-        <Conflict conflict={saver.conflict} {text} onresolve={resolve} />
-      {/if}
-      {#if saver.saving === 'failed'}
-        <Notice kind="bad" text={saver.trouble}>
-          <button class="button" type="button" onclick={() => saver.save()}>{t.retry}</button>
-        </Notice>
-      {/if}
-      <div class="row apart">
-        <p class="small soft" role="status" data-save={saver.saving}>{s.saving[saver.saving]}</p>
-        <div class="row">
-          {#if wrong.length > 0}
-            <button class="button quiet" type="button" onclick={showLacks}
-              >{s.lacks.count(wrong.length)}</button
-            >
-          {/if}
-          {#if version > 0 && !saver.draft && !pending}
-            <a class="button primary" href="/positions">{s.publish.next}</a>
-          {:else if !saver.conflict}
-            <button class="button primary" type="button" onclick={publish}>{s.publish.act}</button>
-          {/if}
+  <form class="stack" novalidate bind:this={form} onsubmit={(event) => event.preventDefault()}>
+    <KitDetails bind:kit {errors} />
+    <Outline bind:kit {errors} />
+    {#if checked && wrong.length > 0}
+      <Notice kind="warn">
+        <div>
+          <h2>{s.lacks.title}</h2>
+          <WrongList items={wrong} onpick={jump} />
         </div>
+      </Notice>
+    {/if}
+    {#if saver.conflict}
+      <div class="bar"><Conflict conflict={saver.conflict} {text} onresolve={resolve} /></div>
+    {:else if saver.saving === 'failed'}
+      <div class="bar">
+        <Notice kind="bad" text={saver.trouble}>
+          <Button onclick={() => saver.save()}>{t.retry}</Button>
+        </Notice>
       </div>
-    </div>
+    {/if}
   </form>
 
   {#if version > 0}
@@ -235,30 +170,36 @@
 
 <PublishDialog bind:open={publishing} {text} {saver} onpublished={wasPublished} />
 
-<Modal bind:open={dropping} title={s.drop.title(name)}>
-  <p>{version > 0 ? s.drop.back(version) : s.drop.whole}</p>
-  {#snippet acts()}
-    <button class="button" type="button" onclick={() => (dropping = false)}>{t.cancel}</button>
-    <button class="button danger" type="button" onclick={drop}>{s.drop.act}</button>
-  {/snippet}
-</Modal>
+{#if dropping}
+  <Confirm
+    danger
+    title={s.drop.title(name)}
+    text={version > 0 ? s.drop.back(version) : s.drop.whole}
+    action={s.drop.act}
+    run={drop}
+    onclose={() => (dropping = false)}
+  />
+{/if}
 
 <style>
-  .pair {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
-    gap: var(--s4);
-    align-items: start;
-  }
-  h2:focus {
-    outline: none;
+  @media (min-width: 56rem) and (min-height: 36rem) {
+    .head {
+      position: sticky;
+      inset-block-start: 0;
+      z-index: 5;
+      margin: calc(-1 * var(--s2));
+      padding: var(--s2);
+      background: var(--paper);
+    }
+    form :global(:is(input, select, textarea, button, summary)) {
+      scroll-margin-block-start: 3rem;
+    }
   }
   .bar {
     padding-block: var(--s3);
-    border-block-start: 1px solid var(--line);
     background: var(--paper);
   }
-  /* The way on stays in sight where there is room for it, and hides no field that has the focus. */
+  /* A failed save stays in sight where there is room for it, and hides no field that has the focus. */
   @media (min-height: 40rem) {
     .bar {
       position: sticky;

@@ -11,6 +11,7 @@
   import { go } from '../router.svelte.ts';
   import { t } from '../strings.ts';
   import { kits as s } from '../strings/kits.ts';
+  import DropZone from '../ui/DropZone.svelte';
   import {
     isStale,
     loadStored,
@@ -56,13 +57,9 @@
     return same ? s.import.same(kit.title) : s.import.changes(kit.title);
   });
 
-  async function choose(input: HTMLInputElement): Promise<void> {
-    const chosen = input.files?.[0];
-    if (!chosen || busy) return;
+  async function choose(chosen: File): Promise<void> {
     reading = null;
     await upload(chosen, null);
-    // The same file can be chosen again after it was mended.
-    input.value = '';
   }
   async function upload(chosen: File, sheet: string | null): Promise<void> {
     await preview(async () => {
@@ -109,17 +106,13 @@
 </script>
 
 <Modal bind:open title={s.import.title}>
-  <Field name="file" label={s.import.file} about={s.import.fileAbout}>
-    {#snippet children(wiring)}
-      <input
-        {...wiring}
-        class="input"
-        type="file"
-        accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.xlsx,.xls,.ods"
-        onchange={(event) => choose(event.currentTarget)}
-      />
-    {/snippet}
-  </Field>
+  <DropZone
+    label={s.import.file}
+    about={s.import.fileAbout}
+    accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.xlsx,.xls,.ods"
+    {busy}
+    onfile={choose}
+  />
   {#if reading && reading.sheets.length > 1}
     {@const sheets = reading.sheets}
     <Field name="sheet" label={s.import.sheet}>
@@ -164,7 +157,7 @@
     <WrongList items={reading.warnings} />
   {/if}
   {#if draft && !same}
-    <p><span aria-hidden="true">▲</span> {s.import.replaces(draft.by, dateTime(draft.at))}</p>
+    <Notice kind="warn" text={s.import.replaces(draft.by, dateTime(draft.at))} />
   {/if}
   {#snippet acts()}
     <button class="button" type="button" onclick={() => (open = false)}

@@ -6,9 +6,9 @@ import { closed, copied, opened } from './edit.ts';
 import { free, slug, taken } from './ids.ts';
 
 // Each gives the id under which the draft is kept.
-export async function begun(title: string, role: string): Promise<string> {
+export async function begun(title: string): Promise<string> {
   const id = free(slug(title) || 'kit', taken(await hiring.kits()));
-  await saveDraft(closed(opened({ id, title, role: role.trim() || title })), null);
+  await saveDraft(closed(opened({ id, title, role: title })), null);
   return id;
 }
 

@@ -3,10 +3,15 @@
   import { onMount } from 'svelte';
   import { api } from '../api/admin.ts';
   import { features as s } from '../strings/features.ts';
+  import Badge from '../ui/Badge.svelte';
+  import ListItem from '../ui/ListItem.svelte';
+  import Section from '../ui/Section.svelte';
   import Fault from './Fault.svelte';
   import { still } from './still.ts';
   import { Watch } from './watch.svelte.ts';
 
+  // Receives the names of the features that are off.
+  let { onoff }: { onoff?: (names: string[]) => void } = $props();
   const FEATURES = [
     { name: 'email', href: '/services' },
     { name: 'calls', href: '/help/calls#set-up-the-network' },
@@ -17,37 +22,25 @@
   const READ_MS = 10_000;
   const watch = new Watch(api.features, READ_MS, { change: still });
   onMount(() => watch.begin());
+
+  $effect(() => {
+    const { found } = watch;
+    if (found) onoff?.(FEATURES.flatMap(({ name }) => (found[name] ? [] : s[name].inSentence)));
+  });
 </script>
 
-<section class="card stack" aria-labelledby="features">
-  <h2 id="features">{s.title}</h2>
+<Section title={s.title}>
   {#if watch.found}
     <ul>
       {#each FEATURES as { name, href } (name)}
         {@const isOn = watch.found[name]}
-        <li class="stack tight" data-feature={name}>
-          <div class="row">
-            <h3>{s[name].name}</h3>
-            <span class="badge" class:good={isOn}>{isOn ? s.on : s.off}</span>
-          </div>
-          <p class="soft">{isOn ? s[name].on : s[name].off}</p>
-          {#if !isOn}<a class="button" {href}>{s[name].next}</a>{/if}
-        </li>
+        <ListItem title={s[name].name} detail={isOn ? '' : s[name].off} data-feature={name}>
+          {#if !isOn}<a {href} aria-label={s[name].next}>{s.setUp}</a>{/if}
+          <Badge tone={isOn ? 'good' : 'neutral'}>{isOn ? s.on : s.off}</Badge>
+        </ListItem>
       {/each}
     </ul>
   {:else}
     <Fault trouble={watch.trouble} />
   {/if}
-</section>
-
-<style>
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 13rem), 1fr));
-    gap: var(--s5);
-  }
-  .button {
-    align-self: flex-start;
-    margin-block-start: auto;
-  }
-</style>
+</Section>

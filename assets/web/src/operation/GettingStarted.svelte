@@ -2,41 +2,25 @@
 <script lang="ts">
   import { admin } from '../strings/admin.ts';
   import { welcome as s } from '../strings/features.ts';
+  import Button from '../ui/Button.svelte';
+  import ListItem from '../ui/ListItem.svelte';
+  import Section from '../ui/Section.svelte';
   import Features from './Features.svelte';
 
   let { onadd }: { onadd: () => void } = $props();
 </script>
 
-<section class="card stack" aria-labelledby="welcome">
-  <h2 id="welcome">{s.title}</h2>
+<Section title={s.title}>
   <ul>
-    <li class="stack tight">
-      <h3>{s.hiring}</h3>
-      <p class="soft">{s.hiringAbout}</p>
-      <a class="button primary" href="/positions?new">{s.createPosition}</a>
-    </li>
-    <li class="stack tight">
-      <h3>{s.practice}</h3>
-      <p class="soft">{s.practiceAbout}</p>
-      <a class="button" href="/practise">{s.tryPractice}</a>
-    </li>
-    <li class="stack tight">
-      <h3>{s.people}</h3>
-      <p class="soft">{s.peopleAbout}</p>
-      <button class="button" type="button" onclick={onadd}>{admin.people.add}</button>
-    </li>
+    <ListItem title={s.hiring} detail={s.hiringAbout}>
+      <Button variant="primary" href="/positions?new">{s.createPosition}</Button>
+    </ListItem>
+    <ListItem title={s.practice} detail={s.practiceAbout}>
+      <Button href="/practise">{s.tryPractice}</Button>
+    </ListItem>
+    <ListItem title={s.people} detail={s.peopleAbout}>
+      <Button onclick={onadd}>{admin.people.add}</Button>
+    </ListItem>
   </ul>
-</section>
+</Section>
 <Features />
-
-<style>
-  ul {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
-    gap: var(--s5);
-  }
-  .button {
-    align-self: flex-start;
-    margin-block-start: auto;
-  }
-</style>

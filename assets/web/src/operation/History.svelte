@@ -4,6 +4,8 @@
   import { clock, number, percent } from '../formats.ts';
   import Wide from '../parts/Wide.svelte';
   import { operation } from '../strings/operation.ts';
+  import Disclosure from '../ui/Disclosure.svelte';
+  import Section from '../ui/Section.svelte';
   import Chart from './Chart.svelte';
   import { dayOf, peakOf, type Row, turnsOf, type Values } from './day.ts';
   import { bytes, milliseconds } from './figures.ts';
@@ -19,7 +21,6 @@
   const s = operation.day;
   const HOURS = 24;
   let at = $state<number | null>(null);
-  let isOpen = $state(false);
 
   let day = $derived(dayOf(items));
   let rows = $derived(day.rows);
@@ -39,8 +40,7 @@
   let size = $derived(Math.max(disk, peakOf(of('free'))?.value ?? 0, 1));
 </script>
 
-<section class="card stack" aria-labelledby="day">
-  <h2 id="day">{hours >= 1 && hours < HOURS ? s.hours(hours) : s.title}</h2>
+<Section wide={rows.length > 1} title={hours >= 1 && hours < HOURS ? s.hours(hours) : s.title}>
   {#if rows.length < 2}
     <p class="soft">{waits ? s.emptyLevel : s.empty}</p>
   {:else}
@@ -85,58 +85,49 @@
       />
     </div>
     {#if turnsOf(rows).length > 0}<p class="small soft">{s.turn}</p>{/if}
-    <details bind:open={isOpen}>
-      <summary>{s.table}</summary>
-      {#if isOpen}
-        <div class="stack">
-          <p class="small soft">{s.tableAbout(day.minutes)}</p>
-          <Wide label={s.table}>
-            <table>
-              <thead>
-                <tr>
-                  <th scope="col">{s.when}</th>
-                  <th scope="col" class="end">{s.requests}</th>
-                  <th scope="col" class="end">{s.errors}</th>
-                  <th scope="col" class="end">{s.typical}</th>
-                  <th scope="col" class="end">{s.slow}</th>
-                  <th scope="col" class="end">{s.sockets}</th>
-                  <th scope="col" class="end">{s.rooms}</th>
-                  <th scope="col" class="end">{s.disk}</th>
-                  <th scope="col" class="end">{s.leader}</th>
-                </tr>
-              </thead>
-              <tbody>
-                {#each rows.toReversed() as row (row.at)}
-                  <tr>
-                    <th scope="row">{time(row)}</th>
-                    <td class="end">{or(row.requests, number)}</td>
-                    <td class="end">{or(row.errors, whole)}</td>
-                    <td class="end">{or(row.typical, milliseconds)}</td>
-                    <td class="end">{or(row.slow, milliseconds)}</td>
-                    <td class="end">{or(row.sockets, whole)}</td>
-                    <td class="end">{or(row.rooms, whole)}</td>
-                    <td class="end">{or(row.free, bytes)}</td>
-                    <td class="end">{or(row.leader, operation.cluster.node)}</td>
-                  </tr>
-                {/each}
-              </tbody>
-            </table>
-          </Wide>
-        </div>
-      {/if}
-    </details>
+    <Disclosure title={s.table}>
+      <p class="small soft">{s.tableAbout(day.minutes)}</p>
+      <Wide label={s.table}>
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">{s.when}</th>
+              <th scope="col" class="end">{s.requests}</th>
+              <th scope="col" class="end">{s.errors}</th>
+              <th scope="col" class="end">{s.typical}</th>
+              <th scope="col" class="end">{s.slow}</th>
+              <th scope="col" class="end">{s.sockets}</th>
+              <th scope="col" class="end">{s.rooms}</th>
+              <th scope="col" class="end">{s.disk}</th>
+              <th scope="col" class="end">{s.leader}</th>
+            </tr>
+          </thead>
+          <tbody>
+            {#each rows.toReversed() as row (row.at)}
+              <tr>
+                <th scope="row">{time(row)}</th>
+                <td class="end">{or(row.requests, number)}</td>
+                <td class="end">{or(row.errors, whole)}</td>
+                <td class="end">{or(row.typical, milliseconds)}</td>
+                <td class="end">{or(row.slow, milliseconds)}</td>
+                <td class="end">{or(row.sockets, whole)}</td>
+                <td class="end">{or(row.rooms, whole)}</td>
+                <td class="end">{or(row.free, bytes)}</td>
+                <td class="end">{or(row.leader, operation.cluster.node)}</td>
+              </tr>
+            {/each}
+          </tbody>
+        </table>
+      </Wide>
+    </Disclosure>
   {/if}
-</section>
+</Section>
 
 <style>
   .charts {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
     gap: var(--s6) var(--s7);
-  }
-  summary {
-    min-height: var(--target);
-    align-content: center;
   }
   th,
   td {

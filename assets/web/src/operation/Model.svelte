@@ -4,6 +4,9 @@
   import { announce } from '../parts/announce.svelte.ts';
   import Notice from '../parts/Notice.svelte';
   import { models as s } from '../strings/models.ts';
+  import Badge from '../ui/Badge.svelte';
+  import Button from '../ui/Button.svelte';
+  import ProgressBar from '../ui/ProgressBar.svelte';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
   import { bytes } from './figures.ts';
@@ -11,7 +14,7 @@
   let { status, refresh }: { status: ModelStatus; refresh: () => Promise<void> } = $props();
   const act = new Act();
   let heading = $state<HTMLElement>();
-  let button = $state<HTMLElement>();
+  let row = $state<HTMLElement>();
   let started = false;
 
   let { kind, nodes, recommended } = $derived(status);
@@ -24,6 +27,10 @@
         (node) =>
           ['unreachable', 'unsupported'].includes(node.state) || (node.model?.recommended && !node.error),
       ),
+  );
+  // The button or the badge then describes every node.
+  let isUniform = $derived(
+    ['absent', 'installed'].some((state) => nodes.every((node) => node.state === state)),
   );
   let copyDue = $derived(nodes.some((node) => node.state === 'waiting' && !node.error));
 
@@ -40,70 +47,52 @@
   $effect.pre(() => {
     if (!complete || busy) return;
     // The button is about to go, and the focus must not go with it.
-    if (button && document.activeElement === button) heading?.focus();
+    if (row?.contains(document.activeElement)) heading?.focus();
     if (started) announce(s.done(kind));
     started = false;
   });
 </script>
 
 <div class="stack tight" data-model={kind}>
-  <h3 tabindex="-1" bind:this={heading}>{s.name[kind]}</h3>
-  <p>{s.purpose[kind]}</p>
-  <dl>
-    <dt>{s.recommended}</dt>
-    <dd>{recommended.name}</dd>
-    <dt>{s.download}</dt>
-    <dd>{s.downloadOf(bytes(recommended.bytes), recommended.hub.replace(/^https?:\/\//, ''))}</dd>
-    <dt>{s.licence}</dt>
-    <dd>{recommended.licence}</dd>
-    {#each nodes as { node, state, model, progress } (node)}
-      {@const where = nodes.length > 1 ? s.node(node) : s.status}
-      <dt>{where}</dt>
-      <dd>
-        <strong>{s.state[state]}</strong>
-        {#if progress}
-          {@const { done_bytes: done, total_bytes: total } = progress}
-          <progress value={done} max={total} aria-label="{s.name[kind]}, {where}"></progress>
-          <p class="small">{done < total ? s.progress(bytes(done), bytes(total)) : s.verifying}</p>
-        {/if}
-        {#if model && !model.recommended}<p class="small soft">{s.inUse(model.name)}</p>{/if}
-      </dd>
-    {/each}
-  </dl>
-  {#each nodes as { node, error } (node)}
-    {#if error}
-      <Notice kind="bad" text={s.failure(nodes.length > 1 ? s.node(node) : s.name[kind], error)} />
+  <div class="row" bind:this={row}>
+    <div class="text">
+      <h3 tabindex="-1" bind:this={heading}>{s.name[kind]}</h3>
+      <p class="small soft">
+        {recommended.name} · {recommended.licence} ·
+        {s.downloadOf(bytes(recommended.bytes), recommended.hub.replace(/^https?:\/\//, ''))}
+      </p>
+    </div>
+    {#if !complete || busy}
+      <Button busy={busy || copyDue} onclick={install}>
+        {#if busy || copyDue}{s.installing}{:else}{hasOther ? s.replace(kind) : s.install(kind)}{/if}
+      </Button>
+    {:else}
+      <Badge tone="good">{s.state.installed}</Badge>
     {/if}
+  </div>
+  {#each nodes as { node, state, model, progress, error } (node)}
+    {@const where = nodes.length > 1 ? s.node(node) : s.name[kind]}
+    {#if progress}
+      {@const { done_bytes: done, total_bytes: total } = progress}
+      {@const step = done < total ? s.progress(s.state[state], bytes(done), bytes(total)) : s.verifying}
+      <ProgressBar label={s.at(where, step)} share={total > 0 ? done / total : 0} />
+    {:else if !isUniform}
+      <p class="small">{s.at(where, s.state[state])}</p>
+    {/if}
+    {#if model && !model.recommended}<p class="small">{s.at(where, s.inUse(model.name))}</p>{/if}
+    {#if error}<Notice kind="bad" text={s.failure(where, error)} />{/if}
   {/each}
   <Fault trouble={act.trouble} />
-  {#if !complete || busy}
-    <div>
-      <button class="button" type="button" aria-disabled={busy || copyDue} onclick={install} bind:this={button}>
-        {#if busy || copyDue}{s.installing}{:else}{hasOther ? s.replace(kind) : s.install(kind)}{/if}
-      </button>
-    </div>
-  {/if}
 </div>
 
 <style>
-  h3:focus {
-    outline: none;
-  }
-  dl {
-    display: grid;
-    grid-template-columns: max-content 1fr;
-    gap: var(--s2) var(--s4);
-  }
-  dt {
-    color: var(--ink-soft);
-  }
-  dd {
-    min-width: 0;
+  .text {
+    flex: 1 1 14rem;
     overflow-wrap: anywhere;
   }
-  progress {
-    display: block;
-    width: 100%;
-    accent-color: var(--accent);
+  h3 {
+    outline: none;
+    font-weight: 560;
+    line-height: inherit;
   }
 </style>

@@ -4,6 +4,7 @@
   import { modelsApi } from '../api/models.ts';
   import { router } from '../router.svelte.ts';
   import { models as s } from '../strings/models.ts';
+  import Section from '../ui/Section.svelte';
   import Fault from './Fault.svelte';
   import Model from './Model.svelte';
   import { still } from './still.ts';
@@ -22,37 +23,20 @@
     return () => clearTimeout(timer);
   });
 
-  let heading = $state<HTMLElement>();
+  let inCluster = $derived(items.some((item) => item.nodes.length > 1));
   let loaded = $derived(watch.found !== null);
   // Links to `#models` lead here, once the page has its height.
   $effect(() => {
     void router.visit;
     if (!loaded || router.token !== '#models') return;
+    const heading = document.getElementById('models');
     heading?.focus({ preventScroll: true });
     heading?.scrollIntoView();
   });
 </script>
 
-<section class="card stack" aria-labelledby="models">
-  <h2 id="models" tabindex="-1" bind:this={heading}>{s.title}</h2>
-  <p class="soft">
-    {s.about}
-    {#if items.some((item) => item.nodes.length > 1)}{s.aboutCluster}{/if}
-    <a href="/help/air-gap">{s.offline}</a>
-  </p>
+<Section id="models" title={s.title} about={inCluster ? s.aboutCluster : s.about}>
   {#if !watch.found}<Fault trouble={watch.trouble} />{/if}
-  <div class="models">
-    {#each items as status (status.kind)}
-      <Model {status} refresh={() => watch.read()} />
-    {/each}
-  </div>
-</section>
-
-<style>
-  .models {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 22rem), 1fr));
-    align-items: start;
-    gap: var(--s5);
-  }
-</style>
+  {#each items as status (status.kind)}<Model {status} refresh={() => watch.read()} />{/each}
+  <p class="small"><a href="/help/air-gap">{s.offline}</a></p>
+</Section>

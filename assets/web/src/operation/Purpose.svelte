@@ -6,6 +6,7 @@
   import { session, showPurpose } from '../session.svelte.ts';
   import { purposeText as s } from '../strings/setup.ts';
   import Button from '../ui/Button.svelte';
+  import Section from '../ui/Section.svelte';
   import Select from '../ui/Select.svelte';
   import { toast } from '../ui/toast.svelte.ts';
 
@@ -20,15 +21,13 @@
   }
 </script>
 
-<section class="card stack" aria-labelledby="purpose">
-  <h2 id="purpose">{s.title}</h2>
+<Section title={s.title} about={s.about[purpose]}>
   <FormTrouble {form} />
   <form class="row" onsubmit={(event) => form.submit(event, {}, save)}>
     <Select name="purpose" label={s.label} options={s.options} bind:value={purpose} />
     <Button submit busy={form.busy}>{s.save}</Button>
   </form>
-  <p class="soft">{s.about[purpose]}</p>
-</section>
+</Section>
 
 <style>
   form {

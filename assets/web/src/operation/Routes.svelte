@@ -6,13 +6,14 @@
   import { dateTime, number } from '../formats.ts';
   import Wide from '../parts/Wide.svelte';
   import { operation } from '../strings/operation.ts';
+  import Disclosure from '../ui/Disclosure.svelte';
+  import Section from '../ui/Section.svelte';
   import { milliseconds } from './figures.ts';
   import { inOrder, isBad, keyOf, type Order, orderedBy, ORDERS } from './order.ts';
 
   let { overview }: { overview: Overview } = $props();
   const s = operation.routes;
   let order = $state<Order>('failing');
-  let isWhole = $state(false);
   let keys = $state.raw<readonly string[]>([]);
   // Another node, or one that has started again, counts anew.
   let counter = $derived(`${overview.node} ${overview.started_at}`);
@@ -25,31 +26,25 @@
   const ms = (value: number | null): string => (value === null ? '–' : milliseconds(value));
 </script>
 
-<section class="card stack" aria-labelledby="routes">
-  <h2 id="routes">{s.title}</h2>
+<Section title={s.title}>
   {#if bad.length > 0}
     {@render table(s.title, bad)}
   {:else}
     <p>{s.none}</p>
   {/if}
-  <details bind:open={isWhole}>
-    <summary>{s.all}</summary>
-    {#if isWhole}
-      <div class="stack">
-        <div class="row apart">
-          <p class="small soft">{s.about(overview.node, dateTime(overview.started_at))}</p>
-          <label class="row">
-            {s.order}
-            <select class="input" bind:value={order}>
-              {#each ORDERS as one (one)}<option value={one}>{s.orders[one]}</option>{/each}
-            </select>
-          </label>
-        </div>
-        {@render table(s.all, routes)}
-      </div>
-    {/if}
-  </details>
-</section>
+  <Disclosure title={s.all}>
+    <div class="row apart">
+      <p class="small soft">{s.about(overview.node, dateTime(overview.started_at))}</p>
+      <label class="row">
+        {s.order}
+        <select class="input" bind:value={order}>
+          {#each ORDERS as one (one)}<option value={one}>{s.orders[one]}</option>{/each}
+        </select>
+      </label>
+    </div>
+    {@render table(s.all, routes)}
+  </Disclosure>
+</Section>
 
 {#snippet table(label: string, rows: readonly RouteFigures[])}
   <Wide {label}>
@@ -86,16 +81,15 @@
   .input {
     width: auto;
   }
-  summary {
-    min-height: var(--target);
-    align-content: center;
-  }
   th,
   td {
     white-space: nowrap;
   }
   tbody th {
     color: var(--ink);
+    min-width: 12rem;
     font-weight: 400;
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
 </style>

@@ -3,7 +3,7 @@
   let { kind }: { kind: 'good' | 'warn' | 'fail' } = $props();
 </script>
 
-<svg class={kind} viewBox="0 0 32 32" width="32" height="32" aria-hidden="true">
+<svg class={kind} viewBox="0 0 32 32" width="20" height="20" aria-hidden="true">
   {#if kind === 'good'}
     <circle cx="16" cy="16" r="15" />
     <path d="M9.500 16.500l4.500 4.500 8.500-9.500" />

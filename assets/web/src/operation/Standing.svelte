@@ -17,10 +17,11 @@
     late: boolean;
     // What there is to know where the server does not say anything newer; else empty.
     silence: string;
+    featuresOff: readonly string[];
     oninvite: () => void;
     ondone: () => void;
   }
-  let { overview, late, silence, oninvite, ondone }: Props = $props();
+  let { overview, late, silence, featuresOff, oninvite, ondone }: Props = $props();
 
   // What a button of this page mends; for the others there is a command, or a sentence.
   const BACKUP = ['backup.none', 'backup.failed', 'backup.unverified', 'backup.late'];
@@ -50,7 +51,8 @@
 </script>
 
 <section
-  class="card stack {level}"
+  class="stack tight {level}"
+  class:partial={featuresOff.length > 0}
   aria-labelledby="standing"
   data-standing={level}
 >
@@ -66,8 +68,11 @@
   {/if}
   {#if list.length === 0 && !silence}
     <div class="one">
-      <Sign kind="good" />
-      <h2 id="standing">{late ? s.wasWell(time) : s.well}</h2>
+      {#if featuresOff.length === 0}<Sign kind="good" />{/if}
+      <h2 id="standing">
+        {#if late}{s.wasWell(time)}
+        {:else}{featuresOff.length > 0 ? s.wellWithout(featuresOff) : s.well}{/if}
+      </h2>
     </div>
   {:else if list.length > 0}
     <ul onfocusin={() => (used = true)} onfocusout={left}>
@@ -101,20 +106,24 @@
 </section>
 
 <style>
-  .good {
-    border-color: transparent;
+  section {
+    padding: var(--s4);
+    border-radius: var(--round-big);
+    background: var(--sunken);
+  }
+  .good:not(.partial) {
     background: var(--accent-soft);
   }
   .warn {
-    border-color: var(--warn);
+    background: var(--warn-soft);
   }
   .fail {
-    border-color: var(--bad);
+    background: var(--bad-soft);
   }
   .one {
     display: flex;
     align-items: flex-start;
-    gap: var(--s4);
+    gap: var(--s3);
   }
   div.one:not(.silence) {
     align-items: center;

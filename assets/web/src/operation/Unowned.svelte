@@ -9,6 +9,9 @@
   import Modal from '../parts/Modal.svelte';
   import { operation } from '../strings/operation.ts';
   import { t } from '../strings.ts';
+  import ActionMenu from '../ui/ActionMenu.svelte';
+  import ListItem from '../ui/ListItem.svelte';
+  import Section from '../ui/Section.svelte';
   import { Act } from './act.svelte.ts';
   import Fault from './Fault.svelte';
   import Owner from './Owner.svelte';
@@ -21,7 +24,6 @@
   let next = $state<string | null>(null);
   let giving = $state.raw<Unowned | null>(null);
   let discarding = $state.raw<Unowned | null>(null);
-  let heading = $state<HTMLElement>();
 
   const read = (cursor?: string): Promise<boolean> =>
     reading.run(async () => {
@@ -45,7 +47,7 @@
     if (items.length === 0 && next) void read();
     // The button that was pressed has gone, and the focus with it.
     await tick();
-    heading?.focus();
+    document.getElementById('unowned')?.focus();
   }
   function given(person: Person): void {
     if (giving) void gone(giving);
@@ -62,28 +64,16 @@
 </script>
 
 {#if total > 0 || reading.trouble}
-  <section class="card stack" aria-labelledby="unowned">
-    <h2 id="unowned" tabindex="-1" bind:this={heading}>{s.title}</h2>
-    {#if total > 0}<p class="soft">{s.about(total)}</p>{/if}
+  <Section id="unowned" title={s.title} about={total > 0 ? s.about(total) : ''}>
     <ul>
       {#each items as one (one.id)}
-        <li class="row apart" data-unowned={one.kind}>
-          <div class="words">
-            <strong>{named(one)}</strong>
-            <p class="small soft">{about(one)}</p>
-          </div>
-          <div class="row">
-            <button class="button" type="button" onclick={() => (giving = one)}
-              >{s.give}<span class="hidden-text">{s.of(named(one))}</span></button
-            >
-            <button
-              class="button quiet"
-              type="button"
-              onclick={() => ((acting.trouble = null), (discarding = one))}
-              >{s.discard}<span class="hidden-text">{s.of(named(one))}</span></button
-            >
-          </div>
-        </li>
+        {@const actions = [
+          { label: s.give, run: () => (giving = one) },
+          { label: s.discard, danger: true, run: () => ((acting.trouble = null), (discarding = one)) },
+        ]}
+        <ListItem title={named(one)} detail={about(one)} data-unowned={one.kind}>
+          <ActionMenu name={s.actions(named(one))} {actions} />
+        </ListItem>
       {/each}
     </ul>
     <Fault trouble={reading.trouble} />
@@ -98,7 +88,7 @@
         >
       </div>
     {/if}
-  </section>
+  </Section>
 {/if}
 
 <Modal
@@ -121,18 +111,3 @@
     >
   {/snippet}
 </Modal>
-
-<style>
-  h2:focus {
-    outline: none;
-  }
-  li {
-    padding-block: var(--s3);
-    border-block-start: 1px solid var(--line);
-  }
-  .words {
-    flex: 1 1 16rem;
-    min-width: 0;
-    overflow-wrap: anywhere;
-  }
-</style>

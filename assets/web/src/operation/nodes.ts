@@ -37,14 +37,3 @@ export function isOnlyHere({ cluster }: Overview): boolean {
   const leader = cluster.nodes.find(({ id }) => id === cluster.leader);
   return /^(127\.|localhost:|\[::1\])/.test(leader?.address ?? '');
 }
-
-export const WIDTH = 240;
-export const HEIGHT = 152;
-
-// The place of a node in the picture: alone in the middle, else on a ring that begins above.
-export function placeOf(n: number, count: number): { x: number; y: number } {
-  if (count === 1) return { x: WIDTH / 2, y: HEIGHT / 2 };
-  const turn = (n / count) * 2 * Math.PI - (count === 2 ? Math.PI : Math.PI / 2);
-  const place = (middle: number, reach: number): number => Number((middle + reach).toFixed(1));
-  return { x: place(WIDTH / 2, 92 * Math.cos(turn)), y: place(HEIGHT / 2, 54 * Math.sin(turn)) };
-}

@@ -4,8 +4,8 @@
   import { saying } from '../api/client.ts';
   import { loadStored, type Stored } from '../kits/api.ts';
   import Editor from '../kits/Editor.svelte';
-  import KitView from '../kits/KitView.svelte';
-  import NewKit from '../kits/NewKit.svelte';
+  import BuiltInKit from '../kits/BuiltInKit.svelte';
+  import CreateKit from '../kits/CreateKit.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { t } from '../strings.ts';
@@ -30,9 +30,9 @@
 </script>
 
 {#if id === 'new'}
-  <NewKit />
+  <CreateKit />
 {:else if found?.published?.built_in}
-  <KitView kit={found.published} />
+  <BuiltInKit kit={found.published} />
 {:else if found && (found.published || found.draft)}
   <Editor {id} stored={found} />
 {:else if found || trouble}

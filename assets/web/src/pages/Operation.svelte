@@ -8,11 +8,11 @@
   import History from '../operation/History.svelte';
   import Invite from '../operation/Invite.svelte';
   import Models from '../operation/Models.svelte';
-  import Nodes from '../operation/Nodes.svelte';
-  import Now from '../operation/Now.svelte';
+  import Cluster from '../operation/Cluster.svelte';
+  import Load from '../operation/Load.svelte';
   import Purpose from '../operation/Purpose.svelte';
   import Routes from '../operation/Routes.svelte';
-  import Safety from '../operation/Safety.svelte';
+  import Backups from '../operation/Backups.svelte';
   import Standing from '../operation/Standing.svelte';
   import { still } from '../operation/still.ts';
   import Unowned from '../operation/Unowned.svelte';
@@ -29,6 +29,7 @@
   const now = new Watch(api.overview, NOW_MS, { change: still });
   const history = new Watch(api.history, HISTORY_MS, { change: still });
   let inviting = $state(false);
+  let featuresOff = $state.raw<string[]>([]);
 
   onMount(() => {
     const ends = [now.begin(), history.begin()];
@@ -46,21 +47,24 @@
   let waits = $derived(overview?.warnings.some(({ id }) => id === 'upgrade.waits') ?? false);
 </script>
 
-<div class="stack wide" data-operation>
+<div class="stack" data-operation>
   <PageHead title={s.title} documentTitle={count > 0 ? s.titleWith(count) : s.title} />
   {#if overview}
     <Standing
       {overview}
       late={now.late}
       {silence}
+      {featuresOff}
       oninvite={() => (inviting = true)}
       ondone={ask}
     />
-    <Features />
-    <div class="pair">
-      <Nodes {overview} oninvite={() => (inviting = true)} ondone={ask} />
-      <Now {overview} />
-    </div>
+    <Unowned />
+    <Features onoff={(names) => (featuresOff = names)} />
+    <Models />
+    <Backups {overview} ondone={ask} />
+    <Cluster {overview} oninvite={() => (inviting = true)} ondone={ask} />
+    <Purpose />
+    <Load {overview} />
     {#if history.found}
       <History items={history.found.items} disk={overview.disk.total_bytes} {waits} />
     {:else if history.trouble}
@@ -68,11 +72,7 @@
         <button class="button" type="button" onclick={() => history.read()}>{t.retry}</button>
       </Notice>
     {/if}
-    <Safety {overview} ondone={ask} />
-    <Models />
-    <Purpose />
     <Routes {overview} />
-    <Unowned />
     <Invite bind:open={inviting} {overview} />
   {:else if now.trouble}
     <Notice kind="bad" text={now.trouble.text} requestId={now.trouble.requestId}>
@@ -100,15 +100,6 @@
 </div>
 
 <style>
-  .pair {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
-    gap: var(--s6);
-    align-items: start;
-  }
-  .pair > :global(*) {
-    min-width: 0;
-  }
   .late {
     position: fixed;
     inset-inline: calc(var(--side-taken) + var(--s4)) var(--s4);

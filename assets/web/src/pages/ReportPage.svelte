@@ -125,17 +125,14 @@
           <button class="item" type="button" onclick={() => (close(), (copying = true))}
             >{reportText.report.markdown}</button
           >
-          {#if isReviewed}<Print look="item" />{/if}
+          <Print look="item" />
         {/snippet}
       </Menu>
       {#if review && isOwn}
         {@const mode = report.mode ?? ''}
         <PractiseNext {review} {mode} onproblem={(text) => (startProblem = text)} />
-      {:else if !isReviewed}
-        <Print />
-        {#if report.kind === 'practice'}
-          <a class="button primary" href="/practise">{reviewText.practiseAgain}</a>
-        {/if}
+      {:else if !isReviewed && report.kind === 'practice'}
+        <a class="button primary" href="/practise">{reviewText.practiseAgain}</a>
       {/if}
     {/if}
   </PageHead>
@@ -149,8 +146,8 @@
   {:else if isReviewed}
     {#if !loader.problem}<p class="soft" role="status">{t.loading}</p>{/if}
   {:else if report}
-    <Lazy load={() => import('../report/ReportView.svelte')}>
-      {#snippet children(ReportView)}{#if report}<ReportView {report} {readings} />{/if}{/snippet}
+    <Lazy load={() => import('../report/InterviewReport.svelte')}>
+      {#snippet children(View)}{#if report}<View {report} {readings} />{/if}{/snippet}
     </Lazy>
     {#if interview?.kind === 'live'}
       {@const live = interview}
@@ -159,7 +156,6 @@
       </Lazy>
     {/if}
     <Feedback interview={id} />
-    <p class="no-print"><a href="/">{reportText.report.back}</a></p>
   {:else if closed}
     <Lazy load={() => import('../debrief/Waiting.svelte')}>
       {#snippet children(Waiting)}
@@ -174,7 +170,7 @@
         >{/if}
     </Notice>
   {:else if early}
-    <section class="card stack" role="status">
+    <section class="stack" role="status">
       <h2>{reportText.report.notReady}</h2>
       <p class="soft">{reportText.report.notReadyAbout}</p>
       <p><a class="button" href="/rooms/{id}">{reportText.report.toRoom}</a></p>

@@ -57,8 +57,8 @@
     {:else if loader.problem}
       <Notice kind="bad" text={loader.problem} />
     {:else if report && !isReviewed}
-      <Lazy load={() => import('../report/ReportView.svelte')}>
-        {#snippet children(ReportView)}{#if report}<ReportView {report} />{/if}{/snippet}
+      <Lazy load={() => import('../report/InterviewReport.svelte')}>
+        {#snippet children(View)}{#if report}<View {report} />{/if}{/snippet}
       </Lazy>
     {:else if trouble}
       <Notice kind="bad" text={trouble}>

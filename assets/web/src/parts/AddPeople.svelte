@@ -4,7 +4,7 @@
   import { onMount, tick, untrack } from 'svelte';
   import { ApiError } from '../api/client.ts';
   import { api } from '../api/admin.ts';
-  import { type InviteLink, type Person, type Role, ROLES } from '../api/types.ts';
+  import { type Person, type Role, ROLES } from '../api/types.ts';
   import type { ListedPerson } from '../imports/api.ts';
   import { isImportable, ListImport } from '../imports/list.svelte.ts';
   import ListFields from '../imports/ListFields.svelte';
@@ -19,13 +19,14 @@
   interface Props {
     // What was typed for one person already.
     text: string;
-    onadded: (person: Person, invite: InviteLink) => void;
+    defaultRole: Role;
+    onadded: (person: Person) => void;
     onclose: () => void;
   }
-  let { text, onadded, onclose }: Props = $props();
+  let { text, defaultRole, onadded, onclose }: Props = $props();
   const form = new Form();
   const list = new ListImport(untrack(() => text));
-  let role = $state<Role>('candidate');
+  let role = $state(untrack(() => defaultRole));
   let added = $state(0);
   let progress = $state('');
   let field = $state<{ focus: () => void }>();
@@ -59,13 +60,13 @@
   // Why this one was refused. Whatever would happen to all others too is thrown.
   async function add({ name, email }: ListedPerson): Promise<string> {
     try {
-      const { invite_url, invite_expires_at, ...person } = await api.addPerson({
+      const person = await api.addPerson({
         display_name: name || email.replace(/@.*/, ''),
         email,
         role,
       });
       added += 1;
-      onadded(person, { invite_url, invite_expires_at });
+      onadded(person);
       return '';
     } catch (error) {
       if (!(error instanceof ApiError) || error.fields.length === 0) throw error;
@@ -115,7 +116,7 @@
       class="button"
       type="button"
       aria-disabled={form.busy}
-      onclick={() => !form.busy && onclose()}>{added > 0 ? admin.people.showLinks : t.cancel}</button
+      onclick={() => !form.busy && onclose()}>{added > 0 ? admin.people.done : t.cancel}</button
     >
     <button class="button primary" type="submit" aria-disabled={form.busy}
       >{form.busy ? progress : admin.people.addAll}</button

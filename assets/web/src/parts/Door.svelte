@@ -13,11 +13,12 @@
 
 <style>
   .door {
+    --target: 2.75rem;
     display: flex;
     flex-direction: column;
     gap: var(--s5);
-    max-width: 30rem;
+    max-width: 24rem;
     margin-inline: auto;
-    padding-block-start: clamp(0rem, 4vh, 3rem);
+    padding-block-start: clamp(0rem, 9vh, 6rem);
   }
 </style>

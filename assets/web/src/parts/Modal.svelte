@@ -1,5 +1,10 @@
 <!-- The browser's own modal dialog: it keeps the focus, closes with Escape and gives the focus
      back. -->
+<script lang="ts" module>
+  // A dialog that replaces another returns the focus to the control that opened the first.
+  let replacedOpener: Element | null = null;
+</script>
+
 <script lang="ts">
   import { onDestroy, tick, type Snippet } from 'svelte';
   import { t } from '../strings.ts';
@@ -26,13 +31,16 @@
   $effect(() => {
     if (!box) return;
     if (open && !box.open) {
+      if (replacedOpener instanceof HTMLElement) replacedOpener.focus({ preventScroll: true });
       opener = document.activeElement;
       box.showModal();
     } else if (!open && box.open) box.close();
   });
   // The browser does not restore the focus when an open dialog is removed.
   onDestroy(async () => {
+    replacedOpener = opener ?? replacedOpener;
     await tick();
+    replacedOpener = null;
     if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus();
   });
 

@@ -45,8 +45,11 @@
     display: flex;
     flex-direction: column;
     gap: var(--s1);
-    flex: 1 1 auto;
+    flex: 1 1 9rem;
     min-width: 0;
+  }
+  .row {
+    max-width: 100%;
   }
   .back {
     align-self: flex-start;

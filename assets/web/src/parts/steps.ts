@@ -16,7 +16,7 @@ function step(all: readonly Element[], by: -1 | 1): void {
   const at = all.findIndex((one) => one.contains(document.activeElement));
   const next = all[placeAfter(at, by, all.length)] as HTMLElement | undefined;
   if (!next) return;
-  next.tabIndex = -1;
+  if (next.tabIndex < 0) next.tabIndex = -1;
   next.focus();
 }
 

@@ -22,7 +22,7 @@
     // What a language model read in it; it takes back what it contradicts.
     reading?: Reading | null;
     // Leaves out all advice, which a practice has in its feedback. Otherwise one thing to do next
-    // is shown, and the rest on demand.
+    // is shown first.
     scoresOnly?: boolean;
   }
   let {
@@ -247,10 +247,7 @@
         </div>
       {/if}
       {#if reading}<Careful {reading} />{/if}
-      <details class="on-paper">
-        <summary>{t.analysis.whole}</summary>
-        <div class="analysis">{@render whole(analysis)}</div>
-      </details>
+      {@render whole(analysis)}
     {/if}
   {/if}
 </div>
@@ -297,11 +294,6 @@
   blockquote {
     margin: 0;
     color: var(--ink-soft);
-  }
-  summary {
-    min-height: var(--target);
-    align-content: center;
-    cursor: pointer;
   }
   details > .analysis {
     padding-block-start: var(--s4);

@@ -27,7 +27,7 @@
   }
 </script>
 
-<section class="card stack keep" aria-labelledby="delivery">
+<section class="stack keep" aria-labelledby="delivery">
   <div class="stack tight">
     <h2 id="delivery">{reportText.report.delivery}</h2>
     <p class="small soft">{reportText.report.deliveryAbout}</p>

@@ -19,7 +19,7 @@
   }
 </script>
 
-<section class="card stack no-print" aria-labelledby="feedback">
+<section class="row no-print" aria-labelledby="feedback">
   <h2 id="feedback">{reportText.report.feedback}</h2>
   {#if sent}
     <p role="status">{reportText.report.thanks}</p>
@@ -61,3 +61,14 @@
     </form>
   {/if}
 </section>
+
+<style>
+  h2 {
+    color: var(--ink-soft);
+    font-size: var(--small);
+    font-weight: 400;
+  }
+  form:has(:global(textarea)) {
+    flex-basis: 100%;
+  }
+</style>

@@ -24,13 +24,13 @@
   </dl>
 {/snippet}
 
-<section class="card stack" aria-labelledby="former">
+<section class="stack" aria-labelledby="former">
   <h2 id="former">{reportText.report.former}</h2>
   {@render figures(report.summary)}
 </section>
 
 {#if report.timeline.length > 0}
-  <section class="card stack" aria-labelledby="asked">
+  <section class="stack" aria-labelledby="asked">
     <h2 id="asked">{reportText.report.formerQuestions}</h2>
     <ol class="stack">
       {#each report.timeline as item, i (i)}

@@ -9,6 +9,7 @@
   import { staffText } from '../strings/staff.ts';
   import { rating as s } from '../strings/rating.ts';
   import { t } from '../strings.ts';
+  import Section from '../ui/Section.svelte';
 
   let { interview }: { interview: string } = $props();
   let side = $state.raw<InterviewerSide | null>(null);
@@ -32,9 +33,7 @@
     <button class="button" type="button" onclick={read}>{t.retry}</button>
   </Notice>
 {:else if side}
-  <section class="card stack" aria-labelledby="interviewers">
-    <h2 id="interviewers">{staffText.interviewer.title}</h2>
-    <p><a class="button" href="/scorecards/{interview}">{s.title}</a></p>
+  <Section title={staffText.interviewer.title} about={side.about}>
     {#if side.talk_share !== null}
       {@const share = side.talk_share / 100}
       <div>
@@ -82,8 +81,8 @@
       </ul>
     {/if}
     {#if !side.complete}<p class="small soft">{staffText.interviewer.partial}</p>{/if}
-    <p class="small soft">{side.about}</p>
-  </section>
+    <p><a href="/scorecards/{interview}">{s.title}</a></p>
+  </Section>
 {/if}
 
 <style>

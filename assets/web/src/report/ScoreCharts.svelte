@@ -26,7 +26,7 @@
 <div class="stack wide">
   <Columns>
     {#if report.score !== null && report.baseline !== null}
-      <section class="card stack" aria-labelledby="reasons">
+      <section class="stack" aria-labelledby="reasons">
         <div class="stack tight">
           <h2 id="reasons">{reportText.report.reasons}</h2>
           <p class="small soft">{reportText.report.reasonsAbout}</p>
@@ -41,7 +41,7 @@
         />
       </section>
     {/if}
-    <section class="card stack" aria-labelledby="signals">
+    <section class="stack" aria-labelledby="signals">
       <h2 id="signals">{reportText.report.signals}</h2>
       <div class="signals">
         {#each signals as [signal, value] (signal)}<Meter {signal} {value} closed />{/each}
@@ -49,7 +49,7 @@
     </section>
   </Columns>
   {#if report.timeline.length > 0}
-    <section class="card stack" aria-labelledby="timeline">
+    <section class="stack" aria-labelledby="timeline">
       <h2 id="timeline">{reportText.report.timeline}</h2>
       <Timeline items={report.timeline} onpick={onanswer} />
     </section>

@@ -3,7 +3,7 @@
 export const accountText = {
   account: {
     title: 'Account',
-    about: 'Manage how you sign in and your active sessions.',
+    signIn: 'Sign-in',
     passwordTitle: 'Password',
     current: 'Current password',
     fresh: 'New password',
@@ -34,24 +34,36 @@ export const accountText = {
     off: 'Two-factor authentication is turned off.',
     loginsTitle: 'Active sessions',
     since: (when: string): string => `Signed in ${when}`,
-    until: (when: string): string => `expires ${when} if unused`,
-    here: 'this browser',
+    until: (when: string): string => `Expires ${when} if unused`,
+    here: 'This browser',
     end: 'Sign out',
-    endNamed: (when: string): string => `Sign out the session started ${when}`,
+    sessionActions: (when: string): string => `Actions for the session started ${when}`,
     endOthers: 'Sign out all other sessions',
     ended: 'Session signed out.',
+    endedOthers: 'All other sessions were signed out.',
+  },
+
+  calendar: {
+    title: 'Your calendar',
+    about: 'See your interviews in a calendar app, without names.',
+    create: 'Create calendar link',
+    link: 'Calendar link',
+    revoke: 'Revoke calendar link',
+    revokeTitle: 'Revoke the calendar link?',
+    revokeAbout: 'Subscribed calendars stop receiving updates. You can create a new link later.',
+    revoked: 'Calendar link revoked.',
   },
 
   data: {
     title: 'Your data',
-    about: 'Download or erase the personal data that this server stores about you.',
-    takeTitle: 'Export your data',
+    takeTitle: 'Export',
     takeAbout:
       'A ZIP file with your account, your CV, every practice interview with its answers and ' +
       'report, and what you said in live interviews. You do not need Greenroom to open it.',
     take: 'Download my data',
-    eraseTitle: 'Erase my account',
+    eraseTitle: 'Erase',
     eraseAbout: 'Your personal data is erased immediately and permanently. It cannot be recovered.',
+    erasedTitle: 'What is erased',
     erasePoints: [
       'Your practice interviews, reports, share links, CV and feedback.',
       'Live interviews in which you were the only candidate.',
@@ -81,7 +93,6 @@ export const accountText = {
 
   tokens: {
     title: 'API tokens',
-    short: 'Tokens',
     ofNamed: (name: string): string => `API tokens for ${name}`,
     serviceAbout:
       'An API client with one of these tokens has an interviewer’s permissions, in its own ' +
@@ -94,18 +105,18 @@ export const accountText = {
     life: 'Expires in',
     days: (n: number): string => `${n} days`,
     onlyReads: 'Read-only',
+    begin: 'New token',
     add: 'Create token',
-    made: 'Token created.',
+    made: 'Token created',
     once: 'Copy it now. It will not be shown again.',
     token: 'Token',
     done: 'Done',
-    reads: 'read-only',
-    writes: 'read and write',
+    writes: 'Read and write',
     until: (when: string): string => `expires ${when}`,
     used: (day: string): string => `last used ${day}`,
     unused: 'no recorded use',
     remove: 'Revoke',
-    removeNamed: (name: string): string => `Revoke token ${name}`,
+    actions: (name: string): string => `Actions for ${name}`,
     removeTitle: (name: string): string => `Revoke token “${name}”?`,
     removeAbout: 'Any client that uses this token loses access immediately.',
     removed: 'Token revoked.',

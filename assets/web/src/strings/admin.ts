@@ -4,37 +4,33 @@ import type { RetentionKind } from '../api/types.ts';
 const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ? one : more}`;
 
 export const admin = {
+  actionsFor: (name: string): string => `Actions for ${name}`,
+  namesMissing: (why: string): string => `Some names could not be loaded. ${why}`,
+
   people: {
     title: 'People',
-    about: 'Everyone with an account. To invite someone, add them and send them their link.',
     add: 'Add person',
-    adding: 'Adding…',
-    empty: 'You are the only person here. Add a candidate to get started.',
     name: 'Name',
     email: 'Email',
     role: 'Role',
-    state: 'Status',
-    acts: 'Actions',
-    you: 'you',
-    states: { invited: 'Invited', active: 'Active', disabled: 'Disabled' },
-    newLink: 'New invite link',
-    newLinkFor: (name: string): string => `New invite link for ${name}`,
+    group: 'Show',
+    groups: { staff: 'Staff', candidates: 'Candidates', everyone: 'Everyone' },
+    noMatch: 'No one matches this name or email address.',
+    noCandidates: 'No candidates yet.',
+    you: 'You',
+    bounced: 'Email not delivered',
+    bouncedAbout: (why: string): string =>
+      `The last email was not delivered (${why}). Check the address.`,
+    states: { invited: 'Invited', disabled: 'Disabled' },
+    newLink: 'Invite again',
     reset: 'Reset password',
-    resetFor: (name: string): string => `Reset password for ${name}`,
     change: 'Edit',
     changeNamed: (name: string): string => `Edit ${name}`,
     changed: (name: string): string => `${name} was updated.`,
     save: 'Save',
-    saving: 'Saving…',
     disable: 'Disable',
-    disableNamed: (name: string): string => `Disable ${name}`,
     enable: 'Enable',
-    enableNamed: (name: string): string => `Enable ${name}`,
-    disableTitle: (name: string): string => `Disable ${name}?`,
-    disableAbout: (name: string): string =>
-      `${name} is signed out immediately and cannot sign in until you enable the account again. ` +
-      'Nothing is deleted.',
-    disabled: (name: string): string => `${name} was disabled.`,
+    disabled: (name: string): string => `${name} was disabled and signed out.`,
     enabled: (name: string): string => `${name} can sign in again.`,
     erase: {
       open: 'Erase…',
@@ -60,14 +56,21 @@ export const admin = {
       },
       named: (name: string): string => `Erase ${name}`,
       held: 'This data is under a legal hold. You can erase it once the hold is released.',
-      done: (name: string): string => `${name} was erased.`,
+      done: (name: string): string => `${name} was erased. The receipt is under Data protection.`,
     },
     linkTitle: (name: string): string => `Link for ${name}`,
     linkAbout: (when: string): string =>
-      'Copy this link and send it yourself; it will not be shown again. It can be used once and ' +
-      `expires on ${when}.`,
+      `No email was sent, so pass this link on yourself. It works once, until ${when}.`,
     linkMoved: 'The previous link was revoked because it may have been sent to the old address.',
-    linkLabel: 'Invite link',
+    invitation: { label: 'Invite link', emailed: 'Invitation emailed' },
+    resetLink: { label: 'Reset link', emailed: 'Reset link emailed' },
+    emailedTo: (email: string, when: string): string =>
+      `The link is on its way to ${email}. It works once, until ${when}.`,
+    emailedMany: (n: number): string => `${many(n, 'invitation', 'invitations')} emailed`,
+    showLink: 'Show the link',
+    setUpEmail: 'Set up email to send links automatically (new tab)',
+    done: 'Done',
+    addMany: 'Add multiple',
     addTitle: 'Add a person',
     addManyTitle: 'Add multiple people',
     list: 'People',
@@ -89,18 +92,10 @@ export const admin = {
 
   privacy: {
     title: 'Data protection',
-    about: 'Retention periods, legal holds and erasure receipts.',
-    retentionTitle: 'Retention',
-    retentionAbout:
-      'Data is erased automatically after this many days, with a receipt. Leave a field empty to ' +
-      'keep that data until it is erased manually.',
+    retentionTitle: 'Retention in days',
+    retentionAbout: 'Data is erased this long after an interview ends or a CV last changes.',
     kinds: { practice: 'Practice interviews', live: 'Live interviews', cv: 'CVs and job descriptions' },
-    kindsAbout: {
-      practice: 'Days after the practice interview ends.',
-      live: 'Days after the interview ends.',
-      cv: 'Days after the last change.',
-    },
-    forEver: 'indefinitely',
+    forEver: 'Keep indefinitely',
     badDays: 'Enter a whole number of days, or leave this empty.',
     save: 'Save rules',
     eraseTitle: 'Erase older data?',
@@ -115,53 +110,45 @@ export const admin = {
     erase: 'Save and erase',
     saved: 'Retention rules saved.',
     holdsTitle: 'Legal holds',
-    holdsAbout:
-      'Data under a legal hold cannot be erased, either on request or by a retention rule.',
+    holdsAbout: 'Held data cannot be erased.',
     holdsEmpty: 'No legal holds.',
     holdAdd: 'Place legal hold',
     holdWho: 'Person’s email address',
     holdWhy: 'Reason',
     nobody: (email: string): string => `No account has the email address ${email}.`,
-    ofPerson: 'Person',
-    ofInterview: 'Interview',
+    ofPerson: (id: string): string => `Person ${id}`,
+    ofInterview: (id: string): string => `Interview ${id}`,
     since: (when: string): string => `since ${when}`,
-    until: (when: string): string => `released ${when}`,
+    until: (when: string): string => `Released ${when}`,
     release: 'Release',
-    releaseNamed: (reason: string): string => `Release ${reason}`,
     releaseTitle: (reason: string): string => `Release “${reason}”?`,
     releaseAbout:
       'The data can then be erased permanently: by a retention rule, by the person under Your ' +
       'data, or by an admin under People.',
     released: 'Legal hold released.',
     receiptsTitle: 'Erasure receipts',
-    receiptsAbout:
-      'One receipt per erasure. It contains an ID and counts, and no personal details.',
     receiptsEmpty: 'Nothing has been erased yet.',
-    eraseHow: 'To erase a person’s data, select Edit next to their name, then Erase:',
-    when: 'Date',
-    why: 'Reason',
-    what: 'Erased',
+    receipt: 'Receipt',
+    findPerson: 'Find a person to erase',
     asked: 'Erasure request',
     byRule: 'Retention',
   },
 
   calibrations: {
     title: 'Calibrations',
-    about: 'The weights used to calculate scores. Versions cannot be edited, only replaced.',
+    about: 'The weights used to calculate scores.',
     add: 'Add a version',
-    enough: 'New practice answers are scored with this version. No action is needed.',
+    enough: 'New practice answers are scored with this version.',
     unused:
       'This version was written for a different release, so the built-in weights apply until you ' +
       'activate another version.',
+    versions: 'Versions',
+    active: 'Active',
     others: 'Other versions',
-    othersHint: 'For organisations that need different weights',
     record: 'For reference only',
     builtIn: 'Built-in',
-    show: 'View',
-    showNamed: (version: string): string => `View ${version}`,
+    show: 'View weights',
     compare: 'Preview changes',
-    compareNamed: (version: string): string => `Preview changes with ${version}`,
-    comparing: 'Comparing…',
     history: 'Activation history',
     driftTitle: (version: string): string => `Changes with ${version}`,
     same: 'No differences found.',
@@ -170,12 +157,12 @@ export const admin = {
       `Across ${many(n, 'stored answer', 'stored answers')}, scores change by ${mean} on average ` +
       `and by ${largest} at most.`,
     bands: (n: number): string =>
-      `${many(n, 'answer moves', 'answers move')} to a different 20-point band`,
-    ranks: (value: string): string => `rank correlation ${value}`,
+      `${many(n, 'answer moves', 'answers move')} to a different 20-point band.`,
+    ranks: (value: string): string => `The rank correlation is ${value}.`,
+    details: 'Details',
     perSignal: 'By signal',
     weight: 'Weight',
     points: 'Mean points',
-    picture: 'Chart of mean points',
     golden: (n: number): string =>
       n === 0
         ? 'No differences in the reference set.'
@@ -184,9 +171,9 @@ export const admin = {
       'Stored answers keep their scores. New answers are scored with the active version. You can ' +
       'switch back at any time.',
     activate: (version: string): string => `Activate ${version}`,
-    activated: (version: string): string => `${version} is active`,
+    activated: (version: string): string => `${version} is active.`,
+    checksum: 'SHA-256',
     source: 'Full source',
-    addTitle: 'Add a version',
     addAbout:
       'This is the active calibration. Change its version and the weights you want to adjust. It ' +
       'is validated when you add it, and is not activated automatically.',

@@ -15,7 +15,6 @@ export const content = {
   unconfirmed: 'Not confirmed',
   redFlag: (flag: string): string => `Could an interviewer hear this as “${flag.replace(/\.$/, '')}”?`,
 
-  details: 'Score details and charts',
   coverage: {
     kit: { met: 'Key points covered', thin: 'Answered, not confirmed', none: 'Not answered' },
     job: { met: 'Example given', thin: 'Mentioned', none: 'Not mentioned' },

@@ -1,14 +1,14 @@
 // Screen text for sign-in and invitations.
 
 export const entryText = {
+  expired: 'This link does not work',
+
   signIn: {
     title: 'Sign in',
-    about: 'Run structured interviews, or practise for your own.',
     email: 'Email',
     submit: 'Sign in',
     busy: 'Signing in…',
     with: (name: string): string => `Sign in with ${name}`,
-    or: 'or',
     trouble: {
       stale: 'The sign-in timed out or was started in another browser. Please try again.',
       denied: 'Your identity provider denied access.',
@@ -22,25 +22,51 @@ export const entryText = {
     wrong: 'Incorrect email or password. Passwords are case-sensitive.',
     code: 'Code',
     codeAbout: 'Enter the six-digit code from your authenticator app, or a recovery code.',
-    codeLost:
-      'Lost your device and your recovery codes? Ask an admin for a password reset link. It ' +
-      'signs you in without a code, and you can then turn off two-factor authentication under ' +
-      'Account.',
+    codeLost: 'Lost your device and your recovery codes?',
+    codeLostAbout:
+      'Ask an admin for a password reset link. It signs you in without a code, and you can then ' +
+      'turn off two-factor authentication under Account.',
     codeWanted: 'Password accepted. Now enter your two-factor authentication code.',
     codeWrong: 'This code is incorrect or has already been used. Wait for the next one.',
-    forgotten: 'Forgot your password? Ask an admin for a reset link.',
+    forgot: 'Forgot password?',
     help: 'Sign-in help for admins',
+  },
+
+  forgot: {
+    titles: { ask: 'Reset your password', sent: 'Check your email', noEmail: 'Ask an admin' },
+    send: 'Send reset link',
+    sent: (email: string): string =>
+      `If ${email} has an account, a link is on its way. It works for one hour.`,
+    noEmail: 'This server does not send email. An admin can give you a reset link.',
+    again: 'Use another address',
+    back: 'Back to sign-in',
+  },
+
+  reset: {
+    title: 'Choose a new password',
+    label: 'New password',
+    save: 'Save and sign in',
+    done: 'Password changed.',
+    expired: 'A reset link works once, and only for a limited time.',
+    again: 'Request a new link',
   },
 
   invite: {
     title: 'You are invited',
     to: (organisation: string): string => `${organisation} has invited you to Greenroom.`,
-    as: 'You will sign in as',
+    toInterview: (organisation: string): string =>
+      `${organisation} has invited you to an interview.`,
+    as: (email: string): string => `You will sign in as ${email}`,
+    isFor: (email: string): string => `For ${email}`,
+    personal:
+      'You do not need an account or password. Anyone with this link can join as you, so do not ' +
+      'share it.',
+    later: 'I want to sign in later without this link',
+    laterAbout: 'Choose a password to sign in with. This link will then stop working.',
     until: (when: string): string => `This invitation expires on ${when}.`,
     name: 'Your name',
     accept: 'Accept invitation',
     accepting: 'Accepting…',
-    opens: 'This link opens one interview:',
     enter: 'Go to the interview',
     missing: 'This link is incomplete: the part after the # is missing. Copy the whole link.',
   },

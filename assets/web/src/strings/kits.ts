@@ -13,9 +13,11 @@ const LEVELS = [
 
 export const kits = {
   title: 'Kits',
-  about: 'The same questions and rating scales for every candidate.',
   all: 'All kits',
   add: 'New kit',
+  titleExample: 'Nurse, night shift',
+  create: 'Create kit',
+  duplicateToEdit: 'Duplicate to edit',
   untitled: 'Untitled kit',
   missing: 'This kit does not exist, or you do not have access to it.',
 
@@ -47,6 +49,10 @@ export const kits = {
   },
   competencyN: (n: number): string => `Competency ${n}`,
   questionN: (n: number): string => `Question ${n}`,
+  competencyNote: (n: number, minutes: number): string =>
+    n === 0 ? 'No questions' : questions(n) + (minutes > 0 ? ` · ${minutes} min` : ''),
+  questionNote: (competency: string | undefined, minutes: number | null): string =>
+    [competency, minutes && `${minutes} min`].filter(Boolean).join(' · '),
   // Counted from 0, as the anchors are.
   level: (at: number): string => (LEVELS[at] ? `Level ${at + 1}: ${LEVELS[at]}` : `Level ${at + 1}`),
   asks: {
@@ -66,92 +72,65 @@ export const kits = {
   formats: { toml: 'TOML', yaml: 'YAML', csv: 'CSV' } satisfies Record<KitFormat, string>,
 
   list: {
+    columns: ['Kit', 'Questions', 'Actions'],
+    draftColumns: ['Kit', 'Status'],
     drafts: 'Drafts',
     own: 'Your organisation’s kits',
     ownEmptyTitle: 'No custom kits yet',
     ownEmpty: 'Duplicate a built-in kit below and edit it, or start from scratch.',
     builtIn: 'Built-in kits',
-    builtInAbout: 'Candidates can practise with these. To use one for hiring, duplicate it.',
     find: 'Find a kit',
     foundNone: 'No results. Try a different title or role.',
     counts: (asked: number, competencies: number): string =>
       `${questions(asked)}, ${many(competencies, 'competency', 'competencies')}`,
     practice: 'Available for practice',
-    noPractice: 'Interviews only',
     draftBy: (by: string, when: string): string => `${by}, ${when}`,
     draftOf: (version: number): string => `Changes to version ${version}`,
     draftNew: 'Not published yet',
-    more: 'More',
     moreFor: (title: string): string => `More actions for ${title}`,
     duplicate: 'Duplicate',
-    duplicateNamed: (title: string): string => `Duplicate ${title}`,
     download: (format: string): string => `Download as ${format}`,
   },
   copyOf: (title: string): string => `${title} (copy)`,
   copied: (title: string): string => `${title} was created as a draft.`,
 
-  fresh: {
-    title: 'New kit',
-    about: 'You will add competencies and questions in the next step.',
-    name: 'Title',
-    nameAbout: 'For example, the job title: “Nurse, night shift”.',
-    roleAbout: 'Defaults to the title.',
-    begin: 'Create kit',
-    beginning: 'Creating…',
-  },
-
   edit: {
-    neverPublished: 'This is a draft. It cannot be used in interviews until you publish it.',
+    neverPublished: 'Publish this draft to use it in interviews.',
     version: (n: number): string => `Version ${n} is published.`,
-    versionAndDraft: (n: number): string =>
-      `Version ${n} is published. Your changes remain a draft until you publish them.`,
-    basics: 'Details',
+    versionAndDraft: (n: number): string => `Version ${n}, with unpublished changes`,
     practiceAbout:
       'Anyone who practises can see the questions. Leave this off for kits used in hiring.',
-    competenciesAbout: 'The skills that the job requires, each with five observable rating levels.',
     competenciesEmpty: 'Start here: what must a candidate be able to do?',
     addCompetency: 'Add a competency',
-    aboutAbout: 'One sentence.',
-    anchorsTitle: 'What each rating level looks like',
     questionsEmpty: 'No questions yet.',
     addQuestion: 'Add a question',
     choose: 'Choose one',
-    pointsAbout:
-      'One short statement per line, most important first, such as “I measured the problem first.”',
-    followUpsAbout: 'One line for each point above, in the same order. Asked in practice.',
-    exampleAbout: 'Shown after the answer in practice.',
-    referenceAbout: 'For factual questions only: a correct answer in a few sentences.',
-    redFlagsAbout: 'One per line: what a sound answer would never say, such as “I hid the mistake.”',
-    probesAbout: 'What to ask if the answer is incomplete. One per line.',
+    levelExample: 'What an interviewer sees or hears at this level',
+    more: 'Red flags, example answers and type',
+    hints: {
+      looks_for: 'One per line, most important first, such as “I measured the problem first.”',
+      probes: 'One per line: what to ask if the answer is incomplete',
+      red_flags: 'One per line: what a sound answer would never say, such as “I hid the mistake.”',
+      follow_ups: 'One line for each key point, in the same order. Asked in practice.',
+      example: 'Shown after the answer in practice',
+      reference: 'For factual questions: a correct answer in a few sentences',
+    },
     asked: (n: number): string => n === 0 ? 'No questions' : questions(n),
     readAsks: 'Detect automatically',
-    minutes: (n: number): string => many(n, 'minute', 'minutes'),
     total: (minutes: number, without: number): string =>
       `${many(minutes, 'minute', 'minutes')} in all` +
       (without > 0 && minutes > 0 ? `, ${questions(without)} not counted` : ''),
-    noTime: 'No durations set yet.',
-    up: (name: string): string => `Move up: ${name}`,
-    down: (name: string): string => `Move down: ${name}`,
+    up: 'Move up',
+    down: 'Move down',
     moved: (name: string, at: number, of: number): string => `${name} is now ${at} of ${of}.`,
     remove: 'Remove',
-    removeNamed: (name: string): string => `Remove ${name}`,
-    removeTitle: (name: string): string => `Remove “${name}”?`,
-    removeCompetency: (n: number): string =>
-      n === 0
-        ? 'Its rating levels are also removed.'
-        : `Its rating levels are also removed. ${questions(n)} will need a different competency.`,
-    removeQuestion: 'Its key points and follow-up questions are also removed.',
-    removed: (name: string): string => `${name} was removed.`,
-  },
-
-  spread: {
-    title: 'Questions by competency',
-    one: (n: number, minutes: number): string =>
-      n === 0 ? 'No question' : questions(n) + (minutes > 0 ? `, ${minutes} min` : ''),
+    removed: (name: string, orphans: number): string =>
+      `“${name}” was removed.` +
+      (orphans > 0 ? ` ${questions(orphans)} will need a different competency.` : ''),
   },
 
   saving: {
-    clean: 'Changes are saved automatically',
+    clean: 'Saved',
     unsaved: 'Not saved yet',
     saving: 'Saving…',
     saved: 'Draft saved',
@@ -240,17 +219,10 @@ export const kits = {
     same: 'These versions are identical.',
   },
 
-  builtIn: {
-    about: (role: string): string => `Built-in kit for: ${role}. It cannot be edited.`,
-    duplicate: 'Duplicate to edit',
-    duplicating: 'Duplicating…',
-    download: 'Download',
-  },
-
   import: {
     act: 'Import',
     title: 'Import a kit',
-    file: 'File',
+    file: 'Drop or choose a file',
     fileAbout: 'Excel, CSV, ODS, TOML or YAML. Download any kit to see the format.',
     taken: (name: string): string => `Loaded from ${name}. You can edit the text here.`,
     text: 'Or paste the text',

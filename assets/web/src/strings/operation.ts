@@ -18,8 +18,10 @@ export const operation = {
   title: 'System status',
   titleWith: (n: number): string => `(${n}) System status`,
 
-  well: 'All systems operational',
-  wasWell: (time: string): string => `All systems were operational at ${time}`,
+  well: 'No problems found',
+  wellWithout: (features: readonly string[]): string =>
+    `Running without ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(features)}`,
+  wasWell: (time: string): string => `No problems were found at ${time}`,
   standing: (time: string, version: string, node: number, seconds: number): string =>
     `As of ${time}. Version ${version}; node ${node} has been up for ${lasting(seconds)}.`,
   levels: { fail: 'Critical', warn: 'Warning' } satisfies Record<Warning['level'], string>,
@@ -39,11 +41,9 @@ export const operation = {
 
   cluster: {
     title: 'Nodes',
-    term: (leader: number, term: number): string => `Node ${leader} is the leader (term ${term}).`,
+    term: (term: number): string => `term ${term}`,
     nobody: (term: number): string => `No leader (term ${term}).`,
-    alone:
-      'One node is enough to start with, but Greenroom is unavailable while it is down. A ' +
-      'three-node cluster tolerates one failure.',
+    alone: 'One node is enough to start with. Three keep running if one fails.',
     joining: 'There is one voting node until the next one has joined and caught up.',
     spare: (n: number): string =>
       `The cluster can tolerate ${many(n, 'node failure', 'node failures')}.`,
@@ -55,12 +55,13 @@ export const operation = {
     stands: {
       leads: 'Leader',
       answers: 'Follower',
+      silent: 'Unreachable',
       untold: 'Voter',
       learns: 'Catching up',
       awaited: 'Not joined yet',
     },
-    silent: (seconds: number): string => `Unreachable for ${lasting(seconds)}`,
-    silentSince: (leader: number): string => `Unreachable since node ${leader} became leader`,
+    silent: (seconds: number): string => `no response for ${lasting(seconds)}`,
+    silentSince: (leader: number): string => `no response since node ${leader} became leader`,
     heard: (seconds: string): string => `last seen ${seconds} s ago`,
     lag: (n: number): string =>
       n === 0 ? 'up to date' : `${many(n, 'log entry', 'log entries')} behind`,
@@ -89,6 +90,7 @@ export const operation = {
       'The most up-to-date node takes over. Interview participants reconnect automatically ' +
       'within seconds and lose no data.',
     leads: (id: number): string => `Node ${id} is now the leader.`,
+    actions: (id: number): string => `Actions for node ${id}`,
     remove: 'Remove',
     removeNamed: (id: number): string => `Remove node ${id}`,
     removeTitle: (id: number, address: string): string => `Remove node ${id} at ${address}?`,
@@ -108,8 +110,8 @@ export const operation = {
     waiting: 'Speakers queued for transcription',
     disk: 'Disk',
     free: (free: string, total: string): string => `${free} free of ${total}`,
-    data: (data: string): string => `Greenroom data uses ${data}.`,
-    more: 'Memory and open files',
+    data: 'Size of Greenroom’s data',
+    more: 'Connections, memory and open files',
     memory: 'Memory',
     files: 'Open files and sockets',
     of: (n: string, most: string): string => `${n} of ${most}`,
@@ -157,7 +159,7 @@ export const operation = {
   },
 
   safety: {
-    title: 'Backups and certificate',
+    title: 'Backups',
     backup: 'Last verified backup',
     ago: (seconds: number, when: string): string => `${lasting(seconds)} ago, ${when}`,
     none: 'None yet',
@@ -165,8 +167,7 @@ export const operation = {
     next: 'Next backup',
     off: 'Automatic backups are off',
     folder: 'Directory',
-    beside: 'Backups stored on the same machine as Greenroom are lost if that machine fails.',
-    besideHow: 'How to store them elsewhere',
+    besideHow: 'Keep backups on another machine',
     several: (node: number): string =>
       `These details are for node ${node}. The button backs up the node that your browser is ` +
       'connected to.',
@@ -179,7 +180,7 @@ export const operation = {
       'The backup is taking longer than usual and continues in the background. It will appear ' +
       'here when it is done.',
     certificate: 'Certificate',
-    until: (when: string): string => `Valid until ${when}`,
+    until: (when: string): string => `Valid until ${when}.`,
     by: {
       file:
         'Loaded from your files. Renew them before they expire; they are reloaded automatically.',
@@ -193,7 +194,7 @@ export const operation = {
     title: 'Slow and failing requests',
     about: (node: number, when: string): string =>
       `Requests handled by node ${node} since it started on ${when}.`,
-    none: 'None of the requests below failed, and nearly all completed within a second.',
+    none: 'No request failed, and nearly all completed within a second.',
     order: 'Sort by',
     orders: {
       failing: 'Most errors',
@@ -219,7 +220,7 @@ export const operation = {
     there: (name: string): string => `previous name: ${name}`,
     hint: (name: string): string => `linked to: ${name}`,
     give: 'Assign owner',
-    of: (what: string): string => ` (${what})`,
+    actions: (what: string): string => `Actions for ${what}`,
     giveTitle: (what: string): string => `Assign an owner: ${what}`,
     search: 'Search by name or email',
     people: 'Person',

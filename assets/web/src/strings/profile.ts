@@ -28,8 +28,6 @@ export const profileText = {
 
   facts: {
     title: 'CV consistency',
-    about:
-      'Facts found in your CV and your practice answers, and any contradictions between them.',
     open: (n: number, answers: number): string => {
       if (n > 0) return many(n, 'open contradiction', 'open contradictions');
       return answers === 0 ? 'Nothing to compare yet' : 'No contradictions found';
@@ -48,22 +46,16 @@ export const profileText = {
     cv: 'Your CV',
     noCv: 'You have not added a CV, or no details could be extracted from it.',
     toCv: 'Add a CV',
-    years: (years: string): string => `About ${years} years of experience`,
-    andToday: 'before your current role.',
+    years: (years: string, employed: boolean): string =>
+      `About ${years} years of experience${employed ? ' before your current role' : ''}.`,
     today: 'present',
-    when: 'Dates',
-    role: 'Role',
-    employer: 'Employer',
+    noRole: 'No job title found',
     skills: 'Skills',
     ofYears: (years: string): string => `${years} yr`,
     job: 'Job requirements',
-    wanted: 'Requirement',
-    weight: 'Priority',
     weights: { must: 'required', nice: 'nice to have' } as Record<string, string>,
-    inCv: 'In your CV',
     there: 'found in your CV',
     notThere: 'not found in your CV',
-    noSkill: 'no specific skill',
     jobAbout:
       'Only named skills are compared, by exact wording. Your CV may describe the same ' +
       'experience in other words.',

@@ -7,16 +7,6 @@ const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ?
 const LIST = new Intl.ListFormat('en', { type: 'conjunction' });
 
 export const visit = {
-  invite: {
-    to: (organisation: string): string => `${organisation} has invited you to an interview.`,
-    simple:
-      'You do not need an account or password. Anyone with this link can join as you, so do not ' +
-      'share it.',
-    is: 'This invitation is for',
-    nameAbout: 'This is the name that your interviewers see.',
-    later: 'I want to sign in later without this link',
-    laterAbout: 'Choose a password to sign in with. This link will then stop working.',
-  },
 
   lobby: {
     in: (minutes: number): string => `It starts in ${many(minutes, 'minute', 'minutes')}.`,

@@ -9,6 +9,7 @@
     href?: string;
     download?: string | boolean;
     target?: '_blank';
+    name?: string;
     submit?: boolean;
     // The id of the form that it submits, if it is outside that form.
     form?: string;

@@ -5,19 +5,21 @@
   interface Props {
     title: string;
     about?: string;
+    // The heading's ID, for a link or script that moves the focus there.
+    id?: string;
     // Puts the heading above the content, for tables and charts that need the whole width.
     wide?: boolean;
     actions?: Snippet;
     children: Snippet;
   }
-  let { title, about, wide = false, actions, children }: Props = $props();
+  let { title, about, id, wide = false, actions, children }: Props = $props();
   const uid = $props.id();
 </script>
 
-<section aria-labelledby={uid} class:wide>
+<section aria-labelledby={id ?? uid} class:wide>
   <div class="heading">
     <div>
-      <h2 id={uid}>{title}</h2>
+      <h2 id={id ?? uid} tabindex="-1">{title}</h2>
       {#if about}<p class="small soft">{about}</p>{/if}
     </div>
     {#if actions}<div class="row">{@render actions()}</div>{/if}
@@ -43,7 +45,8 @@
     gap: var(--s2) var(--s4);
   }
   h2 {
-    font-size: 0.9375rem;
+    outline: none;
+    font-size: 1.07em;
     line-height: 1.4;
   }
   p {

@@ -74,7 +74,10 @@
     color: inherit;
     text-decoration: none;
   }
-  tbody :global(:is(th a, th > button):hover) {
+  tbody :global(th > button:hover) {
+    color: var(--accent);
+  }
+  tbody :global(th a:hover) {
     color: var(--accent);
     text-decoration: underline;
   }

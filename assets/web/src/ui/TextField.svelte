@@ -11,6 +11,8 @@
     error?: string | undefined;
     optional?: boolean;
     rows?: number;
+    // For source text and one-time codes: monospaced, and never corrected.
+    code?: boolean;
     type?: 'text' | 'email' | 'url' | 'tel' | 'password' | 'date' | 'time';
     placeholder?: string;
     inputmode?: HTMLInputAttributes['inputmode'];
@@ -22,6 +24,7 @@
   let {
     value = $bindable(),
     rows,
+    code = false,
     type = 'text',
     autocomplete,
     readonly = false,
@@ -30,15 +33,27 @@
     maxlength,
     ...field
   }: Props = $props();
-  let attributes = $derived({ readonly, placeholder, inputmode, maxlength });
+  let attributes = $derived({
+    readonly,
+    placeholder,
+    inputmode,
+    maxlength,
+    ...(code && ({ spellcheck: false, autocapitalize: 'off' } as const)),
+  });
 </script>
 
 <Field {...field}>
   {#snippet children(wiring)}
     {#if rows}
-      <textarea {...wiring} {...attributes} class="input" {rows} bind:value></textarea>
+      <textarea {...wiring} {...attributes} class="input" class:code {rows} bind:value></textarea>
     {:else}
-      <input {...wiring} {...attributes} class="input" {type} {autocomplete} bind:value />
+      <input {...wiring} {...attributes} class="input" class:code {type} {autocomplete} bind:value />
     {/if}
   {/snippet}
 </Field>
+
+<style>
+  .code {
+    font-family: var(--mono);
+  }
+</style>

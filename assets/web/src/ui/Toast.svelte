@@ -1,4 +1,4 @@
-<!-- Shows a toast. One with Undo has no time limit: it stays until the person leaves the page. -->
+<!-- Shows a toast. A failure, or one with Undo, stays until the person leaves the page. -->
 <script lang="ts">
   import X from '@lucide/svelte/icons/x';
   import { untrack } from 'svelte';
@@ -13,10 +13,10 @@
   const VISIBLE_MS = 8_000;
   const shownOn = untrack(() => router.path);
   let busy = $state(false);
-  let problem = $state('');
+  let problem = $state(untrack(() => (shown.failed ? shown.text : '')));
 
   $effect(() => {
-    if (shown.undo) {
+    if (shown.undo || shown.failed) {
       if (router.path !== shownOn) toast.dismiss(shown);
       return;
     }

@@ -5,6 +5,7 @@ export class Resource<Value> {
   value = $state.raw<Value | null>(null);
   problem = $state('');
   private readonly request: () => Promise<Value>;
+  private latest = 0;
 
   constructor(request: () => Promise<Value>) {
     this.request = request;
@@ -15,12 +16,16 @@ export class Resource<Value> {
     return this.value !== null || this.problem !== '';
   }
 
+  // When requests overlap, only the last one counts.
   async load(): Promise<void> {
+    const turn = (this.latest += 1);
     try {
-      this.value = await this.request();
+      const value = await this.request();
+      if (turn !== this.latest) return;
+      this.value = value;
       this.problem = '';
     } catch (error) {
-      this.problem = saying(error);
+      if (turn === this.latest) this.problem = saying(error);
     }
   }
 }

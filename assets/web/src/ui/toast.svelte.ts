@@ -3,6 +3,7 @@ import { announce } from '../parts/announce.svelte.ts';
 
 export interface Toast {
   text: string;
+  failed?: boolean;
   undo?: (() => Promise<void>) | undefined;
 }
 
@@ -15,6 +16,10 @@ export const toast = {
   show(text: string, undo?: Toast['undo']): void {
     current = { text, undo };
     announce(text);
+  },
+  // For an action in a menu, which has no place of its own for an error.
+  fail(text: string): void {
+    current = { text, failed: true };
   },
   dismiss(shown: Toast): void {
     if (current === shown) current = null;

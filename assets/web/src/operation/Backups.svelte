@@ -1,0 +1,47 @@
+<!-- The last verified backup and the next one, and when the certificate expires. -->
+<script lang="ts">
+  import type { Overview } from '../api/types.ts';
+  import { date, dateTime } from '../formats.ts';
+  import Notice from '../parts/Notice.svelte';
+  import { operation } from '../strings/operation.ts';
+  import Section from '../ui/Section.svelte';
+  import Values from '../ui/Values.svelte';
+  import BackUp from './BackUp.svelte';
+
+  let { overview, ondone }: { overview: Overview; ondone: () => void } = $props();
+  const s = operation.safety;
+  let { backup, certificate, cluster } = $derived(overview);
+
+  function age(time: string): string {
+    return s.ago(Math.max(0, Date.parse(overview.at) - Date.parse(time)) / 1000, dateTime(time));
+  }
+</script>
+
+<Section title={s.title} about={cluster.nodes.length > 1 ? s.several(overview.node) : ''}>
+  <!-- The server's timestamps sort as text. -->
+  {#if backup.newest_at && backup.newest_at > (backup.verified_at ?? '')}
+    <Notice kind="warn" text={s.unchecked(dateTime(backup.newest_at))} />
+  {/if}
+  <Values
+    values={[
+      [s.backup, backup.verified_at ? age(backup.verified_at) : s.none],
+      [s.next, backup.next_at ? dateTime(backup.next_at) : s.off],
+      [s.folder, backup.dir],
+    ]}
+  />
+  <div class="row apart">
+    <BackUp {ondone} />
+    {#if backup.dir}<a class="small" href="/help/backup#on-another-disk">{s.besideHow}</a>{/if}
+  </div>
+</Section>
+
+<Section title={s.certificate}>
+  {#if certificate.ends_at}
+    <p>
+      {s.until(date(certificate.ends_at))}
+      {#if certificate.by}<span class="soft">{s.by[certificate.by]}</span>{/if}
+    </p>
+  {:else}
+    <p>{location.protocol === 'https:' ? s.proxy : s.noCertificate}</p>
+  {/if}
+</Section>
