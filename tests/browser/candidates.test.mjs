@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { button, heading, PASSWORD, see } from './hiring.mjs';
+import { chooseAction, openTab } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 
 const CV = new URL('../documents/two-columns.pdf', import.meta.url).pathname;
@@ -71,12 +72,11 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await guest.getByText('Your interviewers have two-columns.pdf.').waitFor();
 
   const page = await browser.person();
-  await page.goto(`${server.url}/signin?next=/people`);
+  await page.goto(`${server.url}/signin?next=/positions`);
   await page.getByLabel('Email').fill('amara@example.org');
   await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
   await button(page, 'Sign in').click();
-  await page.getByLabel('Search people').fill('soren');
-  await page.getByText('9 results').waitFor();
+  await page.getByRole('link', { name: '9 to schedule' }).waitFor();
 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox').fill('soren');
@@ -86,15 +86,23 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await page.getByRole('option', { name: /^Łucja/ }).waitFor();
   await page.keyboard.press('Enter');
   await heading(page, 'Łucja Dąbrowksa').waitFor();
-  await page.getByText('Uploaded by the candidate').waitFor();
   await page.getByText('Decision: Advance to the next round').waitFor();
+  await page.locator('summary').getByText('Amara Okafor').click();
+  await page.getByText('Calm at 3 a.m.').waitFor();
+  const shown = page.waitForResponse(/inline=true/);
+  await openTab(page, 'CV');
+  assert.match((await shown).headers()['content-disposition'], /^inline/);
+  await page.getByText('Uploaded by the candidate').waitFor();
+  await button(page, 'CV actions').click();
+  await button(page, 'Show as text').click();
+  await page.getByRole('article', { name: /^CV of Łucja/ }).waitFor();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('link', { name: 'Download' }).click(),
   ]);
   assert.equal(download.suggestedFilename(), 'two-columns.pdf');
 
-  await button(page, 'Edit details').click();
+  await chooseAction(page, 'Edit details');
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Name').fill('Łucja Dąbrowska');
   await dialog.getByLabel('Phone').fill('+48 22 555 0101');
@@ -105,14 +113,20 @@ test('a candidate is found, sends a CV, and is corrected and commented on', asyn
   await button(dialog, 'Save').click();
   await heading(page, 'Łucja Dąbrowska').waitFor();
 
+  await openTab(page, 'Comments');
   await page.getByRole('textbox', { name: 'Comment' }).fill('<b>Prefers</b> nights.');
+  // The tab and the unsent comment both survive.
+  await page.reload();
   await button(page, 'Add comment').click();
   await page.getByRole('listitem').getByText('<b>Prefers</b> nights.').waitFor();
   await see(browser, page, 'candidate', { dark: true });
 
+  await openTab(page, 'CV');
+  await button(page, 'CV actions').click();
   await button(page, 'Delete CV').click();
   await button(dialog, 'Delete CV').click();
-  await page.getByText('Amara Okafor deleted the CV').waitFor();
   await page.getByLabel('Upload CV').setInputFiles(CV);
   await page.getByText('Uploaded by staff').waitFor();
+  await openTab(page, 'Activity');
+  await page.getByText('Amara Okafor deleted the CV').waitFor();
 });

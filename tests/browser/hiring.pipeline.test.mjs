@@ -1,12 +1,13 @@
-// The pipeline of the position that `greenroom demo` creates: its table, bulk actions and rounds.
+// The pipeline of the position that `greenroom demo` creates: its list, side panel, bulk actions and rounds.
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
-import { Browser } from './browser.mjs';
-import { button, heading, link, see, story } from './hiring.mjs';
+import { Browser, resize } from './browser.mjs';
+import { button, heading, link, PHONE, see, story } from './hiring.mjs';
+import * as steps from './pipeline-steps.mjs';
 
 const LAPTOP = { width: 1366, height: 768 };
 const pages = {};
@@ -20,19 +21,15 @@ before(async () => {
   const variables = Object.entries(process.env).filter(([name]) => !name.startsWith('GREENROOM_'));
   const options = { env: Object.fromEntries(variables), stdio: ['ignore', 'pipe', 'inherit'] };
   demo = spawn(process.env.GREENROOM_BIN, ['demo'], options);
-  let admin;
   for await (const line of createInterface({ input: demo.stdout })) {
-    position ??= /http\S+\/positions\/\S+/.exec(line)?.[0];
-    admin = /^(\S+@\S+) +(\S+) +admin/.exec(line);
-    if (admin) break;
+    position = /http\S+\/positions\/\S+/.exec(line)?.[0];
+    if (position) break;
   }
   browser = await Browser.open(position);
   page = pages.admin = await browser.person();
   await page.setViewportSize(LAPTOP);
   await page.goto(position);
-  await page.getByLabel('Email').fill(admin[1]);
-  await page.getByLabel('Password', { exact: true }).fill(admin[2]);
-  await button(page, 'Sign in').click();
+  await page.getByRole('button', { name: /^Admin/ }).click();
   await heading(page, 'Senior backend engineer').waitFor();
 });
 
@@ -42,8 +39,9 @@ after(async () => {
 });
 
 const rows = () => page.locator('[data-candidate]');
-const row = (name, stage) => page.locator(`[data-stage="${stage}"]`).filter({ hasText: name });
-const found = (text) => page.getByText(`${text} candidates`, { exact: true }).waitFor();
+const row = (name, stage) => steps.candidateRow(page, name, stage);
+const found = (n) => page.getByText(new RegExp(`^${n} candidates? in this list`)).waitFor();
+const opened = (name) => steps.panel(page).getByRole('heading', { name, exact: true }).waitFor();
 const dialog = () => page.getByRole('dialog');
 
 // Calls the API as the signed-in person.
@@ -59,96 +57,167 @@ const api = (method, path, body) =>
     [method, path, JSON.stringify(body)],
   );
 
-step('the demo has a candidate at every stage, and a laptop shows many at once', async () => {
-  await found('14 of 14');
-  const stages = await rows().evaluateAll((all) => all.map((one) => one.dataset.stage));
-  assert.equal(new Set(stages).size, 11);
+step('active candidates come first, and a laptop and a phone show many at once', async () => {
+  const stages = async () =>
+    new Set(await rows().evaluateAll((all) => all.map((one) => one.dataset.stage)));
   const inView = (all) =>
     all.filter((one) => one.getBoundingClientRect().bottom <= innerHeight).length;
-  assert.ok((await rows().evaluateAll(inView)) >= 6);
-  const opens = new URL(await link(page, 'Amélie Roux').getAttribute('href'), position);
-  assert.match(opens.pathname, /^\/candidates\/[\w-]{36}$/);
-  assert.equal(opens.searchParams.get('position'), position.split('/').at(-1));
-  await see(browser, page, 'pipeline', { dark: true });
+  await found(14);
+  assert.equal((await stages()).has('rejected'), false);
+  assert.ok((await rows().evaluateAll(inView)) >= 12);
+  await resize(page, PHONE);
+  assert.ok((await rows().evaluateAll(inView)) >= 7);
+  await resize(page, LAPTOP);
+  await see(browser, page, 'pipeline');
+  await steps.openView(page, 'All');
+  await found(19);
+  assert.equal((await stages()).size, 15);
 });
 
-step('filters, order and pages survive a reload', async () => {
-  const candidates = Array.from({ length: 20 }, (_, n) => ({ email: `zed${n + 10}@example.org` }));
+step('the panel follows the keys, and survives a reload and Back', async () => {
+  await steps.openCandidate(page, 'Łucja Nowak');
+  await link(page, 'Open debrief').waitFor();
+  await see(browser, page, 'pipeline-panel', { dark: true });
+  const names = await rows().getByRole('link').allInnerTexts();
+  const next = names[names.indexOf('Łucja Nowak') + 1];
+  await steps.openTab(page, 'Activity');
+  await page.keyboard.press('j');
+  await opened(next);
+  await page.reload();
+  await page.getByRole('tab', { name: 'Activity', selected: true }).waitFor();
+  await row(next).waitFor();
+  await page.keyboard.press('k');
+  await opened('Łucja Nowak');
+  await page.keyboard.press('Escape');
+  await row('Łucja Nowak').locator(':focus').waitFor();
+  await page.goBack();
+  await opened('Łucja Nowak');
+  await page.goBack();
+  await steps.panel(page).waitFor({ state: 'detached' });
+});
+
+step('a status is undone, and is not saved over a newer one or without a network', async () => {
+  await steps.chooseAction(page, 'Mark as hired', 'Chidi Okafor');
+  await row('Chidi Okafor', 'hired').waitFor();
+  await button(page, 'Undo').click();
+  await row('Chidi Okafor', 'offer').waitFor();
+
+  await page.getByLabel('Filter by status').selectOption('new');
+  await found(2);
+  const [first, second] = await rows().getByRole('link').allInnerTexts();
+  await steps.chooseAction(page, 'Shortlist', first);
+  await button(page, 'Undo').waitFor();
+  await found(1);
+  await page.keyboard.press('j');
+  await opened(second);
+  await button(page, 'Shortlist').waitFor();
+  await page.context().setOffline(true);
+  await steps.chooseAction(page, 'Shortlist');
+  await page.getByRole('dialog', { name: 'The status was not changed' }).waitFor();
+  await page.context().setOffline(false);
+  await button(dialog(), 'Close').click();
+
+  const people = [await row(second).getAttribute('data-candidate')];
+  await api('PUT', `${new URL(position).pathname}/pipeline/status`, { people, status: 'rejected' });
+  await steps.chooseAction(page, 'Shortlist');
+  await dialog().getByText('has changed in the meantime').waitFor();
+  await button(dialog(), 'Close').click();
+  await steps.panel(page).getByText('Rejected', { exact: true }).waitFor();
+  await link(page, 'Clear filters').click();
+});
+
+step('filters, order and pages survive a reload, and the keys cross pages', async () => {
+  const candidates = Array.from({ length: 40 }, (_, n) => ({ email: `zed${n + 10}@example.org` }));
   await api('POST', `${new URL(position).pathname}/candidates`, { candidates });
   await page.getByLabel('Search by name or email').fill('lucja');
-  await found('1 of 34');
-  await button(page, 'Rejected 2').click();
-  await button(page, 'Clear filters').click();
-  await found('34 of 34');
+  await found(1);
+  await steps.openView(page, 'All');
+  await found(59);
   await button(page, 'Name').click();
-  await rows().nth(1).getByText('Ana Silva', { exact: true }).waitFor();
   await button(page, 'Next').click();
-  await page.getByText('Showing 26 to 34').waitFor();
-  await link(page, 'zed29').waitFor();
+  await link(page, 'zed49').waitFor();
   await page.reload();
-  await link(page, 'zed29').waitFor();
-  await button(page, 'Previous').click();
+  await page.getByText('51 to 59 of 59').waitFor();
+  await steps.openCandidate(page, 'zed41');
+  await page.keyboard.press('k');
+  await opened('zed40');
+  await steps.closeCandidate(page);
 });
 
 step('selected candidates are exported, rejected and reinstated', async () => {
   await page.getByLabel('Select Amélie Roux').check();
   await page.getByLabel('Select Priya Raman').check();
+  await button(page, 'Send booking link (1 of 2)').waitFor();
   await see(browser, page, 'pipeline-selected');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    link(page, 'Export selected').click(),
+    steps.bulkAction(page, 'Export selected'),
   ]);
   assert.equal(download.suggestedFilename(), 'senior-backend-engineer-candidates.xlsx');
   assert.equal(readFileSync(await download.path()).subarray(0, 2).toString(), 'PK');
-  await button(page, 'Reject').click();
+  await steps.bulkAction(page, 'Reject');
   await dialog().getByText('1 interview will be cancelled.').waitFor();
   await see(browser, page, 'pipeline-reject');
   await button(dialog(), 'Reject 2 candidates').click();
-  await page.getByText('2 candidates were rejected.').waitFor();
+  await page.locator('p').getByText('2 candidates were rejected.').waitFor();
+  assert.equal(await button(page, 'Undo').count(), 0);
   await row('Amélie Roux', 'rejected').getByText('Before interview').waitFor();
-  await button(page, 'Reinstate Priya Raman').click();
+  await steps.chooseAction(page, 'Reinstate', 'Priya Raman');
   await row('Priya Raman', 'to_schedule').waitFor();
 });
 
 step('a no-show is recorded, and scheduled again together with another candidate', async () => {
-  await page.getByRole('button', { name: /^More\s*actions for Jonas Weber/ }).click();
-  await button(page, 'Mark as no-show').click();
+  await steps.chooseAction(page, 'Mark as no-show', 'Jonas Weber');
   await button(dialog(), 'Mark Jonas Weber as no-show').click();
   await row('Jonas Weber', 'no_show').waitFor();
   await page.getByLabel('Select Jonas Weber').check();
   await page.getByLabel('Select Priya Raman').check();
-  await button(page, 'Schedule 2').click();
+  await steps.bulkAction(page, 'Schedule interview');
   const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
-  await dialog().getByLabel('Date', { exact: true }).fill(day);
-  for (const [time, then] of [['09:00', 'Schedule Priya Raman next'], ['11:00', 'Done']]) {
-    await dialog().getByLabel('Time', { exact: true }).fill(time);
-    await button(dialog(), 'Schedule').click();
-    await button(dialog(), then).click();
-  }
+  await dialog().getByLabel('Date for Jonas Weber').fill(day);
+  await dialog().getByLabel('Time for Jonas Weber').fill('09:00');
+  await button(dialog(), 'Schedule 2 interviews').click();
+  await button(dialog(), 'Done').click();
   await row('Jonas Weber', 'scheduled').getByText('Technical', { exact: true }).waitFor();
   await row('Priya Raman', 'scheduled').waitFor();
-  await button(page, 'Clear selection').click();
 });
 
 step('a round gets its own kit and moves, and a newer version of the kit is adopted', async () => {
   const { competencies, questions } = await api('GET', '/kits/customer-success-manager');
   const kit = { id: 'values', title: 'Values', role: 'Any', competencies, questions };
   await api('POST', '/kits', kit);
-  await button(page, 'Edit rounds').click();
+  await steps.openSettings(page);
   await button(page, 'Add a round').click();
   await page.getByLabel('Kit', { exact: true }).last().selectOption('Values');
-  await button(page, 'Move up: Round 3').click();
+  await button(page, 'Actions for Round 3').click();
+  await button(page, 'Move up').click();
+  const description = page.getByRole('textbox', { name: /^Job description/ });
+  await description.fill('Remote <b>first</b>');
   await see(browser, page, 'pipeline-rounds');
-  await button(page, 'Save rounds').click();
-  await row('Kwame Mensah', 'to_schedule').getByText('Round 3').waitFor();
-  await row('Chidi Okafor', 'offer').getByText('Technical', { exact: true }).waitFor();
+  await button(page, 'Save changes').click();
+  await page.locator('p').getByText('Position saved.').waitFor();
 
-  await button(page, 'Edit job description').click();
-  await page.getByRole('textbox', { name: /^Job description/ }).fill('Remote <b>first</b>');
-  await button(page, 'Save job description').click();
-  await page.locator('p').getByText('Remote <b>first</b>').waitFor();
   await api('PUT', '/kits/values', { ...kit, description: 'Revised' });
   await page.reload();
-  await button(page, 'Use version 2 for new interviews').click();
-  await page.getByText('Kit: Values, version 2').waitFor();
+  assert.equal(await description.inputValue(), 'Remote <b>first</b>');
+  const adopt = button(page, 'Use version 2 for new interviews');
+  await adopt.click();
+  await adopt.waitFor({ state: 'detached' });
+  const { round_kits } = await api('GET', new URL(position).pathname);
+  assert.equal(Object.values(round_kits).find(({ id }) => id === 'values').version, 2);
+  await steps.backToCandidates(page);
+  await steps.openView(page, 'Round 3');
+  await row('Kwame Mensah', 'to_schedule').getByText('Round 3').waitFor();
+  await steps.openView(page, 'Technical');
+  await row('Chidi Okafor', 'offer').getByText('Technical', { exact: true }).waitFor();
+});
+
+step('a closed position is listed as closed, and is reopened', async () => {
+  await steps.positionAction(page, 'Close position');
+  await button(dialog(), 'Close Senior backend engineer').click();
+  await link(page.getByRole('main'), 'Positions').click();
+  await link(page, 'Closed').click();
+  await link(page, 'Senior backend engineer').click();
+  await steps.positionAction(page, 'Reopen position');
+  await button(page, 'Add candidates').waitFor();
 });

@@ -78,7 +78,7 @@ test('an export is previewed, remapped and imported, and its bad row is correcte
   await button(dialog, 'Import 1 candidate').click();
   await dialog.getByText('1 candidate added.').waitFor();
 
-  await button(dialog, 'Add one').click();
+  await dialog.getByLabel('One person').check();
   await dialog.getByLabel('Name').evaluate((field) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData('text', 'Tove Lund <tove@example.org>; Li Wei <li@example.org>');

@@ -34,6 +34,8 @@ export const candidates = {
   deleteComment: (id: string, comment: string): Promise<void> =>
     del(`${path(id)}/comments/${encodeURIComponent(comment)}`),
   cvUrl: (shown: Shown): string => `/api/v1${ofApplication(shown, '/cv')}`,
+  inlineCvUrl: (shown: Shown): string =>
+    `/api/v1${ofApplication(shown, '/cv')}${shown.position_id ? '&' : '?'}inline=true`,
   interviewCvUrl: (id: string, interview: string): string =>
     `/api/v1${path(id)}/cv?interview_id=${encodeURIComponent(interview)}`,
   uploadCv: (shown: Shown, file: File): Promise<Candidate> =>

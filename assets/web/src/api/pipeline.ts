@@ -11,7 +11,6 @@ export type PipelinePage = Schemas['PipelineResponse'];
 type StatusResult = Schemas['CandidateStatusListResponse'];
 export type Waiting = Schemas['WaitingCancellation'];
 export type KitUpdate = Schemas['KitUpdate'];
-export type Sort = 'stage' | 'name' | 'added' | 'interview';
 
 // Query parameters. Empty ones are left out.
 export type Query = Record<string, string>;
@@ -32,6 +31,8 @@ export const pipeline = {
   adoptKit: (id: Id, kit: string, version: number) =>
     put<Position>(at(id, `/kits/${encodeURIComponent(kit)}${LIGHT}`), { version }),
 
+  reopen: (id: Id) => post<Position>(at(id, `/reopen${LIGHT}`)),
+  positions: (query: Query) => get<Schemas['PositionSummaryPage']>(`/positions?${search(query)}`),
   page: (id: Id, query: Query) => get<PipelinePage>(at(id, `/pipeline?${search(query)}`)),
   rows: async (id: Id, people: readonly Id[]): Promise<PipelineRow[]> => {
     if (people.length === 0) return [];

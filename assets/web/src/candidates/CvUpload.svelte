@@ -1,9 +1,9 @@
-<!-- The file input for a CV, with its progress and errors. -->
+<!-- The drop zone for a CV, with its progress and errors. -->
 <script lang="ts">
   import { ApiError, isHeld, saying } from '../api/client.ts';
-  import Field from '../parts/Field.svelte';
   import Notice from '../parts/Notice.svelte';
   import { cvText as s } from '../strings/cv.ts';
+  import DropZone from '../ui/DropZone.svelte';
 
   interface Props {
     replaces: boolean;
@@ -16,9 +16,7 @@
   let status = $state('');
   let problem = $state('');
 
-  async function send(input: HTMLInputElement): Promise<void> {
-    const file = input.files?.[0];
-    if (!file || busy) return;
+  async function send(file: File): Promise<void> {
     [busy, status, problem] = [true, s.uploading(file.name), ''];
     try {
       if (file.size > BYTES_MAX) throw new Error(s.tooLarge);
@@ -28,8 +26,6 @@
       [status, problem] = ['', explain(error)];
     } finally {
       busy = false;
-      // Otherwise choosing the same file again would fire no event.
-      input.value = '';
     }
   }
 
@@ -42,18 +38,13 @@
 </script>
 
 <div>
-  <Field name="cv" label={replaces ? s.replace : s.upload} about={s.formats}>
-    {#snippet children(wiring)}
-      <input
-        {...wiring}
-        class="input"
-        type="file"
-        accept=".pdf,.docx,.odt,.rtf,.txt,.md,.markdown"
-        aria-busy={busy}
-        onchange={(event) => send(event.currentTarget)}
-      />
-    {/snippet}
-  </Field>
+  <DropZone
+    label={replaces ? s.replace : s.upload}
+    about={s.formats}
+    accept=".pdf,.docx,.odt,.rtf,.txt,.md,.markdown"
+    {busy}
+    onfile={send}
+  />
   {#if busy}<progress aria-label={status}></progress>{/if}
   <p class="small" role="status">{status}</p>
   {#if problem}<Notice kind="bad" text={problem} />{/if}

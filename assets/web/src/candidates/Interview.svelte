@@ -1,6 +1,8 @@
 <!-- One of a candidate's interviews, with the scorecards and decisions that the viewer may see. -->
 <script lang="ts">
   import type { Candidate } from '../api/candidates.ts';
+  import type { Application } from '../board/actions.ts';
+  import { interviewTime, nearDay } from '../board/times.ts';
   import { dateTime } from '../formats.ts';
   import { decides } from '../roles.ts';
   import { isOverdue, mayBeHeld } from '../schedule/held.ts';
@@ -10,18 +12,22 @@
   import { debrief } from '../strings/debrief.ts';
   import { heldText } from '../strings/held.ts';
   import { t } from '../strings.ts';
+  import Badge from '../ui/Badge.svelte';
   import Button from '../ui/Button.svelte';
+  import ScorecardLine from './ScorecardLine.svelte';
 
   interface Props {
     interview: Candidate['interviews'][number];
+    // The application that is shown. The actions on its interviews are above the tabs.
+    application: Application | null;
     onheld: () => void;
   }
-  let { interview, onheld }: Props = $props();
+  let { interview, application, onheld }: Props = $props();
   let marking = $state(false);
   const s = candidateText.interviews;
-  const TONES = { strong_no: 'bad', no: 'bad', yes: 'good', strong_yes: 'good' };
 
   let { interview_id: id, title, position, starts_at, scorecards, decisions } = $derived(interview);
+  let isElsewhere = $derived(interview.position_id !== application?.position.id);
   let stage = $derived(interview.state);
   let overdue = $derived(isOverdue(stage, starts_at, Date.now()));
   let own = $derived(scorecards.find((card) => card.person_id === session.me?.id));
@@ -39,61 +45,66 @@
   });
 </script>
 
-<li class="stack tight entry">
-  <div class="row apart">
-    <div>
-      <h3>
-        {title}
-        <span class="badge" class:warn={overdue}>
-          {overdue ? heldText.overdue : t.states[stage]}
-        </span>
-      </h3>
-      <p class="small soft">
-        {[position, starts_at && dateTime(starts_at)].filter(Boolean).join(' · ')}
-      </p>
+<article>
+  <div class="row">
+    <h3>
+      {#if next}<a href={next.href} aria-label={s.named(next.label, title)}>{title}</a>{:else}{title}{/if}
+    </h3>
+    {#if stage !== 'finished'}
+      <Badge tone={overdue ? 'warn' : 'neutral'}>{overdue ? heldText.overdue : t.states[stage]}</Badge>
+    {/if}
+    {#if starts_at}
+      <time class="small soft" datetime={starts_at} title={dateTime(starts_at)}>
+        {interviewTime(starts_at)}
+      </time>
+    {/if}
+  </div>
+  {#if isElsewhere && position}<p class="small soft">{position}</p>{/if}
+  {#each scorecards as card (card.person_id)}
+    <ScorecardLine {card} isDue={stage === 'finished'} />
+  {/each}
+  {#each [...decisions].reverse() as { outcome, reason, display_name, at }, n (n)}
+    <div class="decision small" class:soft={n > 0}>
+      <strong>{n > 0 ? s.earlier : s.decision}: {debrief.decision.outcomes[outcome]}</strong>
+      <p class="written" dir="auto">{reason}</p>
+      <p class="soft">{display_name} · {nearDay(at)}</p>
     </div>
+  {/each}
+  {#if isBlind}<p class="small soft">{s.blind}</p>{/if}
+  {#if next && (isElsewhere || next.label === s.rate)}
     <div class="row">
-      {#if mayMark}
+      <Button href={next.href}>{next.label}</Button>
+      {#if mayMark && isElsewhere}
         <Button aria-label={heldText.markNamed(title)} onclick={() => (marking = true)}>
           {heldText.mark}
         </Button>
       {/if}
-      {#if next}
-        <a class="button" href={next.href} aria-label={s.named(next.label, title)}>{next.label}</a>
-      {/if}
     </div>
-  </div>
-  <ul class="stack tight">
-    {#each scorecards as card (card.person_id)}
-      {@const content = card.content}
-      <li>
-        <strong>{card.display_name}</strong>
-        {#if content?.recommendation}
-          <span class="badge {TONES[content.recommendation]}">
-            {debrief.recommendations.names[content.recommendation]}
-          </span>
-        {:else if stage === 'finished' || card.state === 'submitted' || card.state === 'declined'}
-          <span class="small soft">{s.cards[card.state]}</span>
-        {:else}
-          <span class="small soft">{s.interviewer}</span>
-        {/if}
-        {#if content?.amended}<span class="badge">{s.amended}</span>{/if}
-        {#if content}
-          <p class="written" dir="auto">{content.summary}</p>
-          <p class="small soft">
-            {content.ratings.map((one) => s.rating(one.competency, one.rating)).join(' · ')}
-          </p>
-        {/if}
-      </li>
-    {/each}
-    {#each [...decisions].reverse() as { outcome, reason, display_name, at }, n (n)}
-      <li class:soft={n > 0}>
-        <strong>{n > 0 ? s.earlier : s.decision}: {debrief.decision.outcomes[outcome]}</strong>
-        <p class="written" dir="auto">{reason}</p>
-        <p class="small soft">{display_name}, {dateTime(at)}</p>
-      </li>
-    {/each}
-  </ul>
-  {#if isBlind}<p class="small soft">{s.blind}</p>{/if}
+  {/if}
   {#if marking}<MarkHeld interview={id} {onheld} onclose={() => (marking = false)} />{/if}
-</li>
+</article>
+
+<style>
+  .row {
+    gap: var(--s2);
+    padding-block: var(--s1);
+  }
+  h3 a {
+    display: block;
+    color: inherit;
+    line-height: 1.5rem;
+    text-decoration-color: var(--edge-soft);
+  }
+  time {
+    margin-inline-start: auto;
+  }
+  .decision {
+    margin-block-start: var(--s1);
+    margin-inline-start: var(--s3);
+    padding-inline-start: var(--s5);
+    border-inline-start: 2px solid var(--line);
+  }
+  strong {
+    font-weight: 560;
+  }
+</style>

@@ -1,13 +1,18 @@
-<!-- What happened with a candidate, newest first. -->
+<!-- What happened with a candidate and which emails they were sent, newest first. -->
 <script lang="ts">
+  import Mail from '@lucide/svelte/icons/mail';
   import { tick } from 'svelte';
   import type { Candidate } from '../api/candidates.ts';
-  import { dateTime } from '../formats.ts';
+  import { nearTime } from '../board/times.ts';
+  import { asSentence } from '../errors.ts';
   import { candidateText } from '../strings/candidates.ts';
+  import { emailName } from '../strings/mail.ts';
+  import Badge from '../ui/Badge.svelte';
+  import Button from '../ui/Button.svelte';
 
   let { events }: { events: Candidate['timeline'] } = $props();
   const s = candidateText.timeline;
-  const FIRST = 10;
+  const FIRST = 30;
   let showsAll = $state(false);
   let list = $state<HTMLElement>();
 
@@ -18,18 +23,63 @@
   }
 </script>
 
-<section class="card stack" aria-labelledby="timeline">
-  <h2 id="timeline">{s.title}</h2>
-  <ol class="stack tight small" bind:this={list}>
-    {#each showsAll ? events : events.slice(0, FIRST) as { kind, subject, by, at, reason }, n (n)}
-      <li tabindex="-1">
+<ol bind:this={list}>
+  {#each showsAll ? events : events.slice(0, FIRST) as { kind, subject, by, at, reason, email }, n (n)}
+    <li tabindex="-1">
+      <span class="marker" class:dot={!email}>{#if email}<Mail />{/if}</span>
+      {#if email}
+        <p>
+          {s.events.email(email.subject ?? emailName(email.kind))}
+          <Badge tone={email.status === 'failed' ? 'bad' : 'neutral'}>{s.delivery[email.status]}</Badge>
+        </p>
+        {#if email.status === 'failed'}
+          <p class="small">{asSentence(email.error ?? '')} {s.bounced}</p>
+        {/if}
+        {#if email.text}
+          <details>
+            <summary class="small">{s.message}</summary>
+            <p class="written" dir="auto">{email.text}</p>
+          </details>
+        {/if}
+      {:else}
         <p>{s.events[kind](subject ?? '', by ?? '')}</p>
-        {#if reason}<p class="written"><q dir="auto">{reason}</q></p>{/if}
-        <time class="soft" datetime={at}>{dateTime(at)}</time>
-      </li>
-    {/each}
-  </ol>
-  {#if !showsAll && events.length > FIRST}
-    <p><button class="button" type="button" onclick={showAll}>{s.all(events.length)}</button></p>
-  {/if}
-</section>
+        {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}
+      {/if}
+      <p class="small soft"><time datetime={at}>{nearTime(at)}</time>{email && by ? ` · ${by}` : ''}</p>
+    </li>
+  {/each}
+</ol>
+{#if !showsAll && events.length > FIRST}
+  <p><Button onclick={showAll}>{s.all(events.length)}</Button></p>
+{/if}
+
+<style>
+  li {
+    position: relative;
+    margin-inline-start: var(--s2);
+    padding-block-end: var(--s3);
+    padding-inline-start: var(--s5);
+    border-inline-start: 1px solid var(--line);
+  }
+  li:last-child {
+    border-color: transparent;
+  }
+  .marker {
+    position: absolute;
+    inset-inline-start: calc(-0.5rem - 0.5px);
+    display: grid;
+    place-items: center;
+    width: 1rem;
+    height: 1.375rem;
+    background: var(--paper);
+    color: var(--ink-soft);
+  }
+  .dot::before {
+    content: '';
+    border: 3px solid var(--edge);
+    border-radius: 50%;
+  }
+  summary {
+    line-height: 1.5rem;
+  }
+</style>

@@ -1,136 +1,87 @@
-<!-- Everything about one candidate that the viewer may see. -->
+<!-- Everything about one candidate that the viewer may see, with a tab for each application. -->
 <script lang="ts">
-  import { type Candidate, candidates } from '../api/candidates.ts';
-  import { ApiError, saying } from '../api/client.ts';
-  import ApplicationPicker from '../candidates/ApplicationPicker.svelte';
-  import Comments from '../candidates/Comments.svelte';
-  import CvCard from '../candidates/CvCard.svelte';
-  import Details from '../candidates/Details.svelte';
-  import EditDetails from '../candidates/EditDetails.svelte';
-  import Interview from '../candidates/Interview.svelte';
-  import Timeline from '../candidates/Timeline.svelte';
-  import { announce } from '../parts/announce.svelte.ts';
-  import Modal from '../parts/Modal.svelte';
+  import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { pipeline } from '../api/pipeline.ts';
+  import { candidateUrl } from '../board/address.ts';
+  import CandidateProfile from '../board/CandidateProfile.svelte';
+  import { Profile } from '../board/profile.svelte.ts';
+  import StepDialog from '../board/StepDialog.svelte';
+  import { Workflow } from '../board/workflow.svelte.ts';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
+  import { go, queryParam } from '../router.svelte.ts';
   import { candidateText as s } from '../strings/candidates.ts';
   import { t } from '../strings.ts';
+  import { refreshToday } from '../today/today.svelte.ts';
+  import Button from '../ui/Button.svelte';
+  import { Resource } from '../ui/resource.svelte.ts';
+  import Tabs from '../ui/Tabs.svelte';
 
-  let { id }: { id: string } = $props();
-  let candidate = $state.raw<Candidate | null>(null);
-  let problem = $state('');
-  let isMissing = $state(false);
-  let editing = $state(false);
-  let shown = $derived(candidate?.position_id);
-  // Only the history is left of them.
-  let isFormer = $derived(candidate?.applications.length === 0 && !candidate.interviews.length);
-  let openPosition = $derived(
-    candidate?.applications.find((one) => !one.closed_at && one.stage === 'to_schedule'),
+  let { id: routeId }: { id: string } = $props();
+  const id = untrack(() => routeId);
+  const wide = new MediaQuery('min-width: 70rem');
+
+  let tab = $derived(queryParam('tab') ?? '');
+  let requested = $derived(queryParam('position'));
+  let profile = $derived(new Profile(id, requested));
+  let candidate = $derived(profile.candidate);
+  let managedId = $derived(profile.row && candidate?.position_id);
+  let managed = $derived.by(() => {
+    const positionId = managedId;
+    if (!positionId) return null;
+    const position = new Resource(() => pipeline.position(positionId));
+    return { position, workflow: new Workflow(positionId, changed) };
+  });
+  let application = $derived(
+    managed?.position.value && profile.row
+      ? { position: managed.position.value, row: profile.row, workflow: managed.workflow }
+      : null,
   );
-  let position = new URLSearchParams(location.search).get('position');
+  let shown = $derived(candidate?.applications.find((one) => one.position_id === managedId));
 
-  async function load(): Promise<void> {
-    const position_id = position;
-    problem = '';
-    try {
-      const found = await candidates.show({ id, position_id });
-      if (position_id === position) candidate = found;
-    } catch (error) {
-      isMissing = error instanceof ApiError && error.status === 404;
-      // The link may be to an application that is gone or hidden, while others are not.
-      if (isMissing && position_id) return pick(null);
-      candidate = null;
-      problem = isMissing ? s.missing : saying(error);
-    }
-  }
-  void load();
+  $effect(() => {
+    const loading = profile;
+    untrack(() => void loading.load());
+  });
+  // The link may be to an application that is gone or hidden, while others are not.
+  $effect(() => {
+    if (profile.isMissing && requested) untrack(() => go(`/candidates/${id}`, { replace: true }));
+  });
 
-  function pick(wanted: string | null): Promise<void> {
-    position = wanted;
-    history.replaceState(history.state, '', wanted ? `?position=${wanted}` : location.pathname);
-    return load();
-  }
-
-  function closeForm(saved: boolean): void {
-    editing = false;
-    if (saved) announce(s.details.saved);
+  async function changed(): Promise<void> {
+    void refreshToday();
+    await profile.load();
   }
 </script>
 
-<div class="stack page">
-  <PageHead title={candidate?.display_name ?? s.title}>
-    {#if candidate?.details}
-      <button class="button" type="button" onclick={() => (editing = true)}>{s.details.edit}</button>
-    {/if}
-  </PageHead>
-  {#if candidate}
-    {#if candidate.applications.length > 1}<ApplicationPicker {candidate} onpick={pick} />{/if}
-    <div class="columns">
-      {#if candidate.details}<Details {candidate} details={candidate.details} />{/if}
-      <div class="stack main">
-        <section class="card stack" aria-labelledby="interviews">
-          <h2 id="interviews">{s.interviews.title}</h2>
-          {#if candidate.interviews.length > 0}
-            <ul class="stack">
-              {#each candidate.interviews as interview (interview.interview_id)}
-                <Interview {interview} onheld={load} />
-              {/each}
-            </ul>
-            {#if candidate.more_interviews}<p class="soft">{s.interviews.more}</p>{/if}
-          {:else}
-            <p class="soft">{isFormer ? s.former : s.interviews.none}</p>
-            {#if openPosition}
-              {@const find = encodeURIComponent(candidate.email ?? '')}
-              <p>
-                <a class="button primary" href="/positions/{openPosition.position_id}?find={find}">
-                  {s.interviews.schedule(openPosition.title)}
-                </a>
-              </p>
-            {/if}
-          {/if}
-        </section>
-        {#key shown}{#if !isFormer}<CvCard bind:candidate />{/if}{/key}
-        {#if candidate.details}<Comments bind:candidate />{/if}
-      </div>
-      <Timeline events={candidate.timeline} />
-    </div>
-    <Modal bind:open={editing} title={s.details.edit}>
-      {#if candidate.details}
-        <EditDetails bind:candidate details={candidate.details} onclose={closeForm} />
-      {/if}
-    </Modal>
-  {:else if problem}
-    <Notice kind="bad" text={problem}>
-      {#if !isMissing}<button class="button" type="button" onclick={load}>{t.retry}</button>{/if}
-    </Notice>
-  {:else}
-    <p class="soft" role="status">{t.loading}</p>
+<div class="stack" data-profile>
+  <PageHead
+    title={candidate?.display_name ?? s.title}
+    {...shown && { back: { href: `/positions/${shown.position_id}`, label: shown.title } }}
+  />
+  {#if candidate && candidate.applications.length > 1}
+    <Tabs
+      label={s.positions.title}
+      links={candidate.applications.map((one) => ({
+        href: candidateUrl(id, one.position_id),
+        label: one.title,
+      }))}
+      current={candidateUrl(id, candidate.position_id ?? '')}
+    />
   {/if}
+  {#if managed?.position.problem}
+    <Notice kind="bad" text={managed.position.problem}>
+      <Button onclick={() => managed?.position.load()}>{t.retry}</Button>
+    </Notice>
+  {/if}
+  {#each [profile] as one (one)}
+    <CandidateProfile profile={one} {application} bind:tab wide={wide.current} onchanged={changed} />
+  {/each}
 </div>
-
-<style>
-  .page {
-    overflow-wrap: anywhere;
-  }
-  .page :global(.written) {
-    white-space: pre-wrap;
-  }
-  .page :global(.entry) {
-    padding-block-start: var(--s3);
-    border-block-start: 1px solid var(--line);
-  }
-  .columns {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    gap: var(--s4);
-    align-items: start;
-  }
-  @media (min-width: 56rem) {
-    .columns {
-      grid-template: auto 1fr / 21rem minmax(0, 1fr);
-    }
-    .main {
-      grid-area: 1 / 2 / 3;
-    }
-  }
-</style>
+{#if application}
+  {@const { position, workflow } = application}
+  {#each workflow.dialogs.slice(0, 1) as dialog (dialog)}
+    <StepDialog {position} {workflow} {dialog} onremoved={() => go(`/positions/${position.id}`)} />
+  {/each}
+{/if}

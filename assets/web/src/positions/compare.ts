@@ -31,7 +31,7 @@ export interface Version {
 }
 
 // Who is meant by `?people=A,B`: candidates of this position, in the order of their names.
-export function chosen(search: string, people: readonly Applicant[]): Applicant[] {
+export function chosen<Row extends Applicant>(search: string, people: readonly Row[]): Row[] {
   const ids = new URLSearchParams(search).get('people')?.split(',') ?? [];
   return people
     .filter((person) => ids.includes(person.person_id))

@@ -1,4 +1,4 @@
-// The candidate page.
+// A candidate's side panel and page.
 import type { Schemas } from '../api/schemas.ts';
 
 type Sentence = (subject: string, by: string) => string;
@@ -9,9 +9,15 @@ export const candidateText = {
   title: 'Candidate',
   missing: 'This candidate does not exist, or you do not have access to them.',
   former: 'This person is no longer a candidate for any of your positions.',
+  tabs: {
+    profile: 'Profile',
+    cv: 'CV',
+    interviews: 'Interviews',
+    comments: 'Comments',
+    activity: 'Activity',
+  },
 
   details: {
-    title: 'Details',
     edit: 'Edit details',
     name: 'Name',
     email: 'Email',
@@ -34,13 +40,17 @@ export const candidateText = {
 
   positions: {
     title: 'Positions',
-    shown: 'Application',
-    shownAbout: 'Each has its own details and CV.',
-    added: (day: string): string => `Added ${day}`,
+    others: 'Also applied',
+    added: 'Added',
+    closedOn: 'Position closed',
     closed: 'Closed',
   },
 
   cv: {
+    menu: 'CV actions',
+    newTab: 'Open in a new tab',
+    asText: 'Show as text',
+    asPdf: 'Show the original',
     remove: 'Delete CV',
     removeTitle: (file: string): string => `Delete ${file}?`,
     removeAbout: 'Interviewers will no longer see this CV. This cannot be undone.',
@@ -48,9 +58,7 @@ export const candidateText = {
   },
 
   interviews: {
-    title: 'Interviews',
     none: 'No interviews yet.',
-    schedule: (position: string): string => `Schedule one in ${position}`,
     more: 'Older interviews are not shown here. You can find them in their positions.',
     room: 'Open the room',
     debrief: 'Debrief',
@@ -63,7 +71,6 @@ export const candidateText = {
       submitted: 'Submitted',
       declined: 'Declined to rate',
     } satisfies Record<Schemas['ScorecardState'], string>,
-    interviewer: 'Interviewer',
     amended: 'Amended',
     rating: (competency: string, rating: number | null): string =>
       `${competency}: ${rating === null ? 'not assessed' : `${rating} of 5`}`,
@@ -72,18 +79,16 @@ export const candidateText = {
   },
 
   comments: {
-    title: 'Comments',
+    placeholder: 'Write a comment',
     label: 'Comment',
     about: (position?: string): string =>
-      `Visible to the hiring team${position ? ` of ${position}` : ''}, but not to interviewers ` +
-      'or the candidate.',
+      `Only the hiring team${position ? ` of ${position}` : ''} sees this.`,
     blind: 'Comments that others wrote since your interview appear once you submit your scorecard.',
     add: 'Add comment',
     adding: 'Adding…',
     added: 'Comment added.',
     tooLong: 'This comment is too long. Split it into several.',
     full: 'This candidate has reached the limit of comments. Delete one first.',
-    remove: 'Delete',
     removeNamed: (name: string, when: string): string => `Delete comment by ${name}, ${when}`,
     removeTitle: 'Delete this comment?',
     removeConfirm: 'Delete comment',
@@ -91,10 +96,18 @@ export const candidateText = {
   },
 
   timeline: {
-    title: 'Timeline',
+    delivery: { waiting: 'Queued', sent: 'Sent', failed: 'Not delivered', skipped: 'Not sent' },
+    bounced: 'Check the address under “Edit details”, then send it again.',
+    message: 'Show message',
     all: (n: number): string => `Show all ${n} events`,
     events: {
       added: (position, by) => `Added to ${position}${byWhom(by)}`,
+      applied: (position) => `Applied for ${position}`,
+      marked_new: (position, by) => `Moved back to New for ${position}${byWhom(by)}`,
+      shortlisted: (position, by) => `Shortlisted for ${position}${byWhom(by)}`,
+      hired: (position, by) => `Marked as hired for ${position}${byWhom(by)}`,
+      offer_declined: (position) => `Declined the offer for ${position}`,
+      email: (subject) => `Email: ${subject}`,
       removed: (position, by) => `Removed from ${position}${byWhom(by)}`,
       reinstated: (position, by) => `Reinstated for ${position}${byWhom(by)}`,
       added_to_interview: (position, by) => `Added to an interview for ${position}${byWhom(by)}`,

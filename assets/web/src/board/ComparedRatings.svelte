@@ -1,0 +1,53 @@
+<!-- One candidate's ratings for one competency, with their evidence on demand. -->
+<script lang="ts">
+  import type { Competency } from '../api/hiring.ts';
+  import RatingMark from '../debrief/RatingMark.svelte';
+  import { cellsOf, type Column } from '../positions/compare.ts';
+  import { positions } from '../strings/positions.ts';
+
+  interface Props {
+    column: Column;
+    competency: Competency;
+    showsEvidence: boolean;
+  }
+  let { column, competency, showsEvidence }: Props = $props();
+  const s = positions.compare;
+
+  let ratings = $derived(
+    column.held.flatMap((held) => {
+      // Two kits may describe the levels of one competency differently.
+      const anchors = held.kit.kit?.competencies.find(({ id }) => id === competency.id)?.anchors;
+      return cellsOf(held, competency.id).map((cell) => ({
+        cell,
+        anchor: typeof cell.mark === 'number' ? anchors?.[cell.mark - 1] : undefined,
+        by: column.held.length > 1 ? s.by(cell.name, held.round) : cell.name,
+      }));
+    }),
+  );
+</script>
+
+<ul class="stack tight">
+  {#each ratings as { cell, anchor, by }, n (n)}
+    <li>
+      <div class="row apart"><span>{by}</span><span><RatingMark {cell} /></span></div>
+      {#if anchor}<p class="small soft">{anchor}</p>{/if}
+      {#if cell.evidence}
+        <blockquote class="small" class:only-print={!showsEvidence} dir="auto">{cell.evidence}</blockquote>
+      {/if}
+    </li>
+  {:else}
+    <li class="soft">{column.held.some(({ cards }) => !cards.open) ? s.shut : s.nobody}</li>
+  {/each}
+</ul>
+
+<style>
+  .row {
+    gap: 0 var(--s2);
+  }
+  blockquote {
+    margin-block-start: var(--s1);
+    padding-inline-start: var(--s3);
+    border-inline-start: 2px solid var(--edge-soft);
+    white-space: pre-line;
+  }
+</style>

@@ -1,0 +1,69 @@
+<!-- A CV as a document: a PDF in the browser's own viewer, or else its text set as a page. -->
+<script lang="ts">
+  import type { CandidateCv } from '../api/candidates.ts';
+  import { cvText as s } from '../strings/cv.ts';
+
+  interface Props {
+    name: string;
+    cv: CandidateCv;
+    // The address of the PDF, if that is to be shown.
+    pdf: string | null;
+  }
+  let { name, cv, pdf }: Props = $props();
+  const HEADING_LENGTH_MAX = 40;
+  const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
+  const SECTION =
+    /^((work|professional|technical|key) )?(summary|profile|experience|employment|history|education|skills|projects|languages|certifications|publications|awards|interests|references):?$/i;
+  let lines = $derived(cv.text.trim().replace(/\n{3,}/g, '\n\n').split('\n'));
+
+  function styleOf(line: string, index: number): string {
+    if (line.length > HEADING_LENGTH_MAX) return '';
+    if (index === 0) return 'title';
+    return CAPITALS.test(line) || SECTION.test(line) ? 'section' : '';
+  }
+</script>
+
+{#if pdf}
+  <!-- A new frame for each file, because a new address would add a step to Back. -->
+  {#key cv.uploaded_at}
+    <iframe title={s.of(name)} src="{pdf}#navpanes=0&toolbar=0&view=FitH"></iframe>
+  {/key}
+{:else if cv.text}
+  <article aria-label={s.of(name)}>
+    {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto">{line}</p>{/each}
+  </article>
+{:else}
+  <p class="soft">{s.noText}</p>
+{/if}
+
+<style>
+  iframe,
+  article {
+    width: 100%;
+    border: 1px solid var(--line);
+    border-radius: var(--round);
+    background: var(--card);
+    box-shadow: var(--shadow);
+  }
+  iframe {
+    aspect-ratio: 210 / 297;
+  }
+  article {
+    padding: clamp(1rem, 6%, 3rem);
+    font-size: var(--lead);
+  }
+  article p {
+    min-height: 0.5em;
+    max-width: none;
+    white-space: pre-wrap;
+  }
+  .title {
+    font-size: var(--head-1);
+    font-weight: 620;
+  }
+  .section {
+    margin-block: var(--s3) var(--s1);
+    border-block-end: 1px solid var(--line);
+    font-weight: 600;
+  }
+</style>
