@@ -6,6 +6,8 @@
 //!
 //! **Invariant:** each token has exactly one valid encoding; any change invalidates it.
 
+pub mod application_link;
+
 use std::fmt;
 use std::sync::{Arc, PoisonError, RwLock};
 
@@ -48,6 +50,10 @@ pub enum TokenPurpose {
     /// A link to an interview that only its owner or an admin was given, and that can therefore set
     /// the account's password.
     PrivateInvite,
+    /// An emailed password reset, which does not replace the second factor.
+    PasswordReset,
+    /// An account invitation in the email about an interview, valid for as long as that is.
+    MemberInvite,
     /// A shared report.
     Share,
     /// An API token.
@@ -72,6 +78,8 @@ pub enum TokenPurpose {
     OidcNonce,
     /// The PKCE verifier, which only we know.
     OidcVerifier,
+    /// A candidate's booking link.
+    Booking,
 }
 
 /// The label from which the local CA's key is derived; it differs from every link purpose.
@@ -238,7 +246,10 @@ impl TokenPurpose {
             TokenPurpose::Refresh => "refresh",
             TokenPurpose::Invite => "invite",
             TokenPurpose::PrivateInvite => "private-invite",
+            TokenPurpose::PasswordReset => "password-reset",
+            TokenPurpose::MemberInvite => "member-invite",
             TokenPurpose::Share => "share",
+            TokenPurpose::Booking => "booking",
             TokenPurpose::Calendar => "calendar",
             TokenPurpose::ApiToken => "api-token",
             TokenPurpose::Csrf => "csrf",

@@ -5,6 +5,8 @@
 //! **Invariant:** the key stores are bounded, and filling one delays no other client. People,
 //! addresses and attempts have separate stores, and each evicts its least recently seen keys.
 
+pub mod applications;
+
 use std::cell::Cell;
 use std::collections::HashMap;
 use std::hash::Hash;
@@ -12,6 +14,7 @@ use std::num::NonZeroU32;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use applications::ApplicationLimit;
 use governor::clock::Clock;
 use governor::middleware::StateInformationMiddleware;
 use governor::nanos::Nanos;
@@ -73,6 +76,7 @@ pub struct Limiter {
     people: Mutex<BucketStore<(RequesterId, RateClass)>>,
     addresses: Mutex<BucketStore<(RequesterId, RateClass)>>,
     attempts: Mutex<BucketStore<AuthAttempt>>,
+    applications: Mutex<BucketStore<ApplicationLimit>>,
 }
 
 /// A bounded key store with two generations: when the young one is full, the old one is dropped.
@@ -161,6 +165,7 @@ impl Limiter {
             people: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             addresses: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             attempts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
+            applications: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
         }
     }
 
@@ -215,6 +220,16 @@ impl Limiter {
     /// Refunds an attempt that succeeded.
     pub fn succeeded(&self, attempt: AuthAttempt) {
         lock(&self.attempts).refund(&attempt);
+    }
+
+    /// Counts a step of an application; `None` if rate limiting is disabled.
+    pub fn count_application(&self, key: ApplicationLimit, now: Instant) -> Option<RateStatus> {
+        self.enabled.then(|| take(&self.applications, key, key.policy(), self.since(now)))
+    }
+
+    /// Refunds a step that failed.
+    pub fn uncount_application(&self, key: ApplicationLimit) {
+        lock(&self.applications).refund(&key);
     }
 
     fn store_for(&self, requester: RequesterId) -> &Mutex<BucketStore<(RequesterId, RateClass)>> {

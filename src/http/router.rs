@@ -70,9 +70,9 @@ where
     let mut router = Router::new();
     let peers = Arc::new(PeerPool::new());
     for route in table {
-        // Public routes accept only small bodies.
+        // Public routes accept only small bodies, except for an applicant's CV.
         let body_bytes_max = match route.permission {
-            Permission::Public => limit::BODY_OF_STRANGER_BYTES_MAX,
+            Permission::Public if !route.form => limit::BODY_OF_STRANGER_BYTES_MAX,
             _ => route.body_bytes_max,
         };
         let guard_config = GuardConfig {

@@ -1,6 +1,7 @@
 //! Extractor for write requests: parses a strict, size-limited JSON body and applies the write at
 //! most once per idempotency key.
 
+mod application_form;
 mod command_batch;
 mod idempotency_key;
 mod json_or_file;
@@ -70,6 +71,7 @@ pub struct WriteOutcome {
 #[serde(deny_unknown_fields)]
 pub struct EmptyBody {}
 
+pub use application_form::ApplicationForm;
 pub use json_or_file::JsonOrFile;
 pub use transcript_form::TranscriptForm;
 pub use upload::Upload;

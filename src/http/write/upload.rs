@@ -85,7 +85,7 @@ async fn file_of<const BYTES_MAX: usize>(
     Ok(Upload { name, media_type, bytes })
 }
 
-fn name_and_media_type(field: &Field<'_>) -> (String, String) {
+pub(super) fn name_and_media_type(field: &Field<'_>) -> (String, String) {
     let name = field.file_name().unwrap_or_default().to_owned();
     let media_type = field.content_type().unwrap_or_default();
     let media_type = media_type.split(';').next().unwrap_or_default().trim();

@@ -1,0 +1,224 @@
+//! Public handlers with which a person applies: first for an emailed link, then with their CV.
+//!
+//! **Invariant:** until the link is used, nothing is stored and no account is looked up.
+
+use std::time::Instant;
+
+use axum::Json;
+use axum::extract::State;
+use axum::http::{Extensions, StatusCode};
+use axum::response::IntoResponse;
+use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
+use greenroom_auth::cluster_secrets::hash_token;
+use greenroom_auth::rate_limiter::ClientNetwork;
+use greenroom_auth::rate_limiter::applications::{ApplicationLimit, mailbox};
+use greenroom_cluster::fresh;
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::intake::{
+    ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
+    LINK_DAYS, SOURCE_CHARS_MAX,
+};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation::{self, Email, in_one_line};
+use greenroom_http::connection::client_ip;
+use greenroom_http::error::{ApiError, Problem};
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{ApplicationForm, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::intake::ApplicantState;
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::link_email::send_link;
+use super::page::limited;
+use super::{openings, upload};
+
+const DEFAULT_SOURCE: &str = "Application page";
+
+const LINK_MS: i64 = LINK_DAYS * 24 * 60 * 60 * 1_000;
+
+/// Who wants to apply.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ApplicationStartBody {
+    position_id: PositionId,
+    name: String,
+    email: String,
+    /// Where they found the page. Defaults to "Application page".
+    source: Option<String>,
+}
+
+/// The link is on its way.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApplicationStartResponse {
+    /// For how many seconds it works.
+    expires_in: i64,
+}
+
+/// The token of an emailed link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ApplicationLinkBody {
+    token: String,
+}
+
+/// What the applicant entered.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApplicationLinkResponse {
+    position_id: PositionId,
+    name: String,
+    email: String,
+    /// Whether their application is stored, so that this link changes nothing.
+    has_applied: bool,
+}
+
+/// A stored application.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApplicationConfirmResponse {
+    /// False if the application already has another CV, which was kept.
+    cv_stored: bool,
+}
+
+pub(crate) async fn start(
+    State(app): State<SharedApp>,
+    extensions: Extensions,
+    write: WriteRequest<ApplicationStartBody>,
+) -> Result<Reply<ApplicationStartResponse, 202>, ApiError> {
+    let body = &write.body;
+    let opening = openings::find(&app, body.position_id).await?;
+    let source = in_one_line(body.source.as_deref().unwrap_or_default());
+    let link = ApplicationLink {
+        position: opening.id,
+        issued_at: app.replica.now(),
+        name: text_validation::name("name", &body.name)?,
+        email: Email::parse("email", &body.email)?,
+        source: limited("source", &source, SOURCE_CHARS_MAX)?,
+    };
+    if !app.post.sends_mail() {
+        let detail = "applications need email, which is not set up; contact the organisation";
+        return Err(Refusal::conflict(detail).into());
+    }
+    count(&app, ApplicationLimit::Network(ClientNetwork::of(client_ip::of(&extensions))))?;
+    count(&app, ApplicationLimit::Position(opening.id))?;
+    // A mailbox over its limit has links that still work, and a refusal would reveal that.
+    let mailbox = ApplicationLimit::Mailbox(opening.id, mailbox(&link.email));
+    if count(&app, mailbox).is_ok() && !send_link(&app, opening, &link).await? {
+        app.limiter.uncount_application(mailbox);
+        let detail = "the email could not be sent; try again in a few minutes";
+        let problem = Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "mail.unavailable", detail);
+        return Ok(Reply::unchecked(problem.into_response(), false));
+    }
+    Ok(Reply::new(ApplicationStartResponse { expires_in: LINK_MS / 1_000 }))
+}
+
+pub(crate) async fn read_link(
+    State(app): State<SharedApp>,
+    write: WriteRequest<ApplicationLinkBody>,
+) -> Result<Json<ApplicationLinkResponse>, ApiError> {
+    let link = open_link(&app, &write.body.token)?;
+    openings::find(&app, link.position).await?;
+    Ok(Json(ApplicationLinkResponse {
+        has_applied: has_applied(&app, link.clone()).await?,
+        position_id: link.position,
+        email: link.email.as_str().to_owned(),
+        name: link.name,
+    }))
+}
+
+pub(crate) async fn confirm(
+    State(app): State<SharedApp>,
+    write: WriteRequest<ApplicationForm>,
+) -> Result<Created<ApplicationConfirmResponse>, ApiError> {
+    let link = open_link(&app, &write.body.token)?;
+    let scope = format!("application:{}", hash_token(write.body.token.trim()));
+    let write = write.under(&app, scope)?;
+    let command = async || Ok(prepare(&app, &write, link.clone()).await?.into());
+    let done = write.run(&app, command).await?;
+    let (_, cv_stored) = upload::outcome(&app, link.position, link.email, &write.body.file).await?;
+    Ok(done.reply(Json(ApplicationConfirmResponse { cv_stored })))
+}
+
+/// Checks the form and stores the file's parts. Returns the command that completes it.
+async fn prepare(
+    app: &SharedApp,
+    write: &WriteRequest<ApplicationForm>,
+    link: ApplicationLink,
+) -> Result<IntakeCommand, ApiError> {
+    let opening = openings::find(app, link.position).await?;
+    let answers = checked_answers(&opening.page.questions, &write.body.answers)?;
+    count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
+    let cv = &write.body.file;
+    let (file, mut text) = upload::parse(cv).await?;
+    if has_applied(app, link.clone()).await? {
+        // The command will change nothing, so the file need not pass through the log.
+        text.clear();
+    } else {
+        upload::send_parts(app, write, (file.id, cv), link.email.clone(), Some(opening.id)).await?;
+    }
+    let candidate = Box::new(CandidateWithCv {
+        position: link.position,
+        new_id: PersonId(fresh()),
+        email: link.email,
+        name: link.name,
+        phone: None,
+        source: if link.source.is_empty() { DEFAULT_SOURCE.to_owned() } else { link.source },
+        file,
+        text,
+    });
+    Ok(IntakeCommand::Apply { candidate, answers, link_issued_at: link.issued_at })
+}
+
+/// The answers in the order of the questions. Each names its question, so that a page which was
+/// edited meanwhile cannot file it under another.
+fn checked_answers(
+    questions: &[ApplicationQuestion],
+    json: &str,
+) -> Result<Vec<ApplicationAnswer>, ApiError> {
+    let format = "must be a JSON array of objects with `question` and `answer`";
+    let mut given: Vec<ApplicationAnswer> =
+        serde_json::from_str(if json.is_empty() { "[]" } else { json })
+            .map_err(|_| Refusal::field("answers", format))?;
+    let mut answers = Vec::new();
+    for question in questions {
+        let index = given.iter().position(|one| one.question == question.text);
+        let text = index.map(|index| given.remove(index).answer).unwrap_or_default();
+        let answer = limited("answers", &text, ANSWER_CHARS_MAX)?;
+        if !answer.is_empty() {
+            answers.push(ApplicationAnswer { question: question.text.clone(), answer });
+        } else if question.required {
+            let detail = format!("“{}” must be answered", question.text);
+            return Err(Refusal::field("answers", detail).into());
+        }
+    }
+    if given.is_empty() {
+        Ok(answers)
+    } else {
+        Err(Refusal::field("answers", "the questions have changed; load them again").into())
+    }
+}
+
+fn open_link(app: &SharedApp, token: &str) -> Result<ApplicationLink, Refusal> {
+    let detail = "this link is incomplete or has expired; request another on the application page";
+    ApplicationLink::open(&app.secrets, token.trim())
+        .filter(|link| app.replica.now() < link.issued_at.plus_ms(LINK_MS))
+        .ok_or_else(|| Refusal::new(RefusalCode::NotFound, detail).about("token"))
+}
+
+async fn has_applied(app: &SharedApp, link: ApplicationLink) -> Result<bool, ApiError> {
+    let read = move |db: &Connection| {
+        query::intake::applicant_state(db, link.position, &link.email, link.issued_at)
+    };
+    Ok(app.replica.read(read).await? == ApplicantState::Applied)
+}
+
+fn count(app: &SharedApp, limit: ApplicationLimit) -> Result<(), ApiError> {
+    match app.limiter.count_application(limit, Instant::now()) {
+        Some(status) if !status.within => {
+            let seconds = status.wait.as_secs() + 1;
+            let detail = format!("too many applications at once; try again in {seconds} seconds");
+            Err(ApiError::Limited { detail, retry_after: status.wait })
+        }
+        _ => Ok(()),
+    }
+}

@@ -1,0 +1,103 @@
+//! Handlers that create a candidate from a CV file.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::command::CommandOutcome;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::intake::{CandidateWithCv, IntakeCommand};
+use greenroom_domain::limit::CV_FILE_BYTES_MAX;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::text_validation::{self, Email, optional_name};
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Created;
+use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
+use greenroom_services::app::SharedApp;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::upload;
+use crate::hiring::positions::{existing, position_id};
+
+const DEFAULT_SOURCE: &str = "CV upload";
+
+/// Whose CV the form's file is.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CvImportBody {
+    /// An existing account keeps its own name.
+    name: String,
+    email: String,
+    phone: Option<String>,
+    /// Defaults to "CV upload".
+    source: Option<String>,
+}
+
+/// The candidate that a CV belongs to.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CvImportResponse {
+    person_id: PersonId,
+    /// Whether they were a candidate for this position already.
+    was_candidate: bool,
+    /// False if their application has another CV, which was kept.
+    cv_stored: bool,
+}
+
+/// The text of a CV.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CvPreviewResponse {
+    /// Empty for a scan.
+    text: String,
+}
+
+pub(crate) async fn preview(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<Upload>,
+) -> Result<Json<CvPreviewResponse>, ApiError> {
+    existing(&app, write.caller.person()?, position_id(&id)?).await?;
+    let (_, text) = upload::parse(&write.body).await?;
+    Ok(Json(CvPreviewResponse { text }))
+}
+
+pub(crate) async fn add(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<JsonOrFile<CvImportBody>>,
+) -> Result<Created<CvImportResponse>, ApiError> {
+    let stored = existing(&app, write.caller.person()?, position_id(&id)?).await?;
+    let position = stored.position.id;
+    let JsonOrFile { fields, file } = &write.body;
+    let detail = "send a multipart form with the CV as `file`, and these fields as `options`";
+    let cv = file.as_ref().ok_or_else(|| Refusal::field("file", detail))?;
+    if cv.bytes.len() > CV_FILE_BYTES_MAX {
+        let detail = format!("the file is larger than {CV_FILE_BYTES_MAX} bytes");
+        return Err(Refusal::new(RefusalCode::InputTooLarge, detail).into());
+    }
+    let email = Email::parse("email", &fields.email)?;
+    let name = text_validation::name("name", &fields.name)?;
+    let phone = optional_name("phone", fields.phone.as_deref())?;
+    let source = optional_name("source", fields.source.as_deref())?;
+    let command = async || {
+        if stored.closed_at.is_some() {
+            return Err(Refusal::conflict("this position is closed; reopen it first").into());
+        }
+        let (file, text) = upload::parse(cv).await?;
+        upload::send_parts(&app, &write, (file.id, cv), email.clone(), None).await?;
+        let candidate = Box::new(CandidateWithCv {
+            position,
+            new_id: PersonId(fresh()),
+            email: email.clone(),
+            name,
+            phone,
+            source: source.unwrap_or_else(|| DEFAULT_SOURCE.to_owned()),
+            file,
+            text,
+        });
+        Ok(IntakeCommand::ImportCv { candidate }.into())
+    };
+    let done = write.run(&app, command).await?;
+    let was_candidate = matches!(done.outcome, CommandOutcome::Entered { added: 0, .. });
+    let (person_id, cv_stored) = upload::outcome(&app, position, email, cv).await?;
+    Ok(done.reply(Json(CvImportResponse { person_id, was_candidate, cv_stored })))
+}

@@ -1,0 +1,58 @@
+//! Emails the link that confirms an applicant's address. The email is not stored.
+
+use std::time::Duration;
+
+use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
+use greenroom_domain::intake::LINK_DAYS;
+use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_services::app::App;
+use greenroom_services::email_content::{EmailContent, base_url};
+use greenroom_services::notify::emails::send_now;
+use greenroom_store::Fault;
+use greenroom_store::query::Connection;
+use greenroom_store::query::intake::Opening;
+use tokio::sync::Semaphore;
+
+/// The connections that strangers can make us open. Mail servers refuse more than a few.
+static CONNECTIONS: Semaphore = Semaphore::const_new(3);
+
+/// Less than a request may take, so that the applicant learns of a failure.
+const SEND_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// Emails the link. Returns false if the mail server is unavailable. A refused recipient counts as
+/// sent, because the difference would reveal which mailboxes the organisation has.
+pub(super) async fn send_link(
+    app: &App,
+    opening: Opening,
+    link: &ApplicationLink,
+) -> Result<bool, Fault> {
+    // Without the applicant's name: a stranger could put any text there.
+    let values = TemplateValues {
+        position: opening.title,
+        organisation: opening.organisation,
+        ..TemplateValues::default()
+    };
+    let read = move |db: &Connection| {
+        EmailContent::from_template(db, EmailTemplate::ApplicationConfirmation, &values)
+    };
+    let url = format!("{}/apply/{}#{}", base_url(app), link.position, link.token(&app.secrets));
+    let content = app.replica.read(read).await?.button("Continue your application", url);
+    let content = content.note(format!(
+        "This link works for {LINK_DAYS} days. If you did not apply, ignore this email."
+    ));
+    let send = async {
+        let _permit = CONNECTIONS.acquire().await;
+        send_now(app, ("", link.email.as_str()), content).await
+    };
+    let why = match tokio::time::timeout(SEND_TIMEOUT, send).await.ok().transpose()? {
+        Some(Err(error)) if error.is_transient => error.why,
+        Some(Err(error)) => {
+            tracing::info!(why = error.why, "the mail server refused an applicant's link");
+            return Ok(true);
+        }
+        Some(Ok(())) => return Ok(true),
+        None => "the mail server is too slow".to_owned(),
+    };
+    tracing::warn!(why, "cannot email an applicant's link");
+    Ok(false)
+}

@@ -1,0 +1,84 @@
+//! Public handlers that describe the positions which take applications.
+
+use axum::Json;
+use axum::extract::{Path, Query, State};
+use axum::http::{HeaderValue, header};
+use greenroom_domain::id::PositionId;
+use greenroom_domain::intake::{ApplicationQuestion, no_page};
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::{Page, Paging, page};
+use greenroom_http::router::reply::Reply;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::intake::Opening;
+use greenroom_store::query::{self, Connection};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// A position that takes applications.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct OpeningResponse {
+    id: PositionId,
+    /// Its application page.
+    url: String,
+    organisation: String,
+    title: String,
+    location: String,
+    /// Plain text.
+    description: String,
+    published_at: Time,
+    questions: Vec<ApplicationQuestion>,
+    /// The organisation's addition to the standard notice.
+    privacy_notice: String,
+    /// Days after the position closes until applications are deleted.
+    #[schema(required)]
+    retention_days: Option<u32>,
+}
+
+impl OpeningResponse {
+    fn of(opening: Opening, base_url: &BaseUrl) -> OpeningResponse {
+        OpeningResponse {
+            id: opening.id,
+            url: format!("{}/apply/{}", base_url.0, opening.id),
+            organisation: opening.organisation,
+            title: opening.title,
+            location: opening.page.location,
+            description: opening.description,
+            published_at: opening.published_at,
+            questions: opening.page.questions,
+            privacy_notice: opening.page.privacy_notice,
+            retention_days: opening.retention_days,
+        }
+    }
+}
+
+/// Any site may read the list, because it is the same for every caller.
+pub(crate) async fn list(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    Query(paging): Query<Paging>,
+) -> Result<Reply<Page<OpeningResponse>>, ApiError> {
+    let limit = paging.limit()?;
+    let after: Option<PositionId> = paging.cursor()?;
+    let read = move |db: &Connection| query::intake::openings(db, after, limit);
+    let found = app.replica.read(read).await?;
+    let items: Vec<_> = found.into_iter().map(|one| OpeningResponse::of(one, &base_url)).collect();
+    let mut reply = Reply::new(page(items, limit, |last| last.id.to_string()));
+    reply.headers_mut().insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
+    Ok(reply)
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    Path(id): Path<String>,
+) -> Result<Json<OpeningResponse>, ApiError> {
+    let opening = find(&app, id.parse().map_err(|_| no_page())?).await?;
+    Ok(Json(OpeningResponse::of(opening, &base_url)))
+}
+
+pub(super) async fn find(app: &SharedApp, position: PositionId) -> Result<Opening, ApiError> {
+    let read = move |db: &Connection| query::intake::opening(db, position);
+    Ok(app.replica.read(read).await?.ok_or_else(no_page)?)
+}

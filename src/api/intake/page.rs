@@ -1,0 +1,182 @@
+//! Handlers with which a hiring team sets up its application page and reads the answers.
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::command::{Command, PipelineCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::intake::{
+    ApplicationAnswer, ApplicationPage, ApplicationQuestion, IntakeCommand, NOTICE_CHARS_MAX,
+    QUESTION_CHARS_MAX, QUESTIONS_MAX,
+};
+use greenroom_domain::limit;
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::{in_one_line, optional_prose, wrong};
+use greenroom_domain::time::Time;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::extract::pagination::Page;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::intake::{StoredForm, StoredPage};
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::hiring::positions::{existing, position_id};
+
+/// Changes to an application page. Omitted fields are unchanged.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ApplicationPageBody {
+    enabled: bool,
+    /// The position's job description.
+    description: Option<String>,
+    location: Option<String>,
+    /// At most five.
+    questions: Option<Vec<ApplicationQuestion>>,
+    /// Shown after the standard notice.
+    privacy_notice: Option<String>,
+    /// Refuses the change if the page has another revision by now.
+    base_revision: Option<u32>,
+}
+
+/// The settings of a position's application page.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApplicationPageResponse {
+    url: String,
+    enabled: bool,
+    description: String,
+    location: String,
+    questions: Vec<ApplicationQuestion>,
+    privacy_notice: String,
+    revision: u32,
+    /// Whether email is set up. Nobody can apply without it.
+    has_email: bool,
+}
+
+/// A form that an applicant sent.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApplicationFormResponse {
+    at: Time,
+    /// The name that they gave, if their account has another.
+    #[schema(required)]
+    other_name: Option<String>,
+    answers: Vec<ApplicationAnswer>,
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    base_url: BaseUrl,
+    Path(id): Path<String>,
+) -> Result<Json<ApplicationPageResponse>, ApiError> {
+    let position = existing(&app, caller.person()?, position_id(&id)?).await?.position.id;
+    view(&app, &base_url, position).await
+}
+
+pub(crate) async fn save(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    Path(id): Path<String>,
+    write: WriteRequest<ApplicationPageBody>,
+) -> Result<Reply<ApplicationPageResponse>, ApiError> {
+    let position = existing(&app, write.caller.person()?, position_id(&id)?).await?.position.id;
+    let command = async || {
+        let read = move |db: &Connection| query::intake::page(db, position);
+        let page = changed(app.replica.read(read).await?.page, &write.body)?;
+        if let Some(text) = &write.body.description {
+            let bytes_max = limit::JOB_DESCRIPTION_BYTES_MAX;
+            let description = optional_prose("description", text.trim(), bytes_max)?;
+            write
+                .staged
+                .after([Command::from(PipelineCommand::Describe { position, description })]);
+        }
+        let base_revision = write.body.base_revision;
+        Ok(IntakeCommand::SetPage { position, page, base_revision }.into())
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(view(&app, &base_url, position).await?))
+}
+
+pub(crate) async fn forms(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path((id, person)): Path<(String, String)>,
+) -> Result<Json<Page<ApplicationFormResponse>>, ApiError> {
+    let position = existing(&app, caller.person()?, position_id(&id)?).await?.position.id;
+    let person: PersonId = person.parse().map_err(|_| Refusal::not_found("candidate"))?;
+    let read = move |db: &Connection| {
+        if !query::position::has_applicant(db, position, person)? {
+            return Ok(Vec::new());
+        }
+        let account_name = query::person::by_id(db, person)?.map(|account| account.display_name);
+        let response = |StoredForm { at, name, answers }: StoredForm| {
+            let other_name = Some(name).filter(|name| Some(name) != account_name.as_ref());
+            ApplicationFormResponse { at, other_name, answers }
+        };
+        Ok(query::intake::forms(db, position, person)?.into_iter().map(response).collect())
+    };
+    Ok(Json(Page::whole(app.replica.read(read).await?)))
+}
+
+fn changed(
+    mut page: ApplicationPage,
+    body: &ApplicationPageBody,
+) -> Result<ApplicationPage, FieldError> {
+    page.enabled = body.enabled;
+    if let Some(location) = &body.location {
+        page.location = limited("location", &in_one_line(location), limit::NAME_BYTES_MAX)?;
+    }
+    if let Some(notice) = &body.privacy_notice {
+        page.privacy_notice = limited("privacy_notice", notice, NOTICE_CHARS_MAX)?;
+    }
+    let Some(questions) = &body.questions else { return Ok(page) };
+    if questions.len() > QUESTIONS_MAX {
+        return Err(wrong("questions", format!("must be at most {QUESTIONS_MAX}")));
+    }
+    page.questions.clear();
+    for (n, question) in questions.iter().enumerate() {
+        let field = format!("questions[{n}].text");
+        let text = limited(&field, &in_one_line(&question.text), QUESTION_CHARS_MAX)?;
+        if text.is_empty() {
+            return Err(wrong(&field, "must not be empty"));
+        }
+        if page.questions.iter().any(|earlier| earlier.text == text) {
+            return Err(wrong(&field, "is a duplicate"));
+        }
+        page.questions.push(ApplicationQuestion { text, required: question.required });
+    }
+    Ok(page)
+}
+
+/// Trims a text and limits it in characters, as a form does.
+pub(super) fn limited(field: &str, text: &str, chars_max: usize) -> Result<String, FieldError> {
+    let text = text.trim();
+    if text.chars().count() > chars_max {
+        return Err(wrong(field, format!("must have at most {chars_max} characters")));
+    }
+    optional_prose(field, text, text.len())
+}
+
+async fn view(
+    app: &SharedApp,
+    base_url: &BaseUrl,
+    position: PositionId,
+) -> Result<Json<ApplicationPageResponse>, ApiError> {
+    let read = move |db: &Connection| {
+        Ok((query::intake::page(db, position)?, query::position::description(db, position)?))
+    };
+    let (StoredPage { page, revision, .. }, description) = app.replica.read(read).await?;
+    Ok(Json(ApplicationPageResponse {
+        url: format!("{}/apply/{position}", base_url.0),
+        enabled: page.enabled,
+        description,
+        location: page.location,
+        questions: page.questions,
+        privacy_notice: page.privacy_notice,
+        revision,
+        has_email: app.post.sends_mail(),
+    }))
+}

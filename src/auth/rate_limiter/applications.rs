@@ -1,0 +1,39 @@
+//! The rate limits of application pages, which anyone can make send an email.
+
+use greenroom_domain::id::PositionId;
+use greenroom_domain::rate_policy::RatePolicy;
+use greenroom_domain::text_validation::Email;
+use greenroom_runtime::pool::ClientNetwork;
+use sha2::{Digest, Sha256};
+
+/// What is counted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ApplicationLimit {
+    /// Links that one network requests: a job fair shares one address.
+    Network(ClientNetwork),
+    /// Links for one position to one mailbox.
+    Mailbox(PositionId, [u8; 32]),
+    /// Links for one position, which protects the mail server's reputation.
+    Position(PositionId),
+    /// Files from one mailbox, each of which is parsed.
+    Uploads([u8; 32]),
+}
+
+/// Identifies a mailbox, whatever follows a plus sign in its address.
+pub fn mailbox(email: &Email) -> [u8; 32] {
+    let (local, host) = email.as_str().split_once('@').unwrap_or_default();
+    let user = local.split('+').next().unwrap_or_default();
+    Sha256::digest(format!("{user}@{host}").as_bytes()).into()
+}
+
+impl ApplicationLimit {
+    pub(super) const fn policy(self) -> RatePolicy {
+        let (requests, hours) = match self {
+            Self::Network(_) => (60, 2),
+            Self::Mailbox(..) => (5, 24),
+            Self::Position(_) => (2_000, 24),
+            Self::Uploads(_) => (20, 1),
+        };
+        RatePolicy { requests, window_seconds: hours * 3_600 }
+    }
+}

@@ -1,0 +1,154 @@
+//! Application pages and the applications that they receive.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::file::NewFile;
+use crate::id::{FileId, PersonId, PositionId};
+use crate::refusal::Refusal;
+use crate::text_validation::Email;
+use crate::time::Time;
+
+/// Questions on an application page. Longer forms lose applicants.
+pub const QUESTIONS_MAX: usize = 5;
+
+/// One question: two or three sentences.
+pub const QUESTION_CHARS_MAX: usize = 300;
+
+/// One answer: a short cover letter. Five fit beside the largest CV in one request.
+pub const ANSWER_CHARS_MAX: usize = 3_000;
+
+/// An organisation's privacy notice: about five pages.
+pub const NOTICE_CHARS_MAX: usize = 15_000;
+
+/// The source in a page's URL: the name of a job board or a campaign.
+pub const SOURCE_CHARS_MAX: usize = 40;
+
+/// How long the emailed link works: a weekend, for a person whose CV is on another device.
+pub const LINK_DAYS: i64 = 3;
+
+/// What applicants may upload to one position in a day: a thousand typical CVs, or fifty of the
+/// largest. Every node stores them.
+pub const DAILY_BYTES_MAX: usize = 250 << 20;
+
+/// The least that a CV counts against that, so that small files cannot fill a position in a day.
+pub const CV_BYTES_COUNTED_MIN: usize = 256 << 10;
+
+/// How often one person can apply for one position.
+pub const FORMS_MAX: usize = 5;
+
+/// What a position's public page shows besides its title and description.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApplicationPage {
+    /// Whether anyone can open it.
+    pub enabled: bool,
+    /// Where the work is; may be empty.
+    pub location: String,
+    /// What applicants are asked.
+    pub questions: Vec<ApplicationQuestion>,
+    /// The organisation's addition to the standard notice; may be empty.
+    pub privacy_notice: String,
+}
+
+/// A question on an application page.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ApplicationQuestion {
+    /// The question.
+    pub text: String,
+    /// Whether it must be answered.
+    #[serde(default)]
+    pub required: bool,
+}
+
+/// An applicant's answer.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ApplicationAnswer {
+    /// The question as it was asked.
+    pub question: String,
+    /// The answer.
+    pub answer: String,
+}
+
+/// A candidate with a CV whose parts are stored.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CandidateWithCv {
+    /// The position.
+    pub position: PositionId,
+    /// The id of the account, if the email address has none yet.
+    pub new_id: PersonId,
+    /// The email address.
+    pub email: Email,
+    /// The name. An existing account keeps its own.
+    pub name: String,
+    /// The phone number.
+    pub phone: Option<String>,
+    /// How they came to apply.
+    pub source: String,
+    /// The CV.
+    pub file: NewFile,
+    /// Its text; empty if it has none.
+    pub text: String,
+}
+
+/// A command on application pages and the applications that they receive.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum IntakeCommand {
+    /// Replaces a position's page.
+    SetPage {
+        /// The position.
+        position: PositionId,
+        /// The page.
+        page: ApplicationPage,
+        /// The revision that it replaces, if it must be that one.
+        base_revision: Option<u32>,
+    },
+    /// Starts the upload of a CV.
+    BeginUpload {
+        /// The file.
+        file: FileId,
+        /// Whose CV it is, so that their erasure deletes it.
+        email: Email,
+        /// Its size.
+        bytes: u32,
+        /// The page whose daily budget it counts against, unless staff upload it.
+        page: Option<PositionId>,
+    },
+    /// Stores a part of it.
+    StorePart {
+        /// The file.
+        file: FileId,
+        /// The part's number, from 0.
+        number: u32,
+        /// Its bytes in base64.
+        content: String,
+    },
+    /// Adds a person who confirmed their email address as a new candidate.
+    Apply {
+        /// The applicant.
+        candidate: Box<CandidateWithCv>,
+        /// Their answers.
+        answers: Vec<ApplicationAnswer>,
+        /// When their link was issued.
+        link_issued_at: Time,
+    },
+    /// Adds a new candidate from a CV that the author uploaded.
+    ImportCv {
+        /// The candidate.
+        candidate: Box<CandidateWithCv>,
+    },
+}
+
+impl IntakeCommand {
+    /// Whether the command requires a signed-in person, and is refused to API tokens.
+    pub(crate) fn is_personal(&self) -> bool {
+        false
+    }
+}
+
+/// The one refusal for a page that is off, a closed position and an unknown id.
+pub fn no_page() -> Refusal {
+    Refusal::not_found("application page")
+}

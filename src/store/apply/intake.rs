@@ -1,0 +1,90 @@
+//! Applies the commands on application pages and the applications that they receive.
+
+mod candidates;
+mod search_index;
+mod uploads;
+
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
+use greenroom_domain::id::PositionId;
+use greenroom_domain::intake::{ApplicationPage, IntakeCommand};
+use greenroom_domain::refusal::Refusal;
+use rusqlite::{Connection, params};
+
+use super::{Applied, ApplyResult, RoomCache};
+use crate::{Fault, audit, query};
+
+pub(super) fn apply(
+    db: &Connection,
+    _rooms: &mut RoomCache,
+    envelope: &Envelope,
+    step: &IntakeCommand,
+) -> ApplyResult<Applied> {
+    let mut outcome = CommandOutcome::Done;
+    match step {
+        IntakeCommand::SetPage { position, page, base_revision } => {
+            set_page(db, envelope, *position, page, *base_revision)?;
+        }
+        IntakeCommand::BeginUpload { file, email, bytes, page } => {
+            if let Some(position) = page {
+                uploads::charge(db, envelope.at, *position, *bytes)?;
+            }
+            uploads::begin(db, envelope.at, *file, email)?;
+        }
+        IntakeCommand::StorePart { file, number, content } => {
+            uploads::store_part(db, *file, *number, content)?;
+        }
+        IntakeCommand::Apply { candidate, answers, link_issued_at } => {
+            candidates::apply(db, envelope, candidate, answers, *link_issued_at)?;
+            uploads::end(db, candidate.file.id)?;
+        }
+        IntakeCommand::ImportCv { candidate } => {
+            outcome = candidates::import(db, envelope, candidate)?;
+            uploads::end(db, candidate.file.id)?;
+        }
+    }
+    Ok(Applied { outcome: Some(outcome), events: None })
+}
+
+/// Updates the search index and deletes abandoned uploads, at the end of a command.
+pub(super) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> {
+    // These frequent commands change no application.
+    let is_unrelated = matches!(
+        envelope.command,
+        Command::Act { .. } | Command::Pad(_) | Command::SetContext { .. }
+    );
+    if is_unrelated || !query::intake::known(db)? {
+        return Ok(());
+    }
+    uploads::delete_abandoned(db, envelope.at)?;
+    search_index::refresh(db)
+}
+
+fn set_page(
+    db: &Connection,
+    envelope: &Envelope,
+    position: PositionId,
+    page: &ApplicationPage,
+    base_revision: Option<u32>,
+) -> ApplyResult<()> {
+    let before = query::intake::page(db, position)?;
+    if base_revision.is_some_and(|base| base != before.revision) {
+        let detail = "the application page has changed since you loaded it; load it again";
+        return Err(Refusal::conflict(detail).about("base_revision").into());
+    }
+    let is_closed = query::position::by_id(db, position)?.is_none_or(|p| p.closed_at.is_some());
+    if page.enabled && is_closed {
+        return Err(Refusal::conflict("this position is closed; reopen it first").into());
+    }
+    let published_at = page.enabled.then(|| before.published_at.unwrap_or(envelope.at).0);
+    db.prepare_cached(
+        "INSERT INTO application_page (position, revision, published_at, body)
+         VALUES (?1, 1, ?2, ?3)
+         ON CONFLICT DO UPDATE SET revision = revision + 1, published_at = ?2, body = ?3",
+    )?
+    .execute(params![position.to_string(), published_at, serde_json::to_string(page)?])?;
+    if page.enabled != before.page.enabled {
+        let action = if page.enabled { "position.publish" } else { "position.unpublish" };
+        audit::record(db, envelope, action, &position.to_string())?;
+    }
+    Ok(())
+}

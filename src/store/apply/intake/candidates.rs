@@ -1,0 +1,168 @@
+//! Creates a candidate together with their CV, from an application or from a file that staff have.
+//!
+//! **Invariant:** an existing account is never changed, and neither is the CV of an application
+//! that is still being considered.
+
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::ImportedProfile;
+use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson, ProfileCommand};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::intake::{ApplicationAnswer, CandidateWithCv, no_page};
+use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::person::{BY_INTERVIEW, Role};
+use greenroom_domain::privacy::DeletionCounts;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::uploads;
+use crate::apply::{ApplyResult, candidate_profile, erase, hiring, mail, people, pipeline};
+use crate::query::intake::ApplicantState;
+use crate::query::{self, candidate_profile::cv_in};
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    candidate: &CandidateWithCv,
+    answers: &[ApplicationAnswer],
+    link_issued_at: Time,
+) -> ApplyResult<()> {
+    let position = candidate.position;
+    query::intake::opening(db, position)?.ok_or_else(no_page)?;
+    let state = query::intake::applicant_state(db, position, &candidate.email, link_issued_at)?;
+    if state == ApplicantState::Applied {
+        return Ok(());
+    }
+    // The link names the author, whoever is signed in on that device.
+    let mut envelope = Envelope { by: None, ..envelope.clone() };
+    let person = find_or_add(db, &envelope, candidate)?;
+    envelope.by = Some(person);
+    if state == ApplicantState::MayApply {
+        if !query::privacy::is_held(db, person)? {
+            let scope = position.to_string();
+            erase::profiles::cv(db, person, Some(&scope), &mut DeletionCounts::new())?;
+        }
+        // Before the candidate is added, which would adopt a CV from outside any position.
+        add_cv_if_missing(db, &envelope, person, candidate)?;
+        enter(db, &envelope, person, candidate)?;
+        // A returning applicant is listed among the newest. The history keeps the first date.
+        db.prepare_cached("UPDATE applicant SET at = ?3 WHERE position = ?1 AND person = ?2")?
+            .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
+        pipeline::mark_applied(db, &envelope, (position, person))?;
+    } else {
+        add_cv_if_missing(db, &envelope, person, candidate)?;
+    }
+    touch_profile(db, envelope.at, person, candidate)?;
+    db.prepare_cached(
+        "INSERT INTO application_form (person, position, number, at, name, body)
+         SELECT ?1, ?2, count(*) + 1, ?3, ?4, ?5 FROM application_form
+         WHERE person = ?1 AND position = ?2",
+    )?
+    .execute(params![
+        person.to_string(),
+        position.to_string(),
+        envelope.at.0,
+        candidate.name,
+        serde_json::to_string(answers)?
+    ])?;
+    let receipt = QueuedEmail {
+        position: Some(position),
+        candidate: Some(person),
+        ..QueuedEmail::new("application.receipt", person)
+    };
+    mail::queue(db, envelope.at, &receipt)
+}
+
+pub(super) fn import(
+    db: &Connection,
+    envelope: &Envelope,
+    candidate: &CandidateWithCv,
+) -> ApplyResult<CommandOutcome> {
+    let person = find_or_add(db, envelope, candidate)?;
+    let is_known = query::position::has_applicant(db, candidate.position, person)?;
+    add_cv_if_missing(db, envelope, person, candidate)?;
+    if !is_known {
+        enter(db, envelope, person, candidate)?;
+        pipeline::mark_new(db, envelope, (candidate.position, person))?;
+    }
+    touch_profile(db, envelope.at, person, candidate)?;
+    Ok(CommandOutcome::Entered { added: u64::from(!is_known), known: u64::from(is_known) })
+}
+
+fn find_or_add(
+    db: &Connection,
+    envelope: &Envelope,
+    candidate: &CandidateWithCv,
+) -> ApplyResult<PersonId> {
+    if let Some((person, _)) = query::person::by_email(db, candidate.email.as_str())? {
+        return Ok(person.id);
+    }
+    let person = NewPerson {
+        id: candidate.new_id,
+        email: candidate.email.clone(),
+        display_name: candidate.name.clone(),
+        role: Role::Candidate,
+        password_hash: None,
+        invite_expires_at: Some(BY_INTERVIEW),
+    };
+    people::add(db, envelope, &person)?;
+    Ok(person.id)
+}
+
+/// Adds the person to the position, and fills in the details that are missing.
+fn enter(
+    db: &Connection,
+    envelope: &Envelope,
+    person: PersonId,
+    candidate: &CandidateWithCv,
+) -> ApplyResult<()> {
+    hiring::add_candidates(db, envelope, candidate.position, &[person])?;
+    let profiles = vec![ImportedProfile {
+        person,
+        phone: candidate.phone.clone(),
+        source: Some(candidate.source.clone()),
+        other: Vec::new(),
+    }];
+    let scopes = [ProfileScope::Position(candidate.position)];
+    candidate_profile::apply(db, envelope, Some(&scopes), &ProfileCommand::Import { profiles })?;
+    Ok(())
+}
+
+fn add_cv_if_missing(
+    db: &Connection,
+    envelope: &Envelope,
+    person: PersonId,
+    candidate: &CandidateWithCv,
+) -> ApplyResult<()> {
+    if cv_in(db, person, Some(ProfileScope::Position(candidate.position)))?.is_some() {
+        return Ok(());
+    }
+    uploads::keep(db, envelope.at, person, &candidate.file)?;
+    db.prepare_cached(
+        "INSERT INTO candidate_cv (person, scope, file, by, at, text)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
+    )?
+    .execute(params![
+        person.to_string(),
+        candidate.position.to_string(),
+        candidate.file.id.to_string(),
+        envelope.by.unwrap_or(person).to_string(),
+        envelope.at.0,
+        candidate.text
+    ])?;
+    Ok(())
+}
+
+/// Retention finds a CV and a form by the profile's row.
+fn touch_profile(
+    db: &Connection,
+    at: Time,
+    person: PersonId,
+    candidate: &CandidateWithCv,
+) -> ApplyResult<()> {
+    db.prepare_cached(
+        "INSERT INTO candidate_profile (person, scope, updated_at) VALUES (?1, ?2, ?3)
+         ON CONFLICT DO UPDATE SET updated_at = ?3",
+    )?
+    .execute(params![person.to_string(), candidate.position.to_string(), at.0])?;
+    Ok(())
+}

@@ -1,0 +1,178 @@
+//! Queries for application pages and the applications that they receive.
+
+pub mod search;
+pub mod terms;
+
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::intake::{ApplicationAnswer, ApplicationPage, FORMS_MAX};
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, Row, params};
+
+use super::{Fault, id, optional_time, person, pipeline, position, schema_version, time};
+
+const OPENINGS: &str = "SELECT p.id, p.body ->> 'title' AS title, a.body, a.published_at,
+        p.body ->> 'retention_days' AS retention_days, coalesce(d.text, '') AS description,
+        (SELECT coalesce(organisation, '') FROM cluster) AS organisation
+    FROM application_page AS a CROSS JOIN position AS p ON p.id = a.position
+    LEFT JOIN position_description AS d ON d.position = p.id
+    WHERE a.published_at IS NOT NULL AND p.closed_at IS NULL";
+
+/// A position's page, which is off until it is first saved.
+#[derive(Clone, Debug, Default)]
+pub struct StoredPage {
+    /// The settings.
+    pub page: ApplicationPage,
+    /// How often it was saved.
+    pub revision: u32,
+    /// When it was turned on, if it is on.
+    pub published_at: Option<Time>,
+}
+
+/// What anyone may know of an open position whose page is on.
+#[derive(Clone, Debug)]
+pub struct Opening {
+    /// The position.
+    pub id: PositionId,
+    /// The organisation's name.
+    pub organisation: String,
+    /// The position's title.
+    pub title: String,
+    /// Its description; may be empty.
+    pub description: String,
+    /// Days after closing until its candidates' data is deleted.
+    pub retention_days: Option<u32>,
+    /// When the page was turned on.
+    pub published_at: Time,
+    /// The page's settings.
+    pub page: ApplicationPage,
+}
+
+/// A form that an applicant sent.
+#[derive(Clone, Debug)]
+pub struct StoredForm {
+    /// When they sent it.
+    pub at: Time,
+    /// The name that they gave.
+    pub name: String,
+    /// Their answers.
+    pub answers: Vec<ApplicationAnswer>,
+}
+
+/// What an application from a confirmed email address would do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ApplicantState {
+    /// They are not being considered, so they become a new candidate.
+    MayApply,
+    /// Staff added them. Their form is stored, and their stage stays.
+    AddedByStaff,
+    /// They have applied, so it changes nothing.
+    Applied,
+}
+
+/// Whether the schema version has application pages and the search index.
+pub fn known(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= BOOKING)
+}
+
+/// A position's page.
+pub fn page(db: &Connection, position: PositionId) -> Result<StoredPage, Fault> {
+    if !known(db)? {
+        return Ok(StoredPage::default());
+    }
+    let mut statement = db.prepare_cached("SELECT * FROM application_page WHERE position = ?1")?;
+    let mut rows = statement.query([position.to_string()])?;
+    let Some(row) = rows.next()? else { return Ok(StoredPage::default()) };
+    Ok(StoredPage {
+        page: serde_json::from_str(&row.get::<_, String>("body")?)?,
+        revision: row.get("revision")?,
+        published_at: optional_time(row, "published_at")?,
+    })
+}
+
+/// A position's title, without loading its kits.
+pub fn title(db: &Connection, position: PositionId) -> Result<Option<String>, Fault> {
+    let mut statement = db.prepare_cached("SELECT body ->> 'title' FROM position WHERE id = ?1")?;
+    Ok(statement.query_row([position.to_string()], |row| row.get(0)).optional()?)
+}
+
+/// The position, if it takes applications.
+pub fn opening(db: &Connection, position: PositionId) -> Result<Option<Opening>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached(&format!("{OPENINGS} AND a.position = ?1"))?;
+    let mut rows = statement.query([position.to_string()])?;
+    rows.next()?.map(opening_of).transpose()
+}
+
+/// The positions that take applications, in order of their ids.
+pub fn openings(
+    db: &Connection,
+    after: Option<PositionId>,
+    items_max: usize,
+) -> Result<Vec<Opening>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let after = after.map(|id| id.to_string()).unwrap_or_default();
+    db.prepare_cached(&format!("{OPENINGS} AND a.position > ?1 ORDER BY a.position LIMIT ?2"))?
+        .query_and_then(params![after, items_max as i64], opening_of)?
+        .collect()
+}
+
+fn opening_of(row: &Row<'_>) -> Result<Opening, Fault> {
+    Ok(Opening {
+        id: id(row, "id")?,
+        organisation: row.get("organisation")?,
+        title: row.get("title")?,
+        description: row.get("description")?,
+        retention_days: row.get("retention_days")?,
+        published_at: time(row, "published_at")?,
+        page: serde_json::from_str(&row.get::<_, String>("body")?)?,
+    })
+}
+
+/// The forms that a person sent for a position, newest first.
+pub fn forms(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Vec<StoredForm>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let form = |row: &Row<'_>| -> Result<StoredForm, Fault> {
+        let answers = serde_json::from_str(&row.get::<_, String>("body")?)?;
+        Ok(StoredForm { at: time(row, "at")?, name: row.get("name")?, answers })
+    };
+    db.prepare_cached(
+        "SELECT * FROM application_form WHERE person = ?1 AND position = ?2 ORDER BY number DESC",
+    )?
+    .query_and_then([person.to_string(), position.to_string()], form)?
+    .collect()
+}
+
+/// What an application would do. A form uses up all earlier links, so that a late retry cannot
+/// undo a rejection.
+pub fn applicant_state(
+    db: &Connection,
+    position: PositionId,
+    email: &Email,
+    link_issued_at: Time,
+) -> Result<ApplicantState, Fault> {
+    let Some((person, _)) = person::by_email(db, email.as_str())? else {
+        return Ok(ApplicantState::MayApply);
+    };
+    let forms = forms(db, position, person.id)?;
+    if forms.len() >= FORMS_MAX || forms.iter().any(|form| form.at >= link_issued_at) {
+        return Ok(ApplicantState::Applied);
+    }
+    if !position::has_applicant(db, position, person.id)?
+        || pipeline::may_apply_again(db, position, person.id)?
+    {
+        return Ok(ApplicantState::MayApply);
+    }
+    Ok(if forms.is_empty() { ApplicantState::AddedByStaff } else { ApplicantState::Applied })
+}

@@ -1,0 +1,235 @@
+//! Lists and searches the applications of all positions, newest first.
+//!
+//! **Invariant:** the order and the cursors do not depend on applications that the viewer may not
+//! see. Results are therefore not ranked by term frequency, and entry ids never leave this module.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::str::FromStr;
+
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES};
+use crate::Fault;
+use crate::query::{id, time};
+
+const BLOCKS: usize = (SEGMENT_ENTRIES / BLOCK_ENTRIES) as usize;
+
+const ENTRIES: &str = "FROM search_entry AS e CROSS JOIN applicant AS a USING (position, person)";
+
+/// One bit for each entry of a segment.
+type Bitmap = [i64; BLOCKS];
+
+const EMPTY: Bitmap = [0; BLOCKS];
+
+/// How an application matches. Better matches are listed first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Tier {
+    /// Each word starts a word of the name or the email address.
+    Name,
+    /// The other words are words of the CV.
+    CvWord,
+    /// The other words start words of the CV.
+    CvPrefix,
+}
+
+const TIERS: [Tier; 3] = [Tier::Name, Tier::CvWord, Tier::CvPrefix];
+
+/// What to list.
+pub struct CandidateSearch {
+    /// The result of [`terms::words`]. All must match.
+    pub words: Vec<String>,
+    /// Only this position.
+    pub position: Option<PositionId>,
+    /// The positions that the viewer may not see.
+    pub hidden: BTreeSet<PositionId>,
+}
+
+/// A matching application. As text, it is the cursor of the results after it.
+#[derive(Clone, Copy, Debug)]
+pub struct Hit {
+    /// How it matches.
+    pub tier: Tier,
+    /// When the candidate was added.
+    pub added_at: Time,
+    /// The candidate.
+    pub person: PersonId,
+    /// The position.
+    pub position: PositionId,
+}
+
+impl CandidateSearch {
+    /// The next matches.
+    pub fn page(
+        mut self,
+        db: &Connection,
+        after: Option<Hit>,
+        items_max: usize,
+    ) -> Result<Vec<Hit>, Fault> {
+        let newest: i64 = db
+            .prepare_cached("SELECT coalesce(max(id), 0) FROM search_entry")?
+            .query_row([], |row| row.get(0))?;
+        // The last tier's lookup is the widest, so a segment without its matches is read once.
+        let mut widest: Vec<Option<Bitmap>> = vec![None; (newest / SEGMENT_ENTRIES) as usize + 1];
+        let mut hits = Vec::new();
+        for tier in TIERS {
+            let start = match after {
+                Some(hit) if hit.tier > tier => continue,
+                Some(hit) if hit.tier == tier => self.entry_after(db, hit)?,
+                _ => newest,
+            };
+            for segment in (0..=start / SEGMENT_ENTRIES).rev() {
+                let mut matches = self.in_tier(db, segment, tier, &mut widest[segment as usize])?;
+                while let Some(entry) = pop_newest(&mut matches, segment) {
+                    if entry > start {
+                        continue;
+                    }
+                    match hit(db, tier, entry)? {
+                        Some(hit) if self.hidden.contains(&hit.position) => {
+                            let all = of_position(db, segment, hit.position)?;
+                            matches = combine(matches, all, |a, b| a & !b);
+                        }
+                        found => hits.extend(found),
+                    }
+                    if hits.len() == items_max {
+                        return Ok(hits);
+                    }
+                }
+            }
+        }
+        Ok(hits)
+    }
+
+    /// Where the page after this hit starts. If it was deleted meanwhile, the applications that
+    /// were added in the same millisecond are listed again.
+    fn entry_after(&self, db: &Connection, hit: Hit) -> Result<i64, Fault> {
+        let sql = format!(
+            "SELECT coalesce(
+                 (SELECT e.id - 1 {ENTRIES} WHERE e.person = ?1 AND e.position = ?2 AND a.at = ?3),
+                 (SELECT e.id {ENTRIES} WHERE a.at <= ?3 ORDER BY e.id DESC LIMIT 1), 0)"
+        );
+        let position = (!self.hidden.contains(&hit.position)).then(|| hit.position.to_string());
+        let key = params![hit.person.to_string(), position, hit.added_at.0];
+        Ok(db.prepare_cached(&sql)?.query_row(key, |row| row.get(0))?)
+    }
+
+    /// The entries of a segment that match in this tier and in no better one.
+    fn in_tier(
+        &mut self,
+        db: &Connection,
+        segment: i64,
+        tier: Tier,
+        widest: &mut Option<Bitmap>,
+    ) -> Result<Bitmap, Fault> {
+        if tier == Tier::Name {
+            return self.matching(db, segment, tier);
+        }
+        let any = match *widest {
+            Some(known) => known,
+            None => *widest.insert(self.matching(db, segment, Tier::CvPrefix)?),
+        };
+        if any == EMPTY {
+            return Ok(EMPTY);
+        }
+        let whole = self.matching(db, segment, Tier::CvWord)?;
+        Ok(if tier == Tier::CvWord {
+            combine(whole, self.matching(db, segment, Tier::Name)?, |a, b| a & !b)
+        } else {
+            combine(any, whole, |a, b| a & !b)
+        })
+    }
+
+    /// The entries of a segment that match in this tier or a better one.
+    fn matching(&mut self, db: &Connection, segment: i64, tier: Tier) -> Result<Bitmap, Fault> {
+        let mut matches = match self.position {
+            Some(position) => of_position(db, segment, position)?,
+            None if self.words.is_empty() => lookup(db, segment, &Field::Position.term(""), true)?,
+            None => [!0; BLOCKS],
+        };
+        let mut read = 0;
+        while let Some(word) = self.words.get(read).filter(|_| matches != EMPTY) {
+            let mut found = lookup(db, segment, &Field::Name.term(word), true)?;
+            if tier > Tier::Name {
+                let is_prefix = tier == Tier::CvPrefix && terms::is_prefix(word);
+                let in_cv = lookup(db, segment, &Field::Cv.term(word), is_prefix)?;
+                found = combine(found, in_cv, |a, b| a | b);
+            }
+            matches = combine(matches, found, |a, b| a & b);
+            if found == EMPTY {
+                // A rare word goes first, and saves reading the common ones in other segments.
+                self.words.swap(0, read);
+            }
+            read += 1;
+        }
+        Ok(matches)
+    }
+}
+
+fn of_position(db: &Connection, segment: i64, position: PositionId) -> Result<Bitmap, Fault> {
+    lookup(db, segment, &Field::Position.term(&position.to_string()), false)
+}
+
+fn lookup(db: &Connection, segment: i64, term: &str, is_prefix: bool) -> Result<Bitmap, Fault> {
+    let last: String = term.chars().chain(is_prefix.then_some(char::MAX)).collect();
+    let mut statement = db.prepare_cached(
+        "SELECT block, bits FROM search_term WHERE segment = ?1 AND term BETWEEN ?2 AND ?3",
+    )?;
+    let mut rows = statement.query(params![segment, term, last])?;
+    let mut bitmap = EMPTY;
+    while let Some(row) = rows.next()? {
+        bitmap[row.get::<_, i64>(0)? as usize % BLOCKS] |= row.get::<_, i64>(1)?;
+    }
+    Ok(bitmap)
+}
+
+fn combine(a: Bitmap, b: Bitmap, operator: fn(i64, i64) -> i64) -> Bitmap {
+    if b == EMPTY && a == EMPTY { EMPTY } else { std::array::from_fn(|n| operator(a[n], b[n])) }
+}
+
+/// Clears the highest bit, and returns the id of its entry.
+fn pop_newest(bitmap: &mut Bitmap, segment: i64) -> Option<i64> {
+    let block = bitmap.iter().rposition(|bits| *bits != 0)?;
+    let bit = BLOCK_ENTRIES - 1 - i64::from(bitmap[block].leading_zeros());
+    bitmap[block] &= !(1_i64 << bit);
+    Some(segment * SEGMENT_ENTRIES + block as i64 * BLOCK_ENTRIES + bit)
+}
+
+fn hit(db: &Connection, tier: Tier, entry: i64) -> Result<Option<Hit>, Fault> {
+    let found = db
+        .prepare_cached(&format!("SELECT e.person, e.position, a.at {ENTRIES} WHERE e.id = ?1"))?
+        .query_row([entry], |row| {
+            Ok(Hit {
+                tier,
+                added_at: time(row, "at")?,
+                person: id(row, "person")?,
+                position: id(row, "position")?,
+            })
+        })
+        .optional()?;
+    Ok(found)
+}
+
+impl fmt::Display for Hit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}.{}.{}", self.tier as usize, self.added_at.0, self.person, self.position)
+    }
+}
+
+impl FromStr for Hit {
+    type Err = ();
+
+    fn from_str(text: &str) -> Result<Hit, ()> {
+        let mut parts = text.splitn(4, '.');
+        let mut parse = || {
+            Some(Hit {
+                tier: *TIERS.get(parts.next()?.parse::<usize>().ok()?)?,
+                added_at: Time(parts.next()?.parse().ok()?),
+                person: parts.next()?.parse().ok()?,
+                position: parts.next()?.parse().ok()?,
+            })
+        };
+        parse().ok_or(())
+    }
+}

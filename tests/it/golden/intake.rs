@@ -1,0 +1,59 @@
+//! Samples of the commands on application pages and the applications that they receive.
+
+use greenroom_domain::command::Command;
+use greenroom_domain::file::NewFile;
+use greenroom_domain::intake::{
+    ApplicationAnswer, ApplicationPage, ApplicationQuestion, CandidateWithCv, IntakeCommand,
+};
+use greenroom_domain::text_validation::Email;
+use greenroom_domain::time::Time;
+
+use super::id;
+
+/// The number of variants.
+pub(super) const KINDS: usize = 5;
+
+pub(super) fn variant_index(step: &IntakeCommand) -> usize {
+    match step {
+        IntakeCommand::SetPage { .. } => 0,
+        IntakeCommand::BeginUpload { .. } => 1,
+        IntakeCommand::StorePart { .. } => 2,
+        IntakeCommand::Apply { .. } => 3,
+        IntakeCommand::ImportCv { .. } => 4,
+    }
+}
+
+pub(super) fn commands() -> Vec<Command> {
+    let email = Email::parse("email", "amelie@example.org").unwrap();
+    let page = ApplicationPage {
+        enabled: true,
+        location: "Lisbon".into(),
+        questions: vec![ApplicationQuestion { text: "When?".into(), required: true }],
+        privacy_notice: "Write to privacy@example.org.".into(),
+    };
+    let candidate = Box::new(CandidateWithCv {
+        position: id(9),
+        new_id: id(1),
+        email: email.clone(),
+        name: "Amélie Roux".into(),
+        phone: Some("555 0100".into()),
+        source: "Referral".into(),
+        file: NewFile {
+            id: id(7),
+            name: "cv.txt".into(),
+            media_type: "text/plain".into(),
+            bytes: 5,
+            sha256: "ab".repeat(32),
+        },
+        text: "Baker".into(),
+    });
+    let answers = vec![ApplicationAnswer { question: "When?".into(), answer: "In May".into() }];
+    let steps = [
+        IntakeCommand::SetPage { position: id(9), page, base_revision: Some(1) },
+        IntakeCommand::BeginUpload { file: id(7), email, bytes: 5, page: Some(id(9)) },
+        IntakeCommand::StorePart { file: id(7), number: 0, content: "QmFrZXI=".into() },
+        IntakeCommand::Apply { candidate: candidate.clone(), answers, link_issued_at: Time(1_000) },
+        IntakeCommand::ImportCv { candidate },
+    ];
+    steps.map(Command::from).into()
+}

@@ -1,0 +1,50 @@
+//! Application pages, candidates from CV files, and the search in CVs.
+
+mod applying;
+mod search;
+
+use hyper::Method;
+use serde_json::{Value, json};
+
+use super::at;
+use crate::api::{Api, Call, Reply, items, text};
+
+/// A multipart request with these fields and a text file.
+fn form(api: &Api, path: &str, fields: &[(&str, &str)], cv: &str) -> Call {
+    let part = "--edge\r\nContent-Disposition: form-data; name=";
+    let mut body = String::new();
+    for (name, value) in fields {
+        body += &format!("{part}\"{name}\"\r\n\r\n{value}\r\n");
+    }
+    body += &format!("{part}\"file\"; filename=\"cv.txt\"\r\n\r\n{cv}\r\n--edge--\r\n");
+    api.call(Method::POST, path).text("multipart/form-data; boundary=edge", body)
+}
+
+fn import(api: &Api, position: &Value, (name, email): (&str, &str), cv: &str) -> Call {
+    let options = json!({"name": name, "email": email}).to_string();
+    form(api, &at(position, "/cvs"), &[("options", &options)], cv)
+}
+
+async fn set_page(api: &Api, position: &Value, page: Value) -> Reply {
+    api.put(&at(position, "/application-page"), page).await
+}
+
+/// The results of a search, read two at a time, each as its name and its marked snippet.
+async fn found(api: &Api, words: &str) -> Vec<String> {
+    let words: String = words.bytes().map(|byte| format!("%{byte:02X}")).collect();
+    let mut rows = Vec::new();
+    let mut cursor = String::new();
+    loop {
+        let page = api.get(&format!("/api/v1/candidates?limit=2&q={words}{cursor}")).await.ok(200);
+        for item in items(&page) {
+            let mut row = text(&item["display_name"]) + " ";
+            for part in item["snippet"].as_array().unwrap() {
+                let piece = text(&part["text"]);
+                row += &if part["matches"] == true { format!("[{piece}]") } else { piece };
+            }
+            rows.push(row.trim().to_owned());
+        }
+        let Some(next) = page["next"].as_str() else { return rows };
+        cursor = format!("&cursor={next}");
+    }
+}

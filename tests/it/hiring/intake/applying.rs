@@ -1,0 +1,214 @@
+//! A stranger applies through a position's public page.
+
+use greenroom_auth::cluster_secrets::Secrets;
+use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
+use greenroom_domain::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX, LINK_DAYS};
+use greenroom_store::query;
+use rusqlite::Connection;
+use serde_json::{Value, json};
+
+use super::{form, found, import, set_page};
+use crate::api::{Call, Reply, items, text};
+use crate::deadline::until;
+use crate::hiring::candidate_page::page;
+use crate::hiring::leaks::unpacked;
+use crate::hiring::{at, position};
+use crate::http::cv::upload;
+use crate::http::delivery::smtp_server::SmtpServer;
+use crate::node::Node;
+use crate::org::Org;
+use crate::privacy::files_with;
+use crate::scale::seed::edit;
+
+const CONFIRM: &str = "/api/v1/applications/confirm";
+
+/// An organisation with email, rate limits and one position.
+struct Site {
+    org: Org,
+    smtp: SmtpServer,
+    position: Value,
+}
+
+impl Site {
+    async fn new() -> Site {
+        let smtp = SmtpServer::open().await;
+        let settings = [
+            "env",
+            "GREENROOM_MAIL_HOST=127.0.0.1",
+            &format!("GREENROOM_MAIL_PORT={}", smtp.port),
+            "GREENROOM_MAIL_SECURITY=none",
+            "GREENROOM_MAIL_FROM=jobs@example.org",
+        ];
+        let org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+        let position = position(&org.admin, None, &[]).await;
+        Site { org, smtp, position }
+    }
+
+    async fn publish(&self, page: Value) -> Reply {
+        set_page(&self.org.admin.api, &self.position, page).await
+    }
+
+    async fn start(&self, email: &str) -> Reply {
+        let body = json!({"position_id": self.position["id"], "name": "Quxolatl", "email": email});
+        self.org.node.api().post("/api/v1/applications", body).await
+    }
+
+    /// Requests a link, and returns its token.
+    async fn link(&self, email: &str) -> String {
+        self.start(email).await.ok(202);
+        let before = format!("/apply/{}#", text(&self.position["id"]));
+        let emails = self.smtp.emails_to(email);
+        let (_, rest) = emails.iter().rev().find_map(|one| one.split_once(&before)).unwrap();
+        rest.split_whitespace().next().unwrap().to_owned()
+    }
+
+    fn confirm(&self, token: &str, cv: &str) -> Call {
+        form(&self.org.node.api(), CONFIRM, &[("token", token)], cv)
+    }
+
+    /// The newest candidate's stage and the text of their CV.
+    async fn newest(&self) -> [String; 2] {
+        let api = &self.org.admin.api;
+        let row = items(&api.get("/api/v1/candidates").await.ok(200)).remove(0);
+        [text(&row["stage"]), api.get(&page(&text(&row["person_id"]), "/cv")).await.text()]
+    }
+
+    async fn set_status(&self, person: &str, status: Option<&str>) {
+        let body = json!({"people": [person], "status": status});
+        self.org.admin.api.put(&at(&self.position, "/pipeline/status"), body).await.ok(200);
+    }
+
+    /// The same link as it would have been issued too long ago.
+    fn expired(&self, token: &str) -> String {
+        let db = Connection::open(self.org.node.data_dir().join("state.db")).unwrap();
+        let secrets = Secrets::of(&query::cluster::identity(&db).unwrap().unwrap()).unwrap();
+        let mut link = ApplicationLink::open(&secrets, token).unwrap();
+        for n in 0..token.len() {
+            let other = if token[n..].starts_with('A') { "B" } else { "A" };
+            let changed = [&token[..n], other, &token[n + 1..]].concat();
+            assert_eq!(ApplicationLink::open(&secrets, &changed), None);
+            assert_eq!(ApplicationLink::open(&secrets, &token[..n]), None);
+        }
+        link.issued_at = link.issued_at.plus_ms(-LINK_DAYS * 86_400_000);
+        link.token(&secrets)
+    }
+}
+
+#[tokio::test]
+async fn nothing_is_stored_before_the_link_is_used_or_after_erasure() {
+    let site = Site::new().await;
+    let admin = &site.org.admin.api;
+    let stranger = site.org.node.api();
+    let email = "quxolatl@example.org";
+    site.start(email).await.refused(404, "not_found");
+    let questions = json!([{"text": "When?", "required": true}]);
+    let settings = json!({"enabled": true, "questions": questions, "description": "</script>Rye"});
+    let url = site.publish(settings).await.ok(200)["url"].take();
+    let stale = json!({"enabled": false, "base_revision": 0});
+    site.publish(stale).await.refused(409, "conflict.state");
+    let list = stranger.get("/api/v1/openings").await;
+    assert_eq!(list.ok(200)["items"][0]["url"], url);
+    assert_eq!(list.header("access-control-allow-origin"), "*");
+    let html = stranger.get(&format!("/apply/{}", text(&site.position["id"]))).await.text();
+    assert!(html.contains("JobPosting") && !html.contains("</script>Rye"), "{html}");
+
+    let token = site.link(email).await;
+    assert!(!site.smtp.emails_to(email)[0].contains("Quxolatl"), "a stranger's text is not sent");
+    let send = |token: &str, question: &str, cv: &str| {
+        let answers = json!([{"question": question, "answer": "Quxolatl day"}]).to_string();
+        form(&stranger, CONFIRM, &[("token", token), ("answers", &answers)], cv).key("once").send()
+    };
+    let cv = "Quxolatlcv bakes rye.\n".repeat(8_000);
+    site.confirm(&token, &cv).send().await.refused(400, "input.invalid");
+    send(&token, "Why?", &cv).await.refused(400, "input.invalid");
+    send(&token, "When?", " ").await.refused(422, "input.unreadable");
+    send(&site.expired(&token), "When?", &cv).await.refused(404, "not_found");
+    let traces = || files_with(&site.org.node.data_dir(), &["uxolatl".to_owned()]);
+    assert_eq!(traces(), Vec::<String>::new());
+
+    assert_eq!(send(&token, "When?", &cv).await.ok(201)["cv_stored"], true);
+    assert!(send(&token, "When?", &cv).await.is_replayed());
+    assert_eq!(site.newest().await, ["new", cv.as_str()]);
+    let id = text(&admin.get("/api/v1/candidates?q=rye").await.ok(200)["items"][0]["person_id"]);
+    assert_eq!(admin.get(&page(&id, "")).await.ok(200)["details"]["source"], "Application page");
+    let forms = admin.get(&at(&site.position, &format!("/candidates/{id}/forms"))).await.ok(200);
+    assert_eq!(forms["items"][0]["answers"][0]["answer"], "Quxolatl day");
+    until("the receipt", async || (site.smtp.emails_to(email).len() == 2).then_some(())).await;
+
+    import(admin, &site.position, ("Bo", "bo@example.org"), "Rye").send().await.ok(201);
+    site.org.wait_for_backup().await;
+    admin.post("/api/v1/admin/backups", json!({})).await.ok(201);
+    admin.delete(&format!("/api/v1/people/{id}")).await.ok(204);
+    until("no file has the applicant", async || traces().is_empty().then_some(())).await;
+    assert_eq!(found(admin, "rye").await, ["Bo [Rye]"]);
+
+    admin.post(&at(&site.position, "/close"), json!({})).await.ok(200);
+    site.confirm(&token, "Late").send().await.refused(404, "not_found");
+    assert!(items(&stranger.get("/api/v1/openings").await.ok(200)).is_empty());
+}
+
+#[tokio::test]
+async fn applying_changes_no_account_and_only_a_new_link_follows_a_rejection() {
+    let site = Site::new().await;
+    site.publish(json!({"enabled": true})).await.ok(200);
+    let known = site.org.person("interviewer").await;
+    upload(&known.api, "cv.txt", "text/plain", b"Private").send().await.ok(200);
+    let account = known.api.get("/api/v1/me").await.ok(200);
+    let first = site.link(&known.email).await;
+    let twice = || site.confirm(&first, "First").send();
+    let (one, other) = tokio::join!(twice(), twice());
+    assert_eq!(one.ok(201), other.ok(201));
+    assert_eq!(known.api.get("/api/v1/me").await.ok(200), account);
+    assert_eq!(known.api.get("/api/v1/me/cv").await.text(), "Private");
+
+    let apply = async |cv: &str| {
+        let token = site.link(&known.email).await;
+        site.confirm(&token, cv).send().await.ok(201)["cv_stored"].take()
+    };
+    site.set_status(&known.id, None).await;
+    assert_eq!(apply("Second").await, false);
+    assert_eq!(site.newest().await, ["to_schedule", "First"]);
+    site.set_status(&known.id, Some("rejected")).await;
+    twice().await.ok(201);
+    assert_eq!(site.newest().await, ["rejected", "First"]);
+    let admin = &site.org.admin.api;
+    import(admin, &site.position, ("Bo", "bo@example.org"), "Rye").send().await.ok(201);
+    assert_eq!(apply("Third").await, true);
+    assert_eq!(site.newest().await, ["new", "Third"]);
+    assert!(found(admin, "first").await.is_empty());
+
+    site.set_status(&known.id, Some("rejected")).await;
+    let hold = json!({"person_id": known.id, "reason": "A claim"});
+    admin.post("/api/v1/admin/holds", hold).await.ok(201);
+    assert_eq!(apply("Fourth").await, false);
+    assert_eq!(site.newest().await, ["new", "Third"]);
+    let export = unpacked(&known.api.get("/api/v1/me/export").await);
+    assert_eq!(export["application-forms.json"].matches("Quxolatl").count(), 3);
+}
+
+#[tokio::test]
+async fn every_address_gets_the_same_response_and_floods_are_limited() {
+    let mut site = Site::new().await;
+    site.publish(json!({"enabled": true})).await.ok(200);
+    let known = site.start(&site.org.admin.email).await.ok(202);
+    assert_eq!(site.start("gone@example.org").await.ok(202), known);
+    let tokens = [site.link("one@example.org").await, site.link("two@example.org").await];
+    for n in 4..60 {
+        assert_eq!(site.start(&format!("victim+{n}@example.org")).await.ok(202), known);
+    }
+    assert_eq!(site.smtp.emails_to("victim+").len(), 5);
+    site.start("next@example.org").await.refused(429, "rate.limited");
+
+    let use_budget = |days_ago: i64| {
+        move |db: &Connection| {
+            let sql = "UPDATE application_page SET day = unixepoch() / 86400 - ?1, day_bytes = ?2";
+            let used = (DAILY_BYTES_MAX - CV_BYTES_COUNTED_MIN) as i64;
+            db.execute(sql, [days_ago, used + days_ago]).unwrap();
+        }
+    };
+    edit(&mut site.org, use_budget(0));
+    site.confirm(&tokens[0], "Fits").send().await.ok(201);
+    site.confirm(&tokens[1], "Too much").send().await.refused(429, "rate.limited");
+    edit(&mut site.org, use_budget(1));
+    site.confirm(&tokens[1], "A day later").send().await.ok(201);
+}

@@ -1,0 +1,110 @@
+//! Candidates from CV files, and the list that searches them.
+
+use std::time::{Duration, Instant};
+
+use serde_json::json;
+
+use super::{form, found, import};
+use crate::api::{items, text};
+use crate::hiring::candidate_page::{enter, page};
+use crate::hiring::{at, position};
+use crate::org::Org;
+use crate::scale::seed::{edit, organisation};
+
+const CVS: [(&str, &str); 4] = [
+    ("Mark O’Neil", "Go and C++, chef d'équipe"),
+    ("Łucja Nowak", "Łucja Nowak\nJava at Mark & Co"),
+    ("Yui Sato", "JavaScript, marketing\n東京大学"),
+    ("Bo Berg", "Government, C#"),
+];
+
+#[tokio::test]
+async fn search_finds_names_then_words_then_prefixes_in_visible_cvs() {
+    let org = Org::start().await;
+    let admin = &org.admin.api;
+    let open = position(&org.admin, None, &[]).await;
+    let mut ids = Vec::new();
+    for (n, (name, cv)) in CVS.into_iter().enumerate() {
+        let email = format!("p{n}@example.org");
+        let add = || import(admin, &open, (name, &email), cv).key(&email).send();
+        ids.push(text(&add().await.ok(201)["person_id"]));
+        assert!(add().await.is_replayed());
+    }
+    let again = import(admin, &open, ("Other", "p0@example.org"), "Other").send().await.ok(201);
+    assert_eq!(again, json!({"person_id": ids[0], "was_candidate": true, "cv_stored": false}));
+    let preview = form(admin, &at(&open, "/cvs/preview"), &[], "Other").send().await.ok(200);
+    assert_eq!(preview["text"], "Other");
+    for (words, expected) in [
+        ("", "Bo Berg|Yui Sato|Łucja Nowak|Mark O’Neil"),
+        ("mark", "Mark O’Neil|Łucja Nowak Java at [Mark] & Co|Yui Sato JavaScript, [marketing]"),
+        ("JAVA lucja", "Łucja Nowak [Java] at Mark & Co"),
+        ("go c++ equipe oneil", "Mark O’Neil [Go] and [C++], chef [d'équipe]"),
+        ("c#", "Bo Berg Government, [C#]"),
+        ("東京", "Yui Sato [東京]大学"),
+        ("p3@example.org", "Bo Berg"),
+        ("go berg", ""),
+        ("other", ""),
+        ("\"%*", ""),
+    ] {
+        assert_eq!(found(admin, words).await.join("|"), expected, "{words}");
+    }
+
+    let manager = org.person("manager").await;
+    let secret = json!({"title": "Head baker", "restricted": true});
+    let secret = admin.post("/api/v1/positions", secret).await.ok(201);
+    let hidden = ("Bo Berg", "p3@example.org");
+    import(&manager.api, &secret, hidden, "Rye").send().await.refused(404, "not_found");
+    import(admin, &secret, hidden, "Sourdough").send().await.ok(201);
+    assert_eq!(found(admin, "sourdough").await, ["Bo Berg [Sourdough]"]);
+    assert!(found(&manager.api, "sourdough").await.is_empty());
+    assert_eq!(found(&manager.api, "berg").await, ["Bo Berg"]);
+    enter(&org.admin, &open, "", &manager.email).await;
+    assert!(found(&manager.api, "").await.is_empty(), "an applicant sees no rivals");
+
+    admin.delete(&page(&ids[1], "/cv")).await.ok(204);
+    let rename = json!({"display_name": "Yui Ito"});
+    admin.patch(&format!("/api/v1/people/{}", ids[2]), rename).await.ok(200);
+    assert_eq!(found(admin, "java").await, ["Yui Ito [JavaScript], marketing"]);
+    assert!(found(admin, "sato").await.is_empty());
+}
+
+/// An organisation with this many candidates. Their CVs share most words, and five have a rare one.
+async fn with_candidates(count: usize) -> Org {
+    let mut org = organisation(&[]).await;
+    let id = text(&position(&org.admin, None, &[]).await["id"]);
+    let rows = format!(
+        "CREATE TEMP TABLE seed AS
+         WITH RECURSIVE s (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s WHERE n < {count})
+         SELECT n, printf('019a0b1c-2d3e-7f40-8a5b-%012x', n) AS id FROM s;
+         INSERT INTO person (id, email, display_name, role, created_at)
+         SELECT id, n || '@example.org', 'Person ' || n, 'candidate', n FROM seed;
+         INSERT INTO applicant (position, person, at) SELECT '{id}', id, n FROM seed;
+         INSERT INTO file
+         SELECT id, id, 'application_cv', 'cv.txt', 'text/plain', 1, '', n FROM seed;
+         INSERT INTO candidate_cv (person, scope, file, by, at, text)
+         SELECT id, '{id}', id, id, n, 'Baker, ' || iif(n % 2, 'nights', 'days')
+             || iif(n % ({count} / 5), '', ', rare') FROM seed;
+         DELETE FROM pipeline_stale;"
+    );
+    edit(&mut org, |db| db.execute_batch(&rows).unwrap());
+    // The next command indexes them, as after an upgrade.
+    position(&org.admin, None, &[]).await;
+    org
+}
+
+#[tokio::test]
+async fn ten_times_the_candidates_take_at_most_twice_the_time() {
+    let orgs = [with_candidates(2_000).await, with_candidates(20_000).await];
+    let rare = [20, 16, 12, 8, 4].map(|n| format!("Person {n}000 Baker, days, [rare]"));
+    assert_eq!(found(&orgs[1].admin.api, "rare").await, rare);
+    for (words, count) in [("", 50), ("bak", 50), ("baker+rare", 5), ("absent", 0)] {
+        let mut fastest = [Duration::MAX; 2];
+        for n in (0..2).cycle().take(40) {
+            let start = Instant::now();
+            let reply = orgs[n].admin.api.get(&format!("/api/v1/candidates?q={words}")).await;
+            fastest[n] = fastest[n].min(start.elapsed());
+            assert_eq!(items(&reply.ok(200)).len(), count, "{words}");
+        }
+        assert!(fastest[1] <= fastest[0] * 2, "{words}: {fastest:?}");
+    }
+}
