@@ -137,7 +137,7 @@ async function once(
   throw new ApiError(await problemOf(response), `${init.method} ${path}`);
 }
 
-async function problemOf(response: Response): Promise<Problem> {
+export async function problemOf(response: Response): Promise<Problem> {
   const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
   const after = Number(response.headers.get('Retry-After'));
   const full: Problem = {
@@ -169,7 +169,7 @@ function settled(error: ApiError, path: string): ApiError {
   return error;
 }
 
-function cookie(name: string): string | undefined {
+export function cookie(name: string): string | undefined {
   const pair = document.cookie.split('; ').find((entry) => entry.startsWith(`${name}=`));
   return pair ? decodeURIComponent(pair.slice(name.length + 1)) : undefined;
 }
