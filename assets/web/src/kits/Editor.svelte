@@ -187,7 +187,8 @@
       position: sticky;
       inset-block-start: 0;
       z-index: 5;
-      margin: calc(-1 * var(--s2));
+      margin: calc(-1 * var(--s2)) calc(-1 * var(--s2)) 0;
+      border-block-end: 1px solid var(--line);
       padding: var(--s2);
       background: var(--paper);
     }

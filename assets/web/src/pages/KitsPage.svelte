@@ -8,6 +8,7 @@
   import ImportKit from '../kits/ImportKit.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import { queryParam, setQueryParam } from '../router.svelte.ts';
+  import { iconOf } from '../start/kitIcons.ts';
   import { access } from '../strings/access.ts';
   import { kits as s } from '../strings/kits.ts';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
@@ -48,10 +49,11 @@
       <h2 class="eyebrow">{label}</h2>
       <Table {label} columns={s.list.columns} {rows}>
         {#snippet cells(kit)}
+          {@const Icon = iconOf(kit.id)}
           <th scope="row">
             <div class="row name">
-              <a href="/kits/{kit.id}">{kit.title}</a>
-              {#if kit.role !== kit.title}<span class="soft">{kit.role}</span>{/if}
+              <a href="/kits/{kit.id}"><Icon />{kit.title}</a>
+              {#if !kit.built_in && kit.role !== kit.title}<span class="soft">{kit.role}</span>{/if}
               {#if kit.practice && !kit.built_in}<Badge tone="info">{s.list.practice}</Badge>{/if}
             </div>
           </th>
@@ -131,6 +133,10 @@
   }
   .name {
     row-gap: 0;
+  }
+  a > :global(svg) {
+    margin-inline-end: var(--s3);
+    color: var(--accent);
   }
   .name .soft {
     font-weight: 400;

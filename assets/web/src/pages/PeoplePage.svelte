@@ -25,7 +25,7 @@
   const FILTERS = { staff: { staff: 'true' }, candidates: { staff: 'false' }, everyone: {} };
   const options = GROUPS.map((value) => ({ value, label: s.groups[value] }));
   const isForPractice = session.me?.purpose === 'practice';
-  const welcome = queryParam('welcome') !== null;
+  let welcome = $derived(queryParam('welcome') !== null);
 
   // They follow the address, because the command palette links here while the page is open.
   let search = $derived(queryParam('q') ?? '');
@@ -72,24 +72,27 @@
     {#if !greets}<Button variant="primary" onclick={onadd}><Plus />{s.add}</Button>{/if}
   </PageHead>
   <ServerNotices />
-  {#if greets}<GettingStarted {onadd} />{/if}
-  <div class="row" role="search">
-    <SearchField bind:this={searchField} label={searchText.people} bind:value={typed} {onsearch} />
-    <Segmented label={s.group} {options} bind:value={() => group, choose} />
-    <p class="small soft" role="status">
-      {#if search && people.value}
-        {(people.value.next ? searchText.morePeople : searchText.count)(rows.length)}
+  {#if greets}
+    <GettingStarted {onadd} />
+  {:else}
+    <div class="row" role="search">
+      <SearchField bind:this={searchField} label={searchText.people} bind:value={typed} {onsearch} />
+      <Segmented label={s.group} {options} bind:value={() => group, choose} />
+      <p class="small soft" role="status">
+        {#if search && people.value}
+          {(people.value.next ? searchText.morePeople : searchText.count)(rows.length)}
+        {/if}
+      </p>
+    </div>
+    <Loaded resource={people}>
+      {#if rows.length > 0}
+        <PeopleTable {rows} {onchange} onopen={(opened) => (dialog = opened)} />
+        <ShowMore list={people} />
+      {:else}
+        <p class="soft">{search ? s.noMatch : s.noCandidates}</p>
       {/if}
-    </p>
-  </div>
-  <Loaded resource={people}>
-    {#if rows.length > 0}
-      <PeopleTable {rows} {onchange} onopen={(opened) => (dialog = opened)} />
-      <ShowMore list={people} />
-    {:else}
-      <p class="soft">{search ? s.noMatch : s.noCandidates}</p>
-    {/if}
-  </Loaded>
+    </Loaded>
+  {/if}
 </div>
 
 <PeopleDialogs bind:dialog {onchange} {onerase} />

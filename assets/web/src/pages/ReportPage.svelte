@@ -49,6 +49,7 @@
   let startProblem = $state('');
   let isOwn = $derived(interview === null || interview.owner === session.me?.id);
   let isReviewed = $derived(report !== null && hasReview(report));
+  let canShare = $derived(report !== null && report.kind !== 'live');
   let title = $derived(name ? reportText.report.titleOf(name) : reportText.report.title);
 
   $effect(() => (isReviewed ? untrack(() => loader.watch(() => reviewApi.own(id))) : undefined));
@@ -59,7 +60,7 @@
       () => alive,
     );
     const forget = register([
-      { id: 'share', label: t.keys.share, keys: ['s'], run: () => report && (sharing = true) },
+      { id: 'share', label: t.keys.share, keys: ['s'], run: () => canShare && (sharing = true) },
     ]);
     return () => {
       alive = false;
@@ -113,7 +114,9 @@
     {...report ? { about: review ? subtitle(review) : date(report.finished_at) } : {}}
   >
     {#if report}
-      <button class="button" type="button" onclick={() => (sharing = true)}>{reportText.report.share}</button>
+      {#if canShare}
+        <button class="button" type="button" onclick={() => (sharing = true)}>{reportText.report.share}</button>
+      {/if}
       <Menu>
         {#snippet label()}{reportText.report.download}{/snippet}
         {#snippet children(close)}
@@ -157,7 +160,7 @@
     {/if}
     <Feedback interview={id} />
   {:else if closed}
-    <Lazy load={() => import('../debrief/Waiting.svelte')}>
+    <Lazy load={() => import('../debrief/BlindScorecards.svelte')}>
       {#snippet children(Waiting)}
         {#if closed}<Waiting interview={id} cards={closed} onopened={opened} />{/if}
       {/snippet}

@@ -16,6 +16,21 @@
   let open = $state(false);
   let root = $state<HTMLElement>();
   let button = $state<HTMLButtonElement>();
+  let panel = $state<HTMLElement>();
+
+  // Keeps the list in the window: it moves sideways, and opens upwards near the bottom.
+  $effect(() => {
+    if (!open || !panel || !button) return;
+    const MARGIN_PX = 8;
+    const { style } = panel;
+    const list = panel.getBoundingClientRect();
+    const above = button.getBoundingClientRect().top - MARGIN_PX;
+    const ceiling = panel.closest('dialog')?.getBoundingClientRect().top ?? 0;
+    const flips = list.bottom > window.innerHeight && above - list.height > ceiling;
+    const x = Math.max(0, MARGIN_PX - list.left);
+    style.translate = `${x}px ${flips ? above - list.bottom : 0}px`;
+    return () => (style.translate = '');
+  });
 
   function close(): void {
     open = false;
@@ -48,7 +63,9 @@
     {@render label()}
     {#if !trigger}<ChevronDown />{/if}
   </button>
-  <div class="panel {opens}" id="menu-{uid}" hidden={!open}>{@render children(close)}</div>
+  <div class="panel {opens}" id="menu-{uid}" hidden={!open} bind:this={panel}>
+    {@render children(close)}
+  </div>
 </div>
 
 <style>

@@ -21,8 +21,8 @@
     level?: 3 | 4;
     // What a language model read in it; it takes back what it contradicts.
     reading?: Reading | null;
-    // Leaves out all advice, which a practice has in its feedback. Otherwise one thing to do next
-    // is shown first.
+    // Leaves out all advice, which a practice has in its feedback. Without it there is no score,
+    // as in a live interview.
     scoresOnly?: boolean;
   }
   let {
@@ -37,8 +37,6 @@
   const uid = $props.id();
   // A list longer than this would hide the answer below it; the marks in the text show all.
   const EVIDENCE_MAX = 12;
-  // The report speaks of a weak answer from as many points below an ordinary one.
-  const NOTABLE = 10;
 
   let names = $derived(
     analysis
@@ -55,17 +53,6 @@
   );
   let signal = $derived(analysis?.signals[chosen]);
   let evidence = $derived(signal?.evidence ?? []);
-  let hints = $derived(
-    (analysis?.hints ?? []).filter((hint) => !reading?.taken_back.includes(hint.code)),
-  );
-  // Where there is too little to say, that comes first.
-  let first = $derived(analysis?.score !== null ? hints[0] : undefined);
-  // Where there is no hint and the score is low all the same: what cost most.
-  let costly = $derived.by(() => {
-    if (!analysis || (analysis.score ?? 0) > (analysis.baseline ?? 0) - NOTABLE) return undefined;
-    const lost = analysis.drivers.filter((one) => one.points < 0 && advice(one.signal));
-    return lost.sort((a, b) => a.points - b.points)[0]?.signal ?? '';
-  });
   let label = $derived(reading?.answered ?? analysis?.answered.label ?? null);
   const tone = { clear: 'good', partial: 'warn', declined: '' } as const;
 
@@ -190,29 +177,6 @@
     {/if}
   </div>
 
-  {#if !scoresOnly && hints.length > (first ? 1 : 0)}
-    <div class="stack tight">
-      {@render heading(t.analysis.hints)}
-      <ul class="hints">
-        {#each hints as hint, i (i)}
-          {#if hint !== first}
-            <li>
-              <span>{hint.text}</span>
-              {#if hint.from !== undefined}
-                <button
-                  class="button quiet no-print"
-                  type="button"
-                  onclick={() => show(hint.from ?? 0)}
-                >
-                  {t.analysis.toWords}<span class="hidden-text">: {hint.text}</span>
-                </button>
-              {/if}
-            </li>
-          {/if}
-        {/each}
-      </ul>
-    </div>
-  {/if}
   {#if !scoresOnly && analysis.conflicts.length > 0}
     <div class="stack tight">
       {@render heading(reportText.report.conflicts)}
@@ -226,29 +190,8 @@
     <p class="soft">{t.analysis.pending}</p>
     <AnswerText {id} {text} sentences={[]} marks={[]} />
   {:else}
-    {@render verdict(analysis)}
-    {#if scoresOnly}
-      {@render whole(analysis)}
-    {:else}
-      {#if analysis.score !== null}
-        <div class="next" data-next>
-          {@render heading(t.analysis.first)}
-          {#if first}
-            <p class="lead">{first.text}</p>
-            {#if first.from !== undefined && first.to !== undefined}
-              <blockquote>“{slice(text, first.from, first.to)}”</blockquote>
-            {/if}
-          {:else if costly}
-            <p class="lead">{advice(costly)}</p>
-            <p class="small soft">{t.analysis.costly(signalName(costly))}</p>
-          {:else}
-            <p class="lead">{costly === '' ? t.analysis.weaker : t.analysis.nothing}</p>
-          {/if}
-        </div>
-      {/if}
-      {#if reading}<Careful {reading} />{/if}
-      {@render whole(analysis)}
-    {/if}
+    {#if scoresOnly}{@render verdict(analysis)}{:else if reading}<Careful {reading} />{/if}
+    {@render whole(analysis)}
   {/if}
 </div>
 
@@ -282,22 +225,6 @@
   .lead {
     font-size: var(--lead);
   }
-  .next {
-    display: flex;
-    flex-direction: column;
-    gap: var(--s2);
-    padding: var(--s4) var(--s5);
-    border-inline-start: 4px solid var(--accent);
-    border-radius: var(--round);
-    background: var(--accent-soft);
-  }
-  blockquote {
-    margin: 0;
-    color: var(--ink-soft);
-  }
-  details > .analysis {
-    padding-block-start: var(--s4);
-  }
   .columns {
     display: grid;
     gap: var(--s6);
@@ -321,31 +248,6 @@
     padding: 0.75rem 1rem;
     border-radius: var(--round);
     background: var(--sunken);
-  }
-  .hints {
-    display: flex;
-    flex-direction: column;
-    gap: 0.125rem;
-  }
-  .hints li {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0 var(--s3);
-    padding-inline-start: 1.25rem;
-    position: relative;
-  }
-  .hints li::before {
-    content: '→';
-    position: absolute;
-    inset-block-start: 0;
-    inset-inline-start: 0;
-    color: var(--accent);
-  }
-  .hints .button {
-    padding-inline: 0.5rem;
-    color: var(--accent);
-    font-size: var(--small);
   }
   @container (min-width: 52rem) {
     .columns {

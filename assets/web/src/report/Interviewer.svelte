@@ -9,6 +9,7 @@
   import { staffText } from '../strings/staff.ts';
   import { rating as s } from '../strings/rating.ts';
   import { t } from '../strings.ts';
+  import Disclosure from '../ui/Disclosure.svelte';
   import Section from '../ui/Section.svelte';
 
   let { interview }: { interview: string } = $props();
@@ -62,10 +63,11 @@
         )}
       </p>
       {#if side.kit.missed.length > 0}
-        <p class="small soft">{staffText.interviewer.missed}</p>
-        <ul>
-          {#each side.kit.missed as question (question.question_id)}<li>{question.text}</li>{/each}
-        </ul>
+        <Disclosure title={staffText.interviewer.missed}>
+          <ul class="bullets">
+            {#each side.kit.missed as question (question.question_id)}<li>{question.text}</li>{/each}
+          </ul>
+        </Disclosure>
       {/if}
     {/if}
     {#if side.unlawful.length > 0}

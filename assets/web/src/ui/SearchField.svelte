@@ -56,4 +56,12 @@
   input {
     padding-inline-start: 2.125rem;
   }
+  @media (max-width: 30rem) {
+    :global(.row) > div {
+      flex-grow: 1;
+    }
+    :global(.stack) > div {
+      width: 100%;
+    }
+  }
 </style>

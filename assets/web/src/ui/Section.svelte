@@ -31,7 +31,7 @@
   section {
     display: flex;
     flex-wrap: wrap;
-    align-items: flex-start;
+    align-items: baseline;
     gap: var(--s3) var(--s7);
     padding-block: var(--s5) var(--s1);
     border-block-start: 1px solid var(--line);
@@ -55,11 +55,9 @@
   .content {
     flex: 1 1 22rem;
     min-width: 0;
-    max-width: 40rem;
   }
   .wide > :is(.heading, .content) {
     flex-basis: 100%;
-    max-width: 100%;
   }
   @media (max-width: 44rem) {
     .heading {
