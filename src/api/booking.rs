@@ -1,0 +1,7 @@
+//! Self-scheduling: staff send booking links, and candidates choose their time.
+
+pub(super) mod links;
+pub(super) mod offer;
+pub(super) mod page;
+pub(super) mod requests;
+pub(super) mod reserve;

@@ -1,0 +1,191 @@
+//! What a booking link shows its candidate. Opening it changes nothing.
+
+use axum::Json;
+use axum::extract::State;
+use greenroom_auth::cluster_secrets::TokenPurpose;
+use greenroom_domain::appointment::is_link;
+use greenroom_domain::booking::BookingState;
+use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::{App, SharedApp};
+use greenroom_services::availability;
+use greenroom_services::email_content::organisation;
+use greenroom_services::guest_links::{self, LinkAudience};
+use greenroom_services::notify::templates;
+use greenroom_store::Fault;
+use greenroom_store::query::booking::slots::SlotFinder;
+use greenroom_store::query::booking::{ActiveLink, BookingLink};
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// The part of a booking link after `#`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookingTokenBody {
+    token: String,
+}
+
+/// A booking link, as its candidate sees it.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BookingPageResponse {
+    state: BookingState,
+    organisation: String,
+    /// The length of the interview, with any extra time. 0 if the link has ended.
+    minutes: u32,
+    /// The start times that can be booked, or moved to, in order.
+    slots: Vec<Time>,
+    /// Null if the link has ended.
+    #[schema(required)]
+    details: Option<BookingDetails>,
+}
+
+/// What an active booking link is for.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BookingDetails {
+    position: String,
+    round: String,
+    /// The length without extra time.
+    round_minutes: u32,
+    /// A room or an address; a meeting link only once a time is booked.
+    #[schema(required)]
+    place: Option<String>,
+    adjustments: Adjustments,
+    /// The candidate's note, while their request for other times is open.
+    #[schema(required)]
+    times_request: Option<String>,
+    #[schema(required)]
+    interview: Option<BookedInterviewResponse>,
+    /// Whether invitations are emailed.
+    sends_email: bool,
+}
+
+/// The interview of a booking link.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BookedInterviewResponse {
+    id: InterviewId,
+    starts_at: Time,
+    /// The interviewers' names.
+    interviewers: Vec<String>,
+    /// The path of the page where the candidate joins.
+    join_path: String,
+    /// An iCalendar file.
+    calendar: String,
+    can_reschedule: bool,
+    /// Whether staff have offered new times since it was scheduled.
+    has_new_offer: bool,
+    /// Whether extra time that was requested later does not fit.
+    overruns: bool,
+}
+
+/// The link of a token.
+pub(super) async fn open(app: &SharedApp, token: &str) -> Result<BookingLink, ApiError> {
+    let absent = || Refusal::not_found("booking link");
+    let (id, generation) =
+        app.secrets.open_link(TokenPurpose::Booking, token).ok_or_else(absent)?;
+    let link = app.replica.read(move |db| query::booking::by_id(db, id)).await?;
+    Ok(link.filter(|link| link.generation == generation).ok_or_else(absent)?)
+}
+
+/// Fetches the calendars that a link depends on, if they are older than this.
+pub(super) async fn refresh_calendars(
+    app: &SharedApp,
+    active: &ActiveLink,
+    max_age_ms: i64,
+) -> Result<(), Fault> {
+    let offer = active.offer();
+    if offer.times.is_empty() {
+        availability::refresh_stale(app, &offer.interviewers, max_age_ms).await?;
+    }
+    Ok(())
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    request: WriteRequest<BookingTokenBody>,
+) -> Result<Json<BookingPageResponse>, ApiError> {
+    let link = open(&app, &request.body.token).await?;
+    let (active, link) = app.replica.read(move |db| Ok((link.if_active(db)?, link))).await?;
+    if let Some(active) = &active {
+        refresh_calendars(&app, active, availability::BEFORE_SLOTS_MS).await?;
+    }
+    let shared = app.clone();
+    let read = move |db: &Connection| match active {
+        Some(active) => active_page(db, &shared, &base_url.0, active),
+        None => Ok(BookingPageResponse {
+            state: link.final_state(db)?,
+            organisation: organisation(db)?,
+            minutes: 0,
+            slots: Vec::new(),
+            details: None,
+        }),
+    };
+    Ok(Json(app.replica.read(read).await?))
+}
+
+fn active_page(
+    db: &Connection,
+    app: &App,
+    base_url: &str,
+    active: ActiveLink,
+) -> Result<BookingPageResponse, Fault> {
+    let now = app.replica.now();
+    let can_choose = active.booked.is_none() || active.movable(now).is_ok();
+    let position = query::position::by_id(db, active.link.position)?;
+    let (state, place) = match &active.booked {
+        Some((_, appointment)) => (BookingState::Booked, appointment.place.clone()),
+        None => (BookingState::Open, active.offer().place.filter(|place| !is_link(place))),
+    };
+    Ok(BookingPageResponse {
+        state,
+        organisation: organisation(db)?,
+        minutes: active.minutes(),
+        slots: if can_choose { SlotFinder::of_link(db, &active, now)?.slots() } else { Vec::new() },
+        details: Some(BookingDetails {
+            interview: interview(db, app, base_url, &active, can_choose)?,
+            position: position.map(|stored| stored.position.title).unwrap_or_default(),
+            round: active.round.title,
+            round_minutes: active.round.minutes,
+            place,
+            adjustments: active.adjustments,
+            times_request: active.link.times_request,
+            sends_email: app.post.sends_mail(),
+        }),
+    })
+}
+
+fn interview(
+    db: &Connection,
+    app: &App,
+    base_url: &str,
+    active: &ActiveLink,
+    can_reschedule: bool,
+) -> Result<Option<BookedInterviewResponse>, Fault> {
+    let link = &active.link;
+    let Some(id) = link.interview else { return Ok(None) };
+    let Some(data) = templates::invitation_data_for(db, id)? else { return Ok(None) };
+    let generation = query::guest_session::link_generation(db, id, link.person)?;
+    let candidate = data.people.iter().find(|(person, _)| person.id == link.person);
+    // Staff can copy a booking link, so it must not lead to a link that sets a password.
+    let guest_link = candidate.and_then(|(person, part)| {
+        guest_links::link(app, (id, generation), (person, *part), LinkAudience::Staff)
+    });
+    let panel = data.people.iter().filter(|(_, part)| *part == MemberRole::Interviewer);
+    Ok(Some(BookedInterviewResponse {
+        id,
+        starts_at: data.stored.appointment.starts_at,
+        interviewers: panel.map(|(person, _)| person.display_name.clone()).collect(),
+        join_path: guest_link.map_or_else(|| format!("/rooms/{id}"), |path| format!("/{path}")),
+        calendar: data.calendar(app, base_url, link.person),
+        can_reschedule,
+        has_new_offer: !link.is_used,
+        overruns: active.overruns(db)?,
+    }))
+}

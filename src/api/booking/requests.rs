@@ -1,0 +1,67 @@
+//! Handlers with which a candidate asks for other times or adjustments, or withdraws.
+
+use axum::extract::State;
+use greenroom_domain::booking::BookingCommand;
+use greenroom_domain::candidate_requests::Adjustments;
+use greenroom_domain::limit;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::text_validation::optional_prose;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::NoContent;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use serde::Deserialize;
+use utoipa::ToSchema;
+
+use super::page::open;
+
+/// A candidate's message to the hiring team.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookingNoteBody {
+    token: String,
+    #[serde(default)]
+    note: String,
+}
+
+/// The adjustments that a candidate needs in all their interviews for the position.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookingAdjustmentsBody {
+    token: String,
+    adjustments: Adjustments,
+}
+
+pub(crate) async fn other_times(
+    State(app): State<SharedApp>,
+    write: WriteRequest<BookingNoteBody>,
+) -> Result<NoContent, ApiError> {
+    let link = open(&app, &write.body.token).await?;
+    let note = optional_prose("note", write.body.note.trim(), limit::REASON_BYTES_MAX)?;
+    let step = BookingCommand::RequestTimes { link: link.id, note };
+    let write = write.of(&app, link.person)?;
+    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+}
+
+pub(crate) async fn withdraw(
+    State(app): State<SharedApp>,
+    write: WriteRequest<BookingNoteBody>,
+) -> Result<NoContent, ApiError> {
+    let link = open(&app, &write.body.token).await?;
+    let note = optional_prose("note", write.body.note.trim(), limit::REASON_BYTES_MAX)?;
+    let step = BookingCommand::Withdraw { link: link.id, note };
+    let write = write.of(&app, link.person)?;
+    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+}
+
+pub(crate) async fn adjust(
+    State(app): State<SharedApp>,
+    write: WriteRequest<BookingAdjustmentsBody>,
+) -> Result<NoContent, ApiError> {
+    let link = open(&app, &write.body.token).await?;
+    let adjustments = write.body.adjustments.clone();
+    adjustments.check().map_err(Refusal::fields)?;
+    let step = BookingCommand::Adjust { link: link.id, adjustments };
+    let write = write.of(&app, link.person)?;
+    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+}

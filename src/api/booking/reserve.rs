@@ -1,0 +1,143 @@
+//! Handlers with which a candidate books or moves their interview. They check hours and calendars;
+//! the state machine checks other interviews again, in log order.
+
+use axum::Json;
+use axum::extract::State;
+use greenroom_cluster::fresh;
+use greenroom_domain::appointment::Appointment;
+use greenroom_domain::booking::{BookingCommand, ChosenSlot, InterviewDraft, not_free};
+use greenroom_domain::command::{Command, CommandOutcome};
+use greenroom_domain::id::InterviewId;
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use greenroom_export::icalendar::is_zone;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::{Created, Reply};
+use greenroom_http::write::{WriteOutcome, WriteRequest};
+use greenroom_services::app::SharedApp;
+use greenroom_services::availability;
+use greenroom_services::notify::reminders;
+use greenroom_store::query;
+use greenroom_store::query::booking::ActiveLink;
+use greenroom_store::query::booking::slots::SlotFinder;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::page::{open, refresh_calendars};
+use crate::hiring::scheduling::new_interview;
+use crate::interviews::room_commands::unexpected_outcome;
+
+/// The time that a candidate chooses.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BookingBody {
+    token: String,
+    starts_at: Time,
+    /// The IANA name of the zone for the candidate's emails. Defaults to an interviewer's.
+    time_zone: Option<String>,
+}
+
+/// The interview that was booked or moved.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BookingResponse {
+    interview_id: InterviewId,
+}
+
+pub(crate) async fn book(
+    State(app): State<SharedApp>,
+    write: WriteRequest<BookingBody>,
+) -> Result<Created<BookingResponse>, ApiError> {
+    let stored = open(&app, &write.body.token).await?;
+    let write = write.of(&app, stored.person)?;
+    let link = stored.id;
+    let command = async || {
+        let active = app.replica.read(move |db| query::booking::active(db, link)).await??;
+        active.check_unbooked()?;
+        let slot = choose(&app, &active, &write.body).await?;
+        let draft = Box::new(draft(&app, &active, &slot).await?);
+        Ok(BookingCommand::Book { link, slot, draft }.into())
+    };
+    respond(&write.run(&app, command).await?)
+}
+
+pub(crate) async fn reschedule(
+    State(app): State<SharedApp>,
+    write: WriteRequest<BookingBody>,
+) -> Result<Reply<BookingResponse>, ApiError> {
+    let stored = open(&app, &write.body.token).await?;
+    let write = write.of(&app, stored.person)?;
+    let link = stored.id;
+    let command = async || {
+        let active = app.replica.read(move |db| query::booking::active(db, link)).await??;
+        active.movable(app.replica.now())?;
+        let slot = choose(&app, &active, &write.body).await?;
+        Ok(BookingCommand::Reschedule { link, slot }.into())
+    };
+    respond(&write.run(&app, command).await?)
+}
+
+fn respond<const STATUS: u16>(
+    done: &WriteOutcome,
+) -> Result<Reply<BookingResponse, STATUS>, ApiError> {
+    let CommandOutcome::Interview { interview } = done.outcome else {
+        return Err(unexpected_outcome());
+    };
+    Ok(done.reply(Json(BookingResponse { interview_id: interview })))
+}
+
+async fn choose(
+    app: &SharedApp,
+    active: &ActiveLink,
+    body: &BookingBody,
+) -> Result<ChosenSlot, ApiError> {
+    if body.time_zone.as_deref().is_some_and(|zone| !is_zone(zone)) {
+        let detail = "is not a known time zone; choose another, such as Europe/Berlin";
+        return Err(Refusal::field("time_zone", detail).into());
+    }
+    refresh_calendars(app, active, availability::BEFORE_BOOKING_MS).await?;
+    reminders::sync_email_setting(app).await?;
+    let now = app.replica.now();
+    let link = active.clone();
+    let finder = app.replica.read(move |db| SlotFinder::of_link(db, &link, now)).await?;
+    let eligible = finder.eligible(body.starts_at);
+    if eligible.is_empty() {
+        return Err(not_free().into());
+    }
+    let current = active.booked.as_ref().map(|(_, appointment)| appointment.time_zone.as_str());
+    let time_zone = body.time_zone.as_deref().or(current).or(finder.time_zone());
+    Ok(ChosenSlot {
+        offer_sent_at: active.link.sent_at,
+        starts_at: body.starts_at,
+        minutes: active.minutes(),
+        time_zone: time_zone.unwrap_or("Etc/UTC").to_owned(),
+        eligible,
+    })
+}
+
+/// The interview, as scheduling by hand would create it.
+async fn draft(
+    app: &SharedApp,
+    active: &ActiveLink,
+    slot: &ChosenSlot,
+) -> Result<InterviewDraft, ApiError> {
+    let position = active.link.position;
+    let stored = app.replica.read(move |db| query::position::by_id(db, position)).await?;
+    let stored = stored.ok_or_else(|| Refusal::not_found("position"))?;
+    let round = &active.round;
+    let appointment = Appointment {
+        interview: InterviewId(fresh()),
+        starts_at: slot.starts_at,
+        minutes: slot.minutes,
+        time_zone: slot.time_zone.clone(),
+        place: None,
+        position: Some(position),
+        round: Some(round.id.clone()),
+    };
+    let kit = stored.kit_for_interview(&round.id);
+    let title = &stored.position.title;
+    let (_, create) = new_interview(app, stored.owner, title, round, kit, &appointment);
+    let Command::CreateInterview { plan, questions, kit, .. } = create else {
+        return Err(unexpected_outcome());
+    };
+    Ok(InterviewDraft { plan: *plan, questions, kit: kit.map(|kit| *kit) })
+}
