@@ -7,7 +7,7 @@ use axum::Json;
 use axum::extract::State;
 use axum::http::Uri;
 use greenroom_clients::diagnosis::{self, SIGN_ON_ADVICE, TRANSCRIPTION_ADVICE};
-use greenroom_clients::notifications::{mail_advice, webhook_advice};
+use greenroom_clients::notifications::webhook_advice;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_services::app::{App, SharedApp};
@@ -62,7 +62,7 @@ pub(crate) async fn list(
     let stalled = app.replica.read(query::outbox::stalled).await?;
     let stalled = |hook: Option<&str>| {
         let target = stalled.iter().find(|target| target.hook.as_deref() == hook)?;
-        Some((summary(target), advice(target)))
+        Some((summary(target), advice(&app, target)))
     };
     let mut services = Vec::new();
     let mut add = |kind, name: Option<&str>, url: &str, failure: Option<(String, &'static str)>| {
@@ -105,7 +105,7 @@ pub(crate) async fn notices(app: &App) -> Result<Vec<ProxyNotice>, ApiError> {
     let stalled = app.replica.read(query::outbox::stalled).await?;
     let (mail, hooks): (Vec<_>, Vec<_>) = stalled.iter().partition(|target| target.hook.is_none());
     let notice = |(code, targets): (&'static str, Vec<&StalledTarget>)| {
-        let fix = format!("{} Then retry on the Integrations page.", advice(targets.first()?));
+        let fix = format!("{} Then retry on the Integrations page.", advice(app, targets.first()?));
         let what = targets.into_iter().map(summary).collect::<Vec<_>>().join(" ");
         Some(ProxyNotice { code, what, fix })
     };
@@ -125,10 +125,10 @@ fn summary(StalledTarget { hook, count, error }: &StalledTarget) -> String {
     format!("{queued} still queued: {}.", error.trim_end_matches('.'))
 }
 
-fn advice(target: &StalledTarget) -> &'static str {
+fn advice(app: &App, target: &StalledTarget) -> &'static str {
     match target.hook {
         Some(_) => webhook_advice(&target.error),
-        None => mail_advice(&target.error),
+        None => app.post.mail_advice(&target.error),
     }
 }
 

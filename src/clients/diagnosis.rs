@@ -10,7 +10,7 @@ use tokio::time::timeout;
 
 use super::http::{OutboundRequest, RequestLimits, TrustRoots, exchange};
 use super::llm::{LlmClient, LlmError};
-use super::notifications::{Notifier, OutgoingEmail, WebhookPayload, mail_advice, webhook_advice};
+use super::notifications::{Notifier, OutgoingEmail, WebhookPayload, webhook_advice};
 use super::oidc;
 
 /// What a passed test showed, or why it failed.
@@ -57,19 +57,21 @@ pub async fn sign_on(provider: &OidcSettings, limit: Duration) -> TestResult {
 
 /// Signs in to the mail server and names the sender, without sending an email.
 pub async fn mail(notifier: &Notifier, limit: Duration) -> TestResult {
-    with_timeout(limit, notifier.check_mail_server()).await.map_err(mail_failure)?;
+    with_timeout(limit, notifier.check_mail_server())
+        .await
+        .map_err(|why| mail_failure(notifier, why))?;
     Ok("the mail server accepts this client and the sender address".to_owned())
 }
 
 /// Sends an email. Some servers refuse a sender only after the body.
 pub async fn email(notifier: &Notifier, email: &OutgoingEmail<'_>, limit: Duration) -> TestResult {
     let sent = async { notifier.send(email).await.map_err(|error| error.why) };
-    with_timeout(limit, sent).await.map_err(mail_failure)?;
+    with_timeout(limit, sent).await.map_err(|why| mail_failure(notifier, why))?;
     Ok("the mail server accepted a test email to you; check that it arrives".to_owned())
 }
 
-fn mail_failure(why: String) -> TestFailure {
-    let fix = mail_advice(&why);
+fn mail_failure(notifier: &Notifier, why: String) -> TestFailure {
+    let fix = notifier.mail_advice(&why);
     TestFailure::new(why, fix)
 }
 

@@ -8,11 +8,13 @@ mod smtp;
 mod subject;
 mod webhook;
 
+use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};
 use std::time::Duration;
 
 pub use email::OutgoingEmail;
 use greenroom_config::mail::MailServer;
 use greenroom_config::webhook::Webhook;
+use greenroom_domain::mail::MailSettings;
 use smtp::SmtpClient;
 pub use smtp::advice as mail_advice;
 pub use webhook::WebhookPayload;
@@ -23,7 +25,17 @@ pub use webhook::advice as webhook_advice;
 #[derive(Default)]
 pub struct Notifier {
     hooks: Vec<WebhookSender>,
-    server: Option<SmtpClient>,
+    /// The mail server from the settings file or the environment, which wins.
+    server: Option<Arc<SmtpClient>>,
+    stored: RwLock<Option<StoredServer>>,
+    /// Keeps an older read of the stored settings from being installed last.
+    reloading: tokio::sync::Mutex<()>,
+}
+
+/// The mail server that an admin set up in the browser.
+struct StoredServer {
+    settings: MailSettings,
+    client: Arc<SmtpClient>,
 }
 
 /// Why a delivery failed.
@@ -60,7 +72,60 @@ impl Notifier {
     /// Loads the configured secrets and certificates, without contacting any server.
     pub fn open(server: &MailServer, webhooks: &[Webhook]) -> Result<Notifier, String> {
         let hooks = webhooks.iter().map(WebhookSender::open).collect::<Result<_, _>>()?;
-        Ok(Notifier { hooks, server: SmtpClient::open(server)? })
+        let server = SmtpClient::open(server)?.map(Arc::new);
+        Ok(Notifier { hooks, server, ..Notifier::default() })
+    }
+
+    /// A notifier with only this mail server, for testing settings before they are saved.
+    pub fn for_settings(settings: &MailSettings) -> Result<Notifier, String> {
+        let notifier = Notifier::default();
+        notifier.install(Some(settings.clone()))?;
+        Ok(notifier)
+    }
+
+    /// Switches to the stored mail server that `read` returns, unless the operator configured one.
+    pub async fn reload(
+        &self,
+        read: impl Future<Output = Result<Option<MailSettings>, String>>,
+    ) -> Result<(), String> {
+        if self.has_operator_server() {
+            return Ok(());
+        }
+        let _reloading = self.reloading.lock().await;
+        self.install(read.await?)
+    }
+
+    fn install(&self, settings: Option<MailSettings>) -> Result<(), String> {
+        if self.stored().as_ref().map(|stored| &stored.settings) == settings.as_ref() {
+            return Ok(());
+        }
+        let client = settings.as_ref().map(SmtpClient::from_stored).transpose()?.map(Arc::new);
+        *self.stored.write().unwrap_or_else(PoisonError::into_inner) =
+            settings.zip(client).map(|(settings, client)| StoredServer { settings, client });
+        Ok(())
+    }
+
+    fn stored(&self) -> RwLockReadGuard<'_, Option<StoredServer>> {
+        self.stored.read().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn client(&self) -> Option<Arc<SmtpClient>> {
+        self.server.clone().or_else(|| self.stored().as_ref().map(|stored| stored.client.clone()))
+    }
+
+    /// Whether the settings file or the environment names a mail server.
+    pub fn has_operator_server(&self) -> bool {
+        self.server.is_some()
+    }
+
+    /// The URL at which an admin set up the mail server in use.
+    pub fn stored_base_url(&self) -> Option<String> {
+        self.stored().as_ref().map(|stored| stored.settings.base_url.clone())
+    }
+
+    /// What an admin can do about an error from the mail server, wherever that was set up.
+    pub fn mail_advice(&self, error: &str) -> &'static str {
+        if self.has_operator_server() { mail_advice(error) } else { smtp::form_advice(error) }
     }
 
     /// The names of the webhooks subscribed to an event.
@@ -81,22 +146,27 @@ impl Notifier {
 
     /// The host and port of the mail server.
     pub fn mail_server(&self) -> Option<String> {
-        self.server.as_ref().map(SmtpClient::address)
+        self.client().map(|client| client.address())
     }
 
     /// The address that emails come from, if a mail server is configured.
+    pub fn sender_address(&self) -> Option<String> {
+        self.client().map(|client| client.from.to_string())
+    }
+
+    /// The same, but only from the settings file or the environment.
     pub fn sender(&self) -> Option<&str> {
         self.server.as_ref().map(|server| server.from.as_ref())
     }
 
     /// Whether a mail server is configured.
     pub fn sends_mail(&self) -> bool {
-        self.server.is_some()
+        self.client().is_some()
     }
 
     /// Whether neither email nor webhooks are configured.
     pub fn has_no_targets(&self) -> bool {
-        self.hooks.is_empty() && self.server.is_none()
+        self.hooks.is_empty() && !self.sends_mail()
     }
 
     /// Sends an event to a webhook.
@@ -114,7 +184,7 @@ impl Notifier {
     /// Tests the mail server's connection, login and sender address, without sending an email.
     /// Fails if none is configured.
     pub async fn check_mail_server(&self) -> Result<(), String> {
-        match &self.server {
+        match self.client() {
             Some(server) => server.check().await.map_err(|error| error.why),
             None => Err("no mail server is configured".to_owned()),
         }
@@ -122,7 +192,7 @@ impl Notifier {
 
     /// Sends an email.
     pub async fn send(&self, email: &OutgoingEmail<'_>) -> Result<(), DeliveryError> {
-        match &self.server {
+        match self.client() {
             Some(server) => server.send(email).await,
             None => Err(DeliveryError::permanent("the mail server is no longer configured")),
         }
@@ -175,6 +245,7 @@ mod tests {
             reply_to: None,
             subject: "",
             text: "",
+            html: "",
             calendar: "",
         };
         let error = notifier.send(&email).await.unwrap_err();

@@ -9,6 +9,7 @@ use greenroom_auth::cluster_secrets::{LinkClaims, TokenPurpose};
 use greenroom_auth::password::check_strength;
 use greenroom_domain::command::{ApplicationCommand, Command, CommandOutcome};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
 use greenroom_domain::person::{BY_INTERVIEW, Person};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::APPLICATIONS;
@@ -108,7 +109,8 @@ pub(crate) async fn show(
         resolve_link(&app, &request.body.token).await?;
     let identity = app.replica.read(query::cluster::identity).await?;
     let expires_at = match &guest_interview {
-        None => person.invite_expires_at,
+        // The link in an interview's email can outlast the invitation.
+        None => person.invite_expires_at.filter(|end| *end > app.replica.now()),
         Some((interview, _)) => {
             Some(guest_session::valid_until(&app, person.id, *interview).await?)
         }
@@ -155,6 +157,12 @@ fn parse_token(app: &App, token: &str) -> Option<(LinkClaims, LinkAudience)> {
     let open = |purpose, audience| Some((app.secrets.open_link_into(purpose, token)?, audience));
     open(TokenPurpose::Invite, LinkAudience::Staff)
         .or_else(|| open(TokenPurpose::PrivateInvite, LinkAudience::Private))
+        .or_else(|| {
+            // Its interview limits how long it works, and not the session.
+            let ((id, generation, _), audience) =
+                open(TokenPurpose::MemberInvite, LinkAudience::Private)?;
+            Some(((id, generation, None), audience))
+        })
 }
 
 async fn accept_command(
@@ -192,7 +200,14 @@ async fn accept_command(
     let name = display_name.as_deref().unwrap_or(&person.display_name);
     check_strength(password, person.email.as_str(), &[name])?;
     let password_hash = app.passwords.hash(password.clone()).await?;
+    let now = app.replica.now();
+    let has_expired = guest_interview.is_none() && !person.is_invited(now);
     let person = person.id;
+    if has_expired {
+        let expires_at = now.plus_ms(limit::INVITE_SECONDS * 1_000);
+        write.staged.before(Command::RenewInvite { person, expires_at });
+    }
+    let generation = generation + u32::from(has_expired);
     Ok(Command::AcceptInvite { person, generation, display_name, password_hash, session })
 }
 
@@ -206,10 +221,25 @@ async fn resolve_link(app: &App, token: &str) -> Result<LinkGrant, ApiError> {
         return resolve_guest_link(app, person, (interview, generation), audience).await;
     }
     let is_valid = person.invite_generation == generation && !person.disabled;
-    if !is_valid || !person.is_invited(app.replica.now()) {
+    let is_timely = person.is_invited(app.replica.now()) || is_expected(app, token).await?;
+    if !is_valid || !is_timely {
         return Err(invalid_link().into());
     }
     Ok(LinkGrant { person, generation, guest_interview: None, joins: true, sets_password: true })
+}
+
+/// Whether this is the link from an interview's email, and its holder is still a member. It works
+/// until a week after the interview, when the scorecard is long due.
+async fn is_expected(app: &App, token: &str) -> Result<bool, ApiError> {
+    let claims = app.secrets.open_link_into(TokenPurpose::MemberInvite, token);
+    let Some((id, _, Some(interview))) = claims else { return Ok(false) };
+    let read = move |db: &query::Connection| {
+        let planned = query::appointment::of(db, interview)?.map(|item| item.appointment.ends_at());
+        let membership = query::person::visit(db, PersonId(id), interview)?;
+        Ok(membership.and_then(|(_, ended)| ended.or(planned)))
+    };
+    let end = app.replica.read(read).await?;
+    Ok(end.is_some_and(|end| end.plus_ms(limit::INVITE_SECONDS * 1_000) > app.replica.now()))
 }
 
 async fn resolve_guest_link(

@@ -19,7 +19,8 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_services::notify::templates::{has_address, organisation};
+use greenroom_services::email_content::organisation;
+use greenroom_services::notify::templates::has_address;
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::decision_email;
 use greenroom_store::query::{self, Connection};
@@ -129,7 +130,7 @@ pub(crate) async fn send(
     let queue = async || {
         if !app.post.sends_mail() {
             let detail = "no mail server is configured; send the text from your own email app, or \
-                 ask an admin to set mail.host";
+                 ask an admin to set up email on the Integrations page or with mail.host";
             return Err(Refusal::conflict(detail).into());
         }
         Ok(ScheduleCommand::EmailCandidates { position: position.id, emails }.into())

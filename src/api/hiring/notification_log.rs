@@ -2,7 +2,7 @@
 
 use axum::Json;
 use axum::extract::{Query, State};
-use greenroom_clients::notifications::{mail_advice, webhook_advice};
+use greenroom_clients::notifications::webhook_advice;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::{InterviewId, PersonId};
@@ -127,6 +127,7 @@ pub(crate) async fn log(
     let paging = Paging::of(params.limit.or(Some(limit::PAGE_ITEMS_MAX)), params.cursor);
     let (page_size, before) = (paging.limit()?, paging.cursor()?);
     let unsent = params.unsent.as_deref() == Some("true");
+    let shared = app.clone();
     let read = move |db: &query::Connection| {
         // Rows that are left out must not shorten a page. The table's size is bounded.
         let (mut log, mut before) = (Vec::new(), before);
@@ -142,7 +143,7 @@ pub(crate) async fn log(
             }
         }
         let next = (log.len() > page_size).then(|| log[page_size - 1].id);
-        let items = log.into_iter().take(page_size).map(|delivery| describe(db, delivery));
+        let items = log.into_iter().take(page_size).map(|delivery| describe(db, &shared, delivery));
         Ok((items.collect::<Result<Vec<_>, Fault>>()?, next))
     };
     let (items, next) = app.replica.read(read).await?;
@@ -151,7 +152,11 @@ pub(crate) async fn log(
     Ok(Json(DeliveryListResponse { items, next, on }))
 }
 
-fn describe(db: &query::Connection, delivery: StoredDelivery) -> Result<DeliveryResponse, Fault> {
+fn describe(
+    db: &query::Connection,
+    app: &App,
+    delivery: StoredDelivery,
+) -> Result<DeliveryResponse, Fault> {
     let state = match (delivery.again_at, &delivery.error) {
         (Some(_), _) => DeliveryStatus::Waiting,
         (None, None) => DeliveryStatus::Sent,
@@ -160,7 +165,9 @@ fn describe(db: &query::Connection, delivery: StoredDelivery) -> Result<Delivery
     let (interview_title, person_name) = query::outbox::labels(db, delivery.id)?;
     let fix = match (&delivery.hook, &delivery.error) {
         (Some(_), Some(error)) => Some(webhook_advice(error)),
-        (None, Some(error)) if state == DeliveryStatus::Waiting => Some(mail_advice(error)),
+        (None, Some(error)) if state == DeliveryStatus::Waiting => {
+            Some(app.post.mail_advice(error))
+        }
         _ => None,
     };
     Ok(DeliveryResponse {

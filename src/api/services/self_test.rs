@@ -7,13 +7,14 @@ use std::time::Duration;
 use axum::Json;
 use axum::extract::State;
 use greenroom_clients::diagnosis::{self, TestResult};
-use greenroom_clients::notifications::{OutgoingEmail, WebhookPayload};
+use greenroom_clients::notifications::{Notifier, OutgoingEmail, WebhookPayload};
 use greenroom_cluster::fresh;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
+use greenroom_services::email_content::{EmailContent, base_url};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -53,13 +54,20 @@ pub(crate) async fn run(
     let body = &write.body;
     let recipient = body.send_email.then(|| write.caller.person()).transpose()?;
     let result = test(&app, body, recipient).await;
-    Ok(Json(match result.ok_or_else(|| Refusal::not_found("configured service"))? {
-        Ok(what) => ServiceTestResponse { ok: true, what, fix: None },
-        Err(failure) => {
-            tracing::warn!(service = ?body.kind, why = failure.what, "a service test failed");
-            ServiceTestResponse { ok: false, what: failure.what, fix: Some(failure.fix) }
+    let result = result.ok_or_else(|| Refusal::not_found("configured service"))?;
+    Ok(Json(ServiceTestResponse::of(body.kind, result)))
+}
+
+impl ServiceTestResponse {
+    pub(crate) fn of(service: ServiceKind, result: TestResult) -> ServiceTestResponse {
+        match result {
+            Ok(what) => ServiceTestResponse { ok: true, what, fix: None },
+            Err(failure) => {
+                tracing::warn!(?service, why = failure.what, "a service test failed");
+                ServiceTestResponse { ok: false, what: failure.what, fix: Some(failure.fix) }
+            }
         }
-    }))
+    }
 }
 
 /// Returns `None` if the service is not configured.
@@ -72,7 +80,7 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
         }
         ServiceKind::Mail if !app.post.sends_mail() => return None,
         ServiceKind::Mail => match recipient {
-            Some(person) => diagnosis::email(&app.post, &test_email(person), TEST_TIMEOUT).await,
+            Some(person) => send_test_email(&app.post, person, &base_url(app)).await,
             None => diagnosis::mail(&app.post, TEST_TIMEOUT).await,
         },
         ServiceKind::Llm => diagnosis::llm(app.chat.as_ref()?, TEST_TIMEOUT).await,
@@ -89,14 +97,25 @@ async fn test(app: &App, body: &ServiceTestBody, recipient: Option<&Person>) -> 
     })
 }
 
-fn test_email(to: &Person) -> OutgoingEmail<'_> {
-    OutgoingEmail {
+/// Sends an email whose button shows whether the links in emails work.
+pub(crate) async fn send_test_email(
+    notifier: &Notifier,
+    to: &Person,
+    base_url: &str,
+) -> TestResult {
+    let body = "Greenroom can send email. You requested this test on the Integrations page.";
+    let content = EmailContent::new("Test email from Greenroom", body)
+        .button("Open Greenroom", format!("{base_url}/services"))
+        .note(format!("Candidates must be able to reach {base_url} to use their links."));
+    let email = OutgoingEmail {
         id: fresh(),
         by: "Greenroom",
         to: (&to.display_name, to.email.as_str()),
         reply_to: None,
-        subject: "Test email from Greenroom",
-        text: "You requested this email on the Integrations page. Greenroom can send email.\n",
+        subject: &content.subject,
+        text: &content.text(),
+        html: &content.html("Greenroom"),
         calendar: "",
-    }
+    };
+    diagnosis::email(notifier, &email, TEST_TIMEOUT).await
 }

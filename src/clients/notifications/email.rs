@@ -24,6 +24,8 @@ pub struct OutgoingEmail<'a> {
     pub subject: &'a str,
     /// The plain-text body.
     pub text: &'a str,
+    /// The HTML body; empty for an email without one.
+    pub html: &'a str,
     /// The calendar file; empty for an email without one.
     pub calendar: &'a str,
 }
@@ -58,10 +60,17 @@ pub(super) fn message(
     if let Some(reply_to) = reply_to.filter(|reply_to| reply_to.email.user().is_ascii()) {
         builder = builder.reply_to(reply_to);
     }
-    if outgoing.calendar.is_empty() {
+    if outgoing.calendar.is_empty() && outgoing.html.is_empty() {
         return builder.singlepart(text_part).map_err(|error| build_error(&error));
     }
-    let parts = MultiPart::alternative().singlepart(text_part).singlepart(calendar);
+    let mut parts = MultiPart::alternative().singlepart(text_part);
+    if !outgoing.html.is_empty() {
+        parts = parts.singlepart(SinglePart::html(lines(outgoing.html)));
+    }
+    // Outlook shows an invitation only if the calendar file is the last alternative.
+    if !outgoing.calendar.is_empty() {
+        parts = parts.singlepart(calendar);
+    }
     builder.multipart(parts).map_err(|error| build_error(&error))
 }
 

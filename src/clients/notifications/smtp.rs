@@ -12,6 +12,7 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_config::mail::{MailSecurity, MailServer};
+use greenroom_domain::mail::{MailEncryption, MailSettings};
 use greenroom_domain::{error_excerpt, limit};
 use lettre::address::Address;
 use lettre::message::Message;
@@ -23,6 +24,7 @@ use lettre::transport::smtp::client::{
 use lettre::transport::smtp::commands::{Auth, Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 pub use refusal::advice;
+pub(super) use refusal::form_advice;
 use tokio::time::timeout;
 
 use super::email::{OutgoingEmail, message};
@@ -67,6 +69,27 @@ impl SmtpClient {
         let (host, security) = (host.clone(), settings.security);
         let port = settings.port.unwrap_or(security.usual_port());
         Ok(Some(SmtpClient { host, port, security, tls, username, login, from }))
+    }
+
+    /// The client for settings from the browser. It trusts the system's CAs.
+    pub(super) fn from_stored(settings: &MailSettings) -> Result<SmtpClient, String> {
+        let server = MailServer {
+            host: Some(settings.host.clone()),
+            port: Some(settings.port),
+            security: match settings.security {
+                MailEncryption::StartTls => MailSecurity::StartTls,
+                MailEncryption::Tls => MailSecurity::Tls,
+                MailEncryption::None => MailSecurity::None,
+            },
+            from: Some(settings.from.clone()),
+            ..MailServer::default()
+        };
+        let mut client = SmtpClient::open(&server)?.expect("invariant: host and from are set");
+        if let Some(login) = settings.login.clone() {
+            client.username = login.username;
+            client.login = Login::Password(login.password);
+        }
+        Ok(client)
     }
 
     /// The server's host and port.

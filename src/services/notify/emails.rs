@@ -2,19 +2,26 @@
 //!
 //! **Invariant:** a placeholder address never appears in a header.
 
+mod accounts;
+
+pub use accounts::is_link_valid;
 use greenroom_clients::notifications::{DeliveryError, OutgoingEmail};
 use greenroom_cluster::fresh;
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::appointment::invitation::EmailKind;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::interview::{InterviewState, MemberRole};
-use greenroom_domain::person::Person;
+use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_domain::person::{Person, Role};
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::{StoredDelivery, decision_email, invitation};
 use greenroom_store::query::{self, Connection};
 
-use super::templates::{self, InvitationData, Purpose, has_address, invitation_data_for, notices};
+use super::templates::{
+    InvitationData, Purpose, has_address, invitation_data_for, notices, reachable,
+};
 use crate::app::{App, SharedApp};
+use crate::email_content::{EmailContent, EmailContext, base_url, organisation, titles};
 use crate::guest_links::LinkAudience;
 
 /// An email that is ready to send.
@@ -22,8 +29,7 @@ pub struct PreparedEmail {
     organisation: String,
     to: Person,
     reply_to: Option<Person>,
-    subject: String,
-    text: String,
+    content: EmailContent,
     /// Empty if it has no calendar file.
     calendar: String,
 }
@@ -61,10 +67,13 @@ fn render(
     let position = query::position_access::position_of(db, delivery.interview)?;
     let is_hidden = query::position_access::role(db, to.id, position)? == PositionRole::Applicant
         && query::position_access::hides_interview(db, delivery.interview, to.id)?;
-    match EmailKind::parse(&delivery.event).unwrap_or(EmailKind::Invitation) {
+    let Some(kind) = EmailKind::parse(&delivery.event) else {
+        return if is_hidden { Ok(Err(CONFLICT)) } else { other(db, app, to, delivery) };
+    };
+    match kind {
         EmailKind::Decision => decision(db, to, delivery),
         EmailKind::Cancellation => cancellation(db, app, to, delivery, is_hidden),
-        _ if is_hidden => Ok(Err("this person has a conflict of interest in the position")),
+        _ if is_hidden => Ok(Err(CONFLICT)),
         EmailKind::ScorecardReminder => scorecard_reminder(db, app, to, delivery),
         EmailKind::InterviewReminder => upcoming(db, app, to, delivery, Purpose::Reminder),
         EmailKind::Invitation | EmailKind::Update => {
@@ -78,6 +87,49 @@ fn render(
     }
 }
 
+/// Renders an email that is not about an appointment, by the prefix of its event.
+fn other(
+    db: &Connection,
+    app: &App,
+    to: Person,
+    delivery: &StoredDelivery,
+) -> Result<Rendered, Fault> {
+    let Some(logged) = query::mail::by_id(db, delivery.id)? else {
+        return Ok(Err("the subject of this email was deleted"));
+    };
+    let queued = logged.email.clone();
+    let reply_to = reachable(db, queued.by)?.filter(|person| person.id != to.id);
+    let candidate = queued.candidate.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let values = TemplateValues {
+        name: to.display_name.clone(),
+        sender: reply_to.as_ref().map(|person| person.display_name.clone()).unwrap_or_default(),
+        candidate: candidate.map(|person| person.display_name).unwrap_or_default(),
+        ..titles(db, queued.position, queued.round.as_deref())?
+    };
+    let context = EmailContext { queued, to, values };
+    let rendered = match delivery.event.split('.').next().unwrap_or_default() {
+        "account" | "password" => accounts::render(db, app, &logged, &context)?,
+        "application" => Ok(receipt(db, app, &context)?),
+        "booking" => super::booking_link::render(db, app, &context)?,
+        "task" => crate::tasks::email::render(db, app, &context)?,
+        _ => Err("this version of Greenroom does not know this kind of email"),
+    };
+    Ok(match rendered {
+        Ok(content) => Ok(plain(db, context.to, reply_to, content)?),
+        Err(why) => Err(why),
+    })
+}
+
+fn receipt(db: &Connection, app: &App, email: &EmailContext) -> Result<EmailContent, Fault> {
+    let receipt =
+        EmailContent::from_template(db, EmailTemplate::ApplicationReceipt, &email.values)?;
+    Ok(match email.queued.position {
+        Some(id) => receipt.button("View the position", format!("{}/apply/{id}", base_url(app))),
+        None => receipt,
+    })
+}
+
+const CONFLICT: &str = "this person has a conflict of interest in the position";
 const REPLACED: &str = "replaced by a newer email";
 const TOO_LATE: &str = "the interview time passed before the email could be sent";
 
@@ -111,10 +163,6 @@ fn was_invited(history: &[StoredDelivery]) -> bool {
     false
 }
 
-fn base_url(app: &App) -> &str {
-    app.public_url.as_ref().unwrap_or(&app.own_url)
-}
-
 fn upcoming(
     db: &Connection,
     app: &App,
@@ -134,23 +182,40 @@ fn upcoming(
     if data.is_past(now) || (purpose == Purpose::Reminder && has_begun) {
         return Ok(Err(TOO_LATE));
     }
-    Ok(to_member(app, &data, to, purpose))
+    to_member(db, app, &data, to, purpose)
 }
 
-fn to_member(app: &App, data: &InvitationData, to: Person, purpose: Purpose) -> Rendered {
-    let email = data.email(app, base_url(app), (to.id, LinkAudience::Private), purpose);
-    let email = email.ok_or("this person is no longer in the interview")?;
-    Ok(PreparedEmail {
-        organisation: data.organisation.clone(),
-        reply_to: data.host().filter(|host| host.id != to.id).cloned(),
-        subject: email.subject,
-        text: email.text,
-        calendar: match purpose {
-            Purpose::Reminder => String::new(),
-            Purpose::Invitation | Purpose::Update => data.calendar(app, base_url(app), to.id),
-        },
-        to,
-    })
+fn to_member(
+    db: &Connection,
+    app: &App,
+    data: &InvitationData,
+    to: Person,
+    purpose: Purpose,
+) -> Result<Rendered, Fault> {
+    let base_url = base_url(app);
+    let email = data.email(app, &base_url, (to.id, LinkAudience::Private), purpose);
+    let Some((mut content, has_guest_link)) = email else {
+        return Ok(Err("this person is no longer in the interview"));
+    };
+    // These links are added here, so that the text that staff can copy never has them.
+    let interview = data.room.plan.id;
+    if !data.is_cancelled() {
+        if !to.joined && !has_guest_link {
+            content = accounts::for_invited_member(db, app, (interview, &to), content)?;
+        }
+        if let Some(path) = crate::booking::path_for_interview(db, app, interview, to.id)? {
+            content = content.link("Reschedule or withdraw", format!("{base_url}/{path}"));
+        }
+    }
+    // A reply quotes the email, and with it any link to an account that has more rights.
+    let is_privileged = !to.joined && matches!(to.role, Role::Admin | Role::Manager);
+    let contact = data.contact().filter(|contact| !is_privileged || contact.role == Role::Admin);
+    let reply_to = contact.filter(|contact| contact.id != to.id).cloned();
+    let calendar = match purpose {
+        Purpose::Reminder => String::new(),
+        Purpose::Invitation | Purpose::Update => data.calendar(app, &base_url, to.id),
+    };
+    Ok(Ok(PreparedEmail { calendar, ..plain(db, to, reply_to, content)? }))
 }
 
 fn cancellation(
@@ -166,25 +231,24 @@ fn cancellation(
     let (now, data) = (app.replica.now(), invitation_data_for(db, delivery.interview)?);
     let is_member = |data: &&InvitationData| data.room.part(to.id).is_some() && !is_hidden;
     if let Some(data) = data.as_ref().filter(|data| data.is_cancelled()).filter(is_member) {
-        return Ok(if data.is_past(now) {
-            Err(TOO_LATE)
-        } else {
-            to_member(app, data, to, Purpose::Update)
-        });
+        if data.is_past(now) {
+            return Ok(Err(TOO_LATE));
+        }
+        return to_member(db, app, data, to, Purpose::Update);
     }
     // The person was removed, or the interview erased. Only what they were told is left.
     let sent = invitation::of(db, delivery.interview)?.remove(&to.id);
     let Some(sent) = sent.filter(|sent| sent.is_cancelled() && sent.is_timely(now)) else {
         return Ok(Err(TOO_LATE));
     };
-    let organisation = templates::organisation(db)?;
+    let organisation = organisation(db)?;
     let still_scheduled = data.as_ref().is_some_and(|data| !data.is_cancelled());
-    let organiser = (organisation.as_str(), app.post.sender().unwrap_or_default());
-    let (email, calendar) =
+    let sender = app.post.sender_address().unwrap_or_default();
+    let organiser = (organisation.as_str(), sender.as_str());
+    let (content, calendar) =
         notices::cancellation_notice(delivery.interview, (&to, &sent), organiser, still_scheduled);
-    let reply_to = data.as_ref().and_then(InvitationData::host).cloned();
-    let (subject, text) = (email.subject, email.text);
-    Ok(Ok(PreparedEmail { organisation, to, reply_to, subject, text, calendar }))
+    let reply_to = data.as_ref().and_then(InvitationData::contact).cloned();
+    Ok(Ok(PreparedEmail { organisation, to, reply_to, content, calendar }))
 }
 
 fn scorecard_reminder(
@@ -199,16 +263,15 @@ fn scorecard_reminder(
     }
     let url = format!("{}/scorecards/{interview}", base_url(app));
     let email = notices::overdue_scorecard(&to, &query::interview::named(db, interview)?, &url);
-    Ok(Ok(plain(db, to, None, (email.subject, email.text))?))
+    let round = invitation_data_for(db, interview)?.map(|data| data.round).unwrap_or_default();
+    Ok(Ok(plain(db, to, None, email.detail("Round", round))?))
 }
 
 fn decision(db: &Connection, to: Person, delivery: &StoredDelivery) -> Result<Rendered, Fault> {
     let Some(email) = decision_email::by_id(db, delivery.id)? else {
         return Ok(Err("the text of this email was deleted"));
     };
-    let author = email.by.map(|by| query::person::by_id(db, by)).transpose()?.flatten();
-    let reply_to = author.filter(|author| !author.disabled && has_address(author));
-    Ok(Ok(plain(db, to, reply_to, (email.subject, email.text))?))
+    Ok(Ok(plain(db, to, reachable(db, email.by)?, EmailContent::new(email.subject, email.text))?))
 }
 
 /// An email without a calendar file.
@@ -216,10 +279,10 @@ fn plain(
     db: &Connection,
     to: Person,
     reply_to: Option<Person>,
-    (subject, text): (String, String),
+    content: EmailContent,
 ) -> Result<PreparedEmail, Fault> {
-    let organisation = templates::organisation(db)?;
-    Ok(PreparedEmail { organisation, to, reply_to, subject, text, calendar: String::new() })
+    let organisation = organisation(db)?;
+    Ok(PreparedEmail { organisation, to, reply_to, content, calendar: String::new() })
 }
 
 /// The cancellations for a candidate who is about to be erased. Their address cannot be kept in the
@@ -228,12 +291,12 @@ pub async fn before_erasure(
     app: &SharedApp,
     person: PersonId,
 ) -> Result<Vec<PreparedEmail>, Fault> {
-    let Some(sender) = app.post.sender().map(str::to_owned) else { return Ok(Vec::new()) };
+    let Some(sender) = app.post.sender_address() else { return Ok(Vec::new()) };
     let now = app.replica.now();
     let read = move |db: &Connection| {
         let to = query::person::by_id(db, person)?.filter(|to| !to.disabled && has_address(to));
         let Some(to) = to else { return Ok(Vec::new()) };
-        let organisation = templates::organisation(db)?;
+        let organisation = organisation(db)?;
         let mut emails = Vec::new();
         for (stored, _, part) in query::appointment::ahead(db, person, now, query::ALL)? {
             let interview = stored.appointment.interview;
@@ -241,9 +304,9 @@ pub async fn before_erasure(
             let sent = sent.filter(|_| part == MemberRole::Candidate);
             let Some(sent) = sent.and_then(|sent| sent.cancellation(now)) else { continue };
             let organiser = (organisation.as_str(), sender.as_str());
-            let (email, calendar) =
+            let (content, calendar) =
                 notices::cancellation_notice(interview, (&to, &sent), organiser, false);
-            let email = plain(db, to.clone(), None, (email.subject, email.text))?;
+            let email = plain(db, to.clone(), None, content)?;
             emails.push(PreparedEmail { calendar, ..email });
         }
         Ok(emails)
@@ -263,18 +326,47 @@ pub fn send_once(app: &SharedApp, emails: Vec<PreparedEmail>) {
     });
 }
 
+/// Makes one attempt to send an email to a name and address, and stores nothing.
+pub async fn send_now(
+    app: &App,
+    to: (&str, &str),
+    content: EmailContent,
+) -> Result<Result<(), DeliveryError>, Fault> {
+    let organisation = app.replica.read(organisation).await?;
+    let email = OutgoingEmail {
+        id: fresh(),
+        by: &organisation,
+        to,
+        reply_to: None,
+        subject: &content.subject,
+        text: &content.text(),
+        html: &content.html(&organisation),
+        calendar: "",
+    };
+    Ok(app.post.send(&email).await)
+}
+
 impl PreparedEmail {
     async fn send(&self, app: &App, id: uuid::Uuid) -> Result<(), DeliveryError> {
         fn mailbox(person: &Person) -> (&str, &str) {
             (&person.display_name, person.email.as_str())
         }
+        let reply_to = self.reply_to.as_ref().map(mailbox);
+        let html = match (reply_to, self.content.clone()) {
+            (Some(reply_to), content) => content.or_reply_to(reply_to),
+            (None, content) if content.button.is_none() && self.to.joined => {
+                content.button("Open Greenroom", base_url(app))
+            }
+            (None, content) => content,
+        };
         let email = OutgoingEmail {
             id,
             by: &self.organisation,
             to: mailbox(&self.to),
-            reply_to: self.reply_to.as_ref().map(mailbox),
-            subject: &self.subject,
-            text: &self.text,
+            reply_to,
+            subject: &self.content.subject,
+            text: &self.content.text(),
+            html: &html.html(&self.organisation),
             calendar: &self.calendar,
         };
         app.post.send(&email).await

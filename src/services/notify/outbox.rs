@@ -47,9 +47,6 @@ struct TargetGuard {
 
 /// Sends due deliveries until shutdown: on becoming leader, then every two seconds.
 pub async fn run(app: SharedApp) {
-    if app.post.has_no_targets() {
-        return;
-    }
     let busy = ActiveTargets::default();
     let mut poll = tokio::time::interval(POLL_INTERVAL);
     poll.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
@@ -64,7 +61,11 @@ pub async fn run(app: SharedApp) {
                 Err(_) => return,
             },
         }
+        if let Err(fault) = super::mail_server::reload(&app).await {
+            tracing::error!(%fault, "cannot switch to the stored mail server");
+        }
         if *leader.borrow_and_update() == LeaderLocation::Here
+            && !app.post.has_no_targets()
             && app.replica.is_time_settled()
             && let Err(fault) = dispatch_due(&app, &busy, std::mem::take(&mut is_first)).await
         {

@@ -11,7 +11,7 @@ use greenroom_config::reminders::Reminders;
 use greenroom_domain::command::{Envelope, ScheduleCommand};
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::invitation;
-use greenroom_store::query::{Connection, reminders};
+use greenroom_store::query::{Connection, mail, reminders};
 
 use crate::app::{App, SharedApp};
 
@@ -49,14 +49,18 @@ pub async fn run(app: SharedApp, settings: Reminders) {
         if let Err(fault) = remind(&app, settings).await {
             tracing::error!(%fault, "cannot read due reminders");
         }
+        if let Err(fault) = crate::tasks::report(&app).await {
+            tracing::error!(%fault, "cannot read urgent tasks");
+        }
     }
 }
 
 /// Tells the state machine whether this leader has a mail server. Returns whether the state machine
 /// queues invitations; at older schema versions the caller has to.
 pub async fn sync_email_setting(app: &App) -> Result<bool, Fault> {
-    let Some(stored) = app.replica.read(invitation::email_enabled).await? else { return Ok(false) };
-    let enabled = app.post.sends_mail();
+    let read = |db: &Connection| Ok((invitation::email_enabled(db)?, mail::server(db)?.is_some()));
+    let (Some(stored), has_server) = app.replica.read(read).await? else { return Ok(false) };
+    let enabled = has_server || app.post.has_operator_server();
     if stored != enabled {
         propose(app, ScheduleCommand::EnableEmail { enabled }).await;
     }

@@ -5,6 +5,7 @@
 //! person's link, and no other email address except the organiser's.
 
 pub(crate) mod notices;
+mod wording;
 
 use std::collections::BTreeMap;
 
@@ -12,9 +13,9 @@ use greenroom_domain::appointment::invitation::{EmailKind, Invitation};
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
-use greenroom_domain::person::Person;
+use greenroom_domain::mail::{EmailTemplate, TemplateText};
+use greenroom_domain::person::{Person, Role};
 use greenroom_domain::room::Room;
-use greenroom_domain::text_validation::in_one_line;
 use greenroom_domain::time::Time;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_store::Fault;
@@ -23,6 +24,7 @@ use greenroom_store::query::{self, Connection};
 use uuid::{Builder, Uuid};
 
 use crate::app::App;
+use crate::email_content::{EmailContent, titles};
 use crate::guest_links::{self, LinkAudience};
 
 /// A rendered email for one recipient.
@@ -54,6 +56,12 @@ pub struct InvitationData {
     pub people: Vec<(Person, MemberRole)>,
     /// The name of the inviting organisation.
     pub(crate) organisation: String,
+    /// The title of its round; empty outside a position.
+    pub(crate) round: String,
+    /// The person who scheduled it, while they can receive replies.
+    scheduler: Option<Person>,
+    /// The candidate's templates that were edited.
+    edited: Vec<(EmailTemplate, TemplateText)>,
     /// The current generation of each member's guest link.
     link_generations: BTreeMap<PersonId, u32>,
     /// What each member was last told. Empty at older schema versions.
@@ -79,21 +87,38 @@ pub fn invitation_data_for(
         link_generations.insert(*id, query::guest_session::link_generation(db, interview, *id)?);
         people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
-    let (organisation, sent) =
-        (organisation(db)?, query::appointment::invitation::of(db, interview)?);
+    let position = appointed.appointment.position;
+    let titles = titles(db, position, appointed.appointment.round.as_deref())?;
+    let mut edited = Vec::new();
+    for template in wording::TEMPLATES {
+        edited.extend(query::mail::template(db, template)?.map(|text| (template, text)));
+    }
+    let mut scheduler = reachable(db, query::mail::scheduler(db, interview)?)?;
+    // A reply quotes the candidate's link, so it must not reach a person who has lost access.
+    if let Some(id) = scheduler.as_ref().map(|person| person.id)
+        && room.part(id) != Some(MemberRole::Interviewer)
+        && !query::position_access::manages(db, id, position)?
+    {
+        scheduler = None;
+    }
     Ok(Some(InvitationData {
         room,
         stored: appointed,
         people,
-        organisation,
+        organisation: titles.organisation,
+        round: titles.round,
+        scheduler,
+        edited,
         link_generations,
-        sent_invitations: sent,
+        sent_invitations: query::appointment::invitation::of(db, interview)?,
     }))
 }
 
-/// The name of the organisation, which is the sender of every email.
-pub fn organisation(db: &Connection) -> Result<String, Fault> {
-    Ok(query::cluster::identity(db)?.and_then(|item| item.organisation).unwrap_or_default())
+/// This person, if they can receive replies.
+pub(crate) fn reachable(db: &Connection, id: Option<PersonId>) -> Result<Option<Person>, Fault> {
+    let person = id.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
+    let is_person = |person: &Person| !person.disabled && person.role != Role::Service;
+    Ok(person.filter(|person| is_person(person) && has_address(person)))
 }
 
 /// Whether a person has a real email address. An account from single sign-on or an import may have
@@ -151,8 +176,13 @@ impl InvitationData {
         self.stored.appointment.ends_at() <= now
     }
 
-    /// The interviewer who receives replies: the lead, or another if the lead cannot.
-    pub(crate) fn host(&self) -> Option<&Person> {
+    /// The person who receives replies: the one who scheduled, or else the host.
+    pub(crate) fn contact(&self) -> Option<&Person> {
+        self.scheduler.as_ref().or_else(|| self.host())
+    }
+
+    /// The lead, or another interviewer if the lead cannot receive email.
+    fn host(&self) -> Option<&Person> {
         let leads = |person: &Person| self.room.is_owner(person.id);
         let hosts = self
             .people
@@ -171,7 +201,9 @@ impl InvitationData {
         to: PersonId,
         audience: LinkAudience,
     ) -> Option<RenderedEmail> {
-        self.email(app, base_url, (to, audience), self.last_purpose(to))
+        let (content, has_guest_link) =
+            self.email(app, base_url, (to, audience), self.last_purpose(to))?;
+        Some(RenderedEmail { text: content.text(), subject: content.subject, has_guest_link })
     }
 
     fn last_purpose(&self, to: PersonId) -> Purpose {
@@ -179,17 +211,17 @@ impl InvitationData {
         if sent.unwrap_or(self.stored.sequence > 0) { Purpose::Update } else { Purpose::Invitation }
     }
 
-    /// Renders an email for one member.
+    /// Renders an email for one member, and says whether it contains a guest link.
     pub(crate) fn email(
         &self,
         app: &App,
         base_url: &str,
         (to, audience): (PersonId, LinkAudience),
         purpose: Purpose,
-    ) -> Option<RenderedEmail> {
+    ) -> Option<(EmailContent, bool)> {
         let (person, part) = self.people.iter().find(|(person, _)| person.id == to)?;
         let link = self.join_link(app, base_url, Some((person, *part)), audience);
-        Some(self.write(person, *part, &link, purpose))
+        Some((self.write(person, *part, &link, purpose), link.is_personal && !self.is_cancelled()))
     }
 
     /// Renders the calendar file for one person, who need not be a member.
@@ -200,7 +232,7 @@ impl InvitationData {
         self.file(
             member,
             &self.join_link(app, base_url, member, LinkAudience::Staff),
-            app.post.sender(),
+            app.post.sender_address().as_deref(),
         )
     }
 
@@ -220,111 +252,6 @@ impl InvitationData {
             Some(link) => JoinLink { url: format!("{base_url}/{link}"), is_personal: true },
             None => JoinLink { url: format!("{base_url}/rooms/{interview}"), is_personal: false },
         }
-    }
-
-    fn write(
-        &self,
-        person: &Person,
-        part: MemberRole,
-        link: &JoinLink,
-        purpose: Purpose,
-    ) -> RenderedEmail {
-        let summary = self.summary_line(part);
-        let subject = match (self.is_cancelled(), purpose) {
-            (true, _) => format!("Cancelled: {summary}"),
-            (false, Purpose::Invitation) => summary,
-            (false, Purpose::Update) => format!("Updated: {summary}"),
-            (false, Purpose::Reminder) => format!("Reminder: {summary}"),
-        };
-        let mut lines = vec![format!("Hello {},", person.display_name), String::new()];
-        if self.is_cancelled() {
-            lines.push(format!("The interview on {} has been cancelled.", self.when()));
-        } else {
-            lines.push(self.opening_line(part, purpose));
-            lines.push(String::new());
-            lines.extend(self.detail_lines(person.id, part));
-            lines.push(String::new());
-            lines.extend(link.words());
-        }
-        if part == MemberRole::Candidate {
-            lines.push(String::new());
-            lines.push(self.closing_line().to_owned());
-        }
-        let has_guest_link = link.is_personal && !self.is_cancelled();
-        RenderedEmail { subject, text: lines.join("\n") + "\n", has_guest_link }
-    }
-
-    /// The title for subject lines and calendar events.
-    fn summary_line(&self, part: MemberRole) -> String {
-        let with = match part {
-            MemberRole::Candidate => self.organisation.clone(),
-            MemberRole::Interviewer | MemberRole::Observer => {
-                self.names(MemberRole::Candidate, None)
-            }
-        };
-        let title = in_one_line(&self.room.plan.title);
-        if self.room.plan.kind == InterviewKind::Practice {
-            return format!("Practice: {title}");
-        }
-        if with.is_empty() { title } else { format!("Interview with {with}: {title}") }
-    }
-
-    fn when(&self) -> String {
-        let appointment = &self.stored.appointment;
-        icalendar::in_zone(appointment.starts_at, &appointment.time_zone)
-    }
-
-    /// The names of the members with this part, except the recipient.
-    fn names(&self, part: MemberRole, recipient: Option<PersonId>) -> String {
-        let matching =
-            self.people.iter().filter(|(item, is)| *is == part && Some(item.id) != recipient);
-        let names: Vec<&str> = matching.map(|(person, _)| person.display_name.as_str()).collect();
-        names.join(", ")
-    }
-
-    fn opening_line(&self, part: MemberRole, purpose: Purpose) -> String {
-        let candidates = self.names(MemberRole::Candidate, None);
-        match part {
-            _ if purpose == Purpose::Update => {
-                "Your interview has been updated. These details replace any earlier invitation."
-                    .to_owned()
-            }
-            _ if purpose == Purpose::Reminder => "Your interview is coming up.".to_owned(),
-            MemberRole::Candidate => {
-                format!("{} has invited you to an interview.", self.organisation)
-            }
-            _ if candidates.is_empty() => "You have been added to an interview.".to_owned(),
-            MemberRole::Interviewer => format!("You are scheduled to interview {candidates}."),
-            MemberRole::Observer => {
-                format!("You are invited to observe the interview with {candidates}.")
-            }
-        }
-    }
-
-    fn detail_lines(&self, recipient: PersonId, part: MemberRole) -> Vec<String> {
-        let appointment = &self.stored.appointment;
-        let mut lines = vec![
-            format!("When: {}", self.when()),
-            format!("Duration: {} minutes", appointment.minutes),
-        ];
-        let hosts = self.names(MemberRole::Interviewer, Some(recipient));
-        if !hosts.is_empty() {
-            let who =
-                if part == MemberRole::Interviewer { "Other interviewers" } else { "Interviewers" };
-            lines.push(format!("{who}: {hosts}"));
-        }
-        lines.extend(appointment.place.iter().map(|place| format!("Where: {place}")));
-        lines
-    }
-
-    /// The closing paragraph for candidates: how to prepare and how to get in touch.
-    fn closing_line(&self) -> &'static str {
-        if self.is_cancelled() {
-            return "If you have any questions, please reply to this email.";
-        }
-        "Please open the link before the interview. It explains what information is kept, and \
-         lets you request extra time or other adjustments. If this time does not work for you, \
-         please reply to this email."
     }
 
     /// With a mail server the organiser is its `sender`. That matches `From`, as mail clients

@@ -1,7 +1,9 @@
-//! Applies the commands on the outbox of emails and webhook calls.
+//! Queues emails and webhook calls, and applies the commands on that outbox.
 
-use greenroom_domain::command::{CommandOutcome, Envelope, OutboxCommand};
+use greenroom_domain::command::{CommandOutcome, Delivery, Envelope, OutboxCommand};
+use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{ApplyResult, RoomCache};
@@ -25,4 +27,38 @@ pub(super) fn apply(
     }
     audit::record(db, envelope, "delivery.retry", &delivery)?;
     Ok(CommandOutcome::Done)
+}
+
+/// Queues deliveries. Over the limit, completed ones are evicted first.
+pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyResult<()> {
+    if deliveries.is_empty() {
+        return Ok(());
+    }
+    for delivery in deliveries {
+        db.prepare_cached(
+            "INSERT OR IGNORE INTO delivery
+             (id, interview, event, person, hook, at, attempts, again_at)
+             VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, ?6)",
+        )?
+        .execute(params![
+            delivery.id.to_string(),
+            delivery.interview.to_string(),
+            delivery.event,
+            delivery.person.map(|id| id.to_string()),
+            delivery.hook,
+            at.0
+        ])?;
+    }
+    // Counting is cheap; the statement below sorts the whole table.
+    let count: i64 = db.query_row("SELECT count(*) FROM delivery", [], |row| row.get(0))?;
+    if count as usize <= limit::DELIVERIES_MAX {
+        return Ok(());
+    }
+    db.prepare_cached(
+        "DELETE FROM delivery WHERE id IN (
+             SELECT id FROM delivery ORDER BY again_at IS NOT NULL DESC,
+         at DESC, id DESC LIMIT -1 OFFSET ?1)",
+    )?
+    .execute([limit::DELIVERIES_MAX as i64])?;
+    Ok(())
 }

@@ -1,6 +1,7 @@
 //! Which rows of the delivery log and the audit log would tell an admin what is hidden from them:
 //! a rival's application, or an outcome while scorecards are due.
 
+use greenroom_domain::appointment::invitation::EmailKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::time::Time;
@@ -10,7 +11,7 @@ use super::application_history::blind_since;
 use super::appointment::StoredDelivery;
 use super::audit::AuditEntry;
 use super::pipeline::ApplicationInterview;
-use super::{Fault, candidate_profile, id, optional_id, position_access, room, scorecard};
+use super::{Fault, candidate_profile, id, mail, optional_id, position_access, room, scorecard};
 
 /// Whether a delivery must be left out for this admin.
 pub fn hides_delivery(
@@ -23,6 +24,11 @@ pub fn hides_delivery(
     }
     if delivery.event == "decision.made" {
         return hides_decisions(db, delivery.interview, viewer);
+    }
+    if EmailKind::parse(&delivery.event).is_none()
+        && let Some(logged) = mail::by_id(db, delivery.id)?
+    {
+        return mail::is_hidden(db, &logged, viewer);
     }
     hides_email(db, ("id = ?1 AND ?2 = ?2", &delivery.id.to_string(), delivery.at), viewer)
 }
@@ -37,13 +43,13 @@ pub fn hides_entry(db: &Connection, entry: &AuditEntry, viewer: PersonId) -> Res
         ("candidate.email", _) => {
             hides_email(db, ("person = ?1 AND at = ?2", subject, entry.at), viewer)
         }
-        ("candidate.status" | "candidate.remove", [person, _, position]) => {
+        ("candidate.status" | "candidate.remove" | "booking.send", [person, _, position]) => {
             let (Ok(person), Ok(position)) = (person.parse(), position.parse()) else {
                 return Ok(false);
             };
             hides_outcome(db, (position, person), entry.at, viewer)
         }
-        ("position.close" | "position.access", _) => {
+        ("position.close" | "position.reopen" | "position.access", _) => {
             Ok(!position_access::manages(db, viewer, subject.parse().ok())?)
         }
         (action, _) => match subject.parse() {

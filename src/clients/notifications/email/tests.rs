@@ -12,6 +12,7 @@ fn plain() -> OutgoingEmail<'static> {
         reply_to: Some(("Ada", "ada@example.org")),
         subject: "Interview with Lighthouse: Depot lead",
         text: "Hello Sam,\n\n.\nhttps://hire.example.org/invite#sesame\n",
+        html: "",
         calendar: CALENDAR,
     }
 }

@@ -63,6 +63,15 @@ const ADVICE: [(&[&str], &str); 10] = [
     ),
 ];
 
+/// What to change in the form, by the setting that [`ADVICE`] names. The first match applies.
+const FORM_ADVICE: [(&str, &str); 5] = [
+    ("mail.from", "Use a sender address that this account may send from."),
+    ("mail.host", "Check the server, port and encryption, and that no firewall blocks the port."),
+    ("mail.ca_file", "Check the encryption and the port. A private CA needs the settings file."),
+    ("mail.security", "Turn on encryption, or clear the user name if the server needs none."),
+    ("mail.username", "Check the user name and password. Some providers need an app password."),
+];
+
 /// Whether a permanent refusal of the recipient or the body would end with other settings.
 pub(super) fn is_about_settings(code: u16, text: &str) -> bool {
     let text = text.to_lowercase();
@@ -82,6 +91,13 @@ pub fn advice(error: &str) -> &'static str {
     let error = error.to_lowercase();
     let found = ADVICE.iter().find(|(words, _)| words.iter().any(|word| error.contains(word)));
     found.map_or("Check the mail server's log.", |(_, advice)| advice)
+}
+
+/// The same for settings from the browser, in the words of its form.
+pub(crate) fn form_advice(error: &str) -> &'static str {
+    let advice = advice(error);
+    let found = FORM_ADVICE.iter().find(|(setting, _)| advice.contains(setting));
+    found.map_or(advice, |(_, advice)| advice)
 }
 
 #[cfg(test)]

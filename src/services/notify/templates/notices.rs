@@ -6,11 +6,7 @@ use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
 
-/// The subject and body of an email.
-pub(crate) struct Notice {
-    pub(crate) subject: String,
-    pub(crate) text: String,
-}
+use crate::email_content::EmailContent;
 
 /// The cancellation, with its calendar file, for a person who was removed from an interview that
 /// `goes_on`, or whose interview was erased. It names no other person, and not the interview.
@@ -19,7 +15,7 @@ pub(crate) fn cancellation_notice(
     (to, invitation): (&Person, &Invitation),
     (organisation, sender): (&str, &str),
     still_scheduled: bool,
-) -> (Notice, String) {
+) -> (EmailContent, String) {
     let details = &invitation.details;
     let when = icalendar::in_zone(details.starts_at, &details.time_zone);
     let message = if still_scheduled {
@@ -44,17 +40,17 @@ pub(crate) fn cancellation_notice(
     let file =
         if still_scheduled { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
     let subject = format!("Cancelled: Interview on {when}");
-    (Notice { subject, text: format!("Hello {},\n\n{message}\n", to.display_name) }, file)
+    (EmailContent::new(subject, format!("Hello {},\n\n{message}", to.display_name)), file)
 }
 
 /// The reminder of an overdue scorecard.
-pub(crate) fn overdue_scorecard(to: &Person, interview: &str, url: &str) -> Notice {
-    let (name, interview) = (&to.display_name, in_one_line(interview));
-    Notice {
-        subject: format!("Reminder: Your scorecard for {interview}"),
-        text: format!(
-            "Hello {name},\n\nYour scorecard for “{interview}” is outstanding. Please complete \
-             it while the interview is fresh in your mind:\n{url}\n"
-        ),
-    }
+pub(crate) fn overdue_scorecard(to: &Person, interview: &str, url: &str) -> EmailContent {
+    let interview = in_one_line(interview);
+    let body = format!(
+        "Hello {},\n\nYour scorecard for “{interview}” is outstanding. Please complete it while \
+         the interview is fresh in your mind.",
+        to.display_name
+    );
+    EmailContent::new(format!("Reminder: Your scorecard for {interview}"), body)
+        .button("Complete your scorecard", url)
 }

@@ -2,7 +2,6 @@
 
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::interview::{InterviewKind, InterviewPlan};
-use greenroom_domain::person::Role;
 use greenroom_domain::text_validation::Email;
 
 use super::*;
@@ -62,6 +61,9 @@ fn invitation_data() -> InvitationData {
         stored: StoredAppointment { appointment, sequence: 0, changed_at: Time(0) },
         people,
         organisation: "Lighthouse".to_owned(),
+        round: String::new(),
+        scheduler: None,
+        edited: Vec::new(),
         link_generations: BTreeMap::new(),
         sent_invitations: BTreeMap::new(),
     }
@@ -79,7 +81,7 @@ fn sent(invitation: &InvitationData, id: u128) -> (String, String, String) {
     let link = join_link(*part == MemberRole::Candidate);
     let email = invitation.write(person, *part, &link, invitation.last_purpose(id));
     let file = invitation.file(Some((person, *part)), &link, None).replace("\r\n ", "");
-    (email.subject, email.text, file)
+    (email.subject.clone(), email.text(), file)
 }
 
 #[test]
@@ -88,13 +90,13 @@ fn candidate_invitation_contains_a_personal_link() {
     assert_eq!(subject, "Interview with Lighthouse: Depot lead");
     assert_eq!(
         text,
-        "Hello Sam,\n\nLighthouse has invited you to an interview.\n\nWhen: Thursday, 14 January \
-         2027, 10:00 (Europe/Berlin, UTC+1)\nDuration: 45 minutes\nInterviewers: Ada, \
-         Ben\nWhere: https://meet.example.org/depot\n\nJoin with your personal link. You do not \
-         need an account. Please do not share \
-         it:\nhttps://hire.example.org/invite#sesame\n\nPlease open the link before the \
-         interview. It explains what information is kept, and lets you request extra time or \
-         other adjustments. If this time does not work for you, please reply to this email.\n"
+        "Hello Sam,\n\nLighthouse has invited you to an interview. We look forward to meeting \
+         you.\n\nWhen: Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1)\nDuration: 45 \
+         minutes\nInterviewers: Ada, Ben\nWhere: https://meet.example.org/depot\n\nOpen the \
+         interview:\nhttps://hire.example.org/invite#sesame\n\nYou need no account. The link is \
+         personal, so please do not share it. Open the link beforehand to see what information \
+         is kept, or to request extra time or other adjustments. For anything else, reply to \
+         this email.\n"
     );
 }
 
@@ -106,7 +108,7 @@ fn staff_invitation_names_their_role_and_the_participants() {
         (ADA, "\nOther interviewers: Ben\n"),
         (OLA, "You are invited to observe the interview with Sam.\n"),
         (OLA, "\nInterviewers: Ada, Ben\n"),
-        (BEN, "\nJoin the interview here:\nhttps://hire.example.org/rooms/9\n"),
+        (BEN, "\nOpen the interview:\nhttps://hire.example.org/rooms/9\n"),
     ] {
         let (subject, text, _) = sent(&invitation_data(), recipient);
         assert!(subject == with && text.contains(words), "{subject}\n{text}");
@@ -161,8 +163,8 @@ fn updates_and_cancellations_are_labelled_and_raise_the_sequence() {
     assert_eq!(subject, "Cancelled: Interview with Lighthouse: Depot lead");
     assert_eq!(
         text,
-        "Hello Sam,\n\nThe interview on Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1) \
-         has been cancelled.\n\nIf you have any questions, please reply to this email.\n"
+        "Hello Sam,\n\nThis interview has been cancelled. If you have any questions, please reply \
+         to this email.\n\nWhen: Thursday, 14 January 2027, 10:00 (Europe/Berlin, UTC+1)\n"
     );
     assert!(file.contains("METHOD:CANCEL\r\n") && file.contains("SEQUENCE:3\r\n"), "{file}");
 }

@@ -8,7 +8,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 use uuid::Uuid;
 
-use crate::apply::{ApplyResult, erase, hiring};
+use crate::apply::{ApplyResult, erase, outbox};
 use crate::{audit, query};
 
 /// Emails to one candidate about one position: one for each of many rounds, and corrections.
@@ -58,7 +58,7 @@ pub(super) fn queue(
             hook: None,
         });
     }
-    hiring::send(db, &deliveries, envelope.at)
+    outbox::send(db, &deliveries, envelope.at)
 }
 
 /// Deletes the emails about a position whose retention period is over.
@@ -67,17 +67,19 @@ pub(in crate::apply) fn expire(
     position: PositionId,
     counts: &mut DeletionCounts,
 ) -> ApplyResult<()> {
-    if !erase::has(db, "decision_email")? {
-        return Ok(());
-    }
-    // A hold on a person who was removed from the position does not stop its retention.
-    let deleted = db.execute(
-        "DELETE FROM decision_email WHERE position = ?1 AND NOT EXISTS
-         (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = decision_email.person)",
-        [position.to_string()],
-    )?;
-    if deleted > 0 {
-        *counts.entry("decision_email".to_owned()).or_default() += deleted as u64;
+    for (table, candidate) in [("decision_email", "person"), ("email_log", "candidate")] {
+        if !erase::has(db, table)? {
+            continue;
+        }
+        // A hold on a person who was removed from the position does not stop its retention.
+        let sql = format!(
+            "DELETE FROM {table} WHERE position = ?1 AND NOT EXISTS
+             (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = {table}.{candidate})"
+        );
+        let deleted = db.execute(&sql, [position.to_string()])?;
+        if deleted > 0 {
+            *counts.entry(table.to_owned()).or_default() += deleted as u64;
+        }
     }
     Ok(())
 }

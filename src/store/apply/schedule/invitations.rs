@@ -7,7 +7,7 @@
 //! **Invariant:** a command that changes none of these facts queues nothing.
 
 use greenroom_domain::appointment::invitation::{EmailKind, Invitation, InvitationDetails};
-use greenroom_domain::command::{Command, Delivery, Envelope};
+use greenroom_domain::command::{Command, Delivery, Envelope, HiringCommand};
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::{InterviewKind, InterviewState};
 use greenroom_domain::room::RoomCommand;
@@ -16,7 +16,7 @@ use rusqlite::{Connection, params};
 use sha2::{Digest, Sha256};
 use uuid::Builder;
 
-use crate::apply::{ApplyResult, hiring};
+use crate::apply::{ApplyResult, mail, outbox};
 use crate::query;
 use crate::query::appointment::invitation;
 use crate::query::appointment::invitation::Recipient;
@@ -33,6 +33,7 @@ pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> Apply
     if stale.is_empty() {
         return Ok(());
     }
+    record_scheduler(db, envelope)?;
     let mut emails = Vec::new();
     for interview in stale {
         emails.extend(update(db, interview, envelope.at)?);
@@ -41,9 +42,21 @@ pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> Apply
     db.prepare_cached("DELETE FROM invitation WHERE starts_at < ?1 AND event = 'cancelled'")?
         .execute([envelope.at.plus_ms(-CANCELLED_KEPT_MS).0])?;
     match invitation::email_enabled(db)? {
-        Some(true) => hiring::send(db, &emails, envelope.at),
+        Some(true) => outbox::send(db, &emails, envelope.at),
         _ => Ok(()),
     }
+}
+
+/// Records the author of a command that schedules an interview.
+fn record_scheduler(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
+    for command in envelope.command.parts() {
+        if let (Command::Hire(step), Some(by)) = (command, envelope.by)
+            && let HiringCommand::Appoint { appointment, .. } = &**step
+        {
+            mail::set_scheduler(db, appointment.interview, by)?;
+        }
+    }
+    Ok(())
 }
 
 /// Whether this is one of the frequent commands that cannot change an invitation.
@@ -153,7 +166,7 @@ pub(super) fn remind(
             emails.push(delivery((interview, person), EmailKind::ScorecardReminder, 0, now));
         }
     }
-    hiring::send(db, &emails, now)
+    outbox::send(db, &emails, now)
 }
 
 /// An email whose UUIDv7 is derived, so that every node stores the same. Emails of one millisecond

@@ -124,10 +124,10 @@ async fn each_change_of_plan_emails_exactly_those_whom_it_concerns() {
     assert_eq!((&created["lead"], created.get("warnings")), (&json!(ann.id), None));
     let request = ["METHOD:REQUEST", "mailto:rooms@example.org", "RSVP=TRUE", "Where: Room 2,"];
     hiring.email(&ann.email, 1, &request, &[]).await;
-    let raw = hiring.email(&ben.email, 1, &[&format!("<{}>", ann.email)], &[]).await;
+    let raw = hiring.email(&ben.email, 1, &[&format!("<{}>", manager.email)], &[]).await;
     let words = raw.split("=?utf-8?b?").skip(1).filter_map(|word| word.split('?').next());
     let subject: Vec<u8> = words.flat_map(|word| STANDARD.decode(word).unwrap()).collect();
-    assert_eq!(subject, b"Interview with =?utf-8?q?Other?=: Night porter");
+    assert_eq!(subject, b"Interview with =?utf-8?q?Other?=: Night porter (First)");
     hiring.email(&cleo.email, 1, &request, &[]).await;
     hiring.change(&cleo.id, json!({"display_name": "Cleo"})).await;
 
@@ -149,7 +149,7 @@ async fn each_change_of_plan_emails_exactly_those_whom_it_concerns() {
     dora.api.post(&format!("{}/members", cleo.interview), nobody).await.ok(201);
     manager.api.put(&path, slot("2035-06-15T12:00:00Z")).await.ok(200);
     hiring.email(&ann.email, 2, &["METHOD:CANCEL", "SEQUENCE:1\r"], &["\nSTATUS"]).await;
-    hiring.email(&ben.email, 2, &["Subject: Updated", "SEQUENCE:1\r", &dora.email], &[]).await;
+    hiring.email(&ben.email, 2, &["Subject: Updated", "SEQUENCE:1\r", &manager.email], &[]).await;
     hiring.email(&dora.email, 1, &["METHOD:REQUEST"], &["Updated"]).await;
     hiring.email(&corrected, 1, &["METHOD:REQUEST", "/invite#"], &["Updated"]).await;
 
@@ -209,7 +209,7 @@ async fn erasing_and_closing_cancel_and_a_disabled_lead_blocks_nothing() {
 
     manager.api.post(&format!("{position}/close"), json!({})).await.ok(200);
     assert_eq!(manager.api.get(&dan.interview).await.ok(200)["state"], "cancelled");
-    hiring.email(&dan.email, 2, &["METHOD:CANCEL", &ben.email], &[&ann.email]).await;
+    hiring.email(&dan.email, 2, &["METHOD:CANCEL", &manager.email], &[&ann.email]).await;
     assert_eq!(hiring.queued(&held.id).await, ["appointment"]);
     assert!(items(&manager.api.get("/api/v1/me/tasks").await.ok(200)).is_empty());
 }

@@ -1,0 +1,184 @@
+//! Sets up and tests the mail server from the browser.
+//!
+//! **Invariant:** no response contains the password, and the stored one is sent only to the server
+//! for which it was entered.
+
+use axum::Json;
+use axum::extract::State;
+use greenroom_clients::notifications::Notifier;
+use greenroom_config::mail::with_ascii_domain;
+use greenroom_domain::mail::{MailCommand, MailEncryption, MailLogin, MailSettings};
+use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::text_validation::{Email, wrong};
+use greenroom_http::connection::info::is_loopback;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
+use greenroom_http::router::reply::{NoContent, Reply};
+use greenroom_http::write::{EmptyBody, WriteRequest};
+use greenroom_services::app::{App, SharedApp};
+use greenroom_services::email_content::base_url;
+use greenroom_services::notify::{mail_server, reminders};
+use greenroom_store::query;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::services::ServiceKind;
+use crate::services::self_test::{ServiceTestResponse, send_test_email};
+
+/// A user name or password. Some providers use a long API key for both.
+const CREDENTIAL_BYTES_MAX: usize = 1_024;
+
+/// A mail server.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct MailServerBody {
+    host: String,
+    port: u16,
+    security: MailEncryption,
+    /// The sender address.
+    from: String,
+    /// Omit it if the server needs no login.
+    #[serde(default)]
+    username: Option<String>,
+    /// Omit it to keep the stored one. It is required if the host, port, security or user changes.
+    #[serde(default)]
+    password: Option<String>,
+}
+
+/// How email is set up.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct MailSetupResponse {
+    /// Whether the settings file or the environment names a server, which then wins.
+    set_by_operator: bool,
+    /// The sender address in use; null while email is off.
+    #[schema(required)]
+    from: Option<String>,
+    /// The start of the links in emails.
+    base_url: String,
+    #[schema(required)]
+    stored: Option<StoredMailServer>,
+}
+
+/// The mail server that was set up in the browser, without its password.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct StoredMailServer {
+    host: String,
+    port: u16,
+    security: MailEncryption,
+    from: String,
+    #[schema(required)]
+    username: Option<String>,
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+) -> Result<Json<MailSetupResponse>, ApiError> {
+    Ok(Json(view(&app).await?))
+}
+
+pub(crate) async fn save(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    write: WriteRequest<MailServerBody>,
+) -> Result<Reply<MailSetupResponse>, ApiError> {
+    let command = async || {
+        let (settings, _) = resolve(&app, &write.body, base_url).await?;
+        Ok(MailCommand::SetServer { settings: Some(settings) }.into())
+    };
+    let done = write.run(&app, command).await?;
+    Ok(done.reply(Json(view(&app).await?)))
+}
+
+pub(crate) async fn remove(
+    State(app): State<SharedApp>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<NoContent, ApiError> {
+    let done =
+        write.run(&app, async || Ok(MailCommand::SetServer { settings: None }.into())).await?;
+    mail_server::reload(&app).await?;
+    reminders::sync_email_setting(&app).await?;
+    Ok(done.no_content())
+}
+
+/// Sends the caller an email with settings that are not saved.
+pub(crate) async fn test(
+    State(app): State<SharedApp>,
+    base_url: BaseUrl,
+    write: WriteRequest<MailServerBody>,
+) -> Result<Json<ServiceTestResponse>, ApiError> {
+    let (settings, notifier) = resolve(&app, &write.body, base_url).await?;
+    let result = send_test_email(&notifier, write.caller.person()?, &settings.base_url).await;
+    Ok(Json(ServiceTestResponse::of(ServiceKind::Mail, result)))
+}
+
+async fn view(app: &App) -> Result<MailSetupResponse, ApiError> {
+    mail_server::reload(app).await?;
+    let stored = app.replica.read(query::mail::server).await?;
+    Ok(MailSetupResponse {
+        set_by_operator: app.post.has_operator_server(),
+        from: app.post.sender_address(),
+        base_url: base_url(app),
+        stored: stored.map(|MailSettings { host, port, security, from, login, .. }| {
+            let username = login.map(|login| login.username);
+            StoredMailServer { host, port, security, from, username }
+        }),
+    })
+}
+
+/// The settings that a request asks for, and a client for them.
+async fn resolve(
+    app: &App,
+    body: &MailServerBody,
+    BaseUrl(base_url): BaseUrl,
+) -> Result<(MailSettings, Notifier), ApiError> {
+    if app.post.has_operator_server() {
+        let detail = "mail.host is set in the settings file or the environment; change it there, \
+             or remove the mail settings and restart";
+        return Err(Refusal::conflict(detail).into());
+    }
+    let mut settings = validate_server(body, base_url)?;
+    let stored = app.replica.read(query::mail::server).await?;
+    settings.login = validate_login(body, |username| stored?.login_for(&settings, username))?;
+    let notifier = Notifier::for_settings(&settings).map_err(|why| wrong("from", why))?;
+    Ok((settings, notifier))
+}
+
+fn validate_server(body: &MailServerBody, base_url: String) -> Result<MailSettings, FieldError> {
+    let host = greenroom_config::host(&body.host).map_err(|_| {
+        wrong("host", "must be a host name such as smtp.example.org, without a scheme or port")
+    })?;
+    if body.port == 0 {
+        return Err(wrong("port", "must be between 1 and 65535"));
+    }
+    if body.security == MailEncryption::None && !is_loopback(&host) {
+        let detail = "can be none only for a server on this machine; choose starttls or tls";
+        return Err(wrong("security", detail));
+    }
+    let from = with_ascii_domain(Email::parse("from", &body.from)?.as_str());
+    let from = from.filter(|from| from.is_ascii()).ok_or_else(|| {
+        wrong("from", "must have a valid domain, and only ASCII characters before the @")
+    })?;
+    Ok(MailSettings { host, port: body.port, security: body.security, from, login: None, base_url })
+}
+
+fn validate_login(
+    body: &MailServerBody,
+    stored: impl FnOnce(&str) -> Option<MailLogin>,
+) -> Result<Option<MailLogin>, FieldError> {
+    let username = body.username.as_deref().unwrap_or_default().trim();
+    let password = body.password.as_deref().unwrap_or_default().trim();
+    for (field, value) in [("username", username), ("password", password)] {
+        if value.len() > CREDENTIAL_BYTES_MAX || value.contains(char::is_control) {
+            let detail = format!("must be one line of at most {CREDENTIAL_BYTES_MAX} bytes");
+            return Err(wrong(field, detail));
+        }
+    }
+    match (username, password) {
+        ("", "") => Ok(None),
+        ("", _) => Err(wrong("username", "is required with a password")),
+        (_, "") => stored(username).map(Some).ok_or_else(|| {
+            wrong("password", "is required for a new host, port, security or user name")
+        }),
+        _ => Ok(Some(MailLogin { username: username.to_owned(), password: password.to_owned() })),
+    }
+}

@@ -1,0 +1,127 @@
+//! Queued emails, and the commands on email settings, templates and account emails.
+
+mod server;
+mod template;
+
+use serde::{Deserialize, Serialize};
+pub use server::{MailEncryption, MailLogin, MailSettings};
+pub use template::{EmailTemplate, TemplateText, TemplateValues};
+use utoipa::ToSchema;
+
+use crate::id::{InterviewId, PersonId, PositionId};
+
+/// The event of an admin's invitation to create an account.
+pub const ACCOUNT_INVITATION: &str = "account.invitation";
+/// The event of a password reset that an admin sent.
+pub const PASSWORD_RESET: &str = "password.reset";
+/// The event of a password reset that was requested on the sign-in page.
+pub const PASSWORD_FORGOT: &str = "password.forgot";
+
+/// How long a requested reset link works, and the period in which requests are counted. They are
+/// equal, so a person whose requests a stranger used up always has a working link.
+pub const FORGOT_PASSWORD_MS: i64 = 60 * 60 * 1_000;
+
+/// What an email is about. Its text is rendered when it is sent.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct QueuedEmail {
+    /// The kind of email, such as `booking.link`.
+    pub event: String,
+    /// The recipient.
+    pub to: PersonId,
+    /// The position concerned.
+    pub position: Option<PositionId>,
+    /// The id of the round concerned.
+    pub round: Option<String>,
+    /// The interview concerned.
+    pub interview: Option<InterviewId>,
+    /// The candidate concerned. If that is the recipient, the email is listed in their timeline.
+    pub candidate: Option<PersonId>,
+    /// An id whose meaning depends on the event. Never personal text.
+    pub reference: String,
+    /// The person who receives replies.
+    pub by: Option<PersonId>,
+}
+
+impl QueuedEmail {
+    /// An email that concerns only its recipient.
+    pub fn new(event: impl Into<String>, to: PersonId) -> QueuedEmail {
+        QueuedEmail {
+            event: event.into(),
+            to,
+            position: None,
+            round: None,
+            interview: None,
+            candidate: None,
+            reference: String::new(),
+            by: None,
+        }
+    }
+}
+
+/// What became of an email.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum EmailState {
+    /// It is queued.
+    Waiting,
+    /// The mail server accepted it.
+    Sent,
+    /// The mail server refused it, or could not be reached for a week.
+    Failed,
+    /// It was no longer needed.
+    Skipped,
+}
+
+/// A command on email settings, templates and account emails.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum MailCommand {
+    /// Stores the mail server, or removes it.
+    SetServer {
+        /// The server.
+        settings: Option<MailSettings>,
+    },
+    /// Edits a template, or resets it.
+    SetTemplate {
+        /// The template.
+        template: EmailTemplate,
+        /// Its new text; `None` for the built-in one.
+        text: Option<TemplateText>,
+        /// The stored text that the editor saw. The command is refused if that has changed.
+        replaces: Option<TemplateText>,
+    },
+    /// Records that an admin stands behind a person's pending invitation or reset link.
+    ApproveInvitation {
+        /// The account.
+        person: PersonId,
+        /// Whether to email the link now.
+        send: bool,
+    },
+    /// Queues the response to "Forgot password", within its limits. The account is not changed.
+    ForgotPassword {
+        /// The account.
+        person: PersonId,
+    },
+    /// Sets a password through an emailed link, and ends the account's sessions.
+    ResetPassword {
+        /// The account.
+        person: PersonId,
+        /// The link's generation, which must be the account's.
+        generation: u32,
+        /// The new password's hash.
+        password_hash: String,
+    },
+}
+
+impl MailCommand {
+    /// Whether the command requires a signed-in person, and is refused to API tokens.
+    pub(crate) fn is_personal(&self) -> bool {
+        match self {
+            // Emails contain links that give control of an account.
+            Self::SetServer { .. } | Self::SetTemplate { .. } | Self::ApproveInvitation { .. } => {
+                true
+            }
+            Self::ForgotPassword { .. } | Self::ResetPassword { .. } => false,
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! What an email says: a message, a few details and one button. Both its parts are made from this.
+
+mod defaults;
+mod html;
+
+pub use defaults::default_text;
+use greenroom_domain::id::PositionId;
+use greenroom_domain::mail::{EmailTemplate, QueuedEmail, TemplateText, TemplateValues};
+use greenroom_domain::person::Person;
+use greenroom_domain::text_validation::in_one_line;
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection};
+
+use crate::app::App;
+
+/// The content of an email. Every field is plain text.
+#[derive(Clone, Debug, Default)]
+pub struct EmailContent {
+    /// The subject line.
+    pub subject: String,
+    /// The message, with an empty line between paragraphs.
+    pub body: String,
+    /// Labels and values, shown as a table.
+    pub details: Vec<(String, String)>,
+    /// The next step.
+    pub button: Option<EmailLink>,
+    /// A rarer step, shown below the button.
+    pub link: Option<EmailLink>,
+    /// The small print.
+    pub note: String,
+}
+
+/// A labelled URL.
+#[derive(Clone, Debug)]
+pub struct EmailLink {
+    /// What the link does.
+    pub label: String,
+    /// The absolute URL.
+    pub url: String,
+}
+
+/// A queued email that is about to be rendered.
+pub struct EmailContext {
+    /// What it is about.
+    pub queued: QueuedEmail,
+    /// Its recipient.
+    pub to: Person,
+    /// The names and titles for the ids in `queued`.
+    pub values: TemplateValues,
+}
+
+/// An email, or why it is skipped. A reason that names an address or the mail server is a failure.
+pub type Rendered = Result<EmailContent, &'static str>;
+
+/// The start of every link in an email. It never comes from the request that caused the email.
+pub fn base_url(app: &App) -> String {
+    let configured = app.public_url.clone().or_else(|| app.post.stored_base_url());
+    configured.unwrap_or_else(|| app.own_url.clone())
+}
+
+/// The name of the organisation, which is the sender of every email.
+pub fn organisation(db: &Connection) -> Result<String, Fault> {
+    Ok(query::cluster::identity(db)?.and_then(|item| item.organisation).unwrap_or_default())
+}
+
+/// The current text of a template.
+pub fn template_text(db: &Connection, template: EmailTemplate) -> Result<TemplateText, Fault> {
+    Ok(query::mail::template(db, template)?.unwrap_or_else(|| default_text(template)))
+}
+
+/// The organisation's name, and the titles of a position and of its round with this id.
+pub fn titles(
+    db: &Connection,
+    position: Option<PositionId>,
+    round: Option<&str>,
+) -> Result<TemplateValues, Fault> {
+    let mut values = TemplateValues { organisation: organisation(db)?, ..Default::default() };
+    if let Some(stored) = position.map(|id| query::position::by_id(db, id)).transpose()?.flatten() {
+        let found = stored.position.rounds.iter().find(|item| Some(item.id.as_str()) == round);
+        values.round = found.map(|round| round.title.clone()).unwrap_or_default();
+        values.position = stored.position.title;
+    }
+    Ok(values)
+}
+
+impl EmailContent {
+    /// A message without details or a button.
+    pub fn new(subject: impl Into<String>, body: impl Into<String>) -> EmailContent {
+        EmailContent { subject: subject.into(), body: body.into(), ..Default::default() }
+    }
+
+    /// The message of a template, with the position and the round as details.
+    pub fn from_template(
+        db: &Connection,
+        template: EmailTemplate,
+        values: &TemplateValues,
+    ) -> Result<EmailContent, Fault> {
+        let TemplateText { subject, text } = template_text(db, template)?.fill(values);
+        Ok(EmailContent::new(subject, text).about(values))
+    }
+
+    /// Adds the position and the round as details.
+    pub fn about(self, values: &TemplateValues) -> EmailContent {
+        self.detail("Position", in_one_line(&values.position))
+            .detail("Round", in_one_line(&values.round))
+    }
+
+    /// Adds a detail, unless its value is empty.
+    pub fn detail(mut self, label: impl Into<String>, value: impl Into<String>) -> EmailContent {
+        let value: String = value.into();
+        if !value.is_empty() {
+            self.details.push((label.into(), value));
+        }
+        self
+    }
+
+    /// Sets the button.
+    pub fn button(self, label: impl Into<String>, url: impl Into<String>) -> EmailContent {
+        EmailContent { button: Some(EmailLink { label: label.into(), url: url.into() }), ..self }
+    }
+
+    /// Sets the link below the button.
+    pub fn link(self, label: impl Into<String>, url: impl Into<String>) -> EmailContent {
+        EmailContent { link: Some(EmailLink { label: label.into(), url: url.into() }), ..self }
+    }
+
+    /// Sets the small print.
+    pub fn note(self, note: impl Into<String>) -> EmailContent {
+        EmailContent { note: note.into(), ..self }
+    }
+
+    /// Makes replying the next step, if the email has no other.
+    pub fn or_reply_to(self, (name, address): (&str, &str)) -> EmailContent {
+        if self.button.is_some() {
+            return self;
+        }
+        let subject = percent_encode(&format!("Re: {}", in_one_line(&self.subject)));
+        let url = format!("mailto:{}?subject={subject}", percent_encode(address));
+        self.button(format!("Reply to {name}"), url)
+    }
+
+    /// The plain-text part.
+    pub fn text(&self) -> String {
+        let details = self.details.iter().map(|(label, value)| format!("{label}: {value}"));
+        let mut blocks = vec![self.body.trim_end().to_owned()];
+        blocks.push(details.collect::<Vec<_>>().join("\n"));
+        let links = self.button.iter().chain(&self.link);
+        blocks.extend(links.map(|link| format!("{}:\n{}", link.label, link.url)));
+        blocks.push(self.note.clone());
+        blocks.retain(|block| !block.is_empty());
+        blocks.join("\n\n") + "\n"
+    }
+}
+
+/// Encodes a part of a `mailto` URL (RFC 6068).
+fn percent_encode(text: &str) -> String {
+    let encode = |byte: u8| {
+        if byte.is_ascii_alphanumeric() || b"-._@".contains(&byte) {
+            char::from(byte).to_string()
+        } else {
+            format!("%{byte:02X}")
+        }
+    };
+    text.bytes().map(encode).collect()
+}

@@ -1,0 +1,131 @@
+//! Queues emails, and applies the commands on the mail server and the templates.
+
+mod accounts;
+
+use greenroom_domain::command::{CommandOutcome, Delivery, Envelope};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::mail::{EmailTemplate, MailCommand, MailSettings, QueuedEmail, TemplateText};
+use greenroom_domain::refusal::Refusal;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+use sha2::{Digest, Sha256};
+use uuid::{Builder, Uuid};
+
+use super::{Applied, ApplyResult, RoomCache, outbox};
+use crate::query::appointment::invitation;
+use crate::{audit, query};
+
+pub(super) fn apply(
+    db: &Connection,
+    _rooms: &mut RoomCache,
+    envelope: &Envelope,
+    step: &MailCommand,
+) -> ApplyResult<Applied> {
+    match step {
+        MailCommand::SetServer { settings } => set_server(db, envelope, settings.as_ref()),
+        MailCommand::SetTemplate { template, text, replaces } => {
+            set_template(db, envelope, *template, text.as_ref(), replaces.as_ref())
+        }
+        MailCommand::ApproveInvitation { person, send } => {
+            accounts::approve(db, envelope, *person, *send)
+        }
+        MailCommand::ForgotPassword { person } => accounts::forgot_password(db, envelope, *person),
+        MailCommand::ResetPassword { person, generation, password_hash } => {
+            accounts::reset_password(db, envelope, (*person, *generation), password_hash)
+        }
+    }?;
+    Ok(Applied { outcome: Some(CommandOutcome::Done), events: None })
+}
+
+/// Queues an email, unless email is off. Its id is derived, so that every node stores the same.
+pub(super) fn queue(db: &Connection, at: Time, email: &QueuedEmail) -> ApplyResult<()> {
+    if !query::mail::known(db)? || invitation::email_enabled(db)? != Some(true) {
+        return Ok(());
+    }
+    let mut bytes = [0; 10];
+    bytes.copy_from_slice(&Sha256::digest(serde_json::to_vec(email)?)[..10]);
+    let id = Builder::from_unix_timestamp_millis(at.0.unsigned_abs(), &bytes).into_uuid();
+    db.prepare_cached(
+        "INSERT OR IGNORE INTO email_log
+         (id, event, person, position, round, interview, candidate, reference, by, at, state)
+         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, 'waiting')",
+    )?
+    .execute(params![
+        id.to_string(),
+        email.event,
+        email.to.to_string(),
+        email.position.map(|id| id.to_string()),
+        email.round,
+        email.interview.map(|id| id.to_string()),
+        email.candidate.map(|id| id.to_string()),
+        email.reference,
+        email.by.map(|id| id.to_string()),
+        at.0
+    ])?;
+    let delivery = Delivery {
+        id,
+        interview: email.interview.unwrap_or(InterviewId(Uuid::nil())),
+        event: email.event.clone(),
+        person: Some(email.to),
+        hook: None,
+    };
+    outbox::send(db, &[delivery], at)
+}
+
+/// Records who receives the replies to an interview's emails, unless one is recorded already.
+pub(super) fn set_scheduler(
+    db: &Connection,
+    interview: InterviewId,
+    person: PersonId,
+) -> ApplyResult<()> {
+    if query::mail::known(db)? {
+        db.prepare_cached(
+            "INSERT OR IGNORE INTO interview_scheduler SELECT ?1, id FROM person
+             WHERE id = ?2 AND role IN ('interviewer', 'manager', 'admin')",
+        )?
+        .execute([interview.to_string(), person.to_string()])?;
+    }
+    Ok(())
+}
+
+fn set_server(
+    db: &Connection,
+    envelope: &Envelope,
+    settings: Option<&MailSettings>,
+) -> ApplyResult<()> {
+    let Some(settings) = settings else {
+        db.execute("DELETE FROM mail_server", [])?;
+        return Ok(audit::record(db, envelope, "mail.remove", "")?);
+    };
+    let body = serde_json::to_string(settings)?;
+    db.execute("INSERT OR REPLACE INTO mail_server VALUES (1, ?1)", [body])?;
+    db.execute("INSERT OR IGNORE INTO email_enabled VALUES (1)", [])?;
+    // The new settings may be the fix that queued emails are waiting for.
+    let retry = "UPDATE delivery SET again_at = ?1 WHERE again_at > ?1 AND hook IS NULL";
+    db.execute(retry, [envelope.at.0])?;
+    let address = format!("{}:{}", settings.host, settings.port);
+    Ok(audit::record(db, envelope, "mail.server", &address)?)
+}
+
+fn set_template(
+    db: &Connection,
+    envelope: &Envelope,
+    template: EmailTemplate,
+    text: Option<&TemplateText>,
+    replaces: Option<&TemplateText>,
+) -> ApplyResult<()> {
+    let stored = query::mail::template(db, template)?;
+    if stored.as_ref() == text {
+        return Ok(());
+    }
+    if stored.as_ref() != replaces {
+        let detail = "this template has changed since you opened it; load it again";
+        return Err(Refusal::conflict(detail).about("base").into());
+    }
+    let name = template.as_str();
+    db.execute("DELETE FROM email_template WHERE name = ?1", [name])?;
+    if let Some(TemplateText { subject, text }) = text {
+        db.execute("INSERT INTO email_template VALUES (?1, ?2, ?3)", params![name, subject, text])?;
+    }
+    Ok(audit::record(db, envelope, "mail.template", name)?)
+}

@@ -1,0 +1,69 @@
+//! Queues account invitations and password resets, and sets a password through such an email.
+
+use greenroom_domain::command::Envelope;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::mail::{ACCOUNT_INVITATION, PASSWORD_FORGOT, PASSWORD_RESET, QueuedEmail};
+use greenroom_domain::person::Person;
+use greenroom_domain::refusal::Refusal;
+use rusqlite::{Connection, params};
+
+use super::queue;
+use crate::apply::{ApplyResult, people};
+use crate::audit;
+use crate::query::mail::accounts::may_request_reset;
+
+pub(super) fn approve(
+    db: &Connection,
+    envelope: &Envelope,
+    id: PersonId,
+    send: bool,
+) -> ApplyResult<()> {
+    let person = people::existing(db, id)?;
+    if !person.is_invited(envelope.at) {
+        return Ok(());
+    }
+    db.prepare_cached("INSERT OR REPLACE INTO approved_invitation VALUES (?1, ?2)")?
+        .execute(params![id.to_string(), person.invite_generation])?;
+    if !send {
+        return Ok(());
+    }
+    let event = if person.joined { PASSWORD_RESET } else { ACCOUNT_INVITATION };
+    queue(db, envelope.at, &QueuedEmail { by: envelope.by, ..link_email(event, &person) })
+}
+
+pub(super) fn forgot_password(
+    db: &Connection,
+    envelope: &Envelope,
+    id: PersonId,
+) -> ApplyResult<()> {
+    let person = people::existing(db, id)?;
+    if !may_request_reset(db, &person, envelope.at)? {
+        return Ok(());
+    }
+    queue(db, envelope.at, &link_email(PASSWORD_FORGOT, &person))
+}
+
+/// An email that is valid for the current generation of the account's links.
+fn link_email(event: &str, to: &Person) -> QueuedEmail {
+    QueuedEmail { reference: to.invite_generation.to_string(), ..QueuedEmail::new(event, to.id) }
+}
+
+pub(super) fn reset_password(
+    db: &Connection,
+    envelope: &Envelope,
+    (id, generation): (PersonId, u32),
+    password_hash: &str,
+) -> ApplyResult<()> {
+    let changed = db.execute(
+        "UPDATE person SET password_hash = ?3, invite_expires_at = NULL, invite_generation = ?2 + 1
+         WHERE id = ?1 AND invite_generation = ?2 AND NOT disabled",
+        params![id.to_string(), generation, password_hash],
+    )?;
+    if changed == 0 {
+        return Err(Refusal::not_found("reset link").into());
+    }
+    // An admin can redirect the email, so its link must not open answers that were given before.
+    db.execute("UPDATE demographics SET reader = '' WHERE person = ?1", [id.to_string()])?;
+    people::revoke_all(db, id, envelope.at)?;
+    Ok(audit::record(db, envelope, "person.reset", &id.to_string())?)
+}

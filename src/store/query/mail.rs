@@ -1,0 +1,146 @@
+//! Queries for the mail server, email templates and the log of emails.
+
+pub mod accounts;
+
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::mail::{EmailState, EmailTemplate, MailSettings, QueuedEmail, TemplateText};
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, Params, Row};
+use uuid::Uuid;
+
+use super::application_history::blind_since;
+use super::{Fault, id, optional_id, position_access, schema_version, time, word};
+
+/// An email that was queued.
+#[derive(Clone, Debug)]
+pub struct LoggedEmail {
+    /// Its id, which is also its delivery's.
+    pub id: Uuid,
+    /// What it is about.
+    pub email: QueuedEmail,
+    /// When it was queued.
+    pub at: Time,
+    /// What became of it.
+    pub state: EmailState,
+    /// The last attempt's error.
+    pub error: Option<String>,
+    /// The subject, if staff wrote the email.
+    pub subject: Option<String>,
+    /// The text, if staff wrote the email.
+    pub text: Option<String>,
+}
+
+/// Whether the schema has these tables.
+pub fn known(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= BOOKING)
+}
+
+/// The mail server that an admin set up in the browser.
+pub fn server(db: &Connection) -> Result<Option<MailSettings>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached("SELECT body FROM mail_server")?;
+    let body: Option<String> = statement.query_row([], |row| row.get(0)).optional()?;
+    Ok(body.map(|body| serde_json::from_str(&body)).transpose()?)
+}
+
+/// The text of a template, if it was edited.
+pub fn template(db: &Connection, template: EmailTemplate) -> Result<Option<TemplateText>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let text = |row: &Row<'_>| Ok(TemplateText { subject: row.get(0)?, text: row.get(1)? });
+    let sql = "SELECT subject, text FROM email_template WHERE name = ?1";
+    Ok(db.prepare_cached(sql)?.query_row([template.as_str()], text).optional()?)
+}
+
+/// The person who scheduled an interview.
+pub fn scheduler(db: &Connection, interview: InterviewId) -> Result<Option<PersonId>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let sql = "SELECT person FROM interview_scheduler WHERE interview = ?1";
+    let mut statement = db.prepare_cached(sql)?;
+    Ok(statement.query_row([interview.to_string()], |row| id(row, "person")).optional()?)
+}
+
+/// The email with this id.
+pub fn by_id(db: &Connection, id: Uuid) -> Result<Option<LoggedEmail>, Fault> {
+    Ok(select(db, "e.id = ?1", [id.to_string()])?.pop())
+}
+
+/// The emails to a candidate about a position, newest first, without those that could reveal an
+/// outcome to a viewer who has yet to rate. The caller checks access to the candidate.
+pub fn to_candidate(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+    viewer: PersonId,
+) -> Result<Vec<LoggedEmail>, Fault> {
+    let condition =
+        "e.person = ?1 AND e.position = ?2 AND e.candidate = ?1 AND e.state <> 'skipped'";
+    let mut emails = select(db, condition, [person.to_string(), position.to_string()])?;
+    if !emails.is_empty() {
+        let since = blind_since(db, (position, person), viewer)?;
+        emails.retain(|logged| !logged.reveals_outcome(since, viewer));
+    }
+    Ok(emails)
+}
+
+/// Whether an email concerns a position that the viewer does not manage, or a hidden outcome.
+pub fn is_hidden(db: &Connection, logged: &LoggedEmail, viewer: PersonId) -> Result<bool, Fault> {
+    let Some(position) = logged.email.position else { return Ok(false) };
+    if !position_access::manages(db, viewer, Some(position))? {
+        return Ok(true);
+    }
+    let Some(candidate) = logged.email.candidate else { return Ok(false) };
+    Ok(logged.reveals_outcome(blind_since(db, (position, candidate), viewer)?, viewer))
+}
+
+impl LoggedEmail {
+    /// `by` is the author only of a written email: a colleague's decision can cause any other.
+    fn reveals_outcome(&self, blind_since: Option<Time>, viewer: PersonId) -> bool {
+        let is_own = self.text.is_some() && self.email.by == Some(viewer);
+        !is_own && blind_since.is_some_and(|since| self.at >= since)
+    }
+}
+
+fn select(
+    db: &Connection,
+    condition: &str,
+    parameters: impl Params,
+) -> Result<Vec<LoggedEmail>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT e.*, d.subject, d.text FROM email_log AS e
+         LEFT JOIN decision_email AS d ON d.id = e.id
+         WHERE {condition} ORDER BY e.at DESC, e.id DESC"
+    ))?;
+    let rows = statement.query_map(parameters, logged_email)?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+fn logged_email(row: &Row<'_>) -> Result<LoggedEmail, rusqlite::Error> {
+    Ok(LoggedEmail {
+        id: id(row, "id")?,
+        email: QueuedEmail {
+            event: row.get("event")?,
+            to: id(row, "person")?,
+            position: optional_id(row, "position")?,
+            round: row.get("round")?,
+            interview: optional_id(row, "interview")?,
+            candidate: optional_id(row, "candidate")?,
+            reference: row.get("reference")?,
+            by: optional_id(row, "by")?,
+        },
+        at: time(row, "at")?,
+        state: word(row, "state")?,
+        error: row.get("error")?,
+        subject: row.get("subject")?,
+        text: row.get("text")?,
+    })
+}

@@ -1,0 +1,60 @@
+//! Which accounts may be sent a link that sets their password.
+
+use greenroom_domain::id::PersonId;
+use greenroom_domain::mail::FORGOT_PASSWORD_MS;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::known;
+use crate::Fault;
+
+/// "Forgot password" emails to one person in an hour: enough for one that went astray.
+const FORGOT_PER_PERSON_MAX: u32 = 3;
+/// The same for all accounts, which protects the outbox and the mail server's quota.
+const FORGOT_MAX: u32 = 600;
+
+/// Whether a signed-in admin made the account's current invitation, which may have expired.
+pub fn is_approved(db: &Connection, person: &Person) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM approved_invitation WHERE person = ?1 AND generation = ?2";
+    let id = person.id.to_string();
+    Ok(known(db)? && db.prepare_cached(sql)?.exists(params![id, person.invite_generation])?)
+}
+
+/// Whether the account has a password.
+pub fn has_password(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM person WHERE id = ?1 AND password_hash IS NOT NULL";
+    Ok(db.prepare_cached(sql)?.exists([person.to_string()])?)
+}
+
+/// Whether "Forgot password" sends this person an email now.
+pub fn may_request_reset(db: &Connection, person: &Person, now: Time) -> Result<bool, Fault> {
+    let has_account = person.joined || (person.is_invited(now) && is_approved(db, person)?);
+    if !known(db)? || !has_account || person.disabled || person.role == Role::Service {
+        return Ok(false);
+    }
+    // Links of an earlier generation no longer work, so they do not count against the person.
+    let mut statement = db.prepare_cached(
+        "SELECT count(*), coalesce(sum(person = ?1 AND reference = ?2), 0) FROM email_log
+         WHERE event = 'password.forgot' AND at > ?3",
+    )?;
+    let since = now.plus_ms(-FORGOT_PASSWORD_MS).0;
+    let key = (person.id.to_string(), person.invite_generation.to_string(), since);
+    let (all, own): (u32, u32) = statement.query_row(key, |row| Ok((row.get(0)?, row.get(1)?)))?;
+    Ok(all < FORGOT_MAX && own < FORGOT_PER_PERSON_MAX)
+}
+
+/// Why the email with a person's pending invitation or reset link failed.
+pub fn link_error(db: &Connection, person: PersonId) -> Result<Option<String>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT e.error FROM person AS p CROSS JOIN email_log AS e
+         WHERE p.id = ?1 AND e.person = ?1 AND e.position IS NULL AND e.state = 'failed'
+         AND e.event IN ('account.invitation', 'password.reset')
+         AND e.reference = CAST(p.invite_generation AS TEXT)",
+    )?;
+    let found = statement.query_row([person.to_string()], |row| row.get::<_, Option<String>>(0));
+    Ok(found.optional()?.flatten())
+}

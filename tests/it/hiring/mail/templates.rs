@@ -1,0 +1,84 @@
+//! Edited templates, and users' text in emails.
+
+use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_services::email_content::{EmailContent, default_text};
+use serde_json::json;
+
+use super::{email, schedule, token, turn_on};
+use crate::api::items;
+use crate::durability::Rng;
+use crate::org::Org;
+
+const TEMPLATES: &str = "/api/v1/email-templates";
+
+#[tokio::test]
+async fn edited_template_is_sent_with_its_button_and_replies_go_to_the_scheduler() {
+    let org = Org::start().await;
+    let (manager, ann) = (org.person("manager").await, org.person("interviewer").await);
+    let smtp = turn_on(&org).await;
+    let all = items(&manager.api.get(TEMPLATES).await.ok(200));
+    let default = &all.iter().find(|one| one["name"] == "invitation").unwrap()["default"];
+    let path = format!("{TEMPLATES}/invitation");
+    let edit =
+        |text: &str| json!({"subject": "{round}\nfor {position}", "text": text, "base": default});
+    ann.api.put(&path, edit("Hi")).await.refused(403, "access.denied");
+    let reset = format!("{TEMPLATES}/password_reset");
+    manager.api.put(&reset, edit("Hi")).await.refused(404, "not_found");
+    for text in ["Hi {nmae}", "Hi {{name}}", " ", &"x".repeat(8_001)] {
+        let reply = manager.api.put(&path, edit(text)).await;
+        assert_eq!(reply.wrong_fields("input.invalid"), ["text"]);
+    }
+    manager.api.put(&path, edit("Hi {name}, <i>welcome</i>")).await.ok(200);
+    org.admin.api.put(&path, edit("From a stale tab")).await.refused(409, "conflict.state");
+
+    let cleo = ("<b>Cleo</b> {round}", "cleo@example.org");
+    let candidate = schedule(&manager.api, &[&json!(ann.id)], cleo).await;
+    let sent = email(&smtp, cleo.1, 1).await;
+    for part in [
+        "Subject: Screen for Porter\r\n",
+        &format!("Reply-To: Sam <{}>", manager.email),
+        "Hi <b>Cleo</b> {round}, <i>welcome</i>\r\n\r\nPosition: Porter\r\nRound: Screen\r\n",
+        "Hi &lt;b&gt;Cleo&lt;/b&gt; {round}, &lt;i&gt;welcome",
+    ] {
+        assert!(sent.contains(part), "lacks {part}: {sent}");
+    }
+    org.node.api().post("/api/v1/auth/invite", json!({"token": token(&sent)})).await.ok(200);
+
+    // After a reset, and once the scheduler has left, the default text and the lead are back.
+    manager.api.put(&path, default.clone()).await.ok(200);
+    org.admin.api.delete(&format!("/api/v1/people/{}", manager.id)).await.ok(204);
+    org.admin.api.patch(&candidate, json!({"email": "marsh@example.org"})).await.ok(200);
+    let sent = email(&smtp, "marsh@example.org", 1).await;
+    assert!(sent.contains("Subject: Interview with Lighthouse: Porter (Screen)"), "{sent}");
+    assert!(sent.contains(&format!("Reply-To: Sam <{}>", ann.email)), "{sent}");
+
+    org.admin.api.delete(&candidate).await.ok(204);
+    let receipts = items(&org.admin.api.get("/api/v1/admin/erasures").await.ok(200));
+    assert!(receipts[0]["counts"]["email_log"].as_u64() >= Some(2), "{receipts:?}");
+}
+
+#[test]
+fn default_templates_are_valid_and_random_text_never_becomes_markup() {
+    for template in EmailTemplate::ALL {
+        let text = default_text(template);
+        assert_eq!(template.validate(&text.subject, &text.text).unwrap(), text);
+        assert_eq!(json!(template), template.as_str());
+    }
+    let pieces =
+        ["{", "}", "{name}", "<x", "\"x", "&", "https://", "é", "面", " ", "\n", "\r", "."];
+    let mut rng = Rng::new();
+    let mut random =
+        || (0..8).map(|_| pieces[rng.below(pieces.len() as u64) as usize]).collect::<String>();
+    let mut accepted = 0;
+    for _ in 0..3_000 {
+        let Ok(text) = EmailTemplate::Offer.validate(&random(), &random()) else { continue };
+        accepted += 1;
+        let filled =
+            text.fill(&TemplateValues { name: "{name}{round}".into(), ..Default::default() });
+        assert_eq!(filled.text, text.text.replace("{name}", "{name}{round}"));
+        let content = EmailContent::new(filled.subject, filled.text).detail(random(), random());
+        let html = content.note(random()).or_reply_to((&random(), &random())).html(&random());
+        assert!(!html.contains("<x") && !html.contains("\"x"), "{html}");
+    }
+    assert!(accepted > 1_000, "{accepted}");
+}
