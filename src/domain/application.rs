@@ -68,6 +68,16 @@ pub enum ApplicationEventKind {
     AddedToInterview,
     /// They were removed from one interview.
     RemovedFromInterview,
+    /// They applied on the position's public page.
+    Applied,
+    /// They were returned to the candidates who have not been screened.
+    MarkedNew,
+    /// They passed screening.
+    Shortlisted,
+    /// They accepted an offer.
+    Hired,
+    /// They declined an offer.
+    OfferDeclined,
 }
 
 impl ProfileScope {
@@ -98,8 +108,24 @@ impl ApplicationEventKind {
             Some(CandidateStatus::Rejected) => Self::Rejected,
             Some(CandidateStatus::Withdrawn) => Self::Withdrawn,
             Some(CandidateStatus::NoShow) => Self::NoShow,
+            Some(CandidateStatus::New) => Self::MarkedNew,
+            Some(CandidateStatus::Hired) => Self::Hired,
+            Some(CandidateStatus::OfferDeclined) => Self::OfferDeclined,
             None => Self::Reinstated,
         }
+    }
+
+    /// The event of changing one status to another.
+    pub const fn between(from: Option<CandidateStatus>, to: Option<CandidateStatus>) -> Self {
+        match (from, to) {
+            (Some(CandidateStatus::New), None) => Self::Shortlisted,
+            _ => Self::of(to),
+        }
+    }
+
+    /// See [`CandidateStatus::is_decision`].
+    pub const fn is_decision(self) -> bool {
+        matches!(self, Self::Rejected | Self::Hired | Self::OfferDeclined)
     }
 
     /// The value stored in the database.
@@ -113,6 +139,11 @@ impl ApplicationEventKind {
             Self::Reinstated => "reinstated",
             Self::AddedToInterview => "added_to_interview",
             Self::RemovedFromInterview => "removed_from_interview",
+            Self::Applied => "applied",
+            Self::MarkedNew => "marked_new",
+            Self::Shortlisted => "shortlisted",
+            Self::Hired => "hired",
+            Self::OfferDeclined => "offer_declined",
         }
     }
 }

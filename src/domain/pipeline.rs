@@ -18,7 +18,7 @@ pub const SELECTION_MAX: usize = 100;
 /// Words in a search. More are a pasted text, and each costs a pass over every name.
 pub const SEARCH_WORDS_MAX: usize = 8;
 
-/// Why a candidate left the pipeline without a decision on an interview.
+/// A stage that is set for a candidate, and does not follow from their interviews.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum CandidateStatus {
@@ -28,6 +28,12 @@ pub enum CandidateStatus {
     Withdrawn,
     /// The candidate did not attend their interview.
     NoShow,
+    /// The candidate has not been screened yet.
+    New,
+    /// The candidate accepted an offer.
+    Hired,
+    /// The candidate declined an offer.
+    OfferDeclined,
 }
 
 impl CandidateStatus {
@@ -37,7 +43,21 @@ impl CandidateStatus {
             CandidateStatus::Rejected => "rejected",
             CandidateStatus::Withdrawn => "withdrawn",
             CandidateStatus::NoShow => "no_show",
+            CandidateStatus::New => "new",
+            CandidateStatus::Hired => "hired",
+            CandidateStatus::OfferDeclined => "offer_declined",
         }
+    }
+
+    /// Whether the candidate's interviews need no more work.
+    pub const fn has_left(self) -> bool {
+        !matches!(self, CandidateStatus::New)
+    }
+
+    /// Whether it reveals the organisation's decision. Such a status is for decision makers to set,
+    /// and is hidden from a rater who owes a scorecard.
+    pub const fn is_decision(self) -> bool {
+        matches!(self, Self::Rejected | Self::Hired | Self::OfferDeclined)
     }
 
     /// Whether setting the status cancels an interview in this state. Only a no-show ends one that
@@ -45,12 +65,12 @@ impl CandidateStatus {
     pub const fn cancels(self, state: InterviewState) -> bool {
         match state {
             InterviewState::Live => matches!(self, CandidateStatus::NoShow),
-            state => !state.is_over(),
+            state => self.has_left() && !state.is_over(),
         }
     }
 }
 
-/// Where a candidate stands. The database stores the discriminants, which are also the sort order.
+/// Where a candidate stands. The database stores the discriminants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub enum PipelineStage {
@@ -76,11 +96,19 @@ pub enum PipelineStage {
     Withdrawn = 9,
     /// The candidate did not attend.
     NoShow = 10,
+    /// Not screened yet.
+    New = 11,
+    /// The candidate has a booking link, and has not booked yet.
+    ChoosingTime = 12,
+    /// The candidate accepted an offer.
+    Hired = 13,
+    /// The candidate declined an offer.
+    OfferDeclined = 14,
 }
 
 impl PipelineStage {
-    /// All stages, in order.
-    pub const ALL: [PipelineStage; 11] = [
+    /// All stages, by discriminant.
+    pub const ALL: [PipelineStage; 15] = [
         Self::ToSchedule,
         Self::Scheduled,
         Self::InProgress,
@@ -92,7 +120,40 @@ impl PipelineStage {
         Self::Rejected,
         Self::Withdrawn,
         Self::NoShow,
+        Self::New,
+        Self::ChoosingTime,
+        Self::Hired,
+        Self::OfferDeclined,
     ];
+
+    /// All stages in sort order. The database stores the indexes, so a change needs a migration.
+    pub const IN_ORDER: [PipelineStage; 15] = [
+        Self::New,
+        Self::ToSchedule,
+        Self::ChoosingTime,
+        Self::Scheduled,
+        Self::InProgress,
+        Self::AwaitingScorecards,
+        Self::AwaitingDecision,
+        Self::Passed,
+        Self::OnHold,
+        Self::Offer,
+        Self::Hired,
+        Self::OfferDeclined,
+        Self::Rejected,
+        Self::Withdrawn,
+        Self::NoShow,
+    ];
+
+    /// The index in [`Self::IN_ORDER`].
+    pub fn order(self) -> usize {
+        Self::IN_ORDER.iter().take_while(|stage| **stage != self).count()
+    }
+
+    /// Whether the application is over. A no-show still needs a new time or a rejection.
+    pub const fn is_archived(self) -> bool {
+        matches!(self, Self::Hired | Self::OfferDeclined | Self::Rejected | Self::Withdrawn)
+    }
 }
 
 /// What a viewer knows of one interview.
@@ -141,7 +202,15 @@ pub fn place(
         Some(CandidateStatus::NoShow) => {
             return at(PipelineStage::NoShow, interviews.len().checked_sub(1));
         }
-        None => {}
+        Some(CandidateStatus::Hired) => return at(PipelineStage::Hired, held.pop()),
+        Some(CandidateStatus::OfferDeclined) => {
+            return at(PipelineStage::OfferDeclined, held.pop());
+        }
+        Some(CandidateStatus::New) if held.is_empty() => {
+            let round = rounds.first().map(|round| round.id.clone());
+            return Placement { round, ..at(PipelineStage::New, None) };
+        }
+        Some(CandidateStatus::New) | None => {}
     }
     if let Some((stage, interview)) = by_interviews(interviews, &held) {
         return at(stage, Some(interview));

@@ -5,6 +5,7 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 use greenroom_http::audit::{AuditOrigin, record_audit};
@@ -44,7 +45,7 @@ pub(crate) struct AppointmentResponse {
     #[schema(required)]
     round: Option<String>,
     people: Vec<Attendee>,
-    /// The lead interviewer, who owns the interview and receives replies.
+    /// The lead interviewer, who owns the interview.
     lead: PersonId,
     /// Double bookings, if there are any. Only for staff who may reschedule.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -54,6 +55,10 @@ pub(crate) struct AppointmentResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     letters: Option<Vec<InvitationEmail>>,
+    /// Send it in `If-Match`, and an update is refused if the time, place or panel has changed
+    /// since. Null for a practice.
+    #[schema(required)]
+    pub(super) etag: Option<String>,
 }
 
 /// A position's id and title.
@@ -141,6 +146,9 @@ pub(super) async fn view(
     interview: InterviewId,
 ) -> Result<AppointmentResponse, ApiError> {
     let viewer = caller.person()?;
+    // The tag comes first: if a change falls between the two reads, the next save is refused.
+    let record = TaggedRecord::Appointment(interview);
+    let etag = app.replica.read(move |db| query::revision::tag(db, record)).await?;
     let invitation = of(app, interview).await?;
     let appointment = invitation.stored.appointment.clone();
     let may_arrange =
@@ -168,16 +176,6 @@ pub(super) async fn view(
         ))
     };
     let (position, sent, warnings) = app.replica.read(read).await?;
-    let people = invitation
-        .people
-        .iter()
-        .map(|(person, part)| Attendee {
-            person_id: person.id,
-            display_name: person.display_name.clone(),
-            part: *part,
-            disabled: may_arrange.then_some(person.disabled),
-        })
-        .collect();
     let appointment = &invitation.stored.appointment;
     let round = position.as_ref().and_then(|stored| stored.round(appointment.round.as_deref()?));
     let rendered_emails = if may_see_emails && !matches!(display, EmailDisplay::Omitted) {
@@ -197,11 +195,22 @@ pub(super) async fn view(
         sequence: invitation.stored.sequence,
         round: round.map(|round| round.title.clone()),
         position: position.map(|stored| PositionReference { id: stored.id, title: stored.title }),
-        people,
+        people: attendees(&invitation, may_arrange),
         lead: invitation.room.plan.owner,
         warnings: warnings.filter(|warnings| !warnings.is_empty()),
         letters: rendered_emails,
+        etag,
     })
+}
+
+fn attendees(invitation: &InvitationData, may_arrange: bool) -> Vec<Attendee> {
+    let people = invitation.people.iter().map(|(person, part)| Attendee {
+        person_id: person.id,
+        display_name: person.display_name.clone(),
+        part: *part,
+        disabled: may_arrange.then_some(person.disabled),
+    });
+    people.collect()
 }
 
 /// The email to each other member, for staff to copy.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use axum::http::{Extensions, header};
+use axum::http::{Extensions, HeaderMap, header};
 use axum::response::{IntoResponse, Response};
 use greenroom_cluster::fresh;
 use greenroom_domain::appointment::Appointment;
@@ -13,6 +13,7 @@ use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::text_validation::wrong;
 use greenroom_http::audit::AuditOrigin;
 use greenroom_http::auth::caller::Caller;
@@ -32,6 +33,7 @@ use super::scheduling::{Invitations, completion, new_interview, resume};
 use crate::interview_context::appointment::{AppointmentInput, checked};
 use crate::interview_context::{interview_id, room_for};
 use crate::interviews::room_commands::unexpected_outcome;
+use crate::revision::{self, tagged};
 
 /// The time, place and panel of an interview.
 #[derive(Deserialize, ToSchema)]
@@ -95,12 +97,14 @@ pub(crate) async fn show(
     extensions: Extensions,
     Path(id): Path<String>,
     Query(params): Query<AppointmentQuery>,
-) -> Result<Json<AppointmentResponse>, ApiError> {
+) -> Result<Reply<AppointmentResponse>, ApiError> {
     let viewer = caller.person()?;
     let room = room_for(&app, interview_id(&id)?, viewer, RoomPermission::See).await?;
     let origin = params.letters.unwrap_or(true).then(|| AuditOrigin::from(&extensions));
     let shown = origin.map_or(EmailDisplay::Omitted, EmailDisplay::Shown);
-    Ok(Json(view(&app, &base_url, &caller, shown, room.plan.id).await?))
+    let body = view(&app, &base_url, &caller, shown, room.plan.id).await?;
+    let tag = body.etag.clone();
+    Ok(tagged(Reply::new(body), tag))
 }
 
 /// Returns the appointment as an iCalendar file. Its UID stays the same after rescheduling.
@@ -124,6 +128,7 @@ pub(crate) async fn replace(
     State(app): State<SharedApp>,
     base_url: BaseUrl,
     Path(id): Path<String>,
+    headers: HeaderMap,
     write: WriteRequest<AppointmentBody>,
 ) -> Result<Reply<AppointmentResponse>, ApiError> {
     let viewer = write.caller.person()?;
@@ -143,6 +148,7 @@ pub(crate) async fn replace(
     })?;
     let invitations = Invitations::of(&app).await?;
     let command = async || {
+        revision::require(&app, &write, &headers, TaggedRecord::Appointment(interview)).await?;
         let room_and_position = (&room, appointment.position);
         let panel = panel::change(&app, room_and_position, interviewers.as_deref(), *lead).await?;
         let is_same = existing.as_ref() == Some(&appointment);
@@ -159,9 +165,10 @@ pub(crate) async fn replace(
         Ok(Command::Hire(Box::new(HiringCommand::Appoint { appointment, tell: deliveries })))
     };
     let done = write.run(&app, command).await?;
-    Ok(done.reply(Json(
-        view(&app, &base_url, &write.caller, EmailDisplay::after(&write, &done), interview).await?,
-    )))
+    let shown = EmailDisplay::after(&write, &done);
+    let body = view(&app, &base_url, &write.caller, shown, interview).await?;
+    let tag = body.etag.clone();
+    Ok(tagged(done.reply(Json(body)), tag))
 }
 
 /// Creates a candidate's interview for one round, with all its members.
@@ -207,7 +214,7 @@ pub(crate) async fn schedule(
         return Err(Refusal::fields(errors).into());
     }
     let appointment = checked(input)?;
-    let kit = stored.kit_of(&round.id).cloned();
+    let kit = stored.kit_for_interview(&round.id);
     // An interviewer owns the interview, because the scheduling manager need not attend.
     let first = panel_members.first().copied().unwrap_or(viewer.id);
     let lead =
@@ -248,9 +255,13 @@ async fn check_candidate(
             return Ok(Some("is not a candidate for this position; add them first"));
         };
         let status = application.status_for(viewer).map(|stored| stored.status);
-        let is_final = status == Some(CandidateStatus::Rejected)
+        let is_final = status.is_some_and(CandidateStatus::is_decision)
             && !query::position_access::may_decide(db, viewer, Some(position))?;
-        Ok(is_final.then_some("was rejected; ask a decision maker to return them to the pipeline"))
+        Ok(is_final.then_some(if status == Some(CandidateStatus::Rejected) {
+            "was rejected; ask a decision maker to return them to the pipeline"
+        } else {
+            "has answered an offer; ask a decision maker to return them to the pipeline"
+        }))
     };
     Ok(app.replica.read(read).await?.map(|why| wrong("candidate", why)))
 }

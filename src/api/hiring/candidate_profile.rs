@@ -8,12 +8,14 @@ mod responses;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use axum::http::HeaderMap;
 use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::CandidateDetailsPatch;
 use greenroom_domain::command::{ApplicationCommand, Command, ProfileCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::schema_version::APPLICATIONS;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -26,6 +28,8 @@ use greenroom_store::query::candidate_access::{self, CandidateAccess, Viewer};
 use greenroom_store::query::candidate_profile::StoredCv;
 use responses::CandidateResponse;
 use serde::Deserialize;
+
+use crate::revision::{self, tagged};
 
 /// Selects one of a candidate's applications.
 #[derive(Clone, Copy, Default, Deserialize)]
@@ -49,22 +53,32 @@ pub(crate) async fn show(
     caller: Caller,
     Path(id): Path<String>,
     Query(params): Query<ApplicationQuery>,
-) -> Result<Json<CandidateResponse>, ApiError> {
-    view(&app, caller.person()?, &id, params).await
+) -> Result<Reply<CandidateResponse>, ApiError> {
+    let Json(body) = view(&app, caller.person()?, &id, params).await?;
+    let tag = body.etag.clone();
+    Ok(tagged(Reply::new(body), tag))
 }
 
 pub(crate) async fn update(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
     Query(params): Query<ApplicationQuery>,
+    headers: HeaderMap,
     write: WriteRequest<CandidateDetailsPatch>,
 ) -> Result<Reply<CandidateResponse>, ApiError> {
     let caller = write.caller.person()?;
     let found = managed(&app, caller, &id, params).await?;
     let scope = found.details_scope().ok_or_else(removed)?;
     let change = ProfileCommand::Update { person: found.person, patch: write.body.validated()? };
-    let done = write.run(&app, async || scoped(&app, &[scope], change).await).await?;
-    Ok(done.reply(view(&app, caller, &id, params).await?))
+    let record = TaggedRecord::Candidate(found.person, scope);
+    let command = async || {
+        revision::require(&app, &write, &headers, record).await?;
+        scoped(&app, &[scope], change).await
+    };
+    let done = write.run(&app, command).await?;
+    let body = view(&app, caller, &id, params).await?;
+    let tag = body.etag.clone();
+    Ok(tagged(done.reply(body), tag))
 }
 
 /// The command that makes a change within these scopes, if the schema version has scopes.

@@ -56,7 +56,7 @@ pub(super) fn is_unchanged(step: &ScheduleCommand) -> bool {
         if add.is_empty() && remove.is_empty())
 }
 
-pub(super) fn check_size(panel: &BTreeSet<PersonId>) -> Result<(), FieldError> {
+pub(crate) fn check_size(panel: &BTreeSet<PersonId>) -> Result<(), FieldError> {
     match panel.len() {
         0 => Err(wrong("interviewers", "choose at least one interviewer")),
         1..=limit::INTERVIEWERS_MAX => Ok(()),
@@ -73,7 +73,7 @@ pub(super) fn check_lead(lead: PersonId, panel: &BTreeSet<PersonId>) -> Result<(
 }
 
 /// Why one of these people cannot interview for the position, if one cannot.
-pub(super) async fn unfit(
+pub(crate) async fn unfit(
     app: &SharedApp,
     position: Option<PositionId>,
     people: &BTreeSet<PersonId>,

@@ -10,12 +10,14 @@ mod view;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, HiringCommand};
 use greenroom_domain::id::PositionId;
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::revision::{RevisionCommand, TaggedRecord};
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
@@ -25,8 +27,16 @@ use greenroom_services::app::SharedApp;
 use greenroom_store::query::position::StoredPosition;
 use greenroom_store::query::{self, Connection};
 pub(crate) use plan::PositionBody;
-use responses::{InterviewerResponse, PositionResponse, PositionSummary};
+use responses::{InterviewerResponse, PositionResponse, PositionState, PositionSummary};
 use serde::Deserialize;
+
+use crate::revision::{self, tagged};
+
+/// Selects the open or the closed positions.
+#[derive(Deserialize)]
+pub(crate) struct StateQuery {
+    state: Option<PositionState>,
+}
 
 /// Selects the parts of a position to return.
 #[derive(Deserialize)]
@@ -39,18 +49,22 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     caller: Caller,
     Query(paging): Query<Paging>,
+    Query(params): Query<StateQuery>,
 ) -> Result<Json<Page<PositionSummary>>, ApiError> {
     let viewer = caller.person()?.id;
     let (limit, before) = (paging.limit()?, paging.cursor::<PositionId>()?);
+    let is_open = params.state.map(|state| state == PositionState::Open);
     let read = move |db: &Connection| {
         // Nothing of a hidden position shows, not even its id as a cursor.
         let hidden = query::position_access::hidden_positions(db, viewer)?;
-        let mut found = query::position::list(db, before, limit + hidden.len())?;
+        let mut found = query::position::list_in_state(db, is_open, before, limit + hidden.len())?;
         found.retain(|stored| !hidden.contains(&stored.position.id));
         found.truncate(limit);
         let next = found.last().filter(|_| found.len() == limit).map(|stored| stored.position.id);
-        let items =
-            found.iter().map(|stored| view::summary(db, stored)).collect::<Result<Vec<_>, _>>()?;
+        let items = found
+            .iter()
+            .map(|stored| view::summary(db, stored, viewer))
+            .collect::<Result<Vec<_>, _>>()?;
         Ok(Page { items, next: next.map(|id| id.to_string()) })
     };
     Ok(Json(app.replica.read(read).await?))
@@ -61,8 +75,10 @@ pub(crate) async fn show(
     caller: Caller,
     Path(id): Path<String>,
     Query(params): Query<PositionQuery>,
-) -> Result<Json<PositionResponse>, ApiError> {
-    whole(&app, caller.person()?, position_id(&id)?, &params).await
+) -> Result<Reply<PositionResponse>, ApiError> {
+    let Json(body) = whole(&app, caller.person()?, position_id(&id)?, &params).await?;
+    let tag = Some(body.etag.clone());
+    Ok(tagged(Reply::new(body), tag))
 }
 
 pub(crate) async fn create(
@@ -85,14 +101,20 @@ pub(crate) async fn replace(
     State(app): State<SharedApp>,
     Path(id): Path<String>,
     Query(params): Query<PositionQuery>,
+    headers: HeaderMap,
     write: WriteRequest<PositionBody>,
 ) -> Result<Reply<PositionResponse>, ApiError> {
     let viewer = write.caller.person()?;
     let stored = existing(&app, viewer, position_id(&id)?).await?;
     let id = stored.position.id;
-    let save = async || plan::save(&app, &write, id, Some(&stored)).await;
+    let save = async || {
+        revision::require(&app, &write, &headers, TaggedRecord::Position(id)).await?;
+        plan::save(&app, &write, id, Some(&stored)).await
+    };
     let done = write.run(&app, save).await?;
-    Ok(done.reply(whole(&app, viewer, id, &params).await?))
+    let body = whole(&app, viewer, id, &params).await?;
+    let tag = Some(body.etag.clone());
+    Ok(tagged(done.reply(body), tag))
 }
 
 pub(crate) async fn close(
@@ -108,6 +130,19 @@ pub(crate) async fn close(
         Ok(Command::Hire(Box::new(HiringCommand::Close { position })))
     };
     let done = write.run(&app, close).await?;
+    Ok(done.reply(whole(&app, viewer, position, &params).await?))
+}
+
+/// Reopens a position. The interviews that closing it cancelled stay cancelled.
+pub(crate) async fn reopen(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    Query(params): Query<PositionQuery>,
+    write: WriteRequest<EmptyBody>,
+) -> Result<Reply<PositionResponse>, ApiError> {
+    let viewer = write.caller.person()?;
+    let position = existing(&app, viewer, position_id(&id)?).await?.position.id;
+    let done = write.run(&app, async || Ok(RevisionCommand::Reopen { position }.into())).await?;
     Ok(done.reply(whole(&app, viewer, position, &params).await?))
 }
 
@@ -148,7 +183,7 @@ fn id_from_key(name: &str) -> PositionId {
 }
 
 /// Loads a position. For anyone but its hiring team it is `not_found`.
-pub(super) async fn existing(
+pub(crate) async fn existing(
     app: &SharedApp,
     viewer: &Person,
     id: PositionId,
@@ -164,7 +199,7 @@ pub(super) async fn existing(
     Ok(app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("position"))?)
 }
 
-pub(super) fn position_id(text: &str) -> Result<PositionId, Refusal> {
+pub(crate) fn position_id(text: &str) -> Result<PositionId, Refusal> {
     text.parse().map_err(|_| Refusal::not_found("position"))
 }
 
@@ -177,6 +212,10 @@ async fn whole(
     let stored = existing(app, viewer, id).await?;
     let updates = plan::kit_updates(app, viewer, &stored).await?;
     let (viewer, with_people) = (viewer.id, params.people.as_deref() != Some("false"));
-    let read = move |db: &Connection| view::whole(db, &stored, updates, viewer, with_people);
+    let read = move |db: &Connection| {
+        // Read again, so that the entity tag belongs to the content that is returned.
+        let stored = query::position::by_id(db, id)?.unwrap_or(stored);
+        view::whole(db, &stored, updates, viewer, with_people)
+    };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -120,7 +120,7 @@ pub(super) async fn resume<T>(
 }
 
 /// The id of a new interview and the command that creates it, with the lead as its only member.
-pub(super) fn new_interview(
+pub(crate) fn new_interview(
     app: &SharedApp,
     lead: PersonId,
     title: &str,

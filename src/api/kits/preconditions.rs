@@ -1,14 +1,15 @@
 //! Conditional requests on kits and drafts (RFC 9110): `ETag`, `If-Match` and `If-None-Match`.
 
-use axum::http::{HeaderMap, HeaderName, HeaderValue, header};
+use axum::http::{HeaderMap, header};
 use greenroom_domain::command::{Command, KitPrecondition, RecruitingCommand};
 use greenroom_domain::schema_version::RECRUITING;
 use greenroom_http::error::ApiError;
-use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use serde::Serialize;
+
+pub(super) use crate::revision::tagged;
+use crate::revision::tags;
 
 /// What a request changes.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -43,25 +44,4 @@ pub(super) async fn require<T>(
         write.staged.before(Command::Recruit(Box::new(RecruitingCommand::Kit(condition))));
     }
     Ok(())
-}
-
-/// The tags of a header. A proxy that compresses responses marks a tag as weak or appends `-gzip`.
-fn tags(headers: &HeaderMap, name: HeaderName) -> Option<Vec<String>> {
-    let lists = headers.get_all(&name).iter().map(|list| list.to_str().unwrap_or_default());
-    let tag = |text: &str| {
-        let text = text.trim().trim_start_matches("W/").trim_matches('"');
-        text.split('-').next().unwrap_or_default().to_owned()
-    };
-    headers.contains_key(&name).then(|| lists.flat_map(|list| list.split(',')).map(tag).collect())
-}
-
-/// Adds the `ETag` header.
-pub(super) fn tagged<T: Serialize, const STATUS: u16>(
-    mut reply: Reply<T, STATUS>,
-    tag: Option<String>,
-) -> Reply<T, STATUS> {
-    if let Some(value) = tag.and_then(|tag| HeaderValue::try_from(format!("\"{tag}\"")).ok()) {
-        reply.headers_mut().insert(header::ETAG, value);
-    }
-    reply
 }

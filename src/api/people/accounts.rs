@@ -8,8 +8,10 @@ use greenroom_cluster::fresh;
 use greenroom_domain::command::{Command, CommandOutcome, NewPerson};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
+use greenroom_domain::mail::MailCommand;
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::search::SearchQuery;
 use greenroom_domain::text_validation::{self, Email};
 use greenroom_domain::time::Time;
@@ -18,8 +20,9 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_http::router::reply::{Created, Reply};
-use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
+use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::{App, SharedApp};
+use greenroom_services::notify::templates::has_address;
 use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -36,6 +39,18 @@ pub(crate) struct PersonBody {
     role: String,
     #[serde(default)]
     password: Option<String>,
+    /// `false` does not email the invitation. One from an API token is never emailed.
+    #[serde(default)]
+    send_email: Option<bool>,
+}
+
+/// Options for an invitation or reset link.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct AccountLinkBody {
+    /// `false` does not email the link.
+    #[serde(default)]
+    send_email: Option<bool>,
 }
 
 /// Changes to an account. Omitted fields are unchanged. A manager can change only the name and
@@ -72,6 +87,14 @@ pub(crate) struct PersonResponse {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     invite_expires_at: Option<Time>,
+    /// Set if this request queued an email with a link.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    emailed: Option<bool>,
+    /// Only in the list: why the email with the pending link could not be delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    email_error: Option<String>,
 }
 
 /// The status of an account.
@@ -90,6 +113,7 @@ pub(crate) struct PeopleQuery {
     cursor: Option<String>,
     #[serde(default)]
     q: String,
+    staff: Option<bool>,
 }
 
 pub(crate) async fn list(
@@ -99,15 +123,24 @@ pub(crate) async fn list(
     let (paging, words) =
         (Paging::of(params.limit, params.cursor), SearchQuery::parse("q", &params.q)?);
     let (limit, after) = (paging.limit()?, paging.cursor::<PersonId>()?);
+    let staff = params.staff;
     let read = move |db: &query::Connection| {
-        if words.is_empty() {
+        if let Some(is_staff) = staff {
+            query::person::list_by_kind(db, is_staff, &words, after, limit)
+        } else if words.is_empty() {
             query::person::list(db, after, limit)
         } else {
             query::search::account_page(db, &words, after, limit)
         }
     };
-    let people = app.replica.read(read).await?;
-    Ok(Json(page(people.iter().map(view).collect(), limit, |item| item.id.to_string())))
+    let with_errors = move |db: &query::Connection| {
+        let mut people: Vec<PersonResponse> = read(db)?.iter().map(view).collect();
+        for person in &mut people {
+            person.email_error = query::mail::accounts::link_error(db, person.id)?;
+        }
+        Ok(people)
+    };
+    Ok(Json(page(app.replica.read(with_errors).await?, limit, |item| item.id.to_string())))
 }
 
 pub(crate) async fn show(
@@ -125,8 +158,10 @@ pub(crate) async fn create(
     base_url: BaseUrl,
     write: WriteRequest<PersonBody>,
 ) -> Result<Created<PersonResponse>, ApiError> {
+    let mut new = validate_person(&write.body)?;
+    let emailed = write.body.password.is_none()
+        && approve_link(&app, &write, new.id, write.body.send_email).await?;
     let command = async || {
-        let mut new = validate_person(&write.body)?;
         match &write.body.password {
             // A service account authenticates only with API tokens.
             None if new.role == Role::Service => {}
@@ -142,7 +177,7 @@ pub(crate) async fn create(
         Ok(Command::AddPerson { person: Box::new(new) })
     };
     let done = write.run(&app, command).await?;
-    person_reply(&app, (&write.caller, &base_url), done)
+    person_reply(&app, (&write.caller, &base_url), done, emailed)
 }
 
 pub(crate) async fn change(
@@ -153,6 +188,8 @@ pub(crate) async fn change(
 ) -> Result<Reply<PersonResponse>, ApiError> {
     let person = person_id(&id)?;
     let change = change_command(person, &write.body)?;
+    let emailed = redirects_invitation(&app, &write, person).await?
+        && approve_link(&app, &write, person, None).await?;
     let command = async || {
         if let Some(check) = corrections::authorize(&app, &write.caller, &change).await? {
             write.staged.before(check);
@@ -160,7 +197,40 @@ pub(crate) async fn change(
         Ok(change)
     };
     let done = write.run(&app, command).await?;
-    person_reply(&app, (&write.caller, &base_url), done)
+    person_reply(&app, (&write.caller, &base_url), done, emailed)
+}
+
+/// Whether an admin corrects the address of a pending invitation, which is then sent again.
+async fn redirects_invitation(
+    app: &App,
+    write: &WriteRequest<ChangeBody>,
+    id: PersonId,
+) -> Result<bool, ApiError> {
+    let is_admin = write.caller.person().is_ok_and(|caller| caller.role == Role::Admin);
+    let Some(email) = write.body.email.as_deref().filter(|_| is_admin) else { return Ok(false) };
+    let email = Email::parse("email", email)?;
+    let now = app.replica.now();
+    let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
+    Ok(person
+        .is_some_and(|person| !person.joined && person.is_invited(now) && person.email != email))
+}
+
+/// Lets the link of this write be emailed, and returns whether that happens now. An API token could
+/// have it sent to its holder, and so gain access that outlives the token.
+async fn approve_link<T>(
+    app: &App,
+    write: &WriteRequest<T>,
+    person: PersonId,
+    send_email: Option<bool>,
+) -> Result<bool, ApiError> {
+    if write.caller.in_person().is_err() || !app.has_schema(BOOKING).await? {
+        return Ok(false);
+    }
+    let send = send_email.unwrap_or(true)
+        && app.post.sends_mail()
+        && greenroom_services::notify::reminders::sync_email_setting(app).await?;
+    write.staged.after([MailCommand::ApproveInvitation { person, send }.into()]);
+    Ok(send)
 }
 
 /// Creates a new invitation link, or a password reset link if the person has already joined.
@@ -168,12 +238,13 @@ pub(crate) async fn invite(
     State(app): State<SharedApp>,
     base_url: BaseUrl,
     Path(id): Path<String>,
-    write: WriteRequest<EmptyBody>,
+    write: WriteRequest<AccountLinkBody>,
 ) -> Result<Reply<PersonResponse>, ApiError> {
     let person = person_id(&id)?;
     let expires_at = invite_expiry(&app);
+    let emailed = approve_link(&app, &write, person, write.body.send_email).await?;
     let done = write.run(&app, async || Ok(Command::RenewInvite { person, expires_at })).await?;
-    person_reply(&app, (&write.caller, &base_url), done)
+    person_reply(&app, (&write.caller, &base_url), done, emailed)
 }
 
 /// Responds with the account, and with its invitation link if the caller may see it.
@@ -181,6 +252,7 @@ fn person_reply<const STATUS: u16>(
     app: &App,
     (caller, BaseUrl(base_url)): (&Caller, &BaseUrl),
     done: WriteOutcome,
+    emailed: bool,
 ) -> Result<Reply<PersonResponse, STATUS>, ApiError> {
     let CommandOutcome::Person { person } = &done.outcome else {
         return Err(Refusal::not_found("person").into());
@@ -193,6 +265,7 @@ fn person_reply<const STATUS: u16>(
         let token = app.secrets.link(TokenPurpose::Invite, person.id.0, person.invite_generation);
         body.invite_url = Some(format!("{base_url}/invite#{token}"));
         body.invite_expires_at = Some(end);
+        body.emailed = (emailed && has_address(person)).then_some(true);
     }
     Ok(done.reply(Json(body)))
 }
@@ -211,6 +284,8 @@ fn view(person: &Person) -> PersonResponse {
         state,
         disabled: person.disabled,
         created_at: person.created_at,
+        emailed: None,
+        email_error: None,
         invite_url: None,
         invite_expires_at: None,
     }

@@ -2,8 +2,9 @@
 
 use greenroom_domain::permission::Permission::ManageHiring;
 use greenroom_http::router::reply::{AddSchema, add_schema};
-use greenroom_http::router::{Route, get, put};
+use greenroom_http::router::{Route, get, post, put};
 
+use crate::hiring::funnel;
 use crate::hiring::positions::{self, export, pipeline, plan, status};
 
 /// The request bodies of these routes.
@@ -12,6 +13,7 @@ pub(super) const BODIES: &[AddSchema] =
 
 pub(super) fn table() -> Vec<Route> {
     vec![
+        get("/api/v1/funnel", ManageHiring, funnel::show, "Get the hiring funnel"),
         get(
             "/api/v1/positions/{id}/pipeline",
             ManageHiring,
@@ -22,7 +24,7 @@ pub(super) fn table() -> Vec<Route> {
             "/api/v1/positions/{id}/pipeline/status",
             ManageHiring,
             status::set,
-            "Mark candidates as rejected, withdrawn or no-show, or reinstate them",
+            "Set the status of candidates, such as rejected or hired, or clear it",
         )
         .takes("CandidateStatusBody")
         .in_person(),
@@ -39,5 +41,6 @@ pub(super) fn table() -> Vec<Route> {
             "Adopt a kit's newest version for future interviews",
         )
         .takes("KitVersionBody"),
+        post("/api/v1/positions/{id}/reopen", ManageHiring, positions::reopen, "Reopen a position"),
     ]
 }

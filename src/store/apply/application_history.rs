@@ -11,7 +11,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{Room, RoomCommand};
 use rusqlite::{Connection, params};
 
-use super::ApplyResult;
+use super::{ApplyResult, pipeline_index};
 use crate::query::application_history::hides_rejection;
 use crate::query::{self, position_access};
 
@@ -85,14 +85,15 @@ pub(super) fn change_status(
     }
     let stored = query::applicant_status::of(db, position, person)?.map(|stored| stored.status);
     let seen = if hides_rejection(db, application, by)? { None } else { stored };
-    if [seen, status].contains(&Some(CandidateStatus::Rejected)) {
+    if seen.into_iter().chain(status).any(CandidateStatus::is_decision) {
         check_decider(db, envelope, Some(position))?;
     }
-    if seen.is_none() && status.is_none() {
+    let is_hidden = seen != stored;
+    if (seen.is_none() && status.is_none()) || (is_hidden && status == Some(CandidateStatus::New)) {
         return Ok(false);
     }
     check_space(db, application)?;
-    record(db, envelope, application, ApplicationEventKind::of(status), reason)?;
+    record(db, envelope, application, ApplicationEventKind::between(seen, status), reason)?;
     Ok(true)
 }
 
@@ -104,7 +105,7 @@ pub(super) fn reinstate(
     application @ (position, person): Application,
 ) -> ApplyResult<()> {
     let Some(stored) = query::applicant_status::of(db, position, person)? else { return Ok(()) };
-    if stored.status == CandidateStatus::Rejected && position_access::known(db)? {
+    if stored.status.is_decision() && position_access::known(db)? {
         let Some(by) = envelope.by else { return Ok(()) };
         let may_lift = position_access::manages(db, by, Some(position))?
             && position_access::may_decide(db, by, Some(position))?;
@@ -114,7 +115,8 @@ pub(super) fn reinstate(
     }
     db.prepare_cached("DELETE FROM applicant_status WHERE person = ?1 AND position = ?2")?
         .execute([person.to_string(), position.to_string()])?;
-    record(db, envelope, application, ApplicationEventKind::Reinstated, "")
+    pipeline_index::mark_person(db, person)?;
+    record(db, envelope, application, ApplicationEventKind::between(Some(stored.status), None), "")
 }
 
 /// The application, if a command adds its candidate to one of the position's interviews or removes

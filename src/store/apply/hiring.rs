@@ -3,7 +3,7 @@
 use greenroom_domain::application::ApplicationEventKind::{Added, Removed};
 use greenroom_domain::application::held;
 use greenroom_domain::appointment::Appointment;
-use greenroom_domain::command::{CommandOutcome, Delivery, Envelope, HiringCommand};
+use greenroom_domain::command::{CommandOutcome, Envelope, HiringCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
@@ -14,6 +14,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query::{self, privacy::NOBODY};
+use super::outbox::send;
 use super::{ApplyResult, RoomCache, application_history, candidate_profile};
 use super::{guests, people, pipeline_index, scorecards};
 use crate::audit;
@@ -164,7 +165,7 @@ fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyRes
     Ok(())
 }
 
-fn add_candidates(
+pub(super) fn add_candidates(
     db: &Connection,
     envelope: &Envelope,
     position: PositionId,
@@ -215,7 +216,11 @@ fn withdraw(
     Ok(())
 }
 
-fn schedule_interview(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<()> {
+pub(super) fn schedule_interview(
+    db: &Connection,
+    appointment: &Appointment,
+    at: Time,
+) -> ApplyResult<()> {
     let id = appointment.interview.to_string();
     let room = query::room::load(db, appointment.interview)?;
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
@@ -243,7 +248,7 @@ fn schedule_interview(db: &Connection, appointment: &Appointment, at: Time) -> A
     ])?;
     db.prepare_cached("UPDATE interview SET scheduled_at = ?2, state = 'scheduled' WHERE id = ?1")?
         .execute(params![id, appointment.starts_at.0])?;
-    Ok(())
+    super::tasks::adjustments::inherit(db, appointment.interview, at)
 }
 
 fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) -> ApplyResult<()> {
@@ -276,39 +281,5 @@ fn draft_kit(db: &Connection, envelope: &Envelope, id: &str, body: &str) -> Appl
         "INSERT OR REPLACE INTO kit_draft (id, body, by, at) VALUES (?1, ?2, ?3, ?4)",
     )?
     .execute(params![id, body, author(envelope), envelope.at.0])?;
-    Ok(())
-}
-
-/// Queues deliveries. Over the limit, completed ones are evicted first.
-pub(super) fn send(db: &Connection, deliveries: &[Delivery], at: Time) -> ApplyResult<()> {
-    if deliveries.is_empty() {
-        return Ok(());
-    }
-    for delivery in deliveries {
-        db.prepare_cached(
-            "INSERT OR IGNORE INTO delivery
-             (id, interview, event, person, hook, at, attempts, again_at)
-             VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, ?6)",
-        )?
-        .execute(params![
-            delivery.id.to_string(),
-            delivery.interview.to_string(),
-            delivery.event,
-            delivery.person.map(|id| id.to_string()),
-            delivery.hook,
-            at.0
-        ])?;
-    }
-    // Counting is cheap; the statement below sorts the whole table.
-    let count: i64 = db.query_row("SELECT count(*) FROM delivery", [], |row| row.get(0))?;
-    if count as usize <= limit::DELIVERIES_MAX {
-        return Ok(());
-    }
-    db.prepare_cached(
-        "DELETE FROM delivery WHERE id IN (
-             SELECT id FROM delivery ORDER BY again_at IS NOT NULL DESC,
-         at DESC, id DESC LIMIT -1 OFFSET ?1)",
-    )?
-    .execute([limit::DELIVERIES_MAX as i64])?;
     Ok(())
 }

@@ -82,8 +82,10 @@ fn refresh(db: &Connection, person: PersonId) -> Result<(), Fault> {
         }
         let Some(application) = pipeline::application(db, position, person)? else { continue };
         let rounds = query::position::rounds(db, position)?;
-        let entries = pipeline_index::entries(&application, &rounds);
-        let (columns, values) = (pipeline_index::COLUMNS, pipeline_index::ENTRIES_OF_JSON);
+        super::funnel::refresh(db, position, &application, &rounds)?;
+        let version = query::schema_version::current(db)?;
+        let entries = pipeline_index::entries(&application, &rounds, version);
+        let (columns, values) = pipeline_index::entries_of_json(version);
         db.prepare_cached(&format!("INSERT INTO pipeline_entry ({columns}) {values}"))?
             .execute(params![position.to_string(), serde_json::to_string(&entries)?])?;
     }

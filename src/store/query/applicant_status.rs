@@ -1,8 +1,8 @@
-//! Queries for the candidates who were rejected, withdrew or did not show up.
+//! Queries for the statuses of candidates.
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
@@ -50,13 +50,29 @@ pub fn of(
     Ok(found)
 }
 
-/// Whether an interview needs no more work: its candidate has a status and contests nothing.
+/// Whether an interview needs no more work: its candidate has left and contests nothing.
 pub fn is_abandoned(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
     let sql = "SELECT EXISTS (SELECT 1 FROM appointment AS a
                    CROSS JOIN interview_candidate AS c CROSS JOIN applicant_status AS s
                    WHERE a.interview = ?1 AND c.interview = ?1
-                   AND s.person = c.person AND s.position = a.position)
+                   AND s.person = c.person AND s.position = a.position AND s.status <> 'new')
                AND NOT EXISTS (SELECT 1 FROM contest WHERE interview = ?1)";
     Ok(schema_version::current(db)? >= RECRUITING
         && db.prepare_cached(sql)?.query_row([interview.to_string()], |row| row.get(0))?)
+}
+
+/// How many of a position's candidates were hired and how many declined an offer, unless none.
+pub(crate) fn offer_totals(
+    db: &Connection,
+    position: PositionId,
+) -> Result<Vec<(String, i64)>, Fault> {
+    if schema_version::current(db)? < BOOKING {
+        return Ok(Vec::new());
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT status, count(*) FROM applicant JOIN applicant_status USING (person, position)
+         WHERE position = ?1 AND status IN ('hired', 'offer_declined') GROUP BY 1 ORDER BY 1",
+    )?;
+    let rows = statement.query_map([position.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    Ok(rows.collect::<Result<_, _>>()?)
 }

@@ -3,7 +3,6 @@
 use greenroom_domain::application::ApplicationEventKind;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
@@ -34,7 +33,7 @@ pub fn events_for(
     if raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer) {
         let mut follows_rejection = false;
         events.retain(|event| match event.kind {
-            ApplicationEventKind::Rejected => {
+            kind if kind.is_decision() => {
                 follows_rejection = event.by != Some(viewer);
                 !follows_rejection
             }
@@ -112,16 +111,15 @@ pub(crate) fn raters_due(
     Ok(raters)
 }
 
-/// Whether a candidate has a colleague's rejection that this person must not learn of yet.
+/// Whether a candidate has a colleague's rejection or hire that this person must not see yet.
 pub(crate) fn hides_rejection(
     db: &Connection,
     (position, person): (PositionId, PersonId),
     viewer: PersonId,
 ) -> Result<bool, Fault> {
     let status = applicant_status::of(db, position, person)?;
-    Ok(status.is_some_and(|stored| {
-        stored.status == CandidateStatus::Rejected && stored.by != Some(viewer)
-    }) && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
+    Ok(status.is_some_and(|stored| stored.status.is_decision() && stored.by != Some(viewer))
+        && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
 }
 
 /// The time from which what colleagues do about a candidate could reveal a hidden outcome: the
@@ -180,7 +178,7 @@ pub fn due_cancellations(db: &Connection, now: Time) -> Result<Vec<DueCancellati
          CROSS JOIN interview_candidate AS c CROSS JOIN applicant_status AS s
          CROSS JOIN interview AS i
          WHERE a.starts_at > ?1 AND c.interview = a.interview AND s.person = c.person
-         AND s.position = a.position AND s.status = 'rejected'
+         AND s.position = a.position AND s.status IN ('rejected', 'hired', 'offer_declined')
          AND i.id = a.interview AND i.state IN ('scheduled', 'lobby')
          AND EXISTS (SELECT 1 FROM member WHERE interview = i.id AND person = i.owner)
          AND NOT EXISTS (SELECT 1 FROM interview_candidate

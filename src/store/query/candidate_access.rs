@@ -191,11 +191,13 @@ pub fn of(
 
 /// Whether a former candidate was once given a status that the viewer may see.
 fn had_status(db: &Connection, viewer: &Viewer, person: PersonId) -> Result<bool, Fault> {
-    use ApplicationEventKind::{NoShow, Rejected, Withdrawn};
+    use ApplicationEventKind::{NoShow, Withdrawn};
+    let is_status =
+        |kind: ApplicationEventKind| kind.is_decision() || matches!(kind, Withdrawn | NoShow);
     for (position, _) in application_history::positions(db, person)? {
         if viewer.manages && !viewer.hides(Some(position)) {
             let events = application_history::events_for(db, (position, person), viewer.id)?;
-            if events.iter().any(|event| matches!(event.kind, Rejected | Withdrawn | NoShow)) {
+            if events.iter().any(|event| is_status(event.kind)) {
                 return Ok(true);
             }
         }

@@ -1,16 +1,22 @@
 //! Queries for the adverse impact report.
 
+use std::collections::BTreeMap;
+
 use greenroom_domain::candidate_requests::Demographics;
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 
 use super::privacy::NOBODY;
 use super::scorecard::{self, ARE_ALL_IN};
-use super::{Fault, id, position_access, time, word};
+use super::{
+    Fault, application_history, id, optional_time, position_access, schema_version, time, word,
+};
 
 /// A decision that is the viewer's own, or that no scorecard is still blind to.
+#[derive(Clone, Copy)]
 pub struct OpenDecision {
     /// The position.
     pub position: PositionId,
@@ -63,7 +69,51 @@ pub fn open_decisions(
             since: time(row, "since")?,
         });
     }
+    if schema_version::current(db)? >= BOOKING {
+        found.extend(implied_offers(db, viewer, &found)?);
+    }
     Ok(found)
+}
+
+/// A candidate who was hired or declined an offer was selected, whatever the last decision says.
+/// Undoing that status is a further entry, so that what a viewer was shown never changes.
+fn implied_offers(
+    db: &Connection,
+    viewer: PersonId,
+    decisions: &[OpenDecision],
+) -> Result<Vec<OpenDecision>, Fault> {
+    let latest: BTreeMap<(PositionId, PersonId), &OpenDecision> =
+        decisions.iter().map(|item| ((item.position, item.person), item)).collect();
+    let mut statement = db.prepare_cached(
+        "SELECT e.position, e.person,
+             max(e.at, coalesce((SELECT max(s.submitted_at) FROM interview_candidate AS c
+                 CROSS JOIN appointment AS a USING (interview) CROSS JOIN scorecard AS s
+                 WHERE c.person = e.person AND a.position = e.position
+                 AND s.interview = c.interview AND s.person = ?1), 0)) AS since,
+             (SELECT min(at) FROM application_event
+              WHERE person = e.person AND position = e.position AND number > e.number
+              AND kind IN ('reinstated', 'rejected', 'applied')) AS undone_at
+         FROM application_event AS e WHERE e.kind IN ('hired', 'offer_declined')
+         ORDER BY e.position, e.at",
+    )?;
+    let mut rows = statement.query([viewer.to_string()])?;
+    let mut offers = Vec::new();
+    while let Some(row) = rows.next()? {
+        let Some(&&last) = latest.get(&(id(row, "position")?, id(row, "person")?)) else {
+            continue;
+        };
+        if matches!(last.outcome, HiringDecision::Advance | HiringDecision::Offer) {
+            continue;
+        }
+        let due = application_history::raters_due(db, last.position, last.person)?;
+        if due.iter().all(|(rater, _)| *rater != viewer) {
+            let since = time(row, "since")?.max(last.since);
+            offers.push(OpenDecision { outcome: HiringDecision::Offer, since, ..last });
+            let undone_at = optional_time(row, "undone_at")?;
+            offers.extend(undone_at.map(|at| OpenDecision { since: at.max(since), ..last }));
+        }
+    }
+    Ok(offers)
 }
 
 /// Up to when a person has been shown a position's decisions.

@@ -5,6 +5,7 @@ use greenroom_domain::id::{InterviewId, PersonId, SessionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::{BY_INTERVIEW, CandidateContext, Person, Role, Session};
 use greenroom_domain::schema_version::{CAREERS, HIRING, LOCKS, OPERATIONS};
+use greenroom_domain::search::SearchQuery;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
@@ -48,6 +49,30 @@ pub fn list(
         .prepare_cached(&sql)?
         .query_map(params![after, items_max as i64], person)?
         .collect::<Result<_, _>>()?;
+    Ok(people)
+}
+
+/// The accounts of candidates, or else all others, that match a search, in order of creation.
+pub fn list_by_kind(
+    db: &Connection,
+    is_staff: bool,
+    search: &SearchQuery,
+    after: Option<PersonId>,
+    items_max: usize,
+) -> Result<Vec<Person>, Fault> {
+    let kind = if is_staff { "role <> 'candidate'" } else { "+role = 'candidate'" };
+    let sql = format!("SELECT * FROM person WHERE id > ?1 AND {kind} AND {IS_ACCOUNT} ORDER BY id");
+    let mut statement = db.prepare_cached(&sql)?;
+    let mut rows = statement.query([after.map(|id| id.to_string()).unwrap_or_default()])?;
+    let mut people = Vec::new();
+    while people.len() < items_max
+        && let Some(row) = rows.next()?
+    {
+        let name: String = row.get("display_name")?;
+        if search.is_empty() || search.rank(&name, &row.get::<_, String>("email")?).is_some() {
+            people.push(person(row)?);
+        }
+    }
     Ok(people)
 }
 

@@ -6,16 +6,21 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::permission::{AccessRequest, Actor, CardPermission, CardProgress, may};
 use greenroom_domain::person::Role;
-use greenroom_domain::pipeline::{CandidateStatus, InterviewFacts, Placement, place};
+use greenroom_domain::pipeline::{InterviewFacts, PipelineStage, Placement, place};
 use greenroom_domain::position::Round;
 use greenroom_domain::room::Room;
+use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
+use uuid::Uuid;
 
 use super::applicant_status::{self, StoredStatus};
 use super::position::RoundInterview;
 use super::scorecard::StoredDecision;
-use super::{Fault, position, room, scorecard};
+use super::{Fault, position, room, schema_version, scorecard, time};
+
+/// Stands for any manager who has no part in a candidate's interviews. No account has this id.
+pub(crate) const UNINVOLVED: PersonId = PersonId(Uuid::max());
 
 /// A candidate of a position, with everything that their stage depends on.
 #[derive(Clone, Debug)]
@@ -26,11 +31,17 @@ pub struct Application {
     pub display_name: String,
     /// Their email address.
     pub email: String,
-    /// When they were added to the position.
+    /// When they were added to the position, or last applied for it.
     pub added_at: Time,
     /// Their interviews, in order of creation.
     pub interviews: Vec<ApplicationInterview>,
     status: Option<StoredStatus>,
+    /// For each interview: when it ended, or else when it was last scheduled.
+    changed_at: Vec<Time>,
+    /// When they last applied on the public page.
+    applied_at: Option<Time>,
+    /// The round of their newest open booking link, and when it was sent.
+    booking_link: Option<(String, Time)>,
 }
 
 /// One interview of an application.
@@ -44,7 +55,7 @@ pub struct ApplicationInterview {
 }
 
 impl ApplicationInterview {
-    /// Loads the decisions of an interview. `is_rejected`: whether its candidate has that status.
+    /// Loads the decisions of an interview. `is_rejected`: whether the status is a decision.
     pub fn load(
         db: &Connection,
         round_interview: RoundInterview,
@@ -93,20 +104,20 @@ impl ApplicationInterview {
 }
 
 impl Application {
-    /// The status, except that a colleague's rejection is hidden from a viewer who owes a card.
+    /// The status, except that a colleague's decision is hidden from a viewer who owes a card.
     pub fn status_for(&self, viewer: PersonId) -> Option<&StoredStatus> {
         let owes_card =
             || self.interviews.iter().any(|interview| interview.raters_due().contains(&viewer));
         self.status.as_ref().filter(|stored| {
-            stored.status != CandidateStatus::Rejected || stored.by == Some(viewer) || !owes_card()
+            !stored.status.is_decision() || stored.by == Some(viewer) || !owes_card()
         })
     }
 
     /// The candidate's place in the pipeline, as a manager or admin sees it.
     pub fn placement_for(&self, viewer: PersonId, rounds: &[Round]) -> Placement {
-        let facts = self.interviews.iter().map(|interview| InterviewFacts {
+        let facts = self.interviews.iter().enumerate().map(|(n, interview)| InterviewFacts {
             round: interview.sitting.round.as_deref(),
-            state: interview.sitting.state,
+            state: self.effective_state(n),
             starts_at: interview.sitting.starts_at,
             lacks_cards: interview.sitting.submitted < interview.sitting.due,
             decision: interview
@@ -114,7 +125,57 @@ impl Application {
                 .map(|decision| (decision.outcome, decision.at)),
         });
         let status = self.status_for(viewer).map(|stored| stored.status);
-        place(rounds, &facts.collect::<Vec<_>>(), status)
+        let placement = place(rounds, &facts.collect::<Vec<_>>(), status);
+        let Some((round, sent_at)) = &self.booking_link else { return placement };
+        let is_choosing = match placement.stage {
+            PipelineStage::ToSchedule | PipelineStage::Passed => true,
+            // A link that was sent after the decision overrides it, as a new interview would.
+            PipelineStage::OnHold | PipelineStage::Offer | PipelineStage::Rejected => {
+                status.is_none() && self.decided_at(viewer) < Some(*sent_at)
+            }
+            _ => false,
+        };
+        if is_choosing && rounds.iter().any(|planned| planned.id == *round) {
+            let round = Some(round.clone());
+            return Placement { stage: PipelineStage::ChoosingTime, round, interview: None };
+        }
+        placement
+    }
+
+    /// The time of the step that led to a placement, from what the viewer may see.
+    pub fn waiting_since(&self, viewer: PersonId, placement: &Placement) -> Time {
+        let step = match placement.stage {
+            PipelineStage::New => None,
+            PipelineStage::ChoosingTime => self.booking_link.as_ref().map(|(_, at)| *at),
+            PipelineStage::InProgress => self.interview_at(placement),
+            PipelineStage::Scheduled
+            | PipelineStage::AwaitingScorecards
+            | PipelineStage::AwaitingDecision => {
+                placement.interview.and_then(|n| self.changed_at.get(n).copied())
+            }
+            _ => {
+                let status = self.status_for(viewer).map(|stored| stored.at);
+                status.or(self.decided_at(viewer).max(self.changed_at.iter().copied().max()))
+            }
+        };
+        step.map_or(self.added_at, |at| at.max(self.added_at))
+    }
+
+    /// Whether an interview is scheduled or was held since the candidate last applied.
+    pub(crate) fn has_interview(&self) -> bool {
+        (0..self.interviews.len()).any(|n| self.effective_state(n) != InterviewState::Cancelled)
+    }
+
+    /// An interview that ended before the candidate applied again counts as cancelled.
+    pub(crate) fn effective_state(&self, n: usize) -> InterviewState {
+        let state = self.interviews[n].sitting.state;
+        let is_earlier = state.is_over() && Some(self.changed_at[n]) <= self.applied_at;
+        if is_earlier { InterviewState::Cancelled } else { state }
+    }
+
+    fn decided_at(&self, viewer: PersonId) -> Option<Time> {
+        let decisions = self.interviews.iter().filter_map(|item| item.decision_for(viewer));
+        decisions.map(|decision| decision.at).max()
     }
 
     /// The start of the interview that a placement refers to.
@@ -123,7 +184,7 @@ impl Application {
     }
 
     /// The people who may see more or less than an uninvolved manager does.
-    pub(super) fn involved(&self) -> BTreeSet<PersonId> {
+    pub(crate) fn involved(&self) -> BTreeSet<PersonId> {
         let mut people = BTreeSet::new();
         for interview in &self.interviews {
             let Some((room, progress)) = &interview.blind else { continue };
@@ -152,10 +213,69 @@ pub fn application(
         .optional()?;
     let Some((display_name, email, added_at)) = found else { return Ok(None) };
     let status = applicant_status::of(db, position, person)?;
-    let is_rejected = status.as_ref().is_some_and(|one| one.status == CandidateStatus::Rejected);
-    let interviews = position::round_interviews_of(db, position, person)?
-        .into_iter()
-        .map(|round_interview| ApplicationInterview::load(db, round_interview, is_rejected))
-        .collect::<Result<_, _>>()?;
-    Ok(Some(Application { person, display_name, email, added_at, interviews, status }))
+    let is_rejected = status.as_ref().is_some_and(|one| one.status.is_decision());
+    let interviews: Vec<ApplicationInterview> =
+        position::round_interviews_of(db, position, person)?
+            .into_iter()
+            .map(|round_interview| ApplicationInterview::load(db, round_interview, is_rejected))
+            .collect::<Result<_, _>>()?;
+    let changed_at =
+        interviews.iter().map(|item| changed_at(db, item)).collect::<Result<_, _>>()?;
+    let mut application = Application {
+        person,
+        display_name,
+        email,
+        added_at,
+        interviews,
+        status,
+        changed_at,
+        applied_at: None,
+        booking_link: None,
+    };
+    if schema_version::current(db)? >= BOOKING {
+        let key = [person.to_string(), position.to_string()];
+        application.booking_link = booking_link(db, &key)?;
+        application.applied_at = applied_at(db, &key)?;
+        application.added_at = application.applied_at.map_or(added_at, |at| at.max(added_at));
+    }
+    Ok(Some(application))
+}
+
+/// Whether a candidate's application is over, so that they can start a new one. Not while a rater
+/// owes a scorecard, because the new stage would reveal the outcome to them.
+pub fn may_apply_again(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<bool, Fault> {
+    let Some(found) = application(db, position, person)? else { return Ok(false) };
+    let stage = found.placement_for(UNINVOLVED, &position::rounds(db, position)?).stage;
+    let is_over = stage.is_archived() || stage == PipelineStage::NoShow;
+    let is_rated = found.interviews.iter().all(|item| item.raters_due().is_empty());
+    Ok(is_over && stage != PipelineStage::Hired && is_rated)
+}
+
+fn changed_at(db: &Connection, item: &ApplicationInterview) -> Result<Time, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT coalesce(i.finished_at, a.changed_at) AS at FROM interview AS i
+         JOIN appointment AS a ON a.interview = i.id WHERE i.id = ?1",
+    )?;
+    Ok(statement.query_row([item.sitting.interview.to_string()], |row| time(row, "at"))?)
+}
+
+fn booking_link(db: &Connection, key: &[String; 2]) -> Result<Option<(String, Time)>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT round, sent_at FROM open_booking_link WHERE person = ?1 AND position = ?2
+         ORDER BY sent_at DESC, round",
+    )?;
+    let link = statement.query_row([&key[0], &key[1]], |row| Ok((row.get(0)?, Time(row.get(1)?))));
+    Ok(link.optional()?)
+}
+
+fn applied_at(db: &Connection, key: &[String; 2]) -> Result<Option<Time>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT at FROM application_event WHERE person = ?1 AND position = ?2 AND kind = 'applied'
+         ORDER BY number DESC",
+    )?;
+    Ok(statement.query_row([&key[0], &key[1]], |row| time(row, "at")).optional()?)
 }

@@ -5,33 +5,32 @@
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::{PipelineStage, Placement};
 use greenroom_domain::position::{Position, Round};
-use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_domain::search::fold;
 use rusqlite::types::Value as Cell;
 use rusqlite::{Connection, params_from_iter};
 use serde::Deserialize;
 use serde_json::{Value, json};
-use uuid::Uuid;
 
+pub(crate) use super::pipeline::UNINVOLVED;
 use super::pipeline::{self, Application};
 use super::position::{self, RoundInterview};
 use super::{Fault, id, schema_version};
 
-/// The columns of `pipeline_entry`, in the order of [`ENTRIES_OF_JSON`].
-pub(crate) const COLUMNS: &str = "position, name_key, person, viewer, hidden_from, \
-    stage, round, added_at, interview_at, search_text";
+/// The columns of `pipeline_entry` after `position`, in the order of [`entries`].
+const COLUMNS: &str =
+    "name_key, person, viewer, hidden_from, stage, round, added_at, interview_at, search_text";
 
-/// Turns position `?1` and the JSON array `?2` of [`entries`] into rows.
-pub(crate) const ENTRIES_OF_JSON: &str = "SELECT ?1, value ->> 0, value ->> 1, \
-    value ->> 2, value ->> 3, value ->> 4, value ->> 5, value ->> 6, value ->> 7, value ->> 8 \
-    FROM json_each(?2)";
+/// The columns that follow them since [`BOOKING`].
+const LATER_COLUMNS: &str = "waiting_since, archived, stage_order";
 
-/// The rows of position `?1` for viewer `?3`: one for each candidate.
-const VISIBLE: &str = "position = ?1
-    AND (viewer = '' AND (hidden_from IS NULL OR instr(hidden_from, ?3) = 0) OR +viewer = ?3)";
+/// The table with substitutes for [`LATER_COLUMNS`].
+const OLDER_TABLE: &str = "(SELECT *, added_at AS waiting_since, stage IN (8, 9) AS archived,
+    stage AS stage_order FROM pipeline_entry)";
 
-/// Stands for any manager who has no part in a candidate's interviews. No account has this id.
-const UNINVOLVED: PersonId = PersonId(Uuid::max());
+/// The rows for viewer `?3`: one for each candidate.
+const VISIBLE: &str =
+    "(viewer = '' AND (hidden_from IS NULL OR instr(hidden_from, ?3) = 0) OR +viewer = ?3)";
 
 /// The column to sort by. Ties are sorted by name.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize)]
@@ -46,6 +45,31 @@ pub enum PipelineSort {
     Added,
     /// The time of the interview that the stage refers to. Candidates without one come last.
     Interview,
+    /// Active candidates first, then the newest. Only archiving a candidate moves them.
+    Active,
+    /// Active candidates first, then those who have waited longest.
+    Waiting,
+}
+
+/// The candidates whose application is in progress, or those whose application is over.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum PipelineGroup {
+    /// In progress.
+    Active,
+    /// Over.
+    Archived,
+}
+
+/// A number of candidates in one stage and round.
+#[derive(Clone, Debug)]
+pub struct PipelineTally {
+    /// The stage.
+    pub stage: PipelineStage,
+    /// The round's id.
+    pub round: Option<String>,
+    /// The number.
+    pub candidates: usize,
 }
 
 /// Selects and orders candidates. The default is all of them, by stage.
@@ -66,51 +90,90 @@ pub struct PipelineFilter {
 }
 
 /// A position's pipeline as one manager or admin sees it.
+#[derive(Clone)]
 pub struct PipelineView<'a> {
     db: &'a Connection,
     /// What precedes each statement: nothing, or the definition of the table.
     prefix: String,
     /// The parameters `?1` to `?3`.
     common: [Cell; 3],
+    /// Whether the schema version has [`LATER_COLUMNS`] and stored counts.
+    is_counted: bool,
+    /// Limits every filter to archived or to active candidates.
+    archived: Option<bool>,
 }
 
 impl<'a> PipelineView<'a> {
     /// The caller has checked that the viewer may see the position.
     pub fn of(db: &'a Connection, position: &Position, viewer: PersonId) -> Result<Self, Fault> {
         let (mut prefix, mut rows) = (String::new(), Vec::new());
-        if schema_version::current(db)? < RECRUITING {
-            prefix = format!("WITH pipeline_entry ({COLUMNS}) AS ({ENTRIES_OF_JSON})");
+        let version = schema_version::current(db)?;
+        if version < RECRUITING {
+            let (columns, values) = entries_of_json(version);
+            prefix = format!("WITH pipeline_entry ({columns}) AS ({values})");
             for applicant in position::applicants(db, position.id)? {
                 let application = pipeline::application(db, position.id, applicant.person)?;
                 rows.extend(
-                    application.iter().flat_map(|applicant| entries(applicant, &position.rounds)),
+                    application.iter().flat_map(|found| entries(found, &position.rounds, version)),
                 );
             }
         }
         let common = [position.id.to_string(), serde_json::to_string(&rows)?, viewer.to_string()];
-        Ok(PipelineView { db, prefix, common: common.map(Cell::Text) })
+        let common = common.map(Cell::Text);
+        Ok(PipelineView { db, prefix, common, is_counted: version >= BOOKING, archived: None })
+    }
+
+    /// The same view, in which filters match only one group.
+    pub fn within(&self, group: Option<PipelineGroup>) -> Self {
+        let archived = group.map(|group| group == PipelineGroup::Archived);
+        PipelineView { archived, ..self.clone() }
     }
 
     /// The number of candidates in each of [`PipelineStage::ALL`].
     pub fn counts(&self) -> Result<Vec<(PipelineStage, usize)>, Fault> {
         let mut counts = PipelineStage::ALL.map(|stage| (stage, 0)).to_vec();
-        let mut statement = self.db.prepare_cached(&format!(
-            "{} SELECT stage, count(*) FROM pipeline_entry WHERE {VISIBLE} GROUP BY stage",
-            self.prefix
-        ))?;
-        let mut rows = statement.query(params_from_iter(&self.common))?;
-        while let Some(row) = rows.next()? {
-            if let Some((_, count)) = counts.get_mut(row.get::<_, i64>(0)? as usize) {
-                *count = row.get::<_, i64>(1)? as usize;
-            }
+        for tally in self.tallies()? {
+            counts[tally.stage as usize].1 += tally.candidates;
         }
         Ok(counts)
     }
 
+    /// All candidates by stage and round. A pair can occur twice.
+    pub fn tallies(&self) -> Result<Vec<PipelineTally>, Fault> {
+        let select = "SELECT stage, round, count(*) FROM pipeline_entry";
+        let sql = if self.is_counted {
+            format!(
+                "SELECT stage, nullif(round, ''), candidates FROM pipeline_count WHERE position = ?1
+                 UNION ALL {select} INDEXED BY pipeline_entry_blind WHERE position = ?1
+                 AND (viewer <> '' OR hidden_from IS NOT NULL) AND {VISIBLE} GROUP BY 1, 2"
+            )
+        } else {
+            format!("{} {select} WHERE position = ?1 AND {VISIBLE} GROUP BY 1, 2", self.prefix)
+        };
+        let mut statement = self.db.prepare_cached(&sql)?;
+        let mut rows = statement.query(params_from_iter(&self.common))?;
+        let mut tallies = Vec::new();
+        while let Some(row) = rows.next()? {
+            if let Some(&stage) = PipelineStage::ALL.get(row.get::<_, i64>(0)? as usize) {
+                let candidates = row.get::<_, i64>(2)? as usize;
+                tallies.push(PipelineTally { stage, round: row.get(1)?, candidates });
+            }
+        }
+        Ok(tallies)
+    }
+
     /// The number of candidates that match.
     pub fn count(&self, filter: &PipelineFilter) -> Result<usize, Fault> {
-        let (condition, values) = self.condition(filter);
-        let sql = format!("{} SELECT count(*) FROM pipeline_entry WHERE {condition}", self.prefix);
+        if filter.words.is_empty() && filter.people.is_none() {
+            let matches = |tally: &&PipelineTally| {
+                self.has_stage(filter, tally.stage)
+                    && (filter.round.is_none() || filter.round == tally.round)
+            };
+            return Ok(self.tallies()?.iter().filter(matches).map(|tally| tally.candidates).sum());
+        }
+        // The index of this order covers a search.
+        let (rows, values) = self.rows(filter, PipelineSort::Active);
+        let sql = format!("{} SELECT count(*) FROM {rows}", self.prefix);
         let mut statement = self.db.prepare_cached(&sql)?;
         Ok(statement.query_row(params_from_iter(values), |row| row.get::<_, i64>(0))? as usize)
     }
@@ -122,16 +185,22 @@ impl<'a> PipelineView<'a> {
         offset: usize,
         items_max: usize,
     ) -> Result<Vec<PersonId>, Fault> {
-        let (condition, mut values) = self.condition(filter);
-        let direction = if filter.descending { "DESC" } else { "ASC" };
+        let (rows, mut values) = self.rows(filter, filter.sort);
+        let (direction, reverse) =
+            if filter.descending { ("DESC", "ASC") } else { ("ASC", "DESC") };
         let first = match filter.sort {
             PipelineSort::Name => String::new(),
-            PipelineSort::Stage => format!("stage {direction},"),
+            PipelineSort::Stage => format!("stage_order {direction},"),
             PipelineSort::Added => format!("added_at {direction},"),
             PipelineSort::Interview => format!("interview_at {direction} NULLS LAST,"),
+            PipelineSort::Active => format!("archived {direction}, added_at {reverse},"),
+            PipelineSort::Waiting if filter.stage.is_some() => {
+                format!("waiting_since {direction},")
+            }
+            PipelineSort::Waiting => format!("archived {direction}, waiting_since {direction},"),
         };
         let mut statement = self.db.prepare_cached(&format!(
-            "{} SELECT person FROM pipeline_entry WHERE {condition}
+            "{} SELECT person FROM {rows}
              ORDER BY {first} name_key {direction}, person {direction} LIMIT ?{} + 0 OFFSET ?{}",
             self.prefix,
             values.len() + 1,
@@ -142,16 +211,52 @@ impl<'a> PipelineView<'a> {
         Ok(rows.collect::<Result<_, _>>()?)
     }
 
-    /// The SQL condition of a filter, and all its parameters.
-    fn condition(&self, filter: &PipelineFilter) -> (String, Vec<Cell>) {
-        let (mut sql, mut values) = (VISIBLE.to_owned(), self.common.to_vec());
+    fn has_stage(&self, filter: &PipelineFilter, stage: PipelineStage) -> bool {
+        filter.stage.is_none_or(|only| only == stage)
+            && self.archived.is_none_or(|archived| archived == stage.is_archived())
+    }
+
+    /// The condition on stage and group, in terms of the index that gives the order. A `+` keeps
+    /// SQLite from choosing another index and sorting all its rows.
+    fn stage_condition(&self, filter: &PipelineFilter, sort: PipelineSort) -> String {
+        if filter.stage.is_none() && self.archived.is_none() {
+            return String::new();
+        }
+        let list = |number: fn(PipelineStage) -> usize| {
+            let stages = PipelineStage::ALL.into_iter().filter(|s| self.has_stage(filter, *s));
+            stages.map(|stage| number(stage).to_string()).collect::<Vec<_>>().join(", ")
+        };
+        let stages = list(|stage| stage as usize);
+        let archived = filter.stage.map(PipelineStage::is_archived).or(self.archived);
+        let archived = u8::from(archived == Some(true));
+        match (sort, filter.stage) {
+            (PipelineSort::Stage, _) | (PipelineSort::Name, Some(_)) if self.is_counted => {
+                format!("AND stage_order IN ({})", list(PipelineStage::order))
+            }
+            (PipelineSort::Active | PipelineSort::Waiting, None) => {
+                format!("AND archived = {archived}")
+            }
+            (PipelineSort::Active, _) => {
+                format!("AND archived = {archived} AND +stage IN ({stages})")
+            }
+            (PipelineSort::Waiting, _) => format!("AND stage IN ({stages})"),
+            _ => format!("AND +stage IN ({stages})"),
+        }
+    }
+
+    /// The table and the SQL condition of a filter, and all its parameters.
+    fn rows(&self, filter: &PipelineFilter, sort: PipelineSort) -> (String, Vec<Cell>) {
+        let table = match filter.people {
+            _ if !self.is_counted => OLDER_TABLE,
+            Some(_) => "pipeline_entry INDEXED BY pipeline_entry_of_person",
+            None => "pipeline_entry",
+        };
+        let mut sql = format!("{table} WHERE position = ?1 {}", self.stage_condition(filter, sort));
+        let mut values = self.common.to_vec();
         let mut and = |term: &str, value: Cell| {
             values.push(value);
             sql += &format!(" AND {}", term.replace('?', &format!("?{}", values.len())));
         };
-        if let Some(stage) = filter.stage {
-            and("stage = ?", Cell::Integer(stage as i64));
-        }
         if let Some(round) = &filter.round {
             and("round = ?", Cell::Text(round.clone()));
         }
@@ -161,7 +266,7 @@ impl<'a> PipelineView<'a> {
         for word in &filter.words {
             and("instr(search_text, ?) > 0", Cell::Text(fold(word)));
         }
-        (sql, values)
+        (format!("{sql} AND {VISIBLE}"), values)
     }
 }
 
@@ -171,7 +276,11 @@ pub fn cards_missing(db: &Connection, position: PositionId) -> Result<usize, Fau
         let all = position::round_interviews(db, position)?;
         return Ok(all.values().flatten().map(RoundInterview::cards_missing).sum());
     }
-    let sql = "SELECT coalesce(sum(cards), 0) FROM pipeline_missing_cards WHERE position = ?1";
+    let sql = if schema_version::current(db)? < BOOKING {
+        "SELECT coalesce(sum(cards), 0) FROM pipeline_missing_cards WHERE position = ?1"
+    } else {
+        "SELECT coalesce(sum(cards), 0) FROM pipeline_missing_total WHERE position = ?1"
+    };
     let cards: i64 = db.prepare_cached(sql)?.query_row([position.to_string()], |row| row.get(0))?;
     Ok(cards as usize)
 }
@@ -184,19 +293,45 @@ pub(crate) fn stale(db: &Connection) -> Result<Vec<PersonId>, Fault> {
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
-/// One candidate's rows, each as an array of the [`COLUMNS`] after the position.
-pub(crate) fn entries(application: &Application, rounds: &[Round]) -> Vec<Value> {
+/// The table's columns at a schema version, and the query that turns position `?1` and the JSON
+/// array `?2` of [`entries`] into its rows.
+pub(crate) fn entries_of_json(version: u32) -> (String, String) {
+    let columns =
+        if version < BOOKING { COLUMNS.to_owned() } else { format!("{COLUMNS}, {LATER_COLUMNS}") };
+    let values: Vec<_> =
+        (0..columns.split(',').count()).map(|n| format!("value ->> {n}")).collect();
+    (format!("position, {columns}"), format!("SELECT ?1, {} FROM json_each(?2)", values.join(", ")))
+}
+
+/// One candidate's rows, each as an array of [`COLUMNS`] and [`LATER_COLUMNS`].
+pub(crate) fn entries(application: &Application, rounds: &[Round], version: u32) -> Vec<Value> {
     let name = fold(&application.display_name);
     let search_text = format!("{name} {}", fold(&application.email));
-    let row = |viewer: String, hidden_from: Option<String>, at: &Placement| {
-        let (person, added_at) = (application.person, application.added_at.0);
-        let (stage, when) = (at.stage as i64, application.interview_at(at).map(|time| time.0));
-        json!([name, person, viewer, hidden_from, stage, at.round, added_at, when, search_text])
+    let row = |viewer: String, hidden_from: Option<String>, (at, since): &(Placement, i64)| {
+        json!([
+            name,
+            application.person,
+            viewer,
+            hidden_from,
+            at.stage as i64,
+            at.round,
+            application.added_at.0,
+            application.interview_at(at).map(|time| time.0),
+            search_text,
+            since,
+            u8::from(at.stage.is_archived()),
+            at.stage.order()
+        ])
     };
-    let general = application.placement_for(UNINVOLVED, rounds);
+    let seen_by = |viewer| {
+        let at = application.placement_for(viewer, rounds);
+        let since = if version < BOOKING { 0 } else { application.waiting_since(viewer, &at).0 };
+        (at, since)
+    };
+    let general = seen_by(UNINVOLVED);
     let (mut rows, mut others) = (Vec::new(), Vec::new());
     for viewer in application.involved() {
-        let own = application.placement_for(viewer, rounds);
+        let own = seen_by(viewer);
         if own != general {
             rows.push(row(viewer.to_string(), None, &own));
             others.push(viewer.to_string());

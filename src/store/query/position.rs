@@ -1,5 +1,7 @@
 //! Queries for positions, their candidates and each candidate's progress.
 
+mod round_questions;
+
 use std::collections::BTreeMap;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
@@ -110,16 +112,27 @@ pub fn list(
     before: Option<PositionId>,
     items_max: usize,
 ) -> Result<Vec<StoredPosition>, Fault> {
+    list_in_state(db, None, before, items_max)
+}
+
+/// The same, optionally only of the open or only of the closed ones.
+pub fn list_in_state(
+    db: &Connection,
+    is_open: Option<bool>,
+    before: Option<PositionId>,
+    items_max: usize,
+) -> Result<Vec<StoredPosition>, Fault> {
     if !scorecard::known(db)? {
         return Ok(Vec::new());
     }
     let sql = format!(
-        "{WHOLE} WHERE ?1 IS NULL
-         OR (p.created_at, p.id) < (SELECT created_at, id FROM position WHERE id = ?1)
+        "{WHOLE} WHERE (?3 IS NULL OR ?3 = (p.closed_at IS NULL)) AND (?1 IS NULL
+         OR (p.created_at, p.id) < (SELECT created_at, id FROM position WHERE id = ?1))
          ORDER BY p.created_at DESC, p.id DESC LIMIT ?2"
     );
     let mut statement = db.prepare_cached(&sql)?;
-    let mut rows = statement.query(params![before.map(|id| id.to_string()), items_max as i64])?;
+    let mut rows =
+        statement.query(params![before.map(|id| id.to_string()), items_max as i64, is_open])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         found.push(position(db, row)?);

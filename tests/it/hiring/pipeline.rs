@@ -1,5 +1,7 @@
 //! A position's pipeline: stages, statuses, filters, blind decisions and the export.
 
+mod stages;
+
 use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx};
@@ -150,6 +152,16 @@ async fn a_decision_or_rejection_stays_blind_in_rows_counts_order_and_export() {
     decide(&max, &live, "offer").await;
     assert_eq!(stage(&max, &job).await, "offer");
     assert_eq!((seen(&mia).await, seen(&outsider).await), before);
+    let profile = format!("/api/v1/candidates/{ada}");
+    let elsewhere =
+        async || [mia.api.get(&profile).await.ok(200), mia.api.get(&at(&job, "")).await.ok(200)];
+    let unaware = elsewhere().await;
+    for status in ["hired", "offer_declined"] {
+        set_status(&max, &job, &[&ada], json!(status)).await;
+        set_status(&mia, &job, &[&ada], Value::Null).await;
+        assert_eq!(stage(&outsider, &job).await, status);
+        assert_eq!((&seen(&mia).await, &elsewhere().await), (&before.0, &unaware));
+    }
     set_status(&max, &job, &[&ada], json!("rejected")).await;
     assert_eq!(stage(&outsider, &job).await, "rejected");
     assert_eq!(seen(&mia).await, before.0, "she still owes a scorecard");
@@ -192,7 +204,7 @@ async fn candidates_are_found_sorted_paged_and_exported_as_text() {
     assert!(found("q=%25").await.is_empty());
     let first = page(&max, &job, "limit=4").await;
     assert_eq!(json!([first["next"], first["total"]]), json!(["4", 5]));
-    for query in ["stage=hired", "sort=score", "people=1", "cursor=x", "q=a+b+c+d+e+f+g+h+i"] {
+    for query in ["stage=famous", "sort=score", "people=1", "cursor=x", "q=a+b+c+d+e+f+g+h+i"] {
         let reply = max.api.get(&at(&job, &format!("/pipeline?{query}"))).await;
         assert!((400..500).contains(&reply.status), "{query}: {}", reply.text());
     }
@@ -232,9 +244,17 @@ async fn the_pipeline_is_the_same_before_and_after_its_schema_version() {
     decide(&max, &live, "offer").await;
     let seen = async || {
         let position = max.api.get(&at(&job, "")).await.ok(200);
-        [page(&max, &job, "").await, page(&org.admin, &job, "q=e&sort=name").await, position]
+        let active = page(&max, &job, "group=active&sort=active").await;
+        [
+            active,
+            page(&max, &job, "").await,
+            page(&org.admin, &job, "q=e&sort=name").await,
+            position,
+        ]
     };
     let indexed = seen().await;
+    // Older versions cannot read this status, so the undo has to remove it.
+    set_status(&max, &job, &[&ben], json!("hired")).await;
 
     let admin = &org.admin.api;
     for _ in RECRUITING..=NEWEST {

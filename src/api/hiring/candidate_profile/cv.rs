@@ -33,10 +33,19 @@ use crate::interview_context::scorecards::names;
 use crate::interview_context::{interview_id, room_for, room_of};
 use crate::practice::cv as files;
 
-/// Selects the CV that one interview shows.
+/// Lets the app frame a PDF. Browsers wrap it in a page with an inline style and an embedded
+/// viewer, which does not run in a sandbox. The viewer has an origin of its own.
+const INLINE_PDF_POLICY: &str = "default-src 'none'; object-src 'self'; frame-src 'self'; \
+    style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
+
+/// Selects a CV and how it is served.
 #[derive(Deserialize)]
-pub(crate) struct InterviewQuery {
+pub(crate) struct DownloadQuery {
+    /// The CV that this interview shows.
     interview_id: Option<InterviewId>,
+    /// Whether a PDF is shown in the browser. Other formats are always downloads.
+    #[serde(default)]
+    inline: bool,
 }
 
 pub(crate) async fn download(
@@ -44,12 +53,12 @@ pub(crate) async fn download(
     caller: Caller,
     Path(id): Path<String>,
     Query(params): Query<ApplicationQuery>,
-    Query(room): Query<InterviewQuery>,
+    Query(DownloadQuery { interview_id, inline }): Query<DownloadQuery>,
 ) -> Result<Response, ApiError> {
     let caller = caller.person()?.clone();
     let found = visible(&app, &caller, &id, params).await?;
     let read = move |db: &Connection| {
-        let cv = match room.interview_id {
+        let cv = match interview_id {
             None => found.cv(db)?,
             Some(id) if found.access.interviews.iter().any(|item| item.interview == id) => {
                 cv_in_room(db, &caller, found.person, id)?
@@ -60,12 +69,21 @@ pub(crate) async fn download(
         Ok(Some((query::uploaded_file::content(db, &cv.file)?, cv.file)))
     };
     let (content, file) = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
+    let mut disposition = files::disposition(&file.name, &file.media_type);
+    let mut framing = None;
+    if inline && file.media_type == DocumentKind::Pdf.media_type() {
+        disposition = disposition.replacen("attachment", "inline", 1);
+        framing = Some([
+            (header::CONTENT_SECURITY_POLICY, INLINE_PDF_POLICY),
+            (header::X_FRAME_OPTIONS, "SAMEORIGIN"),
+        ]);
+    }
     let headers = [
-        (header::CONTENT_DISPOSITION, files::disposition(&file.name, &file.media_type)),
+        (header::CONTENT_DISPOSITION, disposition),
         (header::CONTENT_TYPE, file.media_type),
         (header::CACHE_CONTROL, "private, no-store".to_owned()),
     ];
-    Ok((headers, content).into_response())
+    Ok((headers, framing, content).into_response())
 }
 
 /// Stores the CV for one application, or else for each that the caller manages.
@@ -258,7 +276,7 @@ async fn store(
 
 /// The file's media type and text. A PDF without readable text is accepted, because people can
 /// still read a scan.
-async fn text_of(file: &Upload) -> Result<(&'static str, String), ApiError> {
+pub(crate) async fn text_of(file: &Upload) -> Result<(&'static str, String), ApiError> {
     match files::read(file).await {
         Ok((media_type, extracted)) => Ok((media_type, extracted.text)),
         Err(ApiError::Refused(refusal))

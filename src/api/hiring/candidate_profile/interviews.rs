@@ -82,6 +82,7 @@ pub(super) fn read(
         interview_id: id,
         title,
         position,
+        position_id: query::position_access::position_of(db, id)?,
         state: room.state,
         starts_at: room.started_at.or(room.plan.scheduled_at),
         open,

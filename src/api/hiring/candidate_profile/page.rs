@@ -4,6 +4,7 @@ use greenroom_domain::application::ProfileScope;
 use greenroom_domain::candidate_profile::{INTERVIEWS_SHOWN_MAX, ProfileChange};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Person;
+use greenroom_domain::revision::TaggedRecord;
 use greenroom_domain::time::Time;
 use greenroom_services::app::App;
 use greenroom_store::Fault;
@@ -12,7 +13,7 @@ use greenroom_store::query::{self, Connection, application_history, candidate_pr
 
 use super::responses::{
     CandidateApplication, CandidateComment, CandidateCv, CandidateEvent, CandidateEventKind,
-    CandidateResponse,
+    CandidateResponse, TimelineEmail,
 };
 use super::{Visible, interviews};
 use crate::interview_context::scorecards::names;
@@ -48,6 +49,7 @@ pub(super) fn read(
         timeline.extend(change_events(db, id, &scopes)?);
     }
     let details = |scope| candidate_profile::details_in(db, id, Some(scope));
+    let tag = |scope| query::revision::tag(db, TaggedRecord::Candidate(id, scope));
     // The sort is stable, so events of the same millisecond keep their order.
     timeline.sort_by_key(|event| event.at);
     timeline.reverse();
@@ -65,6 +67,7 @@ pub(super) fn read(
         comments: visible_comments,
         comments_blind: manages && blind_since.is_some(),
         timeline,
+        etag: found.details_scope().map(tag).transpose()?.flatten(),
     }))
 }
 
@@ -76,16 +79,18 @@ fn application(
     Application { position, title, closed_at, at }: &Application,
 ) -> Result<Option<CandidateApplication>, Fault> {
     let rounds = query::position::rounds(db, *position)?;
+    let adjustment = query::tasks::adjustments::state(db, *position, person)?;
     Ok(query::pipeline::application(db, *position, person)?.map(|progress| CandidateApplication {
         position_id: *position,
         title: title.clone(),
         added_at: *at,
         closed_at: *closed_at,
         stage: progress.placement_for(viewer, &rounds).stage,
+        adjustment,
     }))
 }
 
-/// The history of each present or former application that the viewer manages.
+/// The history and the emails of each present or former application that the viewer manages.
 fn history(
     db: &Connection,
     viewer: &Viewer,
@@ -103,7 +108,21 @@ fn history(
                 by: names(db, event.by)?.into_values().next(),
                 subject: Some(title.clone()),
                 reason: Some(event.reason).filter(|reason| !reason.is_empty()),
+                email: None,
             });
+        }
+        for sent in query::mail::to_candidate(db, position, person, viewer.id)?.into_iter().rev() {
+            let by = names(db, sent.email.by)?.into_values().next();
+            let event =
+                CandidateEvent::new(sent.at, CandidateEventKind::Email, by, Some(title.clone()));
+            let email = TimelineEmail {
+                kind: sent.email.event,
+                subject: sent.subject,
+                text: sent.text,
+                status: sent.state,
+                error: sent.error,
+            };
+            timeline.push(CandidateEvent { email: Some(email), ..event });
         }
     }
     Ok(timeline)
@@ -128,6 +147,7 @@ fn change_events(
         by: change.by.and_then(|by| names.get(&by).cloned()),
         subject: None,
         reason: None,
+        email: None,
     });
     Ok(events.collect())
 }

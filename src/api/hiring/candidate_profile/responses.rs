@@ -2,8 +2,10 @@
 
 use greenroom_domain::application::ApplicationEventKind;
 use greenroom_domain::candidate_profile::CandidateDetails;
+use greenroom_domain::candidate_requests::AdjustmentState;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
+use greenroom_domain::mail::EmailState;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::scorecard::{HiringDecision, Recommendation};
 use greenroom_domain::text_validation::Email;
@@ -41,12 +43,17 @@ pub(crate) struct CandidateResponse {
     /// Whether the caller owes a scorecard, which hides what others wrote since that interview.
     pub(super) comments_blind: bool,
     pub(super) timeline: Vec<CandidateEvent>,
+    /// Send it in `If-Match`, and an update is refused if the name, the email address or `details`
+    /// have changed since. Null if `details` is.
+    #[schema(required)]
+    pub(super) etag: Option<String>,
 }
 
 /// The CV of an application. It is never the CV that they saved for practice.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CandidateCv {
     pub(super) file_name: String,
+    pub(super) media_type: String,
     pub(super) bytes: u64,
     pub(super) uploaded_at: Time,
     /// Whether it came from the candidate's account or link.
@@ -66,6 +73,9 @@ pub(crate) struct CandidateApplication {
     pub(super) closed_at: Option<Time>,
     /// The stage in the position's pipeline, as far as the caller may see it.
     pub(super) stage: PipelineStage,
+    /// Whether they asked for an adjustment, and whether it has been arranged.
+    #[schema(required)]
+    pub(super) adjustment: Option<AdjustmentState>,
 }
 
 /// One of a candidate's interviews.
@@ -77,6 +87,8 @@ pub(crate) struct ProfileInterview {
     /// The position's title.
     #[schema(required)]
     pub(super) position: Option<String>,
+    #[schema(required)]
+    pub(super) position_id: Option<PositionId>,
     pub(super) state: InterviewState,
     /// When it begins, or began.
     #[schema(required)]
@@ -155,6 +167,25 @@ pub(crate) struct CandidateEvent {
     /// The reason that was given for a status.
     #[schema(required)]
     pub(super) reason: Option<String>,
+    /// Present for the kind `email`.
+    #[schema(required)]
+    pub(super) email: Option<TimelineEmail>,
+}
+
+/// An email to the candidate.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TimelineEmail {
+    /// What it is about, such as `appointment` or `booking.link`.
+    pub(super) kind: String,
+    /// Stored only if staff wrote the email, like the text.
+    #[schema(required)]
+    pub(super) subject: Option<String>,
+    #[schema(required)]
+    pub(super) text: Option<String>,
+    pub(super) status: EmailState,
+    /// The error of the last delivery attempt.
+    #[schema(required)]
+    pub(super) error: Option<String>,
 }
 
 /// What happened. Later releases may add kinds.
@@ -181,6 +212,12 @@ pub(crate) enum CandidateEventKind {
     Reinstated,
     AddedToInterview,
     RemovedFromInterview,
+    Applied,
+    MarkedNew,
+    Shortlisted,
+    Hired,
+    OfferDeclined,
+    Email,
 }
 
 /// The CVs of an interview's candidates. A candidate gets only their own.
@@ -203,6 +240,7 @@ impl CandidateCv {
     pub(super) fn of(person: PersonId, stored: StoredCv) -> CandidateCv {
         CandidateCv {
             file_name: stored.file.name,
+            media_type: stored.file.media_type,
             bytes: stored.file.bytes,
             uploaded_at: stored.file.at,
             by_candidate: stored.by == person,
@@ -218,7 +256,7 @@ impl CandidateEvent {
         by: Option<String>,
         subject: Option<String>,
     ) -> CandidateEvent {
-        CandidateEvent { at, kind, by, subject, reason: None }
+        CandidateEvent { at, kind, by, subject, reason: None, email: None }
     }
 }
 
@@ -233,6 +271,11 @@ impl From<ApplicationEventKind> for CandidateEventKind {
             ApplicationEventKind::Reinstated => Self::Reinstated,
             ApplicationEventKind::AddedToInterview => Self::AddedToInterview,
             ApplicationEventKind::RemovedFromInterview => Self::RemovedFromInterview,
+            ApplicationEventKind::Applied => Self::Applied,
+            ApplicationEventKind::MarkedNew => Self::MarkedNew,
+            ApplicationEventKind::Shortlisted => Self::Shortlisted,
+            ApplicationEventKind::Hired => Self::Hired,
+            ApplicationEventKind::OfferDeclined => Self::OfferDeclined,
         }
     }
 }

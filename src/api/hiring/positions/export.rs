@@ -2,10 +2,13 @@
 //!
 //! **Invariant:** it shows only the decisions and recommendations that the caller may read.
 
+mod imported_columns;
+
 use axum::extract::{Path, Query, State};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
 use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_profile::CandidateDetails;
 use greenroom_domain::interview::{InterviewState, MemberRole};
 use greenroom_domain::permission::{AccessRequest, CardPermission, may};
 use greenroom_domain::person::Person;
@@ -59,15 +62,22 @@ pub(crate) async fn download(
         "csv" => ("text/csv; charset=utf-8; header=present", "csv"),
         _ => return Err(Refusal::field("format", "must be xlsx or csv").into()),
     };
+    let group = params.group;
     let filter = params.filter()?;
     let name = format!("attachment; filename=\"{}.{extension}\"", file_stem(&position.title));
     let read = move |db: &Connection| {
         let mut sheet = Sheet { header: titles(&position), rows: Vec::new() };
-        for person in PipelineView::of(db, &position, viewer.id)?.people(&filter, 0, ALL)? {
+        let scope = Some(ProfileScope::Position(position.id));
+        let pipeline = PipelineView::of(db, &position, viewer.id)?.within(group);
+        let mut all_details = Vec::new();
+        for person in pipeline.people(&filter, 0, ALL)? {
             if let Some(application) = query::pipeline::application(db, position.id, person)? {
-                sheet.rows.push(row(db, &viewer, &position, &application)?);
+                let details = query::candidate_profile::details_in(db, person, scope)?;
+                sheet.rows.push(row(db, &viewer, &position, &application, &details)?);
+                all_details.push(details);
             }
         }
+        imported_columns::append(&mut sheet, all_details);
         match extension {
             "csv" => Ok(sheet.csv().into_bytes()),
             _ => sheet.xlsx().map_err(|error| Fault::new("cannot write a spreadsheet", error)),
@@ -100,6 +110,7 @@ fn row(
     viewer: &Person,
     position: &Position,
     application: &Application,
+    details: &CandidateDetails,
 ) -> Result<Vec<SheetCell>, Fault> {
     let text = |text: &str| SheetCell::Text(text.to_owned());
     let title = |round: Option<&str>| match round {
@@ -107,8 +118,6 @@ fn row(
         None => "",
     };
     let placement = application.placement_for(viewer.id, &position.rounds);
-    let scope = Some(ProfileScope::Position(position.id));
-    let details = query::candidate_profile::details_in(db, application.person, scope)?;
     let mut cells = vec![
         text(&application.display_name),
         text(&application.email),
@@ -116,8 +125,8 @@ fn row(
         text(title(placement.round.as_deref())),
         text(application.status_for(viewer.id).map_or("", |status| status.reason.as_str())),
         SheetCell::Time(application.added_at),
-        SheetCell::Text(details.phone.unwrap_or_default()),
-        SheetCell::Text(details.source.unwrap_or_default()),
+        text(details.phone.as_deref().unwrap_or_default()),
+        text(details.source.as_deref().unwrap_or_default()),
     ];
     let mut interviews: Vec<&ApplicationInterview> = application.interviews.iter().collect();
     interviews.retain(|item| item.sitting.state != InterviewState::Cancelled);
@@ -207,5 +216,9 @@ fn stage_label(stage: PipelineStage) -> &'static str {
         PipelineStage::Rejected => "Rejected",
         PipelineStage::Withdrawn => "Withdrawn",
         PipelineStage::NoShow => "No-show",
+        PipelineStage::New => "New",
+        PipelineStage::ChoosingTime => "Choosing a time",
+        PipelineStage::Hired => "Hired",
+        PipelineStage::OfferDeclined => "Offer declined",
     }
 }

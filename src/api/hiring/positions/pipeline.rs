@@ -2,8 +2,11 @@
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::candidate_requests::AdjustmentState;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
+use greenroom_domain::mail::EmailState;
 use greenroom_domain::pipeline::{CandidateStatus, PipelineStage, SEARCH_WORDS_MAX, SELECTION_MAX};
 use greenroom_domain::position::Position;
 use greenroom_domain::refusal::Refusal;
@@ -13,28 +16,33 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineSort, PipelineView};
+use greenroom_store::query::pipeline_index::{
+    PipelineFilter, PipelineGroup, PipelineSort, PipelineTally, PipelineView,
+};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::responses::PositionCandidate;
+use super::responses::{PositionCandidate, StageCount};
 use super::{existing, position_id, view};
 
 /// The stages that need a manager, most urgent first, then those that only need waiting.
-const ATTENTION: [PipelineStage; 6] = [
+const ATTENTION: [PipelineStage; 8] = [
+    PipelineStage::New,
     PipelineStage::ToSchedule,
     PipelineStage::AwaitingDecision,
     PipelineStage::AwaitingScorecards,
     PipelineStage::Passed,
     PipelineStage::InProgress,
     PipelineStage::Scheduled,
+    PipelineStage::ChoosingTime,
 ];
 
 /// The filter and the order of a pipeline or its export.
 #[derive(Deserialize)]
 pub(crate) struct PipelineQuery {
+    pub(super) group: Option<PipelineGroup>,
     stage: Option<PipelineStage>,
     round: Option<String>,
     q: Option<String>,
@@ -62,15 +70,21 @@ pub(crate) struct PipelineResponse {
     total: usize,
     /// The number of candidates in each stage, whatever the filter.
     stages: Vec<StageCount>,
+    /// The number of candidates whose application is in progress, whatever the filter.
+    active: usize,
+    /// The number of those who were hired or rejected, withdrew or declined an offer.
+    archived: usize,
+    /// The number of active candidates in each round, whatever the filter.
+    rounds: Vec<RoundCount>,
     /// The candidate who needs attention first, whatever the filter.
     #[schema(required)]
     up_next: Option<PipelineCandidate>,
 }
 
-/// The number of candidates in a stage.
+/// The number of candidates in a round.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct StageCount {
-    stage: PipelineStage,
+pub(crate) struct RoundCount {
+    round: String,
     count: usize,
 }
 
@@ -87,6 +101,17 @@ pub(crate) struct PipelineCandidate {
     #[schema(required)]
     interview_id: Option<InterviewId>,
     added_at: Time,
+    /// The time of the step that led to the stage. Null for an archived candidate.
+    #[schema(required)]
+    waiting_since: Option<Time>,
+    /// How they came to apply.
+    #[schema(required)]
+    source: Option<String>,
+    /// Whether they asked for an adjustment, and whether it has been arranged.
+    #[schema(required)]
+    adjustment: Option<AdjustmentState>,
+    /// Whether the last email to them could not be delivered.
+    bounced: bool,
     /// Null also while the caller may not see it.
     #[schema(required)]
     status: Option<CandidateStatusResponse>,
@@ -139,30 +164,58 @@ pub(crate) async fn list(
 ) -> Result<Json<PipelineResponse>, ApiError> {
     let viewer = caller.person()?;
     let position = existing(&app, viewer, position_id(&id)?).await?.position;
+    let group = params.group;
     let (viewer, filter) = (viewer.id, params.filter()?);
     let (limit, offset) = (paging.limit()?, paging.cursor::<usize>()?.unwrap_or(0));
     let read = move |db: &Connection| {
         let pipeline = PipelineView::of(db, &position, viewer)?;
-        let (counts, total) = (pipeline.counts()?, pipeline.count(&filter)?);
+        let listed = pipeline.within(group);
+        let total = listed.count(&filter)?;
         let mut items = Vec::new();
-        for person in pipeline.people(&filter, offset, limit)? {
+        // The exact number lets the query stop at the last match.
+        for person in listed.people(&filter, offset, limit.min(total.saturating_sub(offset)))? {
             items.extend(candidate(db, &position, viewer, person)?);
         }
-        let mut up_next = None;
-        if let Some(stage) = ATTENTION.into_iter().find(|stage| !counts.contains(&(*stage, 0))) {
-            let is_timed = stage != PipelineStage::ToSchedule;
-            let sort = if is_timed { PipelineSort::Interview } else { PipelineSort::Name };
-            let first = PipelineFilter { stage: Some(stage), sort, ..PipelineFilter::default() };
-            if let Some(person) = pipeline.people(&first, 0, 1)?.pop() {
-                up_next = candidate(db, &position, viewer, person)?;
-            }
-        }
+        let tallies = pipeline.tallies()?;
+        let count = |matches: &dyn Fn(&PipelineTally) -> bool| -> usize {
+            tallies.iter().filter(|tally| matches(tally)).map(|tally| tally.candidates).sum()
+        };
+        let in_stage = |stage| StageCount { stage, count: count(&|tally| tally.stage == stage) };
+        let in_round = |id: &String| RoundCount {
+            round: id.clone(),
+            count: count(&|tally| !tally.stage.is_archived() && tally.round.as_ref() == Some(id)),
+        };
+        let first = most_urgent(&pipeline, &tallies)?;
+        let up_next = first.map(|person| candidate(db, &position, viewer, person)).transpose()?;
         let end = offset.saturating_add(limit);
-        let stages = counts.into_iter().map(|(stage, count)| StageCount { stage, count }).collect();
-        let next = (end < total).then(|| end.to_string());
-        Ok(PipelineResponse { items, next, total, stages, up_next })
+        let rounds = position.rounds.iter().map(|round| in_round(&round.id)).collect();
+        Ok(PipelineResponse {
+            items,
+            next: (end < total).then(|| end.to_string()),
+            total,
+            stages: PipelineStage::ALL.into_iter().map(in_stage).collect(),
+            active: count(&|tally| !tally.stage.is_archived()),
+            archived: count(&|tally| tally.stage.is_archived()),
+            rounds,
+            up_next: up_next.flatten(),
+        })
     };
     Ok(Json(app.replica.read(read).await?))
+}
+
+/// The candidate who needs attention first.
+fn most_urgent(
+    pipeline: &PipelineView<'_>,
+    tallies: &[PipelineTally],
+) -> Result<Option<PersonId>, Fault> {
+    let stage = ATTENTION.into_iter().find(|stage| tallies.iter().any(|one| one.stage == *stage));
+    let sort = match stage {
+        None => return Ok(None),
+        Some(PipelineStage::ToSchedule) => PipelineSort::Name,
+        Some(PipelineStage::New | PipelineStage::ChoosingTime) => PipelineSort::Waiting,
+        Some(_) => PipelineSort::Interview,
+    };
+    Ok(pipeline.people(&PipelineFilter { stage, sort, ..PipelineFilter::default() }, 0, 1)?.pop())
 }
 
 /// One row of the pipeline. `None` if the person is not a candidate for the position.
@@ -176,14 +229,22 @@ pub(super) fn candidate(
         return Ok(None);
     };
     let placement = found.placement_for(viewer, &position.rounds);
-    let status = found.status_for(viewer).map(|stored| CandidateStatusResponse {
+    let status = found.status_for(viewer).filter(|stored| stored.status.has_left());
+    let status = status.map(|stored| CandidateStatusResponse {
         status: stored.status,
         reason: stored.reason.clone(),
         by: stored.by,
         at: stored.at,
     });
     let current = placement.interview.and_then(|n| found.interviews.get(n));
+    let is_active = !placement.stage.is_archived();
+    let scope = Some(ProfileScope::Position(position.id));
+    let emails = query::mail::to_candidate(db, position.id, person, viewer)?;
     Ok(Some(PipelineCandidate {
+        adjustment: query::tasks::adjustments::state(db, position.id, person)?,
+        bounced: emails.first().is_some_and(|last| matches!(last.state, EmailState::Failed)),
+        waiting_since: is_active.then(|| found.waiting_since(viewer, &placement)),
+        source: query::candidate_profile::details_in(db, person, scope)?.source,
         stage: placement.stage,
         round: placement.round,
         interview_id: current.map(|item| item.sitting.interview),
@@ -205,8 +266,9 @@ pub(crate) fn query_parameters(
 ) -> Vec<(&'static str, &'static str, Value)> {
     let text = || json!({"type": "string"});
     let one_of = |values: Value| json!({"type": "string", "enum": values});
-    let sorts = json!(["stage", "name", "added", "interview"]);
+    let sorts = json!(["stage", "name", "added", "interview", "active", "waiting"]);
     let mut filter = vec![
+        ("group", "Defaults to both", one_of(json!(["active", "archived"]))),
         ("stage", "Only candidates in this stage", one_of(json!(PipelineStage::ALL))),
         ("round", "Only candidates in the round with this id", text()),
         ("q", "Words in the name or email address; case and accents are ignored", text()),
@@ -223,7 +285,7 @@ pub(crate) fn query_parameters(
             filter.push(("format", "Defaults to `xlsx`", one_of(json!(["xlsx", "csv"]))));
         }
         ("GET" | "PUT", Some("/{id}" | "/{id}/kits/{kit}"))
-        | ("POST", Some("" | "/{id}/close")) => {
+        | ("POST", Some("" | "/{id}/close" | "/{id}/reopen")) => {
             return vec![("people", "`false` leaves `people` empty", json!({"type": "boolean"}))];
         }
         _ => return Vec::new(),

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::person::Role;
+use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::position::Round;
 use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
@@ -42,10 +43,21 @@ pub(crate) struct PositionSummary {
     pub(super) candidates: usize,
     /// Scorecards that are still due for finished interviews.
     pub(super) cards_missing: usize,
+    /// The number of candidates who are not archived.
+    pub(super) active: usize,
+    /// The stages that have candidates, in the pipeline's order.
+    pub(super) stages: Vec<StageCount>,
+}
+
+/// The number of candidates in a stage.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct StageCount {
+    pub(super) stage: PipelineStage,
+    pub(super) count: usize,
 }
 
 /// Whether a position is open.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum PositionState {
     Open,
@@ -81,6 +93,8 @@ pub(crate) struct PositionResponse {
     pub(super) round_kits: BTreeMap<String, PositionKit>,
     /// Its kits that have a newer version.
     pub(super) kit_updates: Vec<KitUpdate>,
+    /// Send it in `If-Match`, and an update is refused if the position has changed since.
+    pub(super) etag: String,
 }
 
 /// A kit version that a position can adopt.
@@ -108,6 +122,10 @@ pub(crate) struct CompetencyRounds {
 pub(crate) struct PositionTotals {
     pub(super) candidates: u64,
     pub(super) outcomes: BTreeMap<String, u64>,
+    #[serde(default)]
+    pub(super) hired: u64,
+    #[serde(default)]
+    pub(super) offer_declined: u64,
 }
 
 /// A candidate for a position.

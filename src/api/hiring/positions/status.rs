@@ -1,4 +1,4 @@
-//! Handler that marks candidates as rejected, withdrawn or no-show, and returns them again.
+//! Handler that sets and clears the status of candidates.
 
 use std::collections::BTreeSet;
 
@@ -32,7 +32,7 @@ use crate::interviews::room_commands::command;
 #[serde(deny_unknown_fields)]
 pub(crate) struct CandidateStatusBody {
     people: Vec<PersonId>,
-    /// Null returns them to the pipeline.
+    /// Null returns them to the pipeline, or shortlists those who are new.
     // A custom deserialiser makes the field required, so that omitting it does not clear a status.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required)]

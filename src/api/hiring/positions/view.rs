@@ -6,21 +6,30 @@ use greenroom_domain::application::PositionAccess;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::kit::Kit;
 use greenroom_domain::position::{Position, Round};
+use greenroom_domain::revision::TaggedRecord;
 use greenroom_store::Fault;
 use greenroom_store::query::pipeline::ApplicationInterview;
+use greenroom_store::query::pipeline_index::PipelineView;
 use greenroom_store::query::position::StoredPosition;
 use greenroom_store::query::{self, Connection, position_access};
 
 use super::responses::{
     CandidateInterview, CompetencyRounds, KitUpdate, PositionCandidate, PositionKit,
-    PositionResponse, PositionState, PositionSummary, ScorecardCount,
+    PositionResponse, PositionState, PositionSummary, ScorecardCount, StageCount,
 };
 use crate::interview_context::scorecards::names;
 
-pub(super) fn summary(db: &Connection, stored: &StoredPosition) -> Result<PositionSummary, Fault> {
+pub(super) fn summary(
+    db: &Connection,
+    stored: &StoredPosition,
+    viewer: PersonId,
+) -> Result<PositionSummary, Fault> {
     let StoredPosition { position, owner, kit, created_at, closed_at, .. } = stored;
     let PositionAccess { restricted, team, deciders_only } =
         position_access::settings(db, position.id)?;
+    let mut counts = PipelineView::of(db, position, viewer)?.counts()?;
+    counts.retain(|(_, count)| *count > 0);
+    counts.sort_by_key(|(stage, _)| stage.order());
     Ok(PositionSummary {
         restricted,
         team,
@@ -37,7 +46,9 @@ pub(super) fn summary(db: &Connection, stored: &StoredPosition) -> Result<Positi
         asks_demographics: position.asks_demographics,
         created_at: *created_at,
         closed_at: *closed_at,
-        candidates: query::position::applicant_count(db, position.id)?,
+        candidates: counts.iter().map(|(_, count)| count).sum(),
+        active: counts.iter().filter(|(stage, _)| !stage.is_archived()).map(|(_, n)| n).sum(),
+        stages: counts.into_iter().map(|(stage, count)| StageCount { stage, count }).collect(),
         cards_missing: query::pipeline_index::cards_missing(db, position.id)?,
     })
 }
@@ -52,7 +63,7 @@ pub(super) fn whole(
 ) -> Result<PositionResponse, Fault> {
     let position = &stored.position;
     let person_ids = position.rounds.iter().flat_map(|round| &round.interviewers);
-    let summary = summary(db, stored)?;
+    let summary = summary(db, stored, viewer)?;
     let person_ids: BTreeSet<PersonId> = person_ids
         .chain(&position.deciders)
         .chain(&summary.team)
@@ -74,6 +85,7 @@ pub(super) fn whole(
         description: query::position::description(db, position.id)?,
         round_kits: round_kits.collect(),
         kit_updates,
+        etag: query::revision::tag(db, TaggedRecord::Position(position.id))?.unwrap_or_default(),
     })
 }
 

@@ -1,0 +1,47 @@
+//! Adds the candidates' locations, links and imported fields to an export.
+
+use std::collections::BTreeMap;
+
+use greenroom_domain::candidate_profile::{CandidateDetails, FIELDS_MAX};
+use greenroom_export::spreadsheet::{Sheet, SheetCell};
+
+/// Two of the widest imports. Each candidate can have labels of their own, and every column costs
+/// a cell in each row.
+const COLUMNS_MAX: usize = 2 * FIELDS_MAX;
+
+/// Holds the fields beyond [`COLUMNS_MAX`], with their labels.
+const OVERFLOW_COLUMN: &str = "Other fields";
+
+/// Appends a column for each label that occurs. `details` has one item for each row.
+pub(super) fn append(sheet: &mut Sheet, details: Vec<CandidateDetails>) {
+    let blank = SheetCell::Text(String::new());
+    let Sheet { header, rows } = sheet;
+    let mut columns: BTreeMap<String, usize> = BTreeMap::new();
+    for (row, details) in rows.iter_mut().zip(details) {
+        for (mut label, mut value) in fields(details) {
+            if columns.len() >= COLUMNS_MAX && !columns.contains_key(&label) {
+                value = format!("{label}: {value}");
+                label = OVERFLOW_COLUMN.to_owned();
+            }
+            let column = *columns.entry(label).or_insert_with_key(|label| {
+                let is_taken = header.contains(label);
+                header.push(if is_taken { format!("{label} (imported)") } else { label.clone() });
+                header.len() - 1
+            });
+            row.resize(header.len(), blank.clone());
+            let earlier = row[column].text();
+            let text = if earlier.is_empty() { value } else { format!("{earlier}\n{value}") };
+            row[column] = SheetCell::Text(text);
+        }
+    }
+    for row in rows {
+        row.resize(header.len(), blank.clone());
+    }
+}
+
+fn fields(details: CandidateDetails) -> impl Iterator<Item = (String, String)> {
+    let location = details.location.map(|location| ("Location".to_owned(), location));
+    let links = details.links.into_iter().map(|link| ("Links".to_owned(), link));
+    let other = details.other.into_iter().map(|field| (field.label, field.value));
+    location.into_iter().chain(links).chain(other)
+}

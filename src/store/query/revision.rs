@@ -1,0 +1,91 @@
+//! The entity tags of positions, appointments and candidate details.
+//!
+//! **Invariant:** a tag is a hash of stored values only, so that all nodes agree on it. The log
+//! holds tags, so a change to what they cover needs a new schema version.
+
+use greenroom_domain::application::ProfileScope;
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::revision::TaggedRecord;
+use greenroom_domain::schema_version::RECRUITING;
+use rusqlite::Connection;
+use serde_json::{Value, json};
+
+use super::{Fault, appointment, candidate_profile, kit_tag, person, position};
+use super::{position_access, schema_version};
+
+/// A record's entity tag, without quotes. `None` if the record does not exist.
+pub fn tag(db: &Connection, record: TaggedRecord) -> Result<Option<String>, Fault> {
+    let content = match record {
+        TaggedRecord::Position(id) => position_content(db, id)?,
+        TaggedRecord::Appointment(id) => appointment_content(db, id)?,
+        TaggedRecord::Candidate(id, scope) => candidate_content(db, id, scope)?,
+    };
+    Ok(content.map(|content| kit_tag::of_content(&content.to_string())))
+}
+
+/// Why a record may not be saved, if it has none of these tags.
+pub fn check(
+    db: &Connection,
+    record: TaggedRecord,
+    if_match: &[String],
+) -> Result<Option<Refusal>, Fault> {
+    let is_named = |current: String| if_match.iter().any(|tag| tag == "*" || *tag == current);
+    if tag(db, record)?.is_some_and(is_named) {
+        return Ok(None);
+    }
+    let what = match record {
+        TaggedRecord::Position(_) => "position",
+        TaggedRecord::Appointment(_) => "appointment",
+        TaggedRecord::Candidate(..) => "candidate's record",
+    };
+    let detail = format!(
+        "this {what} has changed since you loaded it, so nothing was saved; load it again and \
+         reapply your changes"
+    );
+    Ok(Some(Refusal::new(RefusalCode::PreconditionFailed, detail)))
+}
+
+fn position_content(db: &Connection, id: PositionId) -> Result<Option<Value>, Fault> {
+    let key = id.to_string();
+    let mut plan = texts(db, "SELECT body || coalesce(kit, '') FROM position WHERE id = ?1", &key)?;
+    if plan.is_empty() {
+        return Ok(None);
+    }
+    if schema_version::current(db)? >= RECRUITING {
+        let kits = "SELECT round || kit FROM round_kit WHERE position = ?1 ORDER BY round";
+        plan.extend(texts(db, kits, &key)?);
+    }
+    let access = position_access::settings(db, id)?;
+    let description = position::description(db, id)?;
+    Ok(Some(json!([plan, description, access.restricted, access.team, access.deciders_only])))
+}
+
+fn appointment_content(db: &Connection, id: InterviewId) -> Result<Option<Value>, Fault> {
+    let Some(stored) = appointment::of(db, id)? else { return Ok(None) };
+    let key = id.to_string();
+    let panel =
+        "SELECT person FROM member WHERE interview = ?1 AND part = 'interviewer' ORDER BY 1";
+    let panel = texts(db, panel, &key)?;
+    let lead = texts(db, "SELECT owner FROM interview WHERE id = ?1", &key)?;
+    let slot = stored.appointment;
+    Ok(Some(json!([slot.starts_at.0, slot.minutes, slot.time_zone, slot.place, panel, lead])))
+}
+
+fn candidate_content(
+    db: &Connection,
+    id: PersonId,
+    scope: ProfileScope,
+) -> Result<Option<Value>, Fault> {
+    let Some(account) = person::by_id(db, id)? else { return Ok(None) };
+    let details = candidate_profile::details_in(db, id, Some(scope))?;
+    let other: Vec<_> = details.other.iter().map(|field| [&field.label, &field.value]).collect();
+    let lines = [details.phone, details.location, details.source];
+    Ok(Some(json!([account.display_name, account.email, lines, details.links, other])))
+}
+
+fn texts(db: &Connection, sql: &str, key: &str) -> Result<Vec<String>, Fault> {
+    let mut statement = db.prepare_cached(sql)?;
+    let rows = statement.query_map([key], |row| row.get(0))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
