@@ -59,6 +59,17 @@ const REPLY_SECONDS: u64 = 35;
 /// The response size limit. The largest response, an eight-hour interview's report, is 20 MB.
 const REPLY_BYTES_MAX: usize = 64 << 20;
 
+struct RequestBody {
+    media_type: String,
+    text: String,
+}
+
+impl From<&Value> for RequestBody {
+    fn from(json: &Value) -> RequestBody {
+        RequestBody { media_type: "application/json".to_owned(), text: json.to_string() }
+    }
+}
+
 impl NodeClient {
     /// A client for `https://HOST:PORT` or `http://HOST:PORT`. `trusted` is a CA file to use
     /// instead of the system trust store.
@@ -99,12 +110,12 @@ impl NodeClient {
 
     /// Sends a POST request with a new idempotency key.
     pub(super) async fn post(&self, path: &str, body: &Value) -> Result<Value, CliError> {
-        self.send(Method::POST, path, Some(body)).await
+        self.send(Method::POST, path, Some(body.into())).await
     }
 
     /// Sends a PUT request.
     pub(super) async fn put(&self, path: &str, body: &Value) -> Result<Value, CliError> {
-        self.send(Method::PUT, path, Some(body)).await
+        self.send(Method::PUT, path, Some(body.into())).await
     }
 
     /// Sends a DELETE request.
@@ -114,7 +125,24 @@ impl NodeClient {
 
     /// Sends a PATCH request.
     pub(super) async fn patch(&self, path: &str, body: &Value) -> Result<Value, CliError> {
-        self.send(Method::PATCH, path, Some(body)).await
+        self.send(Method::PATCH, path, Some(body.into())).await
+    }
+
+    /// Posts a form with a text file and its `options`.
+    pub(super) async fn post_file(
+        &self,
+        path: &str,
+        (name, text): (&str, &str),
+        options: &Value,
+    ) -> Result<Value, CliError> {
+        let boundary = Uuid::now_v7();
+        let part = format!("--{boundary}\r\nContent-Disposition: form-data; name=");
+        let text = format!(
+            "{part}\"options\"\r\n\r\n{options}\r\n\
+             {part}\"file\"; filename=\"{name}\"\r\n\r\n{text}\r\n--{boundary}--\r\n"
+        );
+        let media_type = format!("multipart/form-data; boundary={boundary}");
+        self.send(Method::POST, path, Some(RequestBody { media_type, text })).await
     }
 
     /// Streams a response body into `to`.
@@ -142,7 +170,7 @@ impl NodeClient {
         &self,
         method: Method,
         path: &str,
-        body: Option<&Value>,
+        body: Option<RequestBody>,
     ) -> Result<Value, CliError> {
         let reply = async { document(self.start(method, path, body).await?).await };
         timeout(Duration::from_secs(REPLY_SECONDS), reply).await.unwrap_or_else(|_| {
@@ -157,7 +185,7 @@ impl NodeClient {
         &self,
         method: Method,
         path: &str,
-        body: Option<&Value>,
+        body: Option<RequestBody>,
     ) -> Result<HttpResponse, CliError> {
         let connect_timeout = Some(Duration::from_secs(CONNECT_SECONDS));
         let client = match &self.target {
@@ -175,7 +203,7 @@ impl NodeClient {
         &self,
         method: Method,
         path: &str,
-        body: Option<&Value>,
+        body: Option<RequestBody>,
     ) -> Result<Request<Body>, CliError> {
         let url = match &self.target {
             NodeEndpoint::Tcp(authority) => format!("http://{authority}{path}"),
@@ -189,10 +217,10 @@ impl NodeClient {
         if method == Method::POST {
             request = request.header("idempotency-key", Uuid::now_v7().to_string());
         }
-        if body.is_some() {
-            request = request.header(CONTENT_TYPE, "application/json");
+        if let Some(body) = &body {
+            request = request.header(CONTENT_TYPE, &body.media_type);
         }
-        let text = body.map(Value::to_string).unwrap_or_default();
+        let text = body.map(|body| body.text).unwrap_or_default();
         let request = request.method(method).body(text.into());
         // Paths and hosts are already valid, so only the token can be an invalid header value.
         request.map_err(|error| {

@@ -7,7 +7,9 @@ mod instance;
 mod script;
 
 mod hiring;
+mod hiring_script;
 mod replay;
+mod scorecards;
 mod summary;
 mod users;
 
@@ -102,11 +104,11 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
     let share = json!({"expires_in": SHARE_SECONDS});
     let share = candidate.post(&format!("/api/v1/interviews/{id}/shares"), &share).await?;
     let shared = share["url"].as_str().unwrap_or_default();
-    let staff = |role| cast.with_role(role).map(|login| client.signed_in(login.token.as_str()));
-    let team = HiringTeam { manager: staff("admin")?, interviewer: staff("interviewer")? };
-    let position = team.hire(&script.interview.kit).await?;
+    note("Adding positions, candidates and scorecards…");
+    let position = HiringTeam::of(&client, &cast)?.hire().await?;
+    instance.offer(&cast.logins);
     output::text(&links(instance.url(), (&id, &position), shared, &cast.logins))?;
-    note("Press Ctrl-C to stop the demo and delete its data.");
+    note("Open the start page. Press Ctrl-C to stop the demo and delete its data.");
     Ok(())
 }
 

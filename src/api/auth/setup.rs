@@ -45,6 +45,19 @@ pub(crate) struct SetupStatusResponse {
     needed: bool,
     /// The models that an admin can install afterwards. Empty once setup is complete.
     models: Vec<OfferedModel>,
+    /// The sample accounts. Present only in `greenroom demo` on a loopback address.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    demo_accounts: Vec<DemoAccount>,
+}
+
+/// A sample account of the demo.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct DemoAccount {
+    role: String,
+    display_name: String,
+    email: String,
+    password: String,
 }
 
 /// A recommended model.
@@ -72,7 +85,13 @@ pub(crate) async fn show(
         }
     };
     let models = ModelKind::ALL.into_iter().filter(|_| needed).map(offer).collect();
-    Ok(Json(SetupStatusResponse { needed, models }))
+    let demo_accounts = app.demo_logins.get().into_iter().flatten().map(|login| DemoAccount {
+        role: login.role.clone(),
+        display_name: login.display_name.clone(),
+        email: login.email.clone(),
+        password: login.password.clone(),
+    });
+    Ok(Json(SetupStatusResponse { needed, demo_accounts: demo_accounts.collect(), models }))
 }
 
 pub(crate) async fn create(

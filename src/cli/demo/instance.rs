@@ -5,8 +5,10 @@ use std::path::Path;
 use std::time::Duration;
 
 use greenroom_config::settings::{SettingFlags, Settings};
+use greenroom_services::app::demo::DemoLogin;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
+use super::users::DemoAccount;
 use crate::exit::CliError;
 use crate::output::note;
 use crate::serve::{self, RunningNode};
@@ -52,6 +54,20 @@ impl DemoNode {
     /// The setup token.
     pub(super) fn setup_token(&self) -> Option<&str> {
         self.running.setup_token.as_deref()
+    }
+
+    /// Offers these accounts on the start page, unless other machines can reach it.
+    pub(super) fn offer(&self, accounts: &[DemoAccount]) {
+        if !self.address().ip().is_loopback() {
+            return;
+        }
+        let logins = accounts.iter().map(|account| DemoLogin {
+            role: account.role.clone(),
+            display_name: account.display_name.clone(),
+            email: account.email.clone(),
+            password: account.password.clone(),
+        });
+        self.running.app.demo_logins.get_or_init(|| logins.collect());
     }
 
     /// Stops the node and removes its directory.

@@ -96,7 +96,7 @@ fn login(person: &ScriptPerson, password: String, reply: &Value) -> Result<DemoA
 }
 
 /// The token in a link's fragment.
-fn token_of(link: &str) -> Option<&str> {
+pub(super) fn token_of(link: &str) -> Option<&str> {
     link.split_once('#').map(|(_, token)| token).filter(|token| !token.is_empty())
 }
 
