@@ -5,13 +5,17 @@
 
 mod admin;
 pub(crate) mod auth;
+mod availability;
+mod booking;
 mod calls;
 mod content;
 mod hiring;
+mod intake;
 mod interview_context;
 mod interviews;
 mod job_ads;
 pub(crate) mod kits;
+mod mail;
 mod me;
 pub(crate) mod models;
 mod pad;
@@ -19,7 +23,9 @@ mod people;
 mod people_list;
 pub mod practice;
 mod recording_import;
+mod revision;
 mod services;
+mod tasks;
 mod transcript_import;
 pub(crate) mod ws;
 
@@ -34,5 +40,5 @@ use greenroom_services::app::SharedApp;
 
 /// Builds the router for the API and the web app.
 pub fn router(app: &SharedApp) -> Routes {
-    router::router(app, routes::table(), axum::routing::any(assets::serve))
+    router::router(app, routes::table(), axum::routing::any(intake::job_posting::serve))
 }

@@ -158,7 +158,8 @@ fn operation(route: &Route, schemas: &mut Schemas) -> Value {
     }
     if let Some(schema) = route.body {
         operation["requestBody"] = json!({
-            "required": true,
+            // That route was released without a body.
+            "required": schema != "AccountLinkBody",
             "content": {"application/json": {"schema": reference(schema)}},
         });
     }
@@ -171,6 +172,13 @@ fn operation(route: &Route, schemas: &mut Schemas) -> Value {
             Some(_) => json!({"type": "object", "properties": {"file": file, "options": options}}),
             None => json!({"type": "object", "required": ["file"], "properties": {"file": file}}),
         };
+    }
+    if route.path == "/api/v1/applications/confirm" {
+        let about = "A JSON array of objects with `question` and `answer`";
+        let form = &mut operation["requestBody"]["content"]["multipart/form-data"]["schema"];
+        form["properties"]["answers"] = json!({"type": "string", "description": about});
+        form["properties"]["token"] = json!({"type": "string"});
+        form["required"] = json!(["file", "token"]);
     }
     if route.form && route.path.ends_with("/transcript") {
         let about = "A JSON object from speaker label to person id, or to null to leave it out";

@@ -1,12 +1,16 @@
 //! The route table, with the permission that each route needs.
 
 mod admin;
+mod availability;
+mod booking;
 mod calls;
 mod candidates;
 mod feedback;
 mod hiring;
 mod imports;
+mod intake;
 mod job_ads;
+mod mail;
 mod models;
 mod people;
 mod pipeline;
@@ -14,6 +18,7 @@ mod practices;
 mod room;
 mod schedule;
 mod services;
+mod tasks;
 mod transcripts;
 
 use greenroom_domain::limit;
@@ -51,6 +56,11 @@ pub(crate) fn table() -> Vec<Route> {
     table.extend(candidates::table());
     table.extend(pipeline::table());
     table.extend(schedule::table());
+    table.extend(intake::table());
+    table.extend(availability::table());
+    table.extend(booking::table());
+    table.extend(mail::table());
+    table.extend(tasks::table());
     table.extend(imports::table());
     table.extend(services::table());
     table.extend(calls::table());
@@ -66,6 +76,11 @@ pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     practices::BODIES,
     room::BODIES,
     schedule::BODIES,
+    intake::BODIES,
+    availability::BODIES,
+    booking::BODIES,
+    mail::BODIES,
+    tasks::BODIES,
     imports::BODIES,
     services::BODIES,
     calls::BODIES,

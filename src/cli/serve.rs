@@ -68,7 +68,7 @@ pub struct RunningNode {
     pub urls: Vec<String>,
     /// The one-time token, if setup is still to be done.
     pub setup_token: Option<String>,
-    app: SharedApp,
+    pub(crate) app: SharedApp,
     stop: watch::Sender<bool>,
     servers: Vec<JoinHandle<()>>,
 }
@@ -214,6 +214,7 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     })
     .await?;
     media::start(&app, &settings, address, turn);
+    greenroom_services::availability::start(&app, &settings.calendar_hosts);
     let to_report = queue_reports(&app);
     let router = greenroom_api::router(&app);
     let of_guests = router.clone();

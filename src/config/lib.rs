@@ -5,6 +5,7 @@
 
 pub mod settings;
 
+pub mod calendar;
 pub mod cidr;
 pub mod identity_providers;
 pub mod mail;

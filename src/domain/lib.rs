@@ -44,6 +44,12 @@ pub mod position;
 pub mod scorecard;
 
 pub mod application;
+pub mod availability;
+pub mod booking;
+pub mod intake;
+pub mod mail;
+pub mod revision;
+pub mod tasks;
 
 pub mod permission;
 

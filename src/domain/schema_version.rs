@@ -75,6 +75,9 @@ pub const PRACTICES: u32 = 18;
 /// The schema version that adds chat, the code pad, notebooks, and undoing or skipping a start.
 pub const CODE_PAD: u32 = 19;
 
+/// The schema version that adds application pages, self-scheduling, email settings and tasks.
+pub const BOOKING: u32 = 20;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -148,7 +151,27 @@ pub fn needed_by(command: &Command) -> u32 {
 }
 
 fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
-    if matches!(step, RecruitingCommand::Application(_)) { APPLICATIONS } else { RECRUITING }
+    use super::command::PipelineCommand::SetStatus;
+    use super::pipeline::CandidateStatus::{Hired, New, OfferDeclined};
+    match step {
+        RecruitingCommand::Pipeline(SetStatus {
+            status: Some(New | Hired | OfferDeclined),
+            ..
+        }) => BOOKING,
+        RecruitingCommand::Profile(_)
+        | RecruitingCommand::Pipeline(_)
+        | RecruitingCommand::Schedule(_)
+        | RecruitingCommand::Outbox(_)
+        | RecruitingCommand::Kit(_)
+        | RecruitingCommand::Transcript(_) => RECRUITING,
+        RecruitingCommand::Application(_) => APPLICATIONS,
+        RecruitingCommand::Intake(_)
+        | RecruitingCommand::Availability(_)
+        | RecruitingCommand::Booking(_)
+        | RecruitingCommand::Mail(_)
+        | RecruitingCommand::Task(_)
+        | RecruitingCommand::Revision(_) => BOOKING,
+    }
 }
 
 /// Whether a question says what it asks for.

@@ -1,6 +1,8 @@
 //! Application state shared by all handlers and workers.
 
+pub mod calendars;
 pub mod config_warnings;
+pub mod demo;
 pub mod idempotency;
 pub mod recording_imports;
 pub mod sign_in_problems;
@@ -59,6 +61,8 @@ pub struct App {
     pub media: OnceLock<MediaServer>,
     /// Analyses answers submitted over HTTP.
     pub analyst: AnswerAnalyser,
+    /// Reads interviewers' calendars.
+    pub calendars: calendars::Calendars,
     /// WebSocket tickets.
     pub tickets: TicketStore,
     /// Password hashing with limited concurrency.
@@ -117,6 +121,8 @@ pub struct App {
     pub consent_text: String,
     /// The setup token; `None` after setup.
     pub setup_token: Mutex<Option<String>>,
+    /// Set only by `greenroom demo`.
+    pub demo_logins: OnceLock<Vec<demo::DemoLogin>>,
     /// The rate limiter.
     pub limiter: Limiter,
     /// External token issuers.
@@ -240,9 +246,11 @@ impl App {
             takeout: DataExporter::new(analyser.desk.clone(), parts.directory.root().join(WORK)),
             analyst: analyser,
             media: OnceLock::new(),
+            demo_logins: OnceLock::new(),
             consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
             started_at: parts.replica.now(),
             replica: parts.replica,
+            calendars: Default::default(),
             tickets: TicketStore::new(),
             passwords: Passwords::new(),
             secrets,

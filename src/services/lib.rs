@@ -2,10 +2,14 @@
 //! depends on the HTTP server.
 
 pub mod app;
+pub mod availability;
+pub mod booking;
 pub mod content;
+pub mod email_content;
 pub mod guest_links;
 pub mod jobs;
 pub mod models;
 pub mod notify;
 mod released_methods;
+pub mod tasks;
 pub mod transcription;

@@ -166,6 +166,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0019_code_pad.down.sql")),
         about: "the code pad, chat, private notes, starter code in kits",
     },
+    Migration {
+        name: "0020_booking",
+        sql: include_str!("../../migrations/state/0020_booking.sql"),
+        down: Some(include_str!("../../migrations/state/0020_booking.down.sql")),
+        about: "application pages, self-scheduling, email settings and templates, tasks",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An
@@ -293,8 +299,16 @@ pub(super) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fau
             )?;
         }
     }
+    if (to + 1..=current_version(db)?).contains(&greenroom_domain::schema_version::BOOKING) {
+        for status in ["new", "hired", "offer_declined"] {
+            let count = format!("SELECT count(*) FROM applicant_status WHERE status = '{status}'");
+            add(format!("applicant_status.{status}"), count)?;
+        }
+    }
     let mut gone: Option<String> = None;
-    for (table, column) in columns(db)? {
+    // The pipeline's tables are derived, so nothing is lost with them.
+    let is_source = |(table, _): &(String, String)| !table.starts_with("pipeline_");
+    for (table, column) in columns(db)?.into_iter().filter(is_source) {
         if !kept.iter().any(|(known, _)| *known == table) {
             if gone.as_ref() != Some(&table) {
                 add(table.clone(), format!("SELECT count(*) FROM \"{table}\""))?;

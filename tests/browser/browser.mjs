@@ -74,13 +74,14 @@ export class Browser {
   }
 
   // A fresh person: no cookies, no storage.
-  async person() {
+  async person(device = {}) {
     // Without motion no picture and no contrast is taken in the middle of a change of colours.
     const context = await this.chromium.newContext({
       viewport: DESKTOP,
       locale: 'en-GB',
       timezoneId: 'UTC',
       reducedMotion: 'reduce',
+      ...device,
     });
     context.setDefaultTimeout(PATIENCE_MS);
     await context.addInitScript(() => {

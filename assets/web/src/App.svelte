@@ -27,7 +27,7 @@
   let reading = $derived(page === 'room' || page === 'report' || isOpen(router.path));
   let mayShow = $derived(isOpen(router.path) || session.me !== null);
   // Signed in or not, a room and a report are told apart by their id: another id is another page.
-  let key = $derived(`${page} ${'id' in route ? route.id : router.token}`);
+  let key = $derived(`${page} ${'id' in route ? route.id : ''} ${isOpen(router.path) ? router.token : ''}`);
 
   const dark = matchMedia('(prefers-color-scheme: dark)');
   function switchTheme(): void {

@@ -2,14 +2,16 @@
 
 export type Route =
   | { page: 'home' | 'setup' | 'signin' | 'invite' | 'people' | 'shared' | 'missing' }
+  | { page: 'reset-password' | 'email-templates' }
   | { page: 'account' | 'data' | 'privacy' | 'progress' | 'facts' | 'audit' | 'calibrations' }
   | { page: 'kits' | 'positions' | 'agreement' | 'fairness' | 'operation' | 'jobs' }
-  | { page: 'services' | 'practise' }
-  | { page: 'candidate' | 'job'; id: string }
+  | { page: 'services' | 'practise' | 'book' | 'candidates' | 'availability' | 'insights' }
+  | { page: 'candidate' | 'job' | 'apply'; id: string }
   | { page: 'room' | 'report' | 'kit' | 'position' | 'compare' | 'scorecard' | 'debrief'; id: string };
 
 // Pages about one thing, by the first part of their address.
 const OF_ONE = {
+  apply: 'apply',
   rooms: 'room',
   reports: 'report',
   kits: 'kit',
@@ -25,6 +27,8 @@ const PAGES = [
   'setup',
   'signin',
   'invite',
+  'reset-password',
+  'email-templates',
   'people',
   'shared',
   'account',
@@ -42,6 +46,10 @@ const PAGES = [
   'fairness',
   'operation',
   'services',
+  'book',
+  'candidates',
+  'availability',
+  'insights',
 ] as const;
 
 redirect();

@@ -58,10 +58,10 @@ export async function signOut(): Promise<void> {
 }
 
 // Pages that people without an account may see.
-const OPEN = ['/signin', '/setup', '/invite', '/shared'];
+const OPEN = ['/signin', '/setup', '/invite', '/reset-password', '/shared', '/book'];
 
 export function isOpen(path: string): boolean {
-  return OPEN.includes(path);
+  return OPEN.includes(path) || path.startsWith('/apply/');
 }
 
 export function watch(): void {

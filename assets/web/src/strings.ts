@@ -93,7 +93,7 @@ export const t = {
     label: 'Password',
     show: 'Show password',
     hide: 'Hide password',
-    about: 'At least 8 characters. A phrase that only you know works well.',
+    about: 'At least 8 characters.',
     short: (missing: number): string =>
       `Add at least ${many(missing, 'more character', 'more characters')}.`,
   },
@@ -269,16 +269,7 @@ export const t = {
     rule: 'Rule',
     weak: 'Could be stronger',
     whyWeak: 'Why is this sentence underlined?',
-    hints: 'How to improve',
-    first: 'Do this next',
-    nothing: 'No advice on structure or wording. That does not mean that the content is right.',
-    costly: (signal: string): string =>
-      `This answer reads as weaker than most answers to similar questions, mainly on: ${signal}.`,
-    weaker:
-      'This answer reads as weaker than most answers to similar questions, with no single cause.',
-    whole: 'Your answer and score breakdown',
     between: (low: string, high: string): string => `A language model might grade it ${low} to ${high}.`,
-    toWords: 'Show in answer',
     answered: {
       clear: 'Addresses the question',
       // Questions: these two have the lowest precision thresholds.

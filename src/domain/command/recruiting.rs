@@ -5,6 +5,12 @@ use serde::{Deserialize, Serialize};
 use super::{
     ApplicationCommand, Command, OutboxCommand, PipelineCommand, ProfileCommand, ScheduleCommand,
 };
+use crate::availability::AvailabilityCommand;
+use crate::booking::BookingCommand;
+use crate::intake::IntakeCommand;
+use crate::mail::MailCommand;
+use crate::revision::RevisionCommand;
+use crate::tasks::TaskCommand;
 
 /// A command for day-to-day recruiting.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,6 +30,18 @@ pub enum RecruitingCommand {
     Transcript(super::TranscriptImport),
     /// Applications, and who has access to them.
     Application(ApplicationCommand),
+    /// Application pages and the applications that they receive.
+    Intake(IntakeCommand),
+    /// Interviewers' hours and busy times.
+    Availability(AvailabilityCommand),
+    /// Booking links and the times that candidates choose.
+    Booking(BookingCommand),
+    /// Email settings, templates and account emails.
+    Mail(MailCommand),
+    /// Tasks and the emails about urgent ones.
+    Task(TaskCommand),
+    /// Stale saves and reopened positions.
+    Revision(RevisionCommand),
 }
 
 impl RecruitingCommand {
@@ -34,6 +52,12 @@ impl RecruitingCommand {
             Self::Schedule(step) => step.is_personal(),
             Self::Outbox(step) => step.is_personal(),
             Self::Application(step) => step.is_personal(),
+            Self::Intake(step) => step.is_personal(),
+            Self::Availability(step) => step.is_personal(),
+            Self::Booking(step) => step.is_personal(),
+            Self::Mail(step) => step.is_personal(),
+            Self::Task(step) => step.is_personal(),
+            Self::Revision(step) => step.is_personal(),
             Self::Kit(_) => false,
             Self::Transcript(_) => false,
         }
@@ -47,38 +71,37 @@ impl RecruitingCommand {
             Self::Outbox(step) => step.is_vital(),
             Self::Application(step) => step.is_vital(),
             // The change that it guards decides.
-            Self::Kit(_) => true,
-            Self::Transcript(_) => false,
+            Self::Kit(_) | Self::Revision(_) => true,
+            Self::Transcript(_)
+            | Self::Intake(_)
+            | Self::Availability(_)
+            | Self::Booking(_)
+            | Self::Mail(_)
+            | Self::Task(_) => false,
         }
     }
 }
 
-impl From<ProfileCommand> for Command {
-    fn from(step: ProfileCommand) -> Command {
-        Command::Recruit(Box::new(RecruitingCommand::Profile(step)))
-    }
+macro_rules! into_command {
+    ($($area:ident($step:ty),)*) => {$(
+        impl From<$step> for Command {
+            fn from(step: $step) -> Command {
+                Command::Recruit(Box::new(RecruitingCommand::$area(step)))
+            }
+        }
+    )*};
 }
 
-impl From<PipelineCommand> for Command {
-    fn from(step: PipelineCommand) -> Command {
-        Command::Recruit(Box::new(RecruitingCommand::Pipeline(step)))
-    }
-}
-
-impl From<ScheduleCommand> for Command {
-    fn from(step: ScheduleCommand) -> Command {
-        Command::Recruit(Box::new(RecruitingCommand::Schedule(step)))
-    }
-}
-
-impl From<OutboxCommand> for Command {
-    fn from(step: OutboxCommand) -> Command {
-        Command::Recruit(Box::new(RecruitingCommand::Outbox(step)))
-    }
-}
-
-impl From<ApplicationCommand> for Command {
-    fn from(step: ApplicationCommand) -> Command {
-        Command::Recruit(Box::new(RecruitingCommand::Application(step)))
-    }
+into_command! {
+    Profile(ProfileCommand),
+    Pipeline(PipelineCommand),
+    Schedule(ScheduleCommand),
+    Outbox(OutboxCommand),
+    Application(ApplicationCommand),
+    Intake(IntakeCommand),
+    Availability(AvailabilityCommand),
+    Booking(BookingCommand),
+    Mail(MailCommand),
+    Task(TaskCommand),
+    Revision(RevisionCommand),
 }

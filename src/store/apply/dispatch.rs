@@ -140,6 +140,18 @@ fn recruiting(
         RecruitingCommand::Transcript(import) => {
             return super::transcript_import::apply(db, rooms, envelope, import);
         }
+        RecruitingCommand::Intake(step) => return super::intake::apply(db, rooms, envelope, step),
+        RecruitingCommand::Availability(step) => {
+            return super::availability::apply(db, rooms, envelope, step);
+        }
+        RecruitingCommand::Booking(step) => {
+            return super::booking::apply(db, rooms, envelope, step);
+        }
+        RecruitingCommand::Mail(step) => return super::mail::apply(db, rooms, envelope, step),
+        RecruitingCommand::Task(step) => return super::tasks::apply(db, rooms, envelope, step),
+        RecruitingCommand::Revision(step) => {
+            return super::revision::apply(db, rooms, envelope, step);
+        }
         RecruitingCommand::Profile(step) => candidate_profile::apply(db, envelope, None, step),
         RecruitingCommand::Application(step) => super::applications::apply(db, envelope, step),
         RecruitingCommand::Pipeline(step) => pipeline::apply(db, rooms, envelope, step),

@@ -10,6 +10,8 @@
 mod access_policies;
 mod application_history;
 mod applications;
+mod availability;
+mod booking;
 mod calibrations;
 mod candidate_profile;
 mod clock_rewind;
@@ -18,10 +20,12 @@ mod credentials;
 mod cv_corrections;
 mod dispatch;
 pub(super) mod erase;
+mod funnel;
 mod guest_and_token_access;
 mod guests;
 mod hiring;
 mod idempotency;
+mod intake;
 mod interviews;
 mod job_ads;
 mod key_rotation;
@@ -29,6 +33,7 @@ mod kit_precondition;
 mod kits;
 mod legacy_import;
 mod llm_reviews;
+mod mail;
 mod metrics_history;
 mod nodes;
 mod notebook;
@@ -39,6 +44,7 @@ mod pipeline;
 mod pipeline_index;
 mod practices;
 mod privacy;
+mod revision;
 mod room_cache;
 mod room_history;
 mod rooms;
@@ -46,6 +52,7 @@ mod schedule;
 mod schema_version;
 mod scorecards;
 mod shares;
+mod tasks;
 #[cfg(test)]
 mod tests;
 mod tokens_and_keys;
@@ -112,6 +119,7 @@ pub(super) fn apply(
     let refusal = match dispatch(tx, rooms, envelope) {
         Ok(applied) => {
             pipeline_index::follow(tx, &envelope.command, &applied)?;
+            intake::follow(tx, envelope)?;
             if let (Some(idempotency), Some(outcome)) = (&envelope.once, &applied.outcome) {
                 remember(tx, idempotency, outcome, envelope.at)?;
             }

@@ -40,7 +40,7 @@ const DOCUMENTS: [&str; 10] = [
 ];
 
 /// The account's sections: name, query by person id, and the schema version that added the table.
-const ACCOUNT: [(&str, &str, u32); 23] = [
+const ACCOUNT: &[(&str, &str, u32)] = &[
     ("account", "SELECT * FROM person WHERE id = ?1", 1),
     ("context", "SELECT * FROM context WHERE person = ?1", 1),
     ("career", "SELECT * FROM career WHERE person = ?1", 11),
@@ -66,13 +66,22 @@ const ACCOUNT: [(&str, &str, u32); 23] = [
     ("earlier-names", "SELECT subject FROM imported_person WHERE person = ?1", 13),
     ("imported", "SELECT kind, name, at, body FROM imported WHERE person = ?1 ORDER BY at, id", 13),
     ("invitations", "SELECT * FROM invitation WHERE person = ?1 ORDER BY starts_at", 16),
+    (
+        "email_log",
+        "SELECT at, event, state FROM email_log WHERE person = ?1
+         AND coalesce(candidate = ?1, position IS NULL) AND state <> 'skipped' ORDER BY at, id",
+        20,
+    ),
     ("emails", "SELECT at, subject, text FROM decision_email WHERE person = ?1 ORDER BY at", 16),
+    ("availability", "SELECT body FROM availability WHERE person = ?1", 20),
+    ("calendar", "SELECT read_at, problem, body FROM external_calendar WHERE person = ?1", 20),
+    ("busy-times", "SELECT starts_at, ends_at FROM busy_time WHERE person = ?1 ORDER BY 2", 20),
     ("legal-holds", "SELECT id, at, ended_at FROM hold WHERE person = ?1 ORDER BY at", 7),
 ];
 
 /// The sections of a candidate's profile. Comments are exported to their author, like notes: they
 /// may quote scorecards, which a candidate never sees.
-const PROFILE: [(&str, &str, u32); 7] = [
+const PROFILE: &[(&str, &str, u32)] = &[
     (
         "applications",
         "SELECT p.id AS position_id, p.body ->> 'title' AS position, a.at, p.closed_at
@@ -87,7 +96,10 @@ const PROFILE: [(&str, &str, u32); 7] = [
          WHERE e.person = ?1 ORDER BY e.at, e.number",
         APPLICATIONS,
     ),
+    ("application-forms", "SELECT * FROM application_form WHERE person = ?1 ORDER BY at", 20),
     ("hiring-teams", "SELECT position FROM position_team WHERE person = ?1", APPLICATIONS),
+    ("booking-links", super::booking::PERSONAL_LINKS, 20),
+    ("adjustment-requests", "SELECT * FROM adjustment_request WHERE person = ?1", 20),
     (
         "candidate-profile",
         "SELECT * FROM candidate_profile WHERE person = ?1
@@ -166,7 +178,7 @@ const INTERVIEW: [(&str, &str, u32); 15] = [
 pub fn account(db: &Connection, person: PersonId) -> Result<Vec<ExportSection>, Fault> {
     let version = schema_version::current(db)?;
     let id = person.to_string();
-    let known = ACCOUNT.into_iter().chain(PROFILE).filter(|(_, _, since)| *since <= version);
+    let known = ACCOUNT.iter().chain(PROFILE).copied().filter(|(_, _, since)| *since <= version);
     let hides_answers = super::guest_session::hides_demographics(db, person, None)?;
     let hidden = super::applicant_conflicts::hidden_interviews(db, person)?;
     let is_hidden = |row: &Value| {

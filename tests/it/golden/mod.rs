@@ -5,7 +5,9 @@
 
 mod access;
 mod application;
+mod availability;
 mod backups;
+mod booking;
 mod candidate_profile;
 mod code_pad;
 mod commands;
@@ -14,12 +16,16 @@ mod events;
 mod frames;
 mod hiring;
 mod imports;
+mod intake;
 mod job_ads;
 mod kit_precondition;
+mod mail;
 mod outbox;
 mod pipeline;
 mod practices;
+mod revision;
 mod schedule;
+mod tasks;
 mod transcript_import;
 mod variants;
 

@@ -3,26 +3,33 @@
 
 mod access;
 mod applicants;
+mod availability;
+mod booking;
 mod candidate_page;
 mod candidate_privacy;
 mod erased_staff;
+mod funnel;
 mod guest_links;
 mod guests;
 mod held_elsewhere;
+mod intake;
 mod kit_code;
 mod kit_quota;
 mod kits;
 mod leaks;
+mod mail;
 mod notebook;
 mod pipeline;
 mod position_plan;
 mod positions;
+mod revision;
 mod role_changes;
 mod room;
 mod scorecards;
 mod search;
 mod staff;
 mod statistics;
+mod tasks;
 
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{SystemTime, UNIX_EPOCH};

@@ -39,6 +39,7 @@ mod purpose;
 mod raw;
 mod readiness;
 mod replays;
+mod replays_of_booking;
 mod replays_of_candidates;
 mod replays_of_hiring;
 mod reports;

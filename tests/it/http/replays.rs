@@ -23,7 +23,10 @@ const KEY: &str = "the same key for everybody";
 const OTHER_PASSWORD: &str = "another sentence that nobody guesses";
 
 /// Routes that ignore the key, with the reason from the OpenAPI document.
-const UNKEYED: [(&str, &str); 19] = [
+const UNKEYED: &[(&str, &str)] = &[
+    ("/api/v1/booking/slots", "it only reads"),
+    ("/api/v1/me/availability/calendar/refresh", "repeating it only reads the calendar again"),
+    ("/api/v1/positions/{id}/booking-links/preview", "it only reads"),
     ("/api/v1/interviews/{id}/answers/{answer_id}/improved", "it writes nothing"),
     ("/api/v1/admin/services/test", "it writes nothing"),
     ("/api/v1/admin/imports", "what came over before does not come again"),
@@ -31,12 +34,22 @@ const UNKEYED: [(&str, &str); 19] = [
     ("/api/v1/admin/models/{kind}/install", "a download that is running is not started again"),
     ("/api/v1/interviews/{id}/transcript/preview", "it writes nothing"),
     ("/api/v1/kits/read", "it writes nothing"),
+    ("/api/v1/applications", "it writes nothing"),
+    ("/api/v1/applications/link", "it writes nothing"),
+    ("/api/v1/positions/{id}/cvs/preview", "it writes nothing"),
     ("/api/v1/lists/read", "it writes nothing"),
     ("/api/v1/interviews/{id}/answers/{answer_id}/reading", "it is read once, and kept"),
     ("/api/v1/interviews/{id}/answers/{answer_id}/rephrase", "it writes nothing"),
     ("/api/v1/interviews/{id}/questions/check", "it writes nothing"),
     ("/api/v1/interviews/{id}/questions/{question_id}/rephrase", "it writes nothing"),
     ("/api/v1/admin/cluster/stepdown", "who leads is no part of what is stored"),
+    ("/api/v1/admin/mail/test", "it writes nothing"),
+    (
+        "/api/v1/auth/forgot-password",
+        "the caller is unknown, and emails to one account are limited",
+    ),
+    ("/api/v1/auth/reset-password", "the link works once; sign in with the new password"),
+    ("/api/v1/auth/reset-password/check", "it only reads"),
     ("/api/v1/auth/invite", "it only reads"),
     ("/api/v1/auth/login", "signing in proves itself each time"),
     ("/api/v1/cluster/join", "its token lets one machine in, as the same node each time"),
@@ -49,7 +62,10 @@ const UNKEYED: [(&str, &str); 19] = [
 ];
 
 /// Routes that need their own node, and are tested separately.
-const NEEDS_OWN_NODE: [&str; 6] = [
+const NEEDS_OWN_NODE: &[&str] = &[
+    // `hiring/intake` replays these two forms.
+    "/api/v1/applications/confirm",
+    "/api/v1/positions/{id}/cvs",
     "/api/v1/interviews/{id}/check",
     "/api/v1/setup",
     "/api/v1/interviews/{id}/recording/import",
@@ -123,6 +139,9 @@ async fn transcript_case(org: &Org) -> Case {
 
 /// The case for a route, with its own people, or `None` if the route has no case yet.
 async fn case(org: &Org, path: &str) -> Option<Case> {
+    if let Some(case) = super::replays_of_booking::case(org, path).await {
+        return Some(case);
+    }
     if let Some(case) = super::replays_of_candidates::case(org, path).await {
         return Some(case);
     }
@@ -408,8 +427,8 @@ async fn every_post_route_runs_once_per_idempotency_key() {
             walked.insert(route.path);
         }
     }
-    let listed = UNKEYED.map(|(path, why)| (path.to_owned(), why.to_owned()));
-    assert_eq!(unkeyed, BTreeSet::from(listed));
+    let listed = UNKEYED.iter().map(|&(path, why)| (path.to_owned(), why.to_owned()));
+    assert_eq!(unkeyed, listed.collect::<BTreeSet<_>>());
     assert!(walked.len() >= 26, "{walked:?}");
 }
 

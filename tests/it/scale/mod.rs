@@ -5,8 +5,10 @@ mod lists;
 mod memory;
 mod refusals;
 mod scans;
-mod seed;
+pub(crate) mod seed;
+mod slots;
 mod tasks;
+mod today;
 
 use serde_json::Value;
 

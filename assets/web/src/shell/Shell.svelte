@@ -7,6 +7,7 @@
   import { router } from '../router.svelte.ts';
   import { isOpen, session } from '../session.svelte.ts';
   import Tabs from '../ui/Tabs.svelte';
+  import Toast from '../ui/Toast.svelte';
   import { toast } from '../ui/toast.svelte.ts';
   import BottomBar from './BottomBar.svelte';
   import { modelInstall } from './modelInstall.svelte.ts';
@@ -28,6 +29,8 @@
   // A guest has one interview and no other pages.
   let places = $derived(me && !me.interview ? placesOf(me) : null);
   let focused = $derived(page === 'room' || isOpen(router.path));
+  // These pages carry the employer's name instead of the app's.
+  let standalone = $derived(page === 'book' || page === 'apply');
   let navigable = $derived(places !== null && !focused);
   let section = $derived(places && allOf(places).find(({ pages }) => pages.includes(page)));
 
@@ -47,7 +50,7 @@
         <Tabs label={section.label} links={section.tabs} current={router.path} />
       </div>
     {/if}
-  {:else if focused || session.known}
+  {:else if !standalone && (focused || session.known)}
     <TopBar {onkeyboard} sticky />
   {/if}
   {#if modelInstall.stage && me?.role === 'admin'}
@@ -58,11 +61,8 @@
   {@render content()}
   {#if toast.current}
     {@const shown = toast.current}
-    {#key shown}
-      <Lazy quiet load={() => import('../ui/Toast.svelte')}>
-        {#snippet children(Toast)}<Toast {shown} atTop={page === 'room'} />{/snippet}
-      </Lazy>
-    {/key}
+    <!-- Not loaded on demand, because it also reports that the network is down. -->
+    {#key shown}<Toast {shown} atTop={page === 'room'} />{/key}
   {/if}
 </div>
 

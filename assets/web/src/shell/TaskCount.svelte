@@ -2,13 +2,13 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { t } from '../strings.ts';
-  import { tasks, watchTasks } from '../visit/tasks.svelte.ts';
+  import { today, watchToday } from '../today/today.svelte.ts';
 
-  onMount(watchTasks);
+  onMount(watchToday);
 </script>
 
-{#if tasks.count > 0}
+{#if today.count > 0}
   <span class="badge warn">
-    {tasks.count}<span class="hidden-text">&nbsp;{t.nav.waiting}</span>
+    {today.count}<span class="hidden-text">&nbsp;{t.nav.waiting}</span>
   </span>
 {/if}

@@ -1,12 +1,14 @@
 // The pages that each role finds in the navigation and in the command palette.
 import ChartColumn from '@lucide/svelte/icons/chart-column';
 import Briefcase from '@lucide/svelte/icons/briefcase';
+import CalendarClock from '@lucide/svelte/icons/calendar-clock';
 import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
 import ClipboardList from '@lucide/svelte/icons/clipboard-list';
 import Inbox from '@lucide/svelte/icons/inbox';
 import Mic from '@lucide/svelte/icons/mic';
 import Settings from '@lucide/svelte/icons/settings';
 import TrendingUp from '@lucide/svelte/icons/trending-up';
+import Users from '@lucide/svelte/icons/users';
 import type { Me, Role } from '../api/types.ts';
 import type { Command } from '../commands.svelte.ts';
 import { decides, hires, showsHiring } from '../roles.ts';
@@ -44,7 +46,20 @@ const POSITIONS: Place = {
   label: t.nav.positions,
   keys: ['g', 'j'],
   icon: Briefcase,
-  pages: ['positions', 'position', 'candidate', 'compare'],
+  pages: ['positions', 'position', 'compare', 'email-templates'],
+};
+const CANDIDATES: Place = {
+  href: '/candidates',
+  label: s.candidates,
+  keys: ['g', 'c'],
+  icon: Users,
+  pages: ['candidates', 'candidate'],
+};
+const AVAILABILITY: Place = {
+  href: '/availability',
+  label: s.availability,
+  icon: CalendarClock,
+  pages: ['availability'],
 };
 const KITS: Place = {
   href: '/kits',
@@ -83,14 +98,15 @@ const ADMINISTRATION: Place = {
 };
 
 function insights(role: Role): Place {
+  const funnel = { href: '/insights', label: s.funnel };
   const agreement = { href: '/agreement', label: s.agreement, command: t.nav.agreement };
   const fairness = { href: '/fairness', label: t.nav.fairness };
   return {
-    href: agreement.href,
+    href: decides(role) ? funnel.href : agreement.href,
     label: s.insights,
     icon: ChartColumn,
-    pages: ['agreement', 'fairness'],
-    tabs: decides(role) ? [agreement, fairness] : [agreement],
+    pages: ['insights', 'agreement', 'fairness'],
+    tabs: decides(role) ? [funnel, agreement, fairness] : [agreement],
   };
 }
 
@@ -102,7 +118,8 @@ export function placesOf(me: Me): Places {
     icon: CircleQuestionMark,
     pages: [],
   };
-  const hiring = [TODAY, ...(decides(role) ? [POSITIONS] : []), KITS, insights(role)];
+  const recruiting = decides(role) ? [POSITIONS, CANDIDATES] : [];
+  const hiring = [TODAY, ...recruiting, KITS, insights(role), AVAILABILITY];
   const support = role === 'admin' ? [ADMINISTRATION, help] : [help];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {

@@ -60,7 +60,7 @@ const NOT_ERASED =
   `The account was not erased. ${LAST_ADMIN} If this is the last one, add another admin first. ` +
   'Otherwise, an admin needs to finish the upgrade shown under System status.';
 const KIT_LIMIT = 'a limit on kits has been reached. Delete an unused kit and try again.';
-const CLOSED = 'This position is closed. Create a new position to continue hiring.';
+const CLOSED = 'This position is closed. Reopen it to continue hiring.';
 const SUBMITTED =
   'You have already submitted or declined this scorecard. Reload the page to see it.';
 const NOT_RATER =
@@ -123,6 +123,10 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /auth/accept':
       'This link only opens one interview and cannot change the account. Continue without ' +
       'changing the name or password, or ask an admin for an invitation.',
+    'POST /booking/*': 'This link is no longer active. Contact the person who sent it.',
+    'POST /positions/*/booking-links':
+      'Booking links cannot be sent. Reopen the position if it is closed, or ask an admin to ' +
+      'finish the upgrade.',
     'POST /me/totp': 'Two-factor authentication is already on. Turn it off to set it up again.',
     'POST /me/totp/confirm': 'This setup is no longer active. Reload the page and start again.',
     'PUT /me/profile': 'Add your CV before you edit your career history.',
@@ -152,6 +156,8 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
       'The limit on positions has been reached. Close one of yours, or ask another manager.',
     'PUT /positions/*': CLOSED,
     'POST /positions/*/close': 'This position is already closed. Reload the page.',
+    'POST /positions/*/reopen':
+      'This position is already open, or its candidates were deleted. Reload the page.',
     'POST /positions/*/candidates':
       'This position is closed or has reached its limit of candidates. Create a new position.',
     'POST /positions/*/interviews': CLOSED,
@@ -214,6 +220,7 @@ export const FIELD_LABELS: Readonly<Record<string, string>> = {
   cv_text: 'CV',
   job_text: 'Job description',
   starts_at: 'Date and time',
+  until: 'Last day',
   kit_id: 'Kit',
   person_id: 'Person',
   csv: 'Candidates',

@@ -39,7 +39,11 @@ pub(crate) fn expire(
         for (_, outcome) in query::position::outcomes(db, Some(position))? {
             *outcomes.entry(outcome.as_str()).or_default() += 1;
         }
-        let body = json!({"candidates": people.len(), "outcomes": outcomes}).to_string();
+        let mut body = json!({"candidates": people.len(), "outcomes": outcomes});
+        for (status, count) in query::applicant_status::offer_totals(db, position)? {
+            body[status] = count.into();
+        }
+        let body = body.to_string();
         db.prepare_cached(
             "INSERT OR REPLACE INTO position_total (position, at, body) VALUES (?1, ?2, ?3)",
         )?

@@ -20,7 +20,7 @@ use crate::node::Node;
 use crate::org::{Org, PASSWORD, Person, token_of};
 
 /// An organisation with a mail server and without rate limits.
-async fn with_mail() -> (Org, SmtpServer) {
+pub(super) async fn with_mail() -> (Org, SmtpServer) {
     let smtp = SmtpServer::open().await;
     let settings = [
         "env",
@@ -34,7 +34,7 @@ async fn with_mail() -> (Org, SmtpServer) {
 }
 
 /// A signed-in person whose address is their first name at example.org.
-async fn named(org: &Org, name: &str, role: &str) -> Person {
+pub(super) async fn named(org: &Org, name: &str, role: &str) -> Person {
     let email = format!("{}@example.org", name.split(' ').next().unwrap().to_lowercase());
     let body = json!({"email": email, "display_name": name, "role": role});
     let account = org.admin.api.post("/api/v1/people", body).await.ok(201);
@@ -43,12 +43,12 @@ async fn named(org: &Org, name: &str, role: &str) -> Person {
 }
 
 /// The interview of an appointment, as the helpers take it.
-fn interview(appointment: &Value) -> Value {
+pub(super) fn interview(appointment: &Value) -> Value {
     json!({"id": appointment["interview_id"]})
 }
 
 /// A live interview outside any position, with this candidate. Returns it and the new member.
-async fn outside(owner: &Person, email: &str) -> (Value, Value) {
+pub(super) async fn outside(owner: &Person, email: &str) -> (Value, Value) {
     let live = owner.api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
     let member = json!({"email": email, "part": "candidate"});
     let member = owner.api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
@@ -70,25 +70,30 @@ async fn room_cv(api: &Api, live: &Value) -> Value {
     api.get(&fixtures::path(live, "/cv")).await.ok(200)["items"][0]["cv"]["text"].take()
 }
 
-async fn set_status(api: &Api, position: &Value, person: &str, status: Option<&str>) -> Reply {
+pub(super) async fn set_status(
+    api: &Api,
+    position: &Value,
+    person: &str,
+    status: Option<&str>,
+) -> Reply {
     let body = json!({"people": [person], "status": status, "reason": "No night shifts"});
     api.put(&at(position, "/pipeline/status"), body).await
 }
 
-async fn decide(api: &Api, live: &Value, outcome: &str) -> Reply {
+pub(super) async fn decide(api: &Api, live: &Value, outcome: &str) -> Reply {
     let body = json!({"outcome": outcome, "reason": "As seen", "anyway": "No time"});
     api.post(&fixtures::path(live, "/decision"), body).await
 }
 
 /// Starts and finishes an interview.
-async fn hold_interview(host: &Person, live: &Value) {
+pub(super) async fn hold_interview(host: &Person, live: &Value) {
     for step in ["/start", "/finish"] {
         host.api.post(&fixtures::path(live, step), json!({})).await.ok(200);
     }
 }
 
 /// Submits a scorecard for an interview without a kit.
-async fn rate(rater: &Person, live: &Value) {
+pub(super) async fn rate(rater: &Person, live: &Value) {
     submit(rater, live, card(&[], 3)).await;
 }
 
@@ -100,7 +105,7 @@ async fn legal_hold(org: &Org, person: &str) -> String {
 }
 
 /// Runs a query that counts rows in a node's state.
-fn count(node: &Node, sql: &str) -> i64 {
+pub(super) fn count(node: &Node, sql: &str) -> i64 {
     let db = rusqlite::Connection::open(node.data_dir().join("state.db")).unwrap();
     db.query_row(sql, [], |row| row.get(0)).unwrap()
 }

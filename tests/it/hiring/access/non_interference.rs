@@ -75,13 +75,26 @@ impl World {
         let only = format!("?position_id={}", text(&opening["id"]));
         manager.api.patch(&page(cleo, &only), json!({"phone": "555 0101"})).await.ok(200);
         let cv = page(cleo, &format!("/cv{only}"));
-        put_file(&manager.api, &cv, "cv.txt", b"Bakes").await.ok(200);
+        put_file(&manager.api, &cv, "cv.txt", b"Baker").await.ok(200);
         comment(manager, cleo, "Strong").await;
+        let needs = json!({"more_time": 100, "note": "An interpreter"});
+        self.people["Cleo"].api.put(&fixtures::path(&live, "/adjustments"), needs).await.ok(200);
         hold_interview(manager, &live).await;
         rate(manager, &live).await;
         decide(&manager.api, &live, "advance").await.ok(200);
         self.write_to_cleo(opening).await;
+        self.send_booking_link(opening).await;
         self.schedule(opening).await;
+    }
+
+    /// Sends Cleo a link, with which she asks for other times.
+    async fn send_booking_link(&self, opening: &Value) {
+        let offer = json!({"candidate": self.people["Cleo"].id, "round": "first",
+            "times": [self.subjects.slot]});
+        let sent = self.people["Chief"].api.post(&at(opening, "/booking-links"), offer).await;
+        let request = json!({"token": crate::org::token_of(&sent.ok(201)["url"]), "note": "Later"});
+        assert_eq!(self.org.node.api().post("/api/v1/booking/no-time", request).await.status, 204);
+        settle(&self.org).await;
     }
 
     async fn write_to_cleo(&self, opening: &Value) {

@@ -76,6 +76,7 @@ pub(super) async fn observe(
 /// Waits until every email is sent and every report is written, which has the lowest priority.
 pub(super) async fn settle(org: &Org) {
     let due = "SELECT (SELECT count(*) FROM delivery WHERE again_at IS NOT NULL)
+        + (SELECT count(*) FROM alert WHERE NOT notified)
         + (SELECT count(*) FROM interview
            WHERE state = 'finished' AND id NOT IN (SELECT interview FROM report))";
     until_idle("background work", async || (count(&org.node, due) == 0).then_some(())).await;
