@@ -30,7 +30,28 @@ pub struct Adjustments {
     pub note: String,
 }
 
+/// Whether staff have dealt with a request for adjustments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AdjustmentState {
+    /// It is an open task.
+    Requested,
+    /// Staff marked it as arranged.
+    Arranged,
+}
+
 impl Adjustments {
+    /// Whether nothing is requested.
+    pub fn is_empty(&self) -> bool {
+        *self == Adjustments::default()
+    }
+
+    /// The length of an interview with the extra time, rounded up.
+    pub fn extend(&self, planned_minutes: u32) -> u32 {
+        let extra = planned_minutes.saturating_mul(self.more_time).div_ceil(100);
+        planned_minutes.saturating_add(extra).min(limit::INTERVIEW_MINUTES_MAX)
+    }
+
     /// Validates the adjustments.
     pub fn check(&self) -> Result<(), Vec<FieldError>> {
         let mut found = Vec::new();

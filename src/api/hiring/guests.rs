@@ -25,6 +25,7 @@ use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::guest_request::StoredContest;
+use greenroom_store::query::tasks::adjustments::planned_minutes;
 use greenroom_store::query::{self, Connection};
 use responses::{
     CandidateGuideResponse, ContestResponse, DemographicsField, DemographicsFormResponse,
@@ -129,6 +130,7 @@ async fn view(
             state: room.state,
             starts_at: scheduled.map(|item| item.starts_at).or(room.plan.scheduled_at),
             minutes: scheduled.map(|item| item.minutes),
+            planned_minutes: planned_minutes(db, interview)?.filter(|_| subject.is_some()),
             time_zone: scheduled.map(|item| item.time_zone.clone()),
             place: scheduled.and_then(|item| item.place.clone()),
             people,

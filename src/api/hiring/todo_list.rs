@@ -49,14 +49,14 @@ struct TaskCursor {
 /// Something that needs the caller's attention.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct TaskResponse {
-    kind: TaskKind,
+    pub(crate) kind: TaskKind,
     interview_id: InterviewId,
     title: String,
     at: Time,
     /// Whether a reminder is due.
     remind: bool,
     /// The names of those whose scorecards are missing, or who must be replaced.
-    people: Vec<String>,
+    pub(crate) people: Vec<String>,
 }
 
 /// An upcoming interview, the caller's scorecard, the scorecards of others, a decision, a
@@ -146,7 +146,7 @@ fn tasks(
 
 /// The viewer's task for a past interview, by priority: their own scorecard, a dispute, others'
 /// missing scorecards, the decision.
-fn of(
+pub(crate) fn of(
     db: &Connection,
     viewer: &Person,
     pending: &PendingInterview,

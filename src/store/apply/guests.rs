@@ -8,7 +8,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
 use super::super::query;
-use super::ApplyResult;
+use super::{ApplyResult, tasks};
 
 pub(super) fn apply(
     db: &Connection,
@@ -23,11 +23,7 @@ pub(super) fn apply(
     let (id, by, at) = (interview.to_string(), person.to_string(), envelope.at.0);
     match step {
         CandidateCommand::Adjust { adjustments } => {
-            db.prepare_cached(
-                "INSERT OR REPLACE INTO adjustment (interview, person, body, at)
-                 VALUES (?1, ?2, ?3, ?4)",
-            )?
-            .execute(params![id, by, serde_json::to_string(adjustments)?, at])?;
+            tasks::adjustments::request_in(db, envelope.at, (&room, person), adjustments)?;
         }
         CandidateCommand::Contest { contest, seq, passage, text } => {
             let before = query::guest_request::contests(db, interview, Some(person))?.len();

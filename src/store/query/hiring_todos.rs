@@ -4,7 +4,7 @@
 //! order for SQLite's planner.
 
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::schema_version::{CODE_PAD, HIRING};
+use greenroom_domain::schema_version::{BOOKING, CODE_PAD, HIRING};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -81,16 +81,17 @@ const OWN_CARDS: &str = "
                     AND s.person = ?1 AND s.state <> 'draft')
     AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)";
 
-/// Interviews that the manager or admin `?1` leads, or whose position they own or are named in,
-/// and that are newly contested or, as far as they know, undecided. An interview's owner is always
-/// one of its members.
-fn overseen() -> String {
+/// Interviews that the manager or admin `?1` leads, or whose position they own or are named in. An
+/// interview's owner is always one of its members.
+const OVERSEEN: &str = "SELECT m.interview FROM member AS m CROSS JOIN interview AS i
+    WHERE ?2 AND m.person = ?1 AND i.id = m.interview AND i.owner = ?1 AND i.kind = 'live'
+    UNION ALL SELECT a.interview FROM position AS p CROSS JOIN appointment AS a
+    WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0) AND a.position = p.id";
+
+/// Those of `interviews` that are newly contested or, as far as `?1` knows, undecided.
+fn undecided(interviews: &str) -> String {
     format!(
-        "SELECT x.interview, 0 FROM (
-        SELECT m.interview FROM member AS m CROSS JOIN interview AS i
-        WHERE ?2 AND m.person = ?1 AND i.id = m.interview AND i.owner = ?1 AND i.kind = 'live'
-        UNION ALL SELECT a.interview FROM position AS p CROSS JOIN appointment AS a
-        WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0) AND a.position = p.id) AS x
+        "SELECT x.interview, 0 FROM ({interviews}) AS x
     WHERE coalesce((SELECT at FROM decision AS d WHERE interview = x.interview
                     AND ({CAN_READ} OR {ARE_ALL_IN}) ORDER BY number DESC LIMIT 1)
                    < coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0), 1)
@@ -109,10 +110,24 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
     if !has_scorecards(db)? {
         return Ok(Vec::new());
     }
-    let (moot_since, overseen) = (moot_since(), overseen());
     let oversees: bool = db
         .prepare_cached(&format!("SELECT {OVERSEES}"))?
         .query_row([person.to_string()], |row| row.get(0))?;
+    pending_of(db, person, oversees, None)
+}
+
+/// The same for one interview, or for all. `oversees`: whether its decision is the person's task.
+pub(super) fn pending_of(
+    db: &Connection,
+    person: PersonId,
+    oversees: bool,
+    only: Option<InterviewId>,
+) -> Result<Vec<PendingInterview>, Fault> {
+    let moot_since = moot_since();
+    let (selected, overseen) = match only {
+        Some(_) => ("m.interview = ?4", undecided("SELECT ?4 AS interview WHERE ?2")),
+        None => ("?4 IS NULL", undecided(OVERSEEN)),
+    };
     // An interview from before scorecards existed needs none, unless one was begun since.
     let mut statement = db.prepare_cached(&format!(
         "WITH found AS MATERIALIZED (
@@ -121,7 +136,8 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
                      AND NOT EXISTS (SELECT 1 FROM scorecard WHERE interview = i.id)
                  THEN ?3 ELSE {moot_since} END AS moot_since
              FROM (SELECT interview, max(rates) AS rates, NOT min(rates) AS oversees
-                   FROM ({OWN_CARDS} UNION ALL {overseen}) GROUP BY interview) AS w
+                   FROM ({OWN_CARDS} AND {selected} UNION ALL {overseen})
+                   GROUP BY interview) AS w
              CROSS JOIN interview AS i
              WHERE i.id = w.interview AND i.kind = 'live' AND i.state = 'finished')
          SELECT id, finished_at, rates AND moot_since IS NULL AS due, moot_since FROM found
@@ -130,7 +146,8 @@ pub fn pending(db: &Connection, person: PersonId) -> Result<Vec<PendingInterview
          ORDER BY due DESC, finished_at, id"
     ))?;
     let since = scorecards_since(db)?.map(|at| at.0);
-    let rows = statement.query_map(params![person.to_string(), oversees, since], |row| {
+    let only = only.map(|id| id.to_string());
+    let rows = statement.query_map(params![person.to_string(), oversees, since, only], |row| {
         Ok(PendingInterview {
             interview: id(row, "id")?,
             at: time(row, "finished_at")?,
@@ -158,9 +175,10 @@ pub fn unstarted(
     if super::schema_version::current(db)? < CODE_PAD {
         return Ok(Vec::new());
     }
+    let own_cards = OWN_CARDS.replacen("member", open_memberships(db)?, 1);
     let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
-         FROM ({OWN_CARDS}) AS w CROSS JOIN interview AS i CROSS JOIN appointment AS a
+         FROM ({own_cards}) AS w CROSS JOIN interview AS i CROSS JOIN appointment AS a
          WHERE i.id = w.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
          AND a.interview = i.id AND a.starts_at + max(a.minutes, 60) * 60000 <= ?2"
     ))?;
@@ -253,9 +271,10 @@ pub fn understaffed(
     if !has_scorecards(db)? {
         return Ok(Vec::new());
     }
-    let mut statement = db.prepare_cached(
+    let members = open_memberships(db)?;
+    let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at, p.display_name
-         FROM person AS p CROSS JOIN member AS m CROSS JOIN interview AS i
+         FROM person AS p CROSS JOIN {members} AS m CROSS JOIN interview AS i
          CROSS JOIN appointment AS a
          WHERE p.role IN ('interviewer', 'manager', 'admin') AND p.disabled
          AND m.person = p.id AND m.part = 'interviewer'
@@ -267,8 +286,8 @@ pub fn understaffed(
               AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = s.id AND person = o.id)),
              (SELECT id FROM person WHERE id = i.owner AND NOT disabled),
              (SELECT id FROM person WHERE id = ?1 AND role = 'admin')) = ?1
-         ORDER BY a.starts_at, i.id, p.display_name",
-    )?;
+         ORDER BY a.starts_at, i.id, p.display_name"
+    ))?;
     let mut rows = statement.query(params![person.to_string(), now.0])?;
     let mut found: Vec<UnderstaffedInterview> = Vec::new();
     while let Some(row) = rows.next()? {
@@ -282,6 +301,11 @@ pub fn understaffed(
         }
     }
     Ok(found)
+}
+
+/// The smallest table that has every membership which may still need something from its person.
+pub(super) fn open_memberships(db: &Connection) -> Result<&'static str, Fault> {
+    Ok(if super::schema_version::current(db)? >= BOOKING { "open_member" } else { "member" })
 }
 
 /// When an upgrade brought scorecards. `None` for an installation that had them from its setup on.

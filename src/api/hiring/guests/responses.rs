@@ -20,6 +20,9 @@ pub(crate) struct CandidateGuideResponse {
     pub(super) starts_at: Option<Time>,
     #[schema(required)]
     pub(super) minutes: Option<u32>,
+    /// The length without the requested extra time. Null unless `minutes` includes extra time.
+    #[schema(required)]
+    pub(super) planned_minutes: Option<u32>,
     #[schema(required)]
     pub(super) time_zone: Option<String>,
     #[schema(required)]

@@ -1,0 +1,64 @@
+//! The Today page: everything that needs the caller, and their next interviews.
+
+pub(crate) mod alerts;
+mod interviews;
+mod waiting;
+
+use axum::Json;
+use axum::extract::{Query, State};
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::extract::pagination::Paging;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::Connection;
+use greenroom_store::query::tasks::positions;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+/// Items of each kind unless the request asks for more: about one screen.
+const ITEMS: usize = 20;
+
+/// The length of the lists.
+#[derive(Deserialize)]
+pub(crate) struct TodayQuery {
+    limit: Option<usize>,
+}
+
+/// What needs the caller.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TodayResponse {
+    /// Urgent tasks, newest first.
+    alerts: Vec<alerts::AlertResponse>,
+    /// Scorecards, decisions, disputes and panels to complete, oldest first.
+    tasks: Vec<interviews::InterviewTask>,
+    /// Candidates who wait, by position and stage.
+    waiting: Vec<waiting::WaitingGroup>,
+    /// The caller's next interviews, soonest first.
+    upcoming: Vec<interviews::TodayInterview>,
+    /// Whether a larger `limit` may return more.
+    more: bool,
+}
+
+pub(crate) async fn today(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Query(params): Query<TodayQuery>,
+) -> Result<Json<TodayResponse>, ApiError> {
+    let viewer = caller.person()?.clone();
+    let now = app.replica.now();
+    let limit = Paging::of(params.limit.or(Some(ITEMS)), None).limit()?;
+    let read = move |db: &Connection| {
+        let own = positions::of(db, &viewer)?;
+        // One more than fits shows whether there are more.
+        let mut alerts = alerts::list(db, &viewer, &own, limit + 1)?;
+        let mut waiting = waiting::list(db, viewer.id, &own, now, limit + 1)?;
+        let mut upcoming = interviews::upcoming(db, viewer.id, now, limit + 1)?;
+        let (tasks, more_tasks) = interviews::tasks(db, &viewer, &own, now, limit)?;
+        let more = more_tasks || alerts.len().max(waiting.len()).max(upcoming.len()) > limit;
+        alerts.truncate(limit);
+        waiting.truncate(limit);
+        upcoming.truncate(limit);
+        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}

@@ -1,0 +1,122 @@
+//! The interviews on the Today page: those that need something, and those that are ahead.
+
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::person::Person;
+use greenroom_domain::time::Time;
+use greenroom_store::Fault;
+use greenroom_store::query::tasks::interviews;
+use greenroom_store::query::tasks::positions::OwnPosition;
+use greenroom_store::query::{self, Connection, hiring_todos, position_access};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::hiring::todo_list::{self, TaskKind};
+use crate::interview_context::scorecards::names;
+
+/// An interview in a list.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct TodayInterview {
+    interview_id: InterviewId,
+    title: String,
+    /// The title of its round.
+    #[schema(required)]
+    round: Option<String>,
+    candidates: Vec<String>,
+    /// Its start, or its end once it is over.
+    #[schema(required)]
+    at: Option<Time>,
+    #[schema(required)]
+    minutes: Option<u32>,
+    /// Whether the caller is going to interview a candidate who requested adjustments.
+    has_adjustments: bool,
+}
+
+/// Something that an interview needs from the caller.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct InterviewTask {
+    kind: TaskKind,
+    interview: TodayInterview,
+    /// The names of those whose scorecards are missing, or who must be replaced.
+    people: Vec<String>,
+}
+
+pub(super) fn upcoming(
+    db: &Connection,
+    viewer: PersonId,
+    now: Time,
+    items_max: usize,
+) -> Result<Vec<TodayInterview>, Fault> {
+    let mut items = Vec::new();
+    for next in interviews::upcoming(db, viewer, now, items_max)? {
+        let mut item = describe(db, next.interview, next.at)?;
+        match next.part {
+            MemberRole::Interviewer => {
+                for person in interviews::candidates(db, next.interview)? {
+                    let wanted = query::guest_request::adjustments(db, next.interview, person)?;
+                    item.has_adjustments |= !wanted.is_empty();
+                }
+            }
+            // The plan of a position is hidden from a colleague who applies for it.
+            MemberRole::Candidate => item.round = None,
+            MemberRole::Observer => {}
+        }
+        items.push(item);
+    }
+    Ok(items)
+}
+
+/// The tasks, and whether there may be more.
+pub(super) fn tasks(
+    db: &Connection,
+    viewer: &Person,
+    own: &[OwnPosition],
+    now: Time,
+    items_max: usize,
+) -> Result<(Vec<InterviewTask>, bool), Fault> {
+    let mut items = Vec::new();
+    if !viewer.can_interview() {
+        return Ok((items, false));
+    }
+    let mut more = false;
+    for found in hiring_todos::understaffed(db, viewer.id, now)? {
+        if position_access::hides_interview(db, found.interview, viewer.id)?
+            || hiring_todos::is_moot_for(db, found.interview, Some(viewer.id))?
+        {
+            continue;
+        }
+        if items.len() == items_max {
+            more = true;
+            break;
+        }
+        let interview = describe(db, found.interview, Some(found.at))?;
+        let kind = TaskKind::ReplaceInterviewer;
+        items.push(InterviewTask { kind, interview, people: found.names });
+    }
+    more |= interviews::each_pending(db, (viewer, own), now, items_max, |pending| {
+        let Some(task) = todo_list::of(db, viewer, pending, now)? else { return Ok(false) };
+        let interview = describe(db, pending.interview, Some(pending.at))?;
+        items.push(InterviewTask { kind: task.kind, interview, people: task.people });
+        Ok(true)
+    })?;
+    items.sort_by_key(|task| (task.interview.at, task.interview.interview_id));
+    Ok((items, more))
+}
+
+fn describe(db: &Connection, id: InterviewId, at: Option<Time>) -> Result<TodayInterview, Fault> {
+    let appointment = query::appointment::of(db, id)?.map(|stored| stored.appointment);
+    let minutes = appointment.as_ref().map(|one| one.minutes);
+    let mut round = None;
+    if let Some((position, wanted)) = appointment.and_then(|one| one.position.zip(one.round)) {
+        round = query::position::rounds(db, position)?.into_iter().find(|one| one.id == wanted);
+    }
+    Ok(TodayInterview {
+        interview_id: id,
+        title: interviews::title(db, id)?,
+        round: round.map(|round| round.title),
+        candidates: names(db, interviews::candidates(db, id)?)?.into_values().collect(),
+        at,
+        minutes,
+        has_adjustments: false,
+    })
+}

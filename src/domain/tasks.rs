@@ -1,0 +1,64 @@
+//! Alerts: the urgent tasks, which are stored until they are dealt with and send one email.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::id::PersonId;
+use crate::time::Time;
+
+/// The event name of an alert's email in the outbox.
+pub const ALERT_EVENT: &str = "task.alert";
+
+/// What an alert is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AlertKind {
+    /// A candidate requested an adjustment.
+    Adjustment,
+    /// The mail server refused an email for good.
+    Bounce,
+    /// None of the offered times works for a candidate.
+    NoTime,
+    /// A candidate withdrew.
+    Withdrawal,
+    /// The person's calendar feed cannot be read.
+    Calendar,
+    /// A booking link needs the person's weekly hours.
+    Hours,
+}
+
+/// The email about one alert.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AlertEmail {
+    /// The alert's id.
+    pub alert: String,
+    /// The recipient; `None` if no email is to be sent.
+    pub to: Option<PersonId>,
+}
+
+/// A command on alerts.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum TaskCommand {
+    /// Marks an alert as done, or opens it again.
+    Mark {
+        /// The alert's id.
+        alert: String,
+        /// Its time as the caller saw it. A request that has changed since stays open.
+        at: Time,
+        /// Whether it is done.
+        done: bool,
+    },
+    /// Queues the email of each alert that has had none.
+    Notify {
+        /// The emails.
+        emails: Vec<AlertEmail>,
+    },
+}
+
+impl TaskCommand {
+    /// Whether the command requires a signed-in person, and is refused to API tokens.
+    pub(crate) fn is_personal(&self) -> bool {
+        false
+    }
+}

@@ -1,0 +1,198 @@
+//! Queries for alerts. Triggers in the migration raise and clear them, whichever command caused it.
+//!
+//! **Invariant:** the list, the actions and the emails all ask [`is_for`].
+
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
+use greenroom_domain::interview::MemberRole;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::tasks::AlertKind;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, Params, Row, params};
+
+use super::positions::OwnPosition;
+use crate::Fault;
+use crate::query::{
+    application_history, id, optional_id, person, pipeline, position, position_access,
+    schema_version, time, word,
+};
+
+/// How long a calendar feed must have failed before its owner gets an email. Most outages are
+/// shorter, and the last busy times still apply.
+const CALENDAR_GRACE_MS: i64 = 60 * 60 * 1_000;
+
+/// An urgent task.
+#[derive(Clone, Debug)]
+pub struct Alert {
+    /// Its id, made of its kind and subject. A counter would reveal hidden alerts.
+    pub id: String,
+    /// What happened.
+    pub kind: AlertKind,
+    /// Whom it is about.
+    pub person: PersonId,
+    /// The position whose hiring team sees it.
+    pub position: Option<PositionId>,
+    /// The interview concerned.
+    pub interview: Option<InterviewId>,
+    /// The round of the booking link.
+    pub round: Option<String>,
+    /// The event of the email that bounced.
+    pub event: Option<String>,
+    /// Who is told first.
+    pub assignee: Option<PersonId>,
+    /// When it happened or last changed.
+    pub at: Time,
+    /// Whether it was marked as done.
+    pub done: bool,
+}
+
+/// The alert with this id.
+pub fn by_id(db: &Connection, alert: &str) -> Result<Option<Alert>, Fault> {
+    Ok(select(db, "id = ?1", [alert], 1, |_| Ok(true))?.pop())
+}
+
+/// The alerts whose email is due.
+pub fn unreported(db: &Connection, now: Time, items_max: usize) -> Result<Vec<Alert>, Fault> {
+    let condition = "NOT notified AND (kind <> 'calendar' OR at <= ?1)";
+    select(db, condition, [now.0 - CALENDAR_GRACE_MS], items_max, |_| Ok(true))
+}
+
+/// The open alerts that are assigned to the viewer or belong to their positions, newest first.
+pub fn open(
+    db: &Connection,
+    viewer: &Person,
+    own: &[OwnPosition],
+    items_max: usize,
+) -> Result<Vec<Alert>, Fault> {
+    let positions = own.iter().filter(|one| one.is_responsible);
+    let sources = positions.map(|one| ("position", one.position.id.to_string()));
+    let mut found = Vec::new();
+    for (column, key) in sources.chain([("assignee", viewer.id.to_string())]) {
+        let condition = format!("{column} = ?1 AND NOT done ORDER BY at DESC");
+        found.extend(select(db, &condition, [key], items_max, |alert| needs(db, alert, viewer))?);
+    }
+    found.sort_by(|a, b| (b.at, &b.id).cmp(&(a.at, &a.id)));
+    found.dedup_by(|a, b| a.id == b.id);
+    found.truncate(items_max);
+    Ok(found)
+}
+
+/// Whether a person may see an alert and act on it.
+pub fn is_for(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fault> {
+    if !viewer.can_interview() {
+        return Ok(false);
+    }
+    if let Some(position) = alert.position {
+        if alert.event.as_deref() == Some("decision.email") && alert.assignee != Some(viewer.id) {
+            let blind = application_history::blind_since(db, (position, alert.person), viewer.id)?;
+            if blind.is_some_and(|since| alert.at >= since) {
+                return Ok(false);
+            }
+        }
+        return position_access::manages(db, viewer.id, alert.position);
+    }
+    let may_see = match alert.interview {
+        Some(interview) => {
+            let part = person::visit(db, viewer.id, interview)?.map(|(part, _)| part);
+            let manages = viewer.role != Role::Interviewer;
+            part.map_or(manages, |part| part == MemberRole::Interviewer)
+                && !position_access::hides_interview(db, interview, viewer.id)?
+        }
+        None => alert.person == viewer.id || viewer.role != Role::Interviewer,
+    };
+    Ok(may_see && alert.assignee == Some(viewer.id))
+}
+
+/// Whether an alert is for this person and, as far as they can know, still matters.
+pub fn needs(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fault> {
+    if alert.done || !is_for(db, alert, viewer)? {
+        return Ok(false);
+    }
+    let (AlertKind::Adjustment | AlertKind::NoTime, Some(id)) = (alert.kind, alert.position) else {
+        return Ok(true);
+    };
+    let rounds = position::rounds(db, id)?;
+    let application = pipeline::application(db, id, alert.person)?;
+    Ok(application.is_some_and(|one| !one.placement_for(viewer.id, &rounds).stage.is_archived()))
+}
+
+/// Who gets an alert's email: its assignee, or else the position's owner, or else an admin.
+pub fn recipient(db: &Connection, alert: &Alert) -> Result<Option<PersonId>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT owner AS id, 0 AS rank FROM position WHERE id = ?1
+         UNION ALL SELECT id, created_at FROM person WHERE role = 'admin' ORDER BY rank",
+    )?;
+    let position = alert.position.map(|id| id.to_string());
+    let others = statement.query_map([position], |row| id::<PersonId>(row, "id"))?;
+    for candidate in alert.assignee.map(Ok).into_iter().chain(others) {
+        let Some(account) = person::by_id(db, candidate?)? else { continue };
+        if is_for(db, alert, &account)? {
+            let is_reachable = alert.kind != AlertKind::Bounce || account.id != alert.person;
+            return Ok((is_reachable && needs(db, alert, &account)?).then_some(account.id));
+        }
+    }
+    Ok(None)
+}
+
+/// What the candidate wrote, or the mail server's reply.
+pub fn note(db: &Connection, alert: &Alert) -> Result<Option<String>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT nullif(CASE a.kind
+             WHEN 'bounce' THEN (SELECT error FROM email_log WHERE id = a.delivery)
+             WHEN 'no_time' THEN (SELECT no_time_note FROM booking_link
+                 WHERE person = a.person AND position = a.position AND round = a.round)
+             WHEN 'withdrawal' THEN (SELECT reason FROM applicant_status
+                 WHERE person = a.person AND position = a.position AND status = 'withdrawn')
+         END, '') FROM alert AS a WHERE a.id = ?1",
+    )?;
+    Ok(statement.query_row(params![alert.id], |row| row.get(0)).optional()?.flatten())
+}
+
+/// The title of an alert's position, or else of its interview.
+pub fn title(db: &Connection, alert: &Alert) -> Result<Option<String>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT coalesce((SELECT body ->> 'title' FROM position WHERE id = a.position),
+             (SELECT title FROM interview WHERE id = a.interview)) FROM alert AS a WHERE a.id = ?1",
+    )?;
+    Ok(statement.query_row(params![alert.id], |row| row.get(0)).optional()?.flatten())
+}
+
+fn select(
+    db: &Connection,
+    condition: &str,
+    values: impl Params,
+    items_max: usize,
+    keep: impl Fn(&Alert) -> Result<bool, Fault>,
+) -> Result<Vec<Alert>, Fault> {
+    let mut found = Vec::new();
+    if schema_version::current(db)? < BOOKING {
+        return Ok(found);
+    }
+    let mut statement = db.prepare_cached(&format!(
+        "SELECT *, (SELECT event FROM email_log AS e WHERE e.id = alert.delivery) AS event
+         FROM alert WHERE {condition}"
+    ))?;
+    let mut rows = statement.query(values)?;
+    while found.len() < items_max
+        && let Some(row) = rows.next()?
+    {
+        let alert = from_row(row)?;
+        found.extend(keep(&alert)?.then_some(alert));
+    }
+    Ok(found)
+}
+
+fn from_row(row: &Row<'_>) -> Result<Alert, rusqlite::Error> {
+    Ok(Alert {
+        id: row.get("id")?,
+        kind: word(row, "kind")?,
+        person: id(row, "person")?,
+        position: optional_id(row, "position")?,
+        interview: optional_id(row, "interview")?,
+        round: row.get("round")?,
+        event: row.get("event")?,
+        assignee: optional_id(row, "assignee")?,
+        at: time(row, "at")?,
+        done: row.get("done")?,
+    })
+}
