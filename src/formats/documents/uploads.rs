@@ -3,6 +3,7 @@
 //! The child gets one line with those options as JSON, and then the file. It responds with one byte
 //! that says whether the rest is the result or a refusal.
 
+pub mod calendar;
 pub mod calibration;
 pub mod kit;
 pub mod list;
@@ -72,6 +73,7 @@ pub async fn decode<T: DeserializeOwned + Send + 'static>(json: Bytes) -> Result
 /// The child's side of [`run`].
 pub(super) fn parse(kind: &str, input: &[u8]) -> io::Result<Vec<u8>> {
     match kind {
+        calendar::CalendarFeed::KIND => respond::<calendar::CalendarFeed>(input),
         calibration::CalibrationFile::KIND => respond::<calibration::CalibrationFile>(input),
         kit::KitFile::KIND => respond::<kit::KitFile>(input),
         list::ListFile::KIND => respond::<list::ListFile>(input),

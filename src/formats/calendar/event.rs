@@ -1,0 +1,231 @@
+//! Reads the times of one event, and whether it makes its owner busy.
+
+use calcard::common::PartialDateTime;
+use calcard::icalendar::{
+    ICalendarComponent, ICalendarDuration, ICalendarEntry, ICalendarParameterName as Parameter,
+    ICalendarPeriod, ICalendarProperty as Property, ICalendarRecurrenceRule, ICalendarValue,
+};
+use greenroom_domain::availability::{DAY_MS, Period};
+use greenroom_domain::time::Time;
+
+use super::recurrence::{local_ms, offset_ms};
+use super::zones::{FeedZone, Zones};
+
+/// A date or a time, with its zone.
+#[derive(Clone)]
+pub(super) struct EventTime {
+    /// Milliseconds since local 1970.
+    pub(super) local: i64,
+    pub(super) zone: FeedZone,
+    pub(super) is_date: bool,
+}
+
+impl EventTime {
+    pub(super) fn instant(&self) -> Time {
+        self.zone.instant(self.local)
+    }
+
+    /// `zone` applies unless the value has an offset.
+    fn new(value: &PartialDateTime, zone: &FeedZone) -> Option<EventTime> {
+        let offset = offset_ms(value).filter(|_| value.has_time());
+        let zone = offset.map_or_else(|| zone.clone(), FeedZone::Fixed);
+        Some(EventTime { local: local_ms(value)?, zone, is_date: !value.has_time() })
+    }
+
+    fn of(entry: &ICalendarEntry, zones: &mut Zones, default: &FeedZone) -> Option<EventTime> {
+        let value = entry.values.first()?.as_partial_date_time()?;
+        let zone = if value.has_time() { zone_of(entry, zones, default) } else { default.clone() };
+        EventTime::new(value, &zone)
+    }
+}
+
+/// The length of an event: a part in local time, which follows clock changes, and an exact part.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Length {
+    local_ms: i64,
+    exact_ms: i64,
+}
+
+impl Length {
+    fn of(duration: &ICalendarDuration) -> Length {
+        let days = i64::from(duration.weeks) * 7 + i64::from(duration.days);
+        let minutes = i64::from(duration.hours) * 60 + i64::from(duration.minutes);
+        let seconds = minutes * 60 + i64::from(duration.seconds);
+        let sign = if duration.neg { -1 } else { 1 };
+        Length { local_ms: sign * days * DAY_MS, exact_ms: sign * seconds * 1_000 }
+    }
+
+    fn between(start: &EventTime, end: &EventTime) -> Length {
+        if start.zone.instant(end.local) == end.instant() {
+            Length { local_ms: end.local - start.local, exact_ms: 0 }
+        } else {
+            Length { local_ms: 0, exact_ms: end.instant().0 - start.instant().0 }
+        }
+    }
+
+    /// The length without clock changes.
+    pub(super) fn nominal_ms(self) -> i64 {
+        (self.local_ms + self.exact_ms).abs()
+    }
+
+    /// The period from `start`. An event that ends before it starts has its ends swapped.
+    pub(super) fn after(self, start: &EventTime) -> Period {
+        let from = start.instant();
+        let mut until = start.zone.instant(start.local + self.local_ms).plus_ms(self.exact_ms);
+        // A start in a skipped hour moves forward, and the end must follow.
+        if until <= from && self.local_ms > 0 {
+            until = from.plus_ms(self.nominal_ms());
+        }
+        Period { from: from.min(until), until: from.max(until) }
+    }
+}
+
+/// A single event, a series, or an override of one occurrence.
+pub(super) struct Event {
+    pub(super) start: EventTime,
+    pub(super) length: Length,
+    pub(super) is_busy: bool,
+    pub(super) sequence: i64,
+    /// The original start of the occurrence that it replaces.
+    pub(super) overrides: Option<EventTime>,
+    /// Whether it also changes all later occurrences.
+    pub(super) overrides_later: bool,
+    pub(super) rules: Vec<ICalendarRecurrenceRule>,
+    pub(super) added: Vec<(EventTime, Length)>,
+    pub(super) excluded: Vec<EventTime>,
+    /// Whether all its rules and added dates could be read.
+    pub(super) is_complete: bool,
+}
+
+impl Event {
+    /// `None` if its start or end cannot be read. `owner` lists the owner's email addresses.
+    pub(super) fn read(
+        component: &ICalendarComponent,
+        zones: &mut Zones,
+        owner: &[&str],
+    ) -> Option<Event> {
+        let own_zone = zones.own.clone();
+        let property = |name| component.property(&name).filter(|entry| !entry.values.is_empty());
+        let original = property(Property::RecurrenceId);
+        let start = EventTime::of(property(Property::Dtstart).or(original)?, zones, &own_zone)?;
+        let duration = property(Property::Duration).and_then(|entry| entry.values.first());
+        let mut length = match (property(Property::Dtend), duration) {
+            (Some(end), _) => Length::between(&start, &EventTime::of(end, zones, &start.zone)?),
+            (None, Some(ICalendarValue::Duration(duration))) => Length::of(duration),
+            (None, Some(_)) => return None,
+            (None, None) => Length::default(),
+        };
+        if start.is_date && length.nominal_ms() == 0 {
+            length.local_ms = DAY_MS;
+        }
+        let sequence = property(Property::Sequence).and_then(|it| it.values.first()?.as_integer());
+        let mut event = Event {
+            overrides: original.and_then(|entry| EventTime::of(entry, zones, &start.zone)),
+            overrides_later: original.is_some_and(|entry| entry.has_parameter(&Parameter::Range)),
+            start,
+            length,
+            is_busy: !component.entries.iter().any(|entry| makes_free(entry, owner)),
+            sequence: sequence.unwrap_or(0),
+            rules: Vec::new(),
+            added: Vec::new(),
+            excluded: Vec::new(),
+            is_complete: true,
+        };
+        for entry in &component.entries {
+            if matches!(entry.name, Property::Rrule | Property::Rdate | Property::Exdate) {
+                let zone = zone_of(entry, zones, &event.start.zone);
+                for value in &entry.values {
+                    let is_read = event.add_repetition(&entry.name, value, &zone).is_some();
+                    event.is_complete &= is_read;
+                }
+            }
+        }
+        Some(event)
+    }
+
+    fn add_repetition(
+        &mut self,
+        name: &Property,
+        value: &ICalendarValue,
+        zone: &FeedZone,
+    ) -> Option<()> {
+        match (name, value) {
+            (Property::Rrule, ICalendarValue::RecurrenceRule(rule)) => {
+                self.rules.push((**rule).clone());
+            }
+            (Property::Exdate, ICalendarValue::PartialDateTime(date)) => {
+                self.excluded.push(EventTime::new(date, zone)?);
+            }
+            (Property::Rdate, ICalendarValue::PartialDateTime(date)) => {
+                let mut start = EventTime::new(date, zone)?;
+                if start.is_date {
+                    let local = start.local + self.start.local.rem_euclid(DAY_MS);
+                    start = EventTime { local, ..self.start.clone() };
+                }
+                self.added.push((start, self.length));
+            }
+            (Property::Rdate, ICalendarValue::Period(period)) => {
+                self.added.push(read_period(period, zone)?);
+            }
+            (_, ICalendarValue::Text(text)) if text.is_empty() => {}
+            _ => return None,
+        }
+        Some(())
+    }
+}
+
+/// The busy periods of a `VFREEBUSY`.
+pub(super) fn free_busy(component: &ICalendarComponent, zones: &mut Zones) -> Vec<Period> {
+    let own_zone = zones.own.clone();
+    let mut busy = Vec::new();
+    for entry in component.entries.iter().filter(|entry| entry.name == Property::Freebusy) {
+        let zone = zone_of(entry, zones, &own_zone);
+        for value in &entry.values {
+            if let ICalendarValue::Period(period) = value
+                && !has_parameter(entry, &Parameter::Fbtype, "FREE")
+            {
+                busy.extend(read_period(period, &zone).map(|(start, length)| length.after(&start)));
+            }
+        }
+    }
+    busy
+}
+
+fn read_period(period: &ICalendarPeriod, zone: &FeedZone) -> Option<(EventTime, Length)> {
+    match period {
+        ICalendarPeriod::Range { start, end } => {
+            let start = EventTime::new(start, zone)?;
+            let length = Length::between(&start, &EventTime::new(end, zone)?);
+            Some((start, length))
+        }
+        ICalendarPeriod::Duration { start, duration } => {
+            Some((EventTime::new(start, zone)?, Length::of(duration)))
+        }
+    }
+}
+
+fn zone_of(entry: &ICalendarEntry, zones: &mut Zones, default: &FeedZone) -> FeedZone {
+    let name = entry.tz_id().filter(|name| !name.is_empty());
+    name.map_or_else(|| default.clone(), |name| zones.resolve(name))
+}
+
+fn has_parameter(entry: &ICalendarEntry, name: &Parameter, expected: &str) -> bool {
+    let value = entry.parameter(name).and_then(|value| value.as_text());
+    value.is_some_and(|text| text.eq_ignore_ascii_case(expected))
+}
+
+/// Whether a property says that the event is cancelled, declined or marked as free.
+fn makes_free(entry: &ICalendarEntry, owner: &[&str]) -> bool {
+    let text = entry.values.first().and_then(ICalendarValue::as_text).unwrap_or_default();
+    match &entry.name {
+        Property::Status => text.eq_ignore_ascii_case("CANCELLED"),
+        Property::Transp => text.eq_ignore_ascii_case("TRANSPARENT"),
+        Property::Other(name) => name == "X-MICROSOFT-CDO-BUSYSTATUS" && text == "FREE",
+        Property::Attendee => {
+            let address = entry.calendar_address().filter(|address| address.contains('@'));
+            address.is_some_and(|address| owner.iter().any(|own| own.eq_ignore_ascii_case(address)))
+                && has_parameter(entry, &Parameter::Partstat, "DECLINED")
+        }
+        _ => false,
+    }
+}
