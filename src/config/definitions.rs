@@ -3,6 +3,7 @@
 //! The help, template and reference list them in this order.
 
 mod backup;
+mod calendar;
 mod http;
 mod llm;
 mod log;
@@ -122,6 +123,7 @@ pub const SETTINGS: &[Setting] = &[
     reminders::ENABLED,
     reminders::INTERVIEW_HOURS,
     reminders::SCORECARD_HOURS,
+    calendar::HOSTS,
     notifications::WEBHOOKS,
     privacy::CONSENT_TEXT,
     rooms::FRAMES_PER_SECOND,

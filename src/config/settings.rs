@@ -98,6 +98,8 @@ pub struct Settings {
     pub mail: MailServer,
     /// Reminder emails.
     pub reminders: super::reminders::Reminders,
+    /// The hosts from which calendars may be read.
+    pub calendar_hosts: Vec<super::calendar::CalendarHost>,
     /// The webhooks.
     pub webhooks: Vec<Webhook>,
     /// The consent text for candidates in live interviews.
@@ -228,6 +230,7 @@ impl Settings {
             chat_max_bytes: 1_024,
             mail: MailServer::default(),
             reminders: super::reminders::Reminders::default(),
+            calendar_hosts: Vec::new(),
             webhooks: Vec::new(),
             privacy_consent_text: None,
             speech: SpeechSettings::default(),

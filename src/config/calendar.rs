@@ -1,0 +1,54 @@
+//! The hosts from which interviewers' calendars may be read.
+
+use std::fmt;
+
+use super::value;
+
+/// One entry of `calendar.hosts`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CalendarHost {
+    /// As a URL has it: in lower case, with brackets around an IPv6 address.
+    name: String,
+    is_wildcard: bool,
+    /// `None` for the default port.
+    port: Option<u16>,
+}
+
+impl CalendarHost {
+    /// Parses `HOST` or `*.DOMAIN`, with an optional `:PORT`.
+    pub fn parse(text: &str) -> Result<CalendarHost, String> {
+        let invalid = || {
+            format!(
+                "`{text}` is not a host: expected calendar.google.com, *.icloud.com or \
+                 cloud.example.org:8443, without scheme and path"
+            )
+        };
+        let (host, port) = match text.trim().rsplit_once(':') {
+            Some((host, port)) if !host.contains(':') || host.ends_with(']') => {
+                (host, Some(port.parse().map_err(|_| invalid())?))
+            }
+            _ => (text.trim(), None),
+        };
+        let domain = host.strip_prefix("*.");
+        let name = value::host(domain.unwrap_or(host)).map_err(|_| invalid())?;
+        Ok(CalendarHost {
+            name: if name.contains(':') { format!("[{name}]") } else { name },
+            is_wildcard: domain.is_some(),
+            port: port.filter(|port| *port != 443),
+        })
+    }
+
+    /// Whether it allows the host of a normalised URL. `port` is `None` for the default one.
+    pub fn allows(&self, host: &str, port: Option<u16>) -> bool {
+        let Some(prefix) = host.strip_suffix(self.name.as_str()) else { return false };
+        port == self.port
+            && if self.is_wildcard { prefix.ends_with('.') } else { prefix.is_empty() }
+    }
+}
+
+impl fmt::Display for CalendarHost {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", if self.is_wildcard { "*." } else { "" }, self.name)?;
+        self.port.map_or(Ok(()), |port| write!(f, ":{port}"))
+    }
+}

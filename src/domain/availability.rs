@@ -1,0 +1,74 @@
+//! Interviewers' hours and busy times.
+
+mod calendar;
+mod hours;
+mod local_time;
+pub mod periods;
+
+pub use calendar::{BusyTimes, CalendarProblem, CalendarSummary, FEED_BYTES_MAX};
+pub use hours::{Availability, BookedInterview, DailyHours, FreeTime, HoursException, WeeklyHours};
+pub use local_time::{DAY_MS, MINUTE_MS, TimeOfDay, Zone, local_days, weekday};
+pub use periods::Period;
+use serde::{Deserialize, Serialize};
+
+use crate::id::PersonId;
+use crate::time::Time;
+
+/// A command on interviewers' hours and busy times.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum AvailabilityCommand {
+    /// Replaces a person's hours.
+    SetHours {
+        /// Their owner.
+        person: PersonId,
+        /// The new hours.
+        hours: Availability,
+        /// If given, the command is refused unless this is the stored revision.
+        base_revision: Option<u32>,
+    },
+    /// Sets or replaces the calendar that a person's busy times are read from.
+    ConnectCalendar {
+        /// Its owner.
+        person: PersonId,
+        /// The feed's secret address.
+        url: String,
+        /// What was read from it.
+        busy: BusyTimes,
+    },
+    /// Deletes a calendar's address and busy times.
+    DisconnectCalendar {
+        /// Its owner.
+        person: PersonId,
+    },
+    /// Stores what has changed in a calendar.
+    UpdateCalendar {
+        /// Its owner.
+        person: PersonId,
+        /// The time of the check that this one follows. It is ignored after any other.
+        previous_check: Time,
+        /// Busy times that are gone.
+        removed: Vec<Period>,
+        /// New busy times.
+        added: Vec<Period>,
+        /// How completely it was read.
+        summary: CalendarSummary,
+    },
+    /// Records that a calendar could not be read. Its busy times stay.
+    RecordCalendarFailure {
+        /// Its owner.
+        person: PersonId,
+        /// The time of the check that this one follows. It is ignored after any other.
+        previous_check: Time,
+        /// The cause.
+        problem: CalendarProblem,
+    },
+}
+
+impl AvailabilityCommand {
+    /// Whether the command requires a signed-in person, and is refused to API tokens.
+    pub(crate) fn is_personal(&self) -> bool {
+        // The feed's owner would control the person's free time after the token is revoked.
+        matches!(self, Self::ConnectCalendar { .. })
+    }
+}

@@ -1,0 +1,36 @@
+//! This node's state for reading interviewers' calendars.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, OnceLock};
+
+use greenroom_config::calendar::CalendarHost;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::limit::pools::PoolLimits;
+use greenroom_runtime::pool::Pool;
+use tokio::sync::watch;
+
+/// Feeds in memory, at up to 20 MiB each. This reads a usual panel's calendars at once.
+const DOWNLOADS: PoolLimits =
+    PoolLimits { units: 6, reserve: 0, person: 1, network: 1, waiting: 2 };
+
+/// The allowed hosts and the running downloads.
+pub struct Calendars {
+    pub(crate) hosts: OnceLock<Vec<CalendarHost>>,
+    pub(crate) downloads: Pool,
+    /// One refresh for each person. Its channel closes when it ends.
+    pub(crate) refreshes: Mutex<BTreeMap<PersonId, watch::Receiver<()>>>,
+}
+
+impl Calendars {
+    /// The `calendar.hosts` setting.
+    pub fn hosts(&self) -> &[CalendarHost] {
+        self.hosts.get().map(Vec::as_slice).unwrap_or_default()
+    }
+}
+
+impl Default for Calendars {
+    fn default() -> Calendars {
+        let downloads = Pool::new(DOWNLOADS);
+        Calendars { hosts: OnceLock::new(), downloads, refreshes: Mutex::default() }
+    }
+}

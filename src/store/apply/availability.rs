@@ -1,0 +1,110 @@
+//! Stores interviewers' hours, calendar addresses and busy times.
+
+use greenroom_domain::availability::{Availability, AvailabilityCommand, Period};
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::id::PersonId;
+use greenroom_domain::refusal::Refusal;
+use rusqlite::{Connection, params};
+
+use super::{Applied, ApplyResult, RoomCache};
+use crate::{audit, query};
+
+pub(super) fn apply(
+    db: &Connection,
+    _rooms: &mut RoomCache,
+    envelope: &Envelope,
+    step: &AvailabilityCommand,
+) -> ApplyResult<Applied> {
+    let now = envelope.at.0;
+    match step {
+        AvailabilityCommand::SetHours { person, hours, base_revision } => {
+            set_hours(db, *person, hours, *base_revision)?;
+        }
+        AvailabilityCommand::ConnectCalendar { person, url, busy } => {
+            let key = existing(db, *person)?;
+            disconnect(db, &key)?;
+            db.execute(
+                "INSERT INTO external_calendar VALUES (?1, ?2, ?3, ?3, NULL, NULL, ?4)",
+                params![key, url, now, serde_json::to_string(&busy.summary)?],
+            )?;
+            change_busy_times(db, &key, &[], &busy.periods)?;
+            audit::record(db, envelope, "calendar.connect", &key)?;
+        }
+        AvailabilityCommand::DisconnectCalendar { person } => {
+            let key = person.to_string();
+            if disconnect(db, &key)? {
+                audit::record(db, envelope, "calendar.disconnect", &key)?;
+            }
+        }
+        AvailabilityCommand::UpdateCalendar { person, previous_check, removed, added, summary } => {
+            let key = person.to_string();
+            let updated = db.execute(
+                "UPDATE external_calendar
+                 SET checked_at = ?3, read_at = ?3, failing_since = NULL, problem = NULL, body = ?4
+                 WHERE person = ?1 AND checked_at = ?2",
+                params![key, previous_check.0, now, serde_json::to_string(summary)?],
+            )?;
+            if updated > 0 {
+                change_busy_times(db, &key, removed, added)?;
+            }
+        }
+        AvailabilityCommand::RecordCalendarFailure { person, previous_check, problem } => {
+            let problem = serde_json::to_value(problem)?;
+            db.execute(
+                "UPDATE external_calendar
+                 SET checked_at = ?3, failing_since = coalesce(failing_since, ?3), problem = ?4
+                 WHERE person = ?1 AND checked_at = ?2",
+                params![person.to_string(), previous_check.0, now, problem.as_str()],
+            )?;
+        }
+    }
+    Ok(Applied { outcome: Some(CommandOutcome::Done), events: None })
+}
+
+/// The key of a person who has not been erased since the request.
+fn existing(db: &Connection, person: PersonId) -> ApplyResult<String> {
+    query::person::by_id(db, person)?.ok_or_else(|| Refusal::not_found("person"))?;
+    Ok(person.to_string())
+}
+
+fn set_hours(
+    db: &Connection,
+    person: PersonId,
+    hours: &Availability,
+    base_revision: Option<u32>,
+) -> ApplyResult<()> {
+    let key = existing(db, person)?;
+    let revision = query::availability::hours(db, person)?.map_or(0, |(_, revision)| revision);
+    if base_revision.is_some_and(|base| base != revision) {
+        let detail = "these hours were changed in another tab; read them and save again";
+        return Err(Refusal::conflict(detail).into());
+    }
+    db.execute(
+        "INSERT OR REPLACE INTO availability VALUES (?1, ?2, ?3, ?4)",
+        params![key, revision.saturating_add(1), hours.has_hours(), serde_json::to_string(hours)?],
+    )?;
+    Ok(())
+}
+
+/// Returns whether the person had a calendar.
+fn disconnect(db: &Connection, person: &str) -> ApplyResult<bool> {
+    db.execute("DELETE FROM busy_time WHERE person = ?1", [person])?;
+    Ok(db.execute("DELETE FROM external_calendar WHERE person = ?1", [person])? > 0)
+}
+
+fn change_busy_times(
+    db: &Connection,
+    person: &str,
+    removed: &[Period],
+    added: &[Period],
+) -> ApplyResult<()> {
+    let mut delete = db.prepare("DELETE FROM busy_time WHERE person = ?1 AND ends_at = ?2")?;
+    for period in removed {
+        delete.execute(params![person, period.until.0])?;
+    }
+    let mut insert = db.prepare("INSERT INTO busy_time VALUES (?1, ?2, ?3)")?;
+    for period in added {
+        insert.execute(params![person, period.until.0, period.from.0])?;
+    }
+    Ok(())
+}

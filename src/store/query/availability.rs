@@ -1,0 +1,174 @@
+//! Queries for interviewers' hours, calendars and free time.
+
+pub use greenroom_domain::availability::BookedInterview;
+use greenroom_domain::availability::{
+    Availability, CalendarProblem, CalendarSummary, DAY_MS, FreeTime, MINUTE_MS, Period,
+};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::limit;
+use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, OptionalExtension, params};
+
+use super::{Fault, id, optional_time, schema_version, time, word};
+
+/// A calendar that busy times are read from.
+pub struct ExternalCalendar {
+    /// The feed's secret address.
+    pub url: String,
+    /// The last attempt to read it.
+    pub checked_at: Time,
+    /// The last success.
+    pub read_at: Time,
+    /// Why the last attempt failed.
+    pub problem: Option<CalendarProblem>,
+    /// How completely it was read.
+    pub summary: CalendarSummary,
+}
+
+impl ExternalCalendar {
+    /// Whether its busy times are too old to offer any slot.
+    pub fn is_outdated(&self, now: Time) -> bool {
+        self.read_at.plus_ms(DAY_MS) < now
+    }
+}
+
+fn known(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= BOOKING)
+}
+
+/// A person's hours with their revision.
+pub fn hours(db: &Connection, person: PersonId) -> Result<Option<(Availability, u32)>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let found: Option<(String, u32)> = db
+        .prepare_cached("SELECT body, revision FROM availability WHERE person = ?1")?
+        .query_row([person.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))
+        .optional()?;
+    let Some((body, revision)) = found else { return Ok(None) };
+    Ok(Some((serde_json::from_str(&body)?, revision)))
+}
+
+/// Whether a person has hours on any day.
+pub fn has_hours(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM availability WHERE person = ?1 AND has_hours";
+    Ok(known(db)? && db.prepare_cached(sql)?.exists([person.to_string()])?)
+}
+
+/// A person's calendar.
+pub fn calendar(db: &Connection, person: PersonId) -> Result<Option<ExternalCalendar>, Fault> {
+    if !known(db)? {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached("SELECT * FROM external_calendar WHERE person = ?1")?;
+    let mut rows = statement.query([person.to_string()])?;
+    let Some(row) = rows.next()? else { return Ok(None) };
+    Ok(Some(ExternalCalendar {
+        url: row.get("url")?,
+        checked_at: time(row, "checked_at")?,
+        read_at: time(row, "read_at")?,
+        problem: optional_time(row, "failing_since")?.map(|_| word(row, "problem")).transpose()?,
+        summary: serde_json::from_str(&row.get::<_, String>("body")?)?,
+    }))
+}
+
+/// Active staff whose calendar was last checked at least this long ago, oldest first. A check in
+/// the future counts too, because the clock can go back.
+pub fn stale_calendars(db: &Connection, now: Time, age_ms: i64) -> Result<Vec<PersonId>, Fault> {
+    if !known(db)? {
+        return Ok(Vec::new());
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT c.person FROM external_calendar AS c CROSS JOIN person AS p
+         WHERE abs(?1 - c.checked_at) >= ?2 AND p.id = c.person AND NOT p.disabled
+         AND p.role IN ('admin', 'manager', 'interviewer') ORDER BY c.checked_at",
+    )?;
+    let rows = statement.query_map([now.0, age_ms], |row| id(row, "person"))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// Whether any candidate is choosing a time.
+pub fn is_booking_open(db: &Connection) -> Result<bool, Fault> {
+    Ok(known(db)? && db.prepare_cached("SELECT 1 FROM open_booking_link")?.exists([])?)
+}
+
+/// The busy times from a calendar that overlap a range. Its owner must have saved hours.
+pub fn busy_times(db: &Connection, person: PersonId, range: Period) -> Result<Vec<Period>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT starts_at, ends_at FROM busy_time WHERE person = ?1 AND ends_at > ?2
+         ORDER BY ends_at",
+    )?;
+    let mut rows = statement.query(params![person.to_string(), range.from.0])?;
+    let mut busy = Vec::new();
+    while let Some(row) = rows.next()? {
+        let period = Period { from: Time(row.get(0)?), until: Time(row.get(1)?) };
+        if period.from >= range.until {
+            break;
+        }
+        busy.push(period);
+    }
+    Ok(busy)
+}
+
+/// A person's interviews that overlap a range and are not cancelled, earliest first.
+pub fn interviews(
+    db: &Connection,
+    person: PersonId,
+    range: Period,
+) -> Result<Vec<BookedInterview>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT a.interview, a.starts_at, a.starts_at + a.minutes * 60000, i.state = 'finished'
+         FROM appointment AS a CROSS JOIN member AS m CROSS JOIN interview AS i
+         WHERE a.starts_at > ?4 AND a.starts_at < ?3 AND a.starts_at + a.minutes * 60000 > ?2
+         AND m.interview = a.interview AND m.person = ?1
+         AND i.id = a.interview AND i.kind = 'live' AND i.state <> 'cancelled'
+         ORDER BY a.starts_at, a.interview",
+    )?;
+    let earliest = range.from.plus_ms(-i64::from(limit::INTERVIEW_MINUTES_MAX) * MINUTE_MS);
+    let key = person.to_string();
+    let rows =
+        statement.query_map(params![key, range.from.0, range.until.0, earliest.0], |row| {
+            let period = Period { from: Time(row.get(1)?), until: Time(row.get(2)?) };
+            Ok(BookedInterview { id: id(row, "interview")?, period, is_over: row.get(3)? })
+        })?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
+/// A person's free periods that overlap a range; `None` if they never saved hours. The periods are
+/// not cut at the range's ends, so that slots do not move with it. `except` is being rescheduled.
+pub fn free_time(
+    db: &Connection,
+    person: PersonId,
+    range: Period,
+    now: Time,
+    except: Option<InterviewId>,
+) -> Result<Option<FreeTime>, Fault> {
+    free_time_ignoring(db, person, range, now, except.as_slice())
+}
+
+/// Like [`free_time`], as if these interviews did not exist.
+pub fn free_time_ignoring(
+    db: &Connection,
+    person: PersonId,
+    range: Period,
+    now: Time,
+    ignored: &[InterviewId],
+) -> Result<Option<FreeTime>, Fault> {
+    let Some((hours, _)) = hours(db, person)? else { return Ok(None) };
+    // This covers the rest of the first and last local day, and the buffer.
+    let around = range.widened(2 * DAY_MS);
+    let mut busy = Vec::new();
+    if let Some(calendar) = calendar(db, person)? {
+        busy = busy_times(db, person, around)?;
+        let is_outdated = calendar.is_outdated(now);
+        let unknown_from = if is_outdated { around.from } else { calendar.summary.covers_until };
+        busy.push(Period { from: unknown_from, until: Time(i64::MAX) });
+    }
+    let mut booked = interviews(db, person, around)?;
+    booked.retain(|interview| !ignored.contains(&interview.id));
+    let mut periods = hours.free(range, &busy, &booked);
+    periods.retain(|period| period.overlaps(range));
+    let Availability { time_zone, buffer_minutes, daily_max, .. } = hours;
+    Ok(Some(FreeTime { periods, time_zone, buffer_minutes, daily_max }))
+}
