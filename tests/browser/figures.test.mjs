@@ -100,7 +100,7 @@ async function signedIn(name, to) {
 test('agreement is a sentence first, and figures with their intervals behind it', async () => {
   const page = await signedIn('amara', '/agreement');
   await heading(page, 'Interviewer agreement').waitFor();
-  await page.locator('[data-band]').waitFor();
+  await page.getByText(`ratings in ${CANDIDATES} interviews.`).waitFor();
   await page.getByRole('row', { name: /^Stern/ }).getByText(/below/).waitFor();
   await see(browser, page, 'agreement', { dark: true });
   const alpha = page.getByText('Krippendorff’s alpha');
@@ -108,19 +108,33 @@ test('agreement is a sentence first, and figures with their intervals behind it'
   await page.getByText('Detailed statistics').click();
   await alpha.waitFor();
   const stern = await signedIn('stern', '/agreement');
-  await stern.locator('[data-way="below"]').waitFor();
+  await stern.getByText(/below your colleagues/).waitFor();
   await see(browser, stern, 'agreement-below');
+});
+
+test('the funnel opens a position with its rounds, and Back returns to all', async () => {
+  const page = await signedIn('amara', '/insights');
+  await page.getByText(`${CANDIDATES} candidates, ${CANDIDATES} interviewed, 0 hired`).waitFor();
+  await see(browser, page, 'funnel', { dark: true });
+  await page.getByRole('link', { name: 'Night nurse' }).click();
+  await page.getByRole('row', { name: /^Interview 24 100% 16/ }).waitFor();
+  await page.goBack();
+  await page.getByRole('row', { name: /^Interviewed 24/ }).waitFor();
+  await page.getByLabel('Position', { exact: true }).selectOption({ label: 'Night nurse' });
+  await page.getByRole('link', { name: 'Open position' }).waitFor();
+  assert.ok(page.url().endsWith(position));
 });
 
 test('fairness shows rates of groups that are large enough', async () => {
   const page = await signedIn('amara', `/fairness`);
   await heading(page, 'Fairness').waitFor();
-  await page.getByRole('row', { name: /^Male/ }).getByText('below four-fifths').waitFor();
+  await page.getByRole('row', { name: /^Male/ }).getByText('Selected less often').waitFor();
+  await page.getByText('Candidates in the group “Male” are selected less often').waitFor();
   await see(browser, page, 'fairness', { dark: true });
   // A position with many candidates is found by name, and by what waits.
   await page.goto(`${server.url}/positions/${position}`);
   await page.getByLabel('Search by name or email').fill('candidate 1');
-  await page.getByText(`12 of ${CANDIDATES} candidates`).waitFor();
-  await page.getByText('Rejected').first().waitFor();
+  await page.getByText('12 candidates').waitFor();
+  await page.getByRole('table').getByText('Rejected').first().waitFor();
   await see(browser, page, 'position-many');
 });
