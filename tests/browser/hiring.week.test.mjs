@@ -7,7 +7,8 @@ import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
 import { after, before } from 'node:test';
 import { Browser } from './browser.mjs';
-import { button, heading, link, PASSWORD, see, story, submitScorecard } from './hiring.mjs';
+import { button, link, PASSWORD, see, story, submitScorecard } from './hiring.mjs';
+import * as pipeline from './pipeline-steps.mjs';
 import { endForEveryone, join, openTab, start } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
@@ -91,9 +92,9 @@ after(async () => {
   smtp.close();
 });
 
-const row = (name, stage) => page.locator(`[data-stage="${stage}"]`).filter({ hasText: name });
-const openPosition = () => page.goto(`${server.url}/positions/${position}`);
-const more = (name) => page.getByRole('button', { name: new RegExp(`^More\\s*actions for ${name}`) });
+const row = (name, stage) => pipeline.candidateRow(page, name, stage);
+const openPosition = () => page.goto(`${server.url}/positions/${position}?view=all`);
+const toast = (text) => page.getByText(text).first().waitFor();
 
 step('a spreadsheet is imported, and a candidate is found with their details', async () => {
   await button(page, 'Add candidates').first().click();
@@ -103,34 +104,76 @@ step('a spreadsheet is imported, and a candidate is found with their details', a
   await see(browser, page, 'week-import');
   await button(dialog, 'Import 3 candidates').click();
   await button(dialog, 'Done').click();
-  await link(page, 'Cleo Marsh').click();
-  await heading(page, 'Cleo Marsh').waitFor();
-  for (const text of ['555 0101', 'Referral', '48213', 'To schedule']) {
-    await page.getByText(text, { exact: true }).waitFor();
+  const panel = await pipeline.openCandidate(page, 'Cleo Marsh');
+  await row('Cleo Marsh', 'to_schedule').waitFor();
+  await pipeline.openTab(page, 'Profile');
+  for (const text of ['555 0101', 'Referral', '48213']) {
+    await panel.getByRole('tabpanel').getByText(text, { exact: true }).waitFor();
   }
+  await pipeline.openTab(page, 'CV');
   const cv = { name: 'cv.txt', mimeType: 'text/plain', buffer: Buffer.from(CV) };
   await page.locator('input[type="file"]').setInputFiles(cv);
   await page.getByText('cv.txt').first().waitFor();
 });
 
-step('two interviews are scheduled, and everyone is invited', async () => {
+step('stale details keep what was typed, and say what a colleague changed', async () => {
+  await pipeline.chooseAction(page, 'Edit details');
+  await dialog.getByLabel('Location').fill('Leeds');
+  const path = `/candidates/${new URL(page.url()).searchParams.get('candidate')}`;
+  await call('PATCH', path, { location: 'York', links: ['https://example.org/cleo'] });
+  await button(dialog, 'Save').click();
+  await dialog.getByText('Location: York').waitFor();
+  await see(browser, page, 'week-details');
+  await button(dialog, 'Save').click();
+  await toast('Details saved.');
+  const { location, links } = (await call('GET', path)).details;
+  assert.deepEqual([location, links], ['Leeds', ['https://example.org/cleo']]);
+});
+
+step('unsaved settings survive a reload and a colleague’s save', async () => {
+  await pipeline.openSettings(page);
+  await page.getByLabel('Job description').fill('Four nights a week.');
+  await page.reload();
+  await page.getByLabel('Minutes').fill('45');
+  const rounds = [{ id: 'one', title: 'Interview', minutes: 60, interviewers: [ids.Dora] }];
+  await call('PUT', `/positions/${position}`, { title: 'Night porter', rounds });
+  await button(page, 'Save changes').click();
+  await page.getByText('Interviewers (Interview): Dora').waitFor();
+  await button(page, 'Save changes').click();
+  await toast('Position saved.');
+  const { description, rounds: [round] } = await call('GET', `/positions/${position}`);
+  assert.deepEqual([description, round.minutes, round.interviewers], ['Four nights a week.', 45, [ids.Dora]]);
+});
+
+step('two interviews are scheduled in one form, and everyone is invited', async () => {
   await openPosition();
-  for (const [name, panel] of [['Cleo Marsh', ['Ann', 'Ben']], ['Dan Roe', ['Dora']]]) {
-    await button(page, `Schedule an interview with ${name}`).click();
-    await dialog.getByLabel('Date', { exact: true }).fill('2035-06-15');
-    await dialog.getByLabel('Time', { exact: true }).fill('10:00');
-    for (const one of ['Amara Osei', 'Ann', 'Ben', 'Dora']) {
-      await dialog.getByRole('checkbox', { name: one }).setChecked(panel.includes(one));
-    }
-    await button(dialog, 'Schedule').click();
-    await button(dialog, 'Done').click();
-    await row(name, 'scheduled').waitFor();
-  }
-  for (const name of ['cleo', 'dan', 'ann', 'ben', 'dora']) {
-    await received(`<${name}@example.org>`, 'METHOD:REQUEST');
-  }
-  const room = await row('Cleo Marsh', 'scheduled').locator('a[href^="/rooms/"]').first();
-  interview = (await room.getAttribute('href')).split('/').at(-1);
+  for (const name of ['Cleo Marsh', 'Dan Roe']) await page.getByLabel(`Select ${name}`).check();
+  await pipeline.bulkAction(page, 'Schedule interview');
+  await dialog.getByLabel('Date for Cleo Marsh').fill('2035-06-15');
+  await dialog.getByLabel('Time for Cleo Marsh').fill('09:00');
+  assert.equal(await dialog.getByLabel('Time for Dan Roe').inputValue(), '10:00');
+  await see(browser, page, 'week-schedule');
+  await button(dialog, 'Schedule 2 interviews').click();
+  await toast('2 interviews are scheduled.');
+  for (const name of ['Cleo Marsh', 'Dan Roe']) await row(name, 'scheduled').waitFor();
+  for (const name of ['cleo', 'dan', 'dora']) await received(`<${name}@example.org>`, 'METHOD:REQUEST');
+  interview = (await call('GET', `/positions/${position}/pipeline?q=cleo`)).items[0].interview_id;
+});
+
+step('changing the panel in a stale tab does not undo a reschedule', async () => {
+  await pipeline.chooseAction(page, 'Reschedule or cancel', 'Cleo Marsh');
+  for (const name of ['Ann', 'Ben', 'Dora']) await dialog.getByRole('checkbox', { name }).click();
+  const path = `/interviews/${interview}/appointment`;
+  const { starts_at, minutes, time_zone } = await call('GET', path);
+  const later = new Date(Date.parse(starts_at) + 3_600_000).toISOString();
+  const moved = await call('PUT', path, { starts_at: later, minutes, time_zone });
+  await button(dialog, 'Save changes').click();
+  await dialog.getByText(/^Time: .*10:00/).waitFor();
+  await see(browser, page, 'week-stale');
+  await button(dialog, 'Save changes').click();
+  await toast('The interview with Cleo Marsh was updated.');
+  assert.equal((await call('GET', path)).starts_at, moved.starts_at);
+  for (const name of ['ann', 'ben']) await received(`<${name}@example.org>`, 'METHOD:REQUEST');
 });
 
 step('a sick interviewer is replaced, with a warning about a double booking', async () => {
@@ -148,22 +191,18 @@ step('a sick interviewer is replaced, with a warning about a double booking', as
     await dialog.getByText(new RegExp(` in ${city.replace('ã', 'a')}$`)).waitFor();
   }
   await button(dialog, 'Save changes').click();
-  await button(dialog, 'Done').click();
   await page.getByRole('button', { name: /^Replace interviewer/ }).waitFor({ state: 'detached' });
   await received('<dora@example.org>', 'Subject: Interview with Cleo Marsh', 'Where: Room 2');
 });
 
 step('a no-show is recorded, and a candidate is rejected before any interview', async () => {
   await openPosition();
-  await more('Dan Roe').click();
-  await button(page, 'Mark as no-show').click();
+  await pipeline.chooseAction(page, 'Mark as no-show', 'Dan Roe');
   await button(dialog, 'Mark Dan Roe as no-show').click();
   await row('Dan Roe', 'no_show').waitFor();
-  await received('<dora@example.org>', 'METHOD:CANCEL');
-  await more('Łucja Wójcik').click();
-  await button(page, 'Reject').click();
-  await button(dialog, 'Reject Łucja Wójcik').click();
-  await button(page, 'Email the candidate').click();
+  await received('<dora@example.org>', 'Dan Roe', 'METHOD:CANCEL');
+  await pipeline.chooseAction(page, 'Reject', 'Łucja Wójcik');
+  await button(dialog, 'Reject and write email').click();
   assert.match(await dialog.getByLabel('Message').inputValue(), /not to move forward/);
   await button(dialog, 'Send email').click();
   await button(dialog, 'Done').click();
@@ -206,16 +245,16 @@ step('the decision is recorded, and its email is sent only when confirmed', asyn
 
 step('the position is exported, and the candidate page tells the week', async () => {
   await openPosition();
-  await page.getByRole('button', { name: /^Export/ }).click();
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    link(page, 'CSV file (.csv)').click(),
+    pipeline.positionAction(page, 'Export to CSV'),
   ]);
   const csv = readFileSync(await download.path(), 'utf8');
-  assert.match(csv, /Cleo Marsh,cleo@example.org,Offer,.*555 0101,Referral,.*"Ben, Dora"/);
+  assert.match(csv, /Cleo Marsh,cleo@example.org,Offer,.*555 0101,Referral,.*"Ben, Dora".*48213/);
   assert.match(csv, /Dan Roe,dan@example.org,No-show/);
   assert.match(csv, /Łucja Wójcik,lucja@example.org,Rejected/);
-  await link(page, 'Cleo Marsh').click();
+  await pipeline.openCandidate(page, 'Cleo Marsh');
+  await pipeline.openTab(page, 'Activity');
   await page.getByText(/recorded a decision/).waitFor();
   await see(browser, page, 'week-candidate');
 });
@@ -226,7 +265,7 @@ step('yesterday’s phone screen is logged, and nobody is invited to it', async 
   const dan = people.find((one) => one.display_name === 'Dan Roe').person_id;
   const invitations = () => emails.filter((email) => email.includes('METHOD:REQUEST')).length;
   const before = invitations();
-  await button(page, 'Schedule an interview with Dan Roe').click();
+  await pipeline.chooseAction(page, 'Log a past interview', 'Dan Roe');
   const yesterday = new Date(Date.now() - 86_400_000).toISOString();
   await dialog.getByLabel('Date', { exact: true }).fill(yesterday.slice(0, 10));
   await dialog.getByLabel('Time', { exact: true }).fill('10:00');

@@ -7,11 +7,9 @@ import { draftOf, readDraft } from '../src/positions/appointment.ts';
 import { cellsOf, chosen, type Column, competenciesOf, versionsOf } from '../src/positions/compare.ts';
 import {
   deciding,
-  isChanged,
   minutesOf,
   newPosition,
   newRound,
-  textOf,
 } from '../src/positions/position.ts';
 import { type Meeting, standings } from '../src/positions/standing.ts';
 import { momentOf, sameClock, wallOf, zoneNamed } from '../src/positions/zone.ts';
@@ -153,16 +151,6 @@ test('a new position has one round on everything, as long as its questions', () 
     { id: 'round-1', title: 'Interview', minutes: 15, competencies: ['care', 'craft'], interviewers: [] },
   ]);
   assert.notEqual(newRound(ROUNDS, 'R').id, newRound(ROUNDS, 'R').id);
-  const more = { ...made, id: 'p', rounds: made.rounds.map((one) => ({ ...one, length: '15' })) };
-  assert.deepEqual(textOf(more), made);
-});
-
-test('what somebody else changed is noticed by its part', () => {
-  const made = newPosition('Engineer', kit(1, [12]), 'Interview', 'me');
-  const longer = { ...made, rounds: made.rounds.map((round) => ({ ...round, minutes: 90 })) };
-  assert.equal(isChanged(made, { ...made }, ['title', 'rounds']), false);
-  assert.equal(isChanged(made, longer, ['rounds']), true);
-  assert.equal(isChanged(made, longer, ['title', 'deciders']), false);
 });
 
 test('interviewers rate, and are not offered as those who decide', () => {

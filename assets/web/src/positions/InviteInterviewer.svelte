@@ -7,19 +7,19 @@
   import Field from '../parts/Field.svelte';
   import { address, needed } from '../parts/form.svelte.ts';
   import Notice from '../parts/Notice.svelte';
-  import { pipelineText } from '../strings/pipeline.ts';
+  import { formText } from '../strings/positionForms.ts';
   import { t } from '../strings.ts';
   import type { Colleague } from './position.ts';
 
   let { oninvited }: { oninvited: (colleague: Colleague) => void } = $props();
-  const s = pipelineText.invite;
+  const s = formText.invite;
   let open = $state(false);
   let name = $state('');
   let email = $state('');
   let checked = $state(false);
   let busy = $state(false);
   let trouble = $state('');
-  let links = $state.raw<{ name: string; url: string }[]>([]);
+  let links = $state.raw<{ name: string; url: string; emailed: boolean }[]>([]);
   let box = $state<HTMLElement>();
 
   let errors = $derived(checked ? { name: needed(name), email: address(email) } : null);
@@ -39,7 +39,8 @@
     busy = true;
     try {
       const made = await pipeline.inviteInterviewer(name.trim(), email.trim());
-      links = [...links, { name: made.display_name, url: made.invite_url }];
+      const emailed = 'emailed' in made && made.emailed === true;
+      links = [...links, { name: made.display_name, url: made.invite_url, emailed }];
       oninvited({ id: made.id, display_name: made.display_name, role: made.role });
       await show(false);
     } catch (error) {
@@ -57,8 +58,12 @@
 
 <div class="stack tight" bind:this={box}>
   {#each links as link (link.url)}
-    <CopyField label={s.link(link.name)} value={link.url} second />
-    <p class="small soft">{s.about}</p>
+    {#if link.emailed}
+      <p class="small soft" role="status">{s.emailed(link.name)}</p>
+    {:else}
+      <CopyField label={s.link(link.name)} value={link.url} second />
+      <p class="small soft">{s.about}</p>
+    {/if}
   {/each}
   {#if open}
     {#if trouble}<Notice kind="bad" text={trouble} />{/if}
@@ -87,12 +92,22 @@
     </div>
   {:else}
     <div>
-      <button class="button" type="button" data-invite onclick={() => show(true)}>{s.open}</button>
+      <button class="small" type="button" data-invite onclick={() => show(true)}>{s.open}</button>
     </div>
   {/if}
 </div>
 
 <style>
+  [data-invite] {
+    min-height: var(--target);
+    margin-block: calc(-1 * var(--s1));
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--accent);
+    font-weight: 530;
+    cursor: pointer;
+  }
   .fields {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 12rem), 1fr));

@@ -3,9 +3,9 @@
   import { saying } from '../api/client.ts';
   import type { Position } from '../api/hiring.ts';
   import { type KitUpdate, pipeline } from '../api/pipeline.ts';
-  import { announce } from '../parts/announce.svelte.ts';
   import Notice from '../parts/Notice.svelte';
-  import { pipelineText as p } from '../strings/pipeline.ts';
+  import { formText as p } from '../strings/positionForms.ts';
+  import { toast } from '../ui/toast.svelte.ts';
 
   let { position, onsaved }: { position: Position; onsaved: (saved: Position) => void } = $props();
   let trouble = $state('');
@@ -14,7 +14,7 @@
     trouble = '';
     try {
       onsaved(await pipeline.adoptKit(position.id, id, newest_version));
-      announce(p.kits.adopted(newest_version));
+      toast.show(p.kits.adopted(newest_version));
     } catch (error) {
       trouble = saying(error);
       // An even newer version may have been published.

@@ -57,34 +57,6 @@ export function kitIdOf(position: Position, round: string): string {
   return position.round_kits[round]?.id ?? position.kit_id ?? '';
 }
 
-// The server refuses fields that it does not take, so that each one is named.
-export function textOf(position: PositionText): PositionText {
-  return {
-    title: position.title,
-    kit_id: position.kit_id,
-    rounds: position.rounds.map((round) => ({
-      id: round.id,
-      title: round.title,
-      minutes: round.minutes,
-      competencies: [...round.competencies],
-      interviewers: [...round.interviewers],
-    })),
-    deciders: [...position.deciders],
-    retention_days: position.retention_days,
-    asks_demographics: position.asks_demographics,
-  };
-}
-
-// Whether somebody else has changed one of these parts since.
-export function isChanged(
-  before: PositionText,
-  now: PositionText,
-  parts: readonly (keyof PositionText)[],
-): boolean {
-  const [old, fresh] = [textOf(before), textOf(now)];
-  return parts.some((part) => JSON.stringify(old[part]) !== JSON.stringify(fresh[part]));
-}
-
 // Everybody who can be chosen, with those who are chosen and could not be any more.
 export function colleaguesOf(position: Position, interviewers: readonly Colleague[]): Colleague[] {
   const panels = position.rounds.flatMap((round) => round.interviewers);

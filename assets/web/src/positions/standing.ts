@@ -1,4 +1,4 @@
-// Where a candidate stands in each round of a position, and which round comes next.
+// Where a candidate stands in each round of a position.
 import type { Applicant, Round } from '../api/hiring.ts';
 
 export type Meeting = Applicant['interviews'][number];
@@ -33,20 +33,6 @@ export function standings(person: Applicant, rounds: readonly Round[]): Standing
     .filter((one) => !rounds.some((round) => round.id === one.round))
     .map((interview): Standing => ({ round: null, interview, stand: standOf(interview) }));
   return [...lines, ...others];
-}
-
-// The round for which somebody waits: the first one at the beginning, later ones as soon as every
-// interview before was decided with "next round".
-export function roundToSchedule(person: Applicant, rounds: readonly Round[]): Round | null {
-  const held = person.interviews.filter((one) => one.state !== 'cancelled');
-  if (held.some((one) => one.decision !== 'advance')) return null;
-  return freeRound(person, rounds);
-}
-
-// The first round in which somebody has no interview, whatever became of the others.
-export function freeRound(person: Applicant, rounds: readonly Round[]): Round | null {
-  const held = person.interviews.filter((one) => one.state !== 'cancelled');
-  return rounds.find((round) => !held.some((one) => one.round === round.id)) ?? null;
 }
 
 export function byName(a: Applicant, b: Applicant): number {

@@ -1,6 +1,6 @@
 // API calls for changes of plan and for emails to candidates.
-import { get, post, put } from '../api/client.ts';
-import type { Appointment, AppointmentText } from '../api/hiring.ts';
+import { get, post } from '../api/client.ts';
+import type { Appointment } from '../api/hiring.ts';
 import type { Schemas } from '../api/schemas.ts';
 
 export type DoubleBooking = Schemas['DoubleBooking'];
@@ -35,8 +35,6 @@ const emailsOf = (position: string): string =>
 export const scheduleApi = {
   create: (position: string, body: Schemas['ScheduleBody']) =>
     post<Appointment>(`/positions/${encodeURIComponent(position)}/interviews`, body),
-  change: (interview: string, body: AppointmentText & Panel) =>
-    put<Appointment>(`/interviews/${encodeURIComponent(interview)}/appointment`, body),
   doubleBookings: (slot: Slot) =>
     get<Schemas['DoubleBookingListResponse']>(
       `/double-bookings?${new URLSearchParams({ ...slot })}`,

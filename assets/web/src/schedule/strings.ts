@@ -5,24 +5,8 @@ const list = (names: readonly string[]): string => new Intl.ListFormat('en').for
 const emails = (n: number): string => (n === 1 ? '1 email' : `${n} emails`);
 
 export const scheduleText = {
-  place: 'Room or video call link',
-  placeAbout: 'It is shown in the invitation and the calendar entry.',
   badPlace: 'This link is incomplete. Paste it again, starting with “https”.',
   badZone: 'Choose a time zone from the list, or enter the nearest large city.',
-  lead: 'Lead interviewer',
-  leadAbout: 'Receives the candidate’s replies. Any interviewer can start and finish.',
-  disabled: (name: string): string => `${name} (account disabled)`,
-  doubleBooked: 'Double booking. You can still schedule this time.',
-  booked: (name: string, when: string): string => `${name} is already booked: ${when}`,
-  save: 'Save changes',
-  saving: 'Saving…',
-  saved: (name: string): string => `The interview with ${name} was updated.`,
-  whoIsEmailed:
-    'A new time or place concerns everyone. A change of interviewers concerns only those who ' +
-    'are added or removed.',
-  removed: (names: readonly string[]): string => `A cancellation is sent to ${list(names)}.`,
-  removedByHand: (names: readonly string[]): string =>
-    `Tell ${list(names)} that they are no longer needed.`,
 
   email: {
     open: 'Email the candidate',

@@ -3,15 +3,12 @@ const listed = (names: readonly string[]): string => new Intl.ListFormat('en').f
 
 export const accessText = {
   title: 'Access',
-  edit: 'Edit',
-  editLabel: 'Edit access',
   open: 'All managers and admins can see this position and its candidates.',
   restricted: (names: readonly string[]): string =>
     `Only admins and the hiring team can see this position: ${listed(names)}.`,
   panels: 'Interviewers see only the candidates whom they are assigned to.',
   decided: (names: readonly string[]): string =>
     `Only ${listed(names)} can decide on, reject or remove candidates.`,
-  badge: 'Restricted',
 
   restrict: 'Restrict to the hiring team',
   restrictAbout: 'Other managers cannot see the position or its candidates. Admins still can.',
@@ -21,6 +18,4 @@ export const accessText = {
   limitAbout: 'The rest of the team can schedule and comment, but not decide, reject or remove.',
   deciders: 'Decision makers',
   noDeciders: 'Choose at least one decision maker.',
-  save: 'Save',
-  saved: 'Access saved.',
 };

@@ -1,0 +1,51 @@
+// Three-way merge of a form's values with a version that was saved in the meantime.
+
+// One value as the user reads it. `key` identifies it across versions.
+export interface Fact {
+  key: string;
+  label: string;
+  text: string;
+}
+
+// `isOverridden`: the merged form differs from this saved value.
+export type Change = Fact & { isOverridden: boolean };
+
+type Item = string | { id: string };
+
+export const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+// Each field takes the side that changed it, and `mine` if both did. Lists are merged by item; a
+// nested object counts as one value.
+export function merge<Values extends object>(base: Values, mine: Values, theirs: Values): Values {
+  const field = (key: keyof Values): unknown => {
+    if (isEqual(base[key], mine[key])) return theirs[key];
+    if (!Array.isArray(mine[key])) return mine[key];
+    return mergeList(base[key] as Item[], mine[key] as Item[], theirs[key] as Item[]);
+  };
+  const keys = Object.keys(theirs) as (keyof Values)[];
+  return Object.fromEntries(keys.map((key) => [key, field(key)])) as Values;
+}
+
+function mergeList(base: Item[], mine: Item[], theirs: Item[]): Item[] {
+  const idOf = (item: Item): string => (typeof item === 'string' ? item : item.id);
+  const isMyOrder = !isEqual(base.map(idOf), mine.map(idOf));
+  const ids = new Set((isMyOrder ? [...mine, ...theirs] : [...theirs, ...mine]).map(idOf));
+  return [...ids].flatMap((id): Item | Item[] => {
+    const [old, own, other] = [base, mine, theirs].map((list) => list.find((x) => idOf(x) === id));
+    if (typeof old === 'object' && typeof own === 'object' && typeof other === 'object') {
+      return merge(old, own, other);
+    }
+    return (isEqual(old, own) ? other : own) ?? [];
+  });
+}
+
+// The facts that the other version changed or removed.
+export function changesOf(base: Fact[], theirs: Fact[], merged: Fact[]): Change[] {
+  const text = (facts: Fact[], key: string): string =>
+    facts.find((fact) => fact.key === key)?.text ?? '';
+  const labels = new Map([...base, ...theirs].map(({ key, label }) => [key, label]));
+  return [...labels]
+    .map(([key, label]) => ({ key, label, text: text(theirs, key) }))
+    .filter((fact) => fact.text !== text(base, fact.key))
+    .map((fact) => ({ ...fact, isOverridden: fact.text !== text(merged, fact.key) }));
+}

@@ -1,0 +1,43 @@
+// Merging a stale form with a newer version, and the suggested times of several interviews.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { changesOf, type Fact, merge } from '../src/positions/forms/merge.ts';
+import { overlapOf, type Slot, suggestTimes } from '../src/positions/forms/series.ts';
+
+test('a stale change of the panel keeps the new time and the other changes of the panel', () => {
+  const base = { start: { date: 'Mon', time: '9' }, panel: ['ann', 'ben'] };
+  const theirs = { start: { date: 'Tue', time: '9' }, panel: ['ann', 'ben', 'cem'] };
+  const merged = merge(base, { ...base, panel: ['ben', 'dora'] }, theirs);
+  assert.deepEqual(merged, { start: theirs.start, panel: ['ben', 'dora', 'cem'] });
+  const start = { date: 'Mon', time: '11' };
+  assert.deepEqual(merge(base, { ...base, start }, theirs).start, start);
+});
+
+test('rounds are merged by id, and an edited round survives its removal elsewhere', () => {
+  const [a, b, c] = ['a', 'b', 'c'].map((id) => ({ id, title: id, minutes: 30 }));
+  const mine = [{ ...a, title: 'Call' }, b, { ...c, minutes: 90 }];
+  const { rounds } = merge({ rounds: [a, b, c] }, { rounds: mine }, { rounds: [{ ...a, minutes: 20 }] });
+  assert.deepEqual(rounds, [{ id: 'a', title: 'Call', minutes: 20 }, mine[2]]);
+});
+
+test('the changes name what the other version changed, and what the form overrides', () => {
+  const facts = (...texts: string[]): Fact[] =>
+    texts.map((text, n) => ({ key: String(n), label: '', text }));
+  const changes = changesOf(facts('a', 'b', 'c', 'd'), facts('a', 'B', 'C'), facts('x', 'B', 'y'));
+  const found = changes.map(({ key, text, isOverridden }) => `${key} ${text} ${isOverridden}`);
+  assert.deepEqual(found, ['1 B false', '2 C true', '3  false']);
+});
+
+test('suggested times skip the evening and the weekend, and leave typed times alone', () => {
+  const slot = (id: string, date = '', time = ''): Slot =>
+    ({ id, name: id, hasAdjustment: false, date, time, isTyped: date !== '' });
+  const friday = slot('a', '2035-06-15', '16:00');
+  const typed = slot('d', '2035-06-18', '16:30');
+  const slots = [friday, slot('b'), slot('c'), typed];
+  suggestTimes(slots, 45);
+  const times = slots.map(({ date, time }) => `${date.slice(-2)} ${time}`);
+  assert.deepEqual(times, ['15 16:00', '15 17:00', '18 16:00', '18 16:30']);
+  const series = { round: 'one', minutes: '45', interviewers: ['ann'], lead: 'ann', slots };
+  assert.equal(overlapOf(typed, series, [series])?.id, 'c');
+  assert.equal(overlapOf(friday, series, [series]), undefined);
+});
