@@ -139,6 +139,8 @@ pub enum IntakeCommand {
         /// The candidate.
         candidate: Box<CandidateWithCv>,
     },
+    /// Adds more applications to the search index, after an upgrade or a large import.
+    ContinueIndexing {},
 }
 
 impl IntakeCommand {

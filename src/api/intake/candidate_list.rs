@@ -1,9 +1,13 @@
 //! Lists the candidates of all positions that the caller manages, and searches their CVs.
 
+use std::time::{Duration, Instant};
+
 use axum::Json;
 use axum::extract::{Query, State};
 use greenroom_domain::application::ProfileScope;
+use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::{BOOKING, too_low};
@@ -14,7 +18,7 @@ use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
-use greenroom_store::query::intake::search::{CandidateSearch, Hit, Tier};
+use greenroom_store::query::intake::search::{CandidateSearch, Hit, Tier, is_complete};
 use greenroom_store::query::intake::terms;
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
@@ -22,6 +26,9 @@ use utoipa::ToSchema;
 
 use super::page::limited;
 use super::snippet::{self, SnippetPart};
+
+/// How long a request works on an incomplete index. The web app waits twice as long.
+const INDEXING_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The filters of the list.
 #[derive(Deserialize)]
@@ -62,10 +69,7 @@ pub(crate) async fn list(
     if words.is_empty() && !text.is_empty() {
         return Ok(Json(Page::whole(Vec::new())));
     }
-    let version = app.replica.read(query::schema_version::current).await?;
-    if version < BOOKING {
-        return Err(Refusal::conflict(too_low(BOOKING, version)).into());
-    }
+    complete_index(&app).await?;
     let read = move |db: &Connection| {
         let hidden = query::position_access::hidden_positions(db, viewer)?;
         let search = CandidateSearch { words: words.clone(), position: filter.position_id, hidden };
@@ -78,6 +82,27 @@ pub(crate) async fn list(
         Ok(Page { items, next })
     };
     Ok(Json(app.replica.read(read).await?))
+}
+
+/// Indexes what an upgrade or a large import has left, so that no result is silently missing.
+async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
+    let version = app.replica.read(query::schema_version::current).await?;
+    if version < BOOKING {
+        return Err(Refusal::conflict(too_low(BOOKING, version)).into());
+    }
+    let started_at = Instant::now();
+    while !app.replica.read(is_complete).await? {
+        if started_at.elapsed() > INDEXING_TIMEOUT {
+            let detail = "the search index is still being built; try again to continue it";
+            return Err(Refusal::conflict(detail).about("search_index").into());
+        }
+        let command = IntakeCommand::ContinueIndexing {}.into();
+        let outcome = app.replica.propose(Envelope::own(app.replica.now(), command)).await?;
+        if let CommandOutcome::Refused { refusal } = outcome {
+            return Err(refusal.into());
+        }
+    }
+    Ok(())
 }
 
 fn item(

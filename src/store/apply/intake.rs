@@ -41,6 +41,8 @@ pub(super) fn apply(
             outcome = candidates::import(db, envelope, candidate)?;
             uploads::end(db, candidate.file.id)?;
         }
+        // `follow` does the work.
+        IntakeCommand::ContinueIndexing {} => {}
     }
     Ok(Applied { outcome: Some(outcome), events: None })
 }

@@ -11,7 +11,7 @@ use greenroom_domain::time::Time;
 use super::id;
 
 /// The number of variants.
-pub(super) const KINDS: usize = 5;
+pub(super) const KINDS: usize = 6;
 
 pub(super) fn variant_index(step: &IntakeCommand) -> usize {
     match step {
@@ -20,6 +20,7 @@ pub(super) fn variant_index(step: &IntakeCommand) -> usize {
         IntakeCommand::StorePart { .. } => 2,
         IntakeCommand::Apply { .. } => 3,
         IntakeCommand::ImportCv { .. } => 4,
+        IntakeCommand::ContinueIndexing {} => 5,
     }
 }
 
@@ -54,6 +55,7 @@ pub(super) fn commands() -> Vec<Command> {
         IntakeCommand::StorePart { file: id(7), number: 0, content: "QmFrZXI=".into() },
         IntakeCommand::Apply { candidate: candidate.clone(), answers, link_issued_at: Time(1_000) },
         IntakeCommand::ImportCv { candidate },
+        IntakeCommand::ContinueIndexing {},
     ];
     steps.map(Command::from).into()
 }

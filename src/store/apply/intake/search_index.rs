@@ -5,19 +5,22 @@ use std::collections::BTreeSet;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
+use crate::query::intake::search;
 use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES};
+
+/// What one command indexes: fifty CVs or 2,500 names. The rest of an upgrade's work is left to
+/// later commands, because no other write is applied meanwhile.
+const TERMS_PER_COMMAND: usize = 20_000;
 
 /// Indexes the entries whose terms a trigger has cleared.
 pub(super) fn refresh(db: &Connection) -> Result<(), Fault> {
-    let stale: Vec<i64> = db
-        .prepare_cached(
-            "SELECT id FROM search_entry INDEXED BY search_entry_stale
-             WHERE terms IS NULL ORDER BY id",
-        )?
-        .query_map([], |row| row.get(0))?
-        .collect::<Result<_, _>>()?;
-    for entry in stale {
-        let terms = serde_json::to_string(&terms_of(db, entry)?)?;
+    let mut indexed = 0;
+    while indexed < TERMS_PER_COMMAND
+        && let Some(entry) = search::next_unindexed(db)?
+    {
+        let terms = terms_of(db, entry)?;
+        indexed += terms.len();
+        let terms = serde_json::to_string(&terms)?;
         db.prepare_cached("UPDATE search_entry SET terms = ?2 WHERE id = ?1")?
             .execute(params![entry, terms])?;
         let bit = 1_i64 << (entry % BLOCK_ENTRIES);

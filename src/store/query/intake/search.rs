@@ -1,7 +1,7 @@
 //! Lists and searches the applications of all positions, newest first.
 //!
 //! **Invariant:** the order and the cursors do not depend on applications that the viewer may not
-//! see. Results are therefore not ranked by term frequency, and entry ids never leave this module.
+//! see. Results are therefore not ranked by term frequency, and entry ids never leave the store.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -165,6 +165,17 @@ impl CandidateSearch {
         }
         Ok(matches)
     }
+}
+
+/// Whether every application is indexed. Until then, results are incomplete.
+pub fn is_complete(db: &Connection) -> Result<bool, Fault> {
+    Ok(next_unindexed(db)?.is_none())
+}
+
+pub(crate) fn next_unindexed(db: &Connection) -> Result<Option<i64>, Fault> {
+    let sql = "SELECT id FROM search_entry INDEXED BY search_entry_stale
+               WHERE terms IS NULL ORDER BY id LIMIT 1";
+    Ok(db.prepare_cached(sql)?.query_row([], |row| row.get(0)).optional()?)
 }
 
 fn of_position(db: &Connection, segment: i64, position: PositionId) -> Result<Bitmap, Fault> {

@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::{form, found, import};
 use crate::api::{items, text};
+use crate::deadline::until;
 use crate::hiring::candidate_page::{enter, page};
 use crate::hiring::{at, position};
 use crate::org::Org;
@@ -87,8 +88,9 @@ async fn with_candidates(count: usize) -> Org {
          DELETE FROM pipeline_stale;"
     );
     edit(&mut org, |db| db.execute_batch(&rows).unwrap());
-    // The next command indexes them, as after an upgrade.
-    position(&org.admin, None, &[]).await;
+    // As after an upgrade, none of them is indexed yet.
+    let list = async || (org.admin.api.get("/api/v1/candidates").await.status == 200).then_some(());
+    until("the search index", list).await;
     org
 }
 
