@@ -14,7 +14,7 @@
   import TextField from '../ui/TextField.svelte';
   import { toast } from '../ui/toast.svelte.ts';
   import { CV_TYPES } from './cvFile.ts';
-  import { CvImport, type CvRow } from './cvImport.svelte.ts';
+  import { CvImport } from './cvImport.svelte.ts';
   import { droppedFiles } from './droppedFiles.ts';
   import ImportRow from './ImportRow.svelte';
 
@@ -30,8 +30,6 @@
   let source = $state('');
   let folder = $state<HTMLInputElement>();
   let adding = $state.raw<Promise<void> | null>(null);
-  // After adding, what is left comes first.
-  let reordered = $state.raw<CvRow[] | null>(null);
   let ready = $derived(job.having('ready').length);
   let isAdding = $derived(job.work?.kind === 'adding');
   let summary = $derived(
@@ -58,9 +56,7 @@
   async function add(): Promise<void> {
     adding = job.add(source);
     await adding;
-    const isAdded = (row: CvRow): number => Number(row.state === 'added');
-    reordered = [...job.rows].sort((a, b) => isAdded(a) - isAdded(b));
-    if (job.rows.every((row) => isAdded(row) || !row.isIncluded)) open = false;
+    if (job.rows.every((row) => row.state === 'added' || !row.isIncluded)) open = false;
   }
   async function closed(): Promise<void> {
     const text = isAdding ? s.stopped : s.added;
@@ -97,7 +93,7 @@
   {:else}
     {#if !adding}<p class="soft">{s.check}</p>{/if}
     <ul>
-      {#each reordered ?? job.rows as row (row)}
+      {#each job.shown as row (row)}
         <ImportRow {row} problem={job.problemOf(row)} isLocked={isAdding} />
       {/each}
     </ul>
@@ -152,6 +148,7 @@
     margin-inline: calc(-1 * var(--s1));
     padding-inline: var(--s1);
     overflow-y: auto;
+    overflow-anchor: none;
     border-block-end: 1px solid var(--line);
   }
   .row {
@@ -160,5 +157,13 @@
   }
   .start {
     margin-inline-end: auto;
+  }
+  @media (max-width: 40rem) {
+    ul {
+      max-height: max(12rem, 100dvh - 25rem);
+    }
+    .start {
+      width: 100%;
+    }
   }
 </style>

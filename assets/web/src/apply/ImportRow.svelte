@@ -62,7 +62,10 @@
     </div>
     {#if !problem && others.length > 0}<p class="small soft">{s.otherEmails(others)}</p>{/if}
   {:else if row.state !== 'unreadable'}
-    <p>{row.name} <span class="soft">{s.states[row.state]}</span></p>
+    <div class="fields">
+      <span>{row.name}</span>
+      <span class="soft">{s.states[row.state]}</span>
+    </div>
   {/if}
   {#if problem}<p class="problem small">{problem}</p>{/if}
 </li>

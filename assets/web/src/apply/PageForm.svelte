@@ -124,17 +124,19 @@
       bind:value={draft.privacy_notice}
     />
   </Disclosure>
-  {#if form.problem}<FormTrouble {form} />{/if}
-  <div class="row">
-    {#if page.enabled}
-      <Button onclick={cancel}>{t.cancel}</Button>
-      <Button submit variant="primary" busy={form.busy}>{s.save}</Button>
-    {:else}
-      <Button submit busy={form.busy}>{s.saveDraft}</Button>
-      {#if page.has_email}
-        <Button submit name="publish" variant="primary" busy={form.busy}>{s.publish}</Button>
+  <div class="footer stack">
+    {#if form.problem}<FormTrouble {form} />{/if}
+    <div class="row">
+      {#if page.enabled}
+        <Button onclick={cancel}>{t.cancel}</Button>
+        <Button submit variant="primary" busy={form.busy}>{s.save}</Button>
+      {:else}
+        <Button submit busy={form.busy}>{s.saveDraft}</Button>
+        {#if page.has_email}
+          <Button submit name="publish" variant="primary" busy={form.busy}>{s.publish}</Button>
+        {/if}
       {/if}
-    {/if}
+    </div>
   </div>
 </form>
 
@@ -148,6 +150,16 @@
   }
   .question > :global(:first-child) {
     flex: 1 1 16rem;
+  }
+  .footer {
+    position: sticky;
+    inset-block-end: 0;
+    margin-block: calc(-1 * var(--s3));
+    padding-block: var(--s3);
+    background: var(--card);
+  }
+  form :global(:is(input, textarea, button, summary)) {
+    scroll-margin-block-end: 5rem;
   }
   .row {
     justify-content: flex-end;

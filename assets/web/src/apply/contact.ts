@@ -21,7 +21,7 @@ const PARTICLE = /^(van|von|der?|den|d[aiou]s?|del|la|le|ter|y|e|bint?[ei]?|(al|
 // Words of the headings and job titles that stand where a name could.
 const NOT_IN_A_NAME = new Set(
   `about accountant address administrator analyst and application architect assistant career college
-  consultant contact coordinator cover data dear designer details developer director education email
+  consultant contact coordinator cover current data dear designer details developer director education email
   engineer engineering experience history information institute intern languages letter linkedin
   management manager marketing mobile nurse objective officer personal phone professional profile projects
   references road sales scan school science scientist skills software specialist street student

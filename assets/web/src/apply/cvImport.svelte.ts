@@ -9,6 +9,7 @@ import { FILES_MAX, isHidden } from './droppedFiles.ts';
 
 type Status = keyof typeof s.counts | 'reading';
 
+const ORDER: Status[] = ['unreadable', 'incomplete', 'ready', 'reading', 'known', 'skipped', 'added'];
 const RATE_LIMIT_RETRIES = 5;
 const LETTER = /cover|letter|motivation|anschreiben/i;
 const byName = new Intl.Collator(undefined, { numeric: true });
@@ -32,6 +33,8 @@ export class CvRow {
 
 export class CvImport {
   rows = $state.raw<CvRow[]>([]);
+  // The rows that need attention first. They move only when a run ends, and not while typing.
+  shown = $state.raw<CvRow[]>([]);
   work = $state<{ kind: 'reading' | 'adding'; done: number; all: number } | null>(null);
   // What interrupted the work, such as a lost connection.
   problem = $state('');
@@ -58,6 +61,7 @@ export class CvImport {
     const isLetter = (file: File): number => Number(LETTER.test(file.name));
     files.sort((a, b) => isLetter(a) - isLetter(b) || byName.compare(a.name, b.name));
     this.rows = files.map((file) => new CvRow(file));
+    this.shown = this.rows;
     await this.read();
   }
 
@@ -130,6 +134,9 @@ export class CvImport {
       }
     }
     this.work = null;
+    if (!document.activeElement?.matches('input[type="text"]')) {
+      this.shown = ORDER.flatMap((status) => this.having(status));
+    }
   }
 }
 

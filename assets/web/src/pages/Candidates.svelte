@@ -153,5 +153,10 @@
     .filter {
       width: 100%;
     }
+    .position {
+      max-width: none;
+      white-space: normal;
+      overflow-wrap: anywhere;
+    }
   }
 </style>

@@ -6,7 +6,7 @@ const candidates = (count: number): string =>
 
 export const pageText = {
   title: 'Application page',
-  about: 'Anyone can read a published page, with the title of the position, and apply with a CV.',
+  about: 'Once it is published, anyone can read it and apply with a CV.',
   published: 'The page is public. Applicants appear in the pipeline as New.',
   needsEmail: 'Applicants confirm their address by email, which is not set up yet.',
   askAdmin: 'Ask an admin to set it up.',

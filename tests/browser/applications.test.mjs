@@ -1,0 +1,166 @@
+// What can go wrong while a person applies, a dropped folder of CVs, and the search in CVs.
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before } from 'node:test';
+import { Browser } from './browser.mjs';
+import { button, heading, link, PASSWORD, PHONE, see, story } from './hiring.mjs';
+import { MailServer } from './mail-server.mjs';
+import { candidateRow, openCandidate, positionAction } from './pipeline-steps.mjs';
+import { Server } from './server.mjs';
+import { signIn } from './visit.mjs';
+
+const NAME = 'María de los Ángeles Wolfeschlegelsteinhausen-Bergerdorff';
+const EMAIL = 'maria@example.org';
+const QUESTION = 'When could you start?';
+const DESCRIPTION = `We move freight for 400 small shops, and you keep the bookings flowing.
+
+What you will do
+- Run our Rust and Postgres services
+- Share an on-call week with five colleagues`;
+const FILES = {
+  'Jonas Weber CV.txt': 'JONAS WEBER\njonas@example.org\nMoved 40 services to Kubernetes in a year.',
+  'Jonas Weber cover letter.txt': 'Jonas Weber\njonas@example.org\nDear Harbour Lane',
+  'more/priya.md': '# Priya Raman\nRan Kubernetes and Kafka for a payments company.',
+  'more/maria.txt': `Maria Bergerdorff\n${EMAIL}`,
+  'more/budget.xls': 'Not a CV',
+  '.DS_Store': 'Hidden',
+};
+const pages = {};
+const step = story(pages);
+const mail = new MailServer();
+const folder = mkdtempSync(join(tmpdir(), 'greenroom-cvs-'));
+let server;
+let browser;
+let bearer;
+let position;
+
+async function api(method, path, body) {
+  const headers = { 'Content-Type': 'application/json', ...bearer };
+  const init = { method, headers, body: JSON.stringify(body) };
+  const response = await fetch(`${server.url}/api/v1${path}`, init);
+  assert.ok(response.ok, await response.clone().text());
+  return response.json();
+}
+
+const chooseCv = (page, name, text) =>
+  page.getByLabel('Add your CV').setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+
+before(async () => {
+  await mail.start();
+  server = new Server({
+    GREENROOM_MAIL_HOST: '127.0.0.1',
+    GREENROOM_MAIL_PORT: mail.port,
+    GREENROOM_MAIL_SECURITY: 'none',
+    GREENROOM_MAIL_FROM: 'jobs@example.org',
+  });
+  await server.start();
+  const { access_token } = await api('POST', '/setup', {
+    token: server.setupLink().split('#')[1],
+    organisation: 'Harbour Lane',
+    email: 'amara@example.org',
+    display_name: 'Amara Okafor',
+    password: PASSWORD,
+  });
+  bearer = { Authorization: `Bearer ${access_token}` };
+  position = `/positions/${(await api('POST', '/positions', { title: 'Senior backend engineer' })).id}`;
+  browser = await Browser.open(server.url);
+  pages.manager = await browser.person();
+  pages.maria = await browser.person();
+  await pages.maria.setViewportSize(PHONE);
+  await signIn(pages.manager, server.url, position);
+});
+
+after(async () => {
+  await browser?.close();
+  await server?.remove();
+  mail.stop();
+  rmSync(folder, { recursive: true });
+});
+
+step("publishing keeps a closed dialog's text and a colleague's change", async () => {
+  const page = pages.manager;
+  await positionAction(page, 'Application page');
+  await page.getByLabel('Job description').fill(DESCRIPTION);
+  await page.keyboard.press('Escape');
+  await page.getByLabel('Job description').waitFor({ state: 'detached' });
+  await positionAction(page, 'Application page');
+  await button(page, 'Add a question').click();
+  await page.getByRole('textbox', { name: 'Question 1' }).fill(QUESTION);
+  await see(browser, page, 'apply-settings');
+  await api('PUT', `${position}/application-page`, { enabled: false, location: 'Lisbon, hybrid' });
+  await button(page, 'Publish').click();
+  await page.getByText('This page was changed elsewhere').waitFor();
+  await button(page, 'Publish').click();
+  const url = await page.getByLabel('Link to the page').inputValue();
+  await button(page, 'Done').click();
+  await pages.maria.goto(`${url}?source=LinkedIn#cut-off`);
+  for (const text of ['Lisbon, hybrid', 'What you will do', 'This link is incomplete']) {
+    await pages.maria.getByText(text).waitFor();
+  }
+});
+
+step('an application survives a typo, a reload, a wrong file and a lost network', async () => {
+  const page = pages.maria;
+  await page.getByLabel('Full name').fill(NAME);
+  await page.getByLabel('Email').fill('maria@example.ogr');
+  await button(page, 'Continue').click();
+  await button(page, 'Change email address').click();
+  await page.getByLabel('Email').fill(EMAIL);
+  await see(browser, page, 'apply-page');
+  await button(page, 'Continue').click();
+  await heading(page, 'Check your email').waitFor();
+  const { plain } = await mail.read(EMAIL, /Complete your application/);
+  await page.goto(/http\S+#\S+/.exec(plain)[0]);
+  await page.getByLabel(QUESTION).fill('In March');
+  await page.reload();
+  await chooseCv(page, 'cv.pages', 'Not readable');
+  await button(page, 'Send application').click();
+  await page.getByText('This file type cannot be read').waitFor();
+  await chooseCv(page, 'cv.txt', 'Eight years of Rust and Postgres.');
+  await page.context().setOffline(true);
+  await button(page, 'Send application').click();
+  await page.getByText('Could not reach the server').waitFor();
+  await page.context().setOffline(false);
+  await button(page, 'Send application').click();
+  await heading(page, 'Application sent').waitFor();
+  await page.reload();
+  await heading(page, 'You have already applied').waitFor();
+});
+
+step('every file of a dropped folder is accounted for', async () => {
+  const page = pages.manager;
+  mkdirSync(join(folder, 'more'));
+  for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
+  const devtools = await page.context().newCDPSession(page);
+  const data = { items: [], files: [folder], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop']) {
+    await devtools.send('Input.dispatchDragEvent', { type, x: 700, y: 200, data });
+  }
+  await page.getByText('2 ready · 2 to check · 1 could not be read').waitFor();
+  await page.getByText('Same email address as Jonas Weber CV.txt').waitFor();
+  await see(browser, page, 'apply-import');
+  await page.getByLabel('Email in priya.md').fill('priya@example.org');
+  await button(page, 'Add 3 candidates').click();
+  await page.getByText('2 added · 1 already in this position · 1 to check').waitFor();
+  await button(page, 'Done').click();
+  await candidateRow(page, 'Priya Raman', 'new').waitFor();
+  const panel = await openCandidate(page, NAME);
+  for (const text of ['In March', 'LinkedIn']) await panel.getByText(text).first().waitFor();
+});
+
+step('a search in CVs shows the passage, and Back returns to it', async () => {
+  const page = pages.manager;
+  await page.goto(`${server.url}/candidates`);
+  await link(page, NAME).waitFor();
+  await page.getByRole('searchbox').fill('kuber');
+  await page.getByText('Moved 40 services to Kubernetes').waitFor();
+  await see(browser, page, 'apply-search');
+  await link(page, 'Priya Raman').click();
+  await heading(page, 'Priya Raman').waitFor();
+  await page.goBack();
+  await link(page, 'Jonas Weber').waitFor();
+  assert.equal(await page.getByRole('searchbox').inputValue(), 'kuber');
+  assert.deepEqual(await page.locator('mark').allTextContents(), ['Kubernetes', 'Kubernetes']);
+});
