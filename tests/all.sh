@@ -82,7 +82,10 @@ step_install() {
     commands+=(ssh-keygen:openssh-client objdump:binutils pgrep:procps curl:curl)
   fi
   install_commands "${commands[@]}"
-  if wanted browser gates; then install_npm tests/browser; fi
+  if wanted browser gates; then
+    install_npm tests/browser
+    install_pip target/smtp tests/browser/requirements.txt
+  fi
   if wanted schema; then install_pip target/venv tests/schema/requirements.txt; fi
 }
 

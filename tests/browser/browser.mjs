@@ -96,7 +96,9 @@ export class Browser {
     page.on('request', (request) => {
       const url = new URL(request.url());
       const own = url.host === new URL(this.origin).host;
-      if (!own && !['data:', 'blob:', 'about:'].includes(url.protocol)) {
+      // Chromium's built-in PDF viewer loads its own parts by the last two, without the network.
+      const local = ['data:', 'blob:', 'about:', 'chrome:', 'chrome-extension:'];
+      if (!own && !local.includes(url.protocol)) {
         this.trouble.push(`request to ${url.href}`);
       }
     });
