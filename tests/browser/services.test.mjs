@@ -73,11 +73,6 @@ test('an admin sees why a service fails, and retries its delivery', async () => 
   await page.getByText("status 404: model 'qwen3' not found").waitFor();
   const deliveries = page.getByRole('region', { name: 'Deliveries' });
   await deliveries.getByText('status 401: <b>No matching signature</b>').waitFor();
-  const guide = page.getByRole('region', { name: 'Turned off' }).getByRole('link');
-  assert.equal(await guide.count(), 4);
-  for (const href of await guide.evaluateAll((links) => links.map((link) => link.href))) {
-    assert.equal((await fetch(href)).status, 200, href);
-  }
   await browser.look(page, 'services');
 
   receiverStatus = 200;
@@ -87,4 +82,10 @@ test('an admin sees why a service fails, and retries its delivery', async () => 
   await deliveries.getByText('Sent', { exact: true }).waitFor();
   await page.getByRole('checkbox', { name: 'Show only failed deliveries' }).check();
   await deliveries.getByText('No failed deliveries.').waitFor();
+
+  const guide = page.getByRole('link', { name: 'Setup guide:' });
+  assert.equal(await guide.count(), 3);
+  for (const href of await guide.evaluateAll((links) => links.map((link) => link.href))) {
+    assert.equal((await fetch(href)).status, 200, href);
+  }
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { allZones, zoneNamed } from '../src/positions/zone.ts';
 import { CITIES } from '../src/schedule/cities.ts';
-import { addressed, template } from '../src/schedule/templates.ts';
+import { fill } from '../src/mail/placeholders.ts';
 
 test('a city finds its zone under its current name, whichever name the browser lists', () => {
   const zones = allZones();
@@ -27,6 +27,6 @@ test('a city finds its zone under its current name, whichever name the browser l
 });
 
 test('a name goes into an email exactly as it is written', () => {
-  const { text } = addressed(template('decline', 'Porter', 'Harbour'), "Ke$&ha O'Neil");
+  const { text } = fill({ subject: '', text: 'Hello {name},\n' }, { name: "Ke$&ha O'Neil" });
   assert.ok(text.startsWith("Hello Ke$&ha O'Neil,\n"), text);
 });

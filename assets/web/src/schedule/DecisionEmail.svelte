@@ -2,33 +2,40 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import { saying } from '../api/client.ts';
+  import { mailApi, type Template } from '../api/mail.ts';
   import Notice from '../parts/Notice.svelte';
   import { t } from '../strings.ts';
+  import Button from '../ui/Button.svelte';
   import { batches, type Recipients, scheduleApi } from './api.ts';
   import DecisionEmailForm from './DecisionEmailForm.svelte';
   import { scheduleText } from './strings.ts';
-  import { byOutcome } from './templates.ts';
+  import { byOutcome, type Group } from './templates.ts';
 
   interface Props {
     position: string;
     people: string[];
+    // Starts with an empty message, whatever was decided.
+    blank?: boolean;
     onclose: () => void;
   }
-  let { position, people, onclose }: Props = $props();
+  let { position, people, blank = false, onclose }: Props = $props();
   const s = scheduleText.email;
 
   let recipients = $state.raw<Recipients | null>(null);
+  let templates = $state.raw<Template[]>([]);
   let error = $state('');
   let step = $state(0);
   let queued = $state(0);
   let status = $state<HTMLElement>();
 
-  let groups = $derived(byOutcome(recipients?.items ?? []));
+  let items = $derived(recipients?.items ?? []);
+  let groups: Group[] = $derived(blank ? [{ outcome: 'blank', people: items }] : byOutcome(items));
   let group = $derived(groups[step]);
 
   async function load(): Promise<void> {
     error = '';
     try {
+      templates = (await mailApi.templates()).items;
       let all: Recipients | null = null;
       for (const batch of batches(people)) {
         const page = await scheduleApi.recipients(position, batch);
@@ -53,7 +60,7 @@
 
 {#if error}
   <Notice kind="bad" text={error}>
-    <button class="button" type="button" onclick={load}>{t.retry}</button>
+    <Button onclick={load}>{t.retry}</Button>
   </Notice>
 {:else if !recipients}
   <p class="soft" role="status">{t.loading}</p>
@@ -69,6 +76,7 @@
       <DecisionEmailForm
         {position}
         {recipients}
+        {templates}
         {group}
         isLast={step + 1 === groups.length}
         onqueued={(count) => (queued += count)}
@@ -77,7 +85,7 @@
     {/key}
   {:else}
     <div class="row end">
-      <button class="button primary" type="button" onclick={onclose}>{s.done}</button>
+      <Button variant="primary" onclick={onclose}>{s.done}</Button>
     </div>
   {/if}
 {/if}

@@ -2,53 +2,67 @@
      text to copy. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { Outcome } from '../api/hiring.ts';
+  import type { EmailText, Template } from '../api/mail.ts';
   import { dateTime } from '../formats.ts';
+  import { fill } from '../mail/placeholders.ts';
   import { Copying } from '../parts/copying.svelte.ts';
   import Field from '../parts/Field.svelte';
   import { Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
+  import { session } from '../session.svelte.ts';
   import { t } from '../strings.ts';
+  import { blankEmail } from '../strings/mail.ts';
+  import Button from '../ui/Button.svelte';
+  import Select from '../ui/Select.svelte';
   import { batches, type Recipient, type Recipients, scheduleApi } from './api.ts';
   import { scheduleText } from './strings.ts';
-  import { addressed, isInformed, mailTo, OUTCOMES, template } from './templates.ts';
+  import { type Group, isInformed, mailTo, OUTCOMES, TEMPLATE_OF } from './templates.ts';
 
   interface Props {
     position: string;
     recipients: Recipients;
-    group: { outcome: Outcome; people: Recipient[] };
+    templates: Template[];
+    group: Group;
     isLast: boolean;
     onqueued: (count: number) => void;
     onnext: () => void;
   }
-  let { position, recipients, group, isLast, onqueued, onnext }: Props = $props();
+  let { position, recipients, templates, group, isLast, onqueued, onnext }: Props = $props();
   const s = scheduleText.email;
   // The server's limits in bytes, less room for a name.
-  const SUBJECT_MAX = 300;
+  const SUBJECT_MAX = 400;
   const TEXT_MAX = 9000;
   const form = new Form();
   const copying = new Copying();
   const { sends_mail: sendsMail, title, organisation } = untrack(() => recipients);
   const { people, outcome: decided } = untrack(() => group);
   const only = people.length === 1 ? people[0] : undefined;
+  const options: { value: Group['outcome']; label: string }[] = [
+    { value: 'blank', label: blankEmail.label },
+    ...OUTCOMES.map((value) => ({ value, label: s.templates[value] })),
+  ];
+  // What was typed under each template, so that looking at another loses nothing.
+  const typed: Partial<Record<Group['outcome'], EmailText>> = {};
 
   let outcome = $state(decided);
   let draft = $state(textFor(decided));
   let chosen = $state(
-    people.filter((one) => one.email && !isInformed(one)).map((one) => one.person_id),
+    people.filter((one) => one.email && (decided === 'blank' || !isInformed(one))).map((one) => one.person_id),
   );
   let progress = $state({ done: 0, all: 0 });
 
   let mismatched = $derived(people.filter((one) => one.outcome && one.outcome !== outcome));
 
-  function textFor(wanted: Outcome): ReturnType<typeof template> {
-    const text = template(wanted, title, organisation);
-    return only ? addressed(text, only.display_name) : text;
+  function textFor(wanted: Group['outcome']): EmailText {
+    const template = templates.find(({ name }) => wanted !== 'blank' && name === TEMPLATE_OF[wanted]);
+    const values = { position: title, organisation, sender: session.me?.display_name ?? '' };
+    return fill(template?.current ?? blankEmail, only ? { ...values, name: only.display_name } : values);
   }
-  function useTemplate(wanted: Outcome): void {
+  function useTemplate(wanted: Group['outcome']): void {
+    typed[outcome] = draft;
     outcome = wanted;
-    draft = textFor(wanted);
+    draft = typed[wanted] ?? textFor(wanted);
   }
   function check(text: string, bytesMax: number): string | undefined {
     return needed(text) ?? (new Blob([text]).size > bytesMax ? s.tooLong : undefined);
@@ -59,14 +73,14 @@
     const checks = {
       people: chosen.length > 0 ? undefined : s.needRecipient,
       subject: check(draft.subject, SUBJECT_MAX),
-      text: check(draft.text, TEXT_MAX),
+      text: draft.text === textFor('blank').text ? blankEmail.unwritten : check(draft.text, TEXT_MAX),
     };
     void form.submit(event, checks, send);
   }
   async function send(): Promise<void> {
     const emails = people
       .filter((one) => chosen.includes(one.person_id))
-      .map((one) => ({ person_id: one.person_id, ...addressed(draft, one.display_name) }));
+      .map((one) => ({ person_id: one.person_id, ...fill(draft, { name: one.display_name }) }));
     progress = { done: 0, all: emails.length };
     for (const batch of batches(emails)) {
       await scheduleApi.send(position, batch);
@@ -115,14 +129,8 @@
   {:else}
     <Notice text={s.noMail} />
   {/if}
-  <Field name="template" label={s.template}>
-    {#snippet children(wiring)}
-      <select {...wiring} class="input" bind:value={() => outcome, useTemplate}>
-        {#each OUTCOMES as one (one)}<option value={one}>{s.templates[one]}</option>{/each}
-      </select>
-    {/snippet}
-  </Field>
-  {#if mismatched.length > 0}
+  <Select name="template" label={s.template} {options} bind:value={() => outcome, useTemplate} />
+  {#if outcome !== 'blank' && mismatched.length > 0}
     <Notice kind="warn" text={s.mismatch(mismatched.map((one) => one.display_name))} />
   {/if}
   <Field name="subject" label={s.subject} error={form.errors['subject']}>
@@ -139,44 +147,38 @@
   </Field>
   <Field name="text" label={s.text} about={only ? '' : s.placeholder} error={form.errors['text']}>
     {#snippet children(wiring)}
-      <textarea {...wiring} class="input" rows="9" bind:this={copying.field} bind:value={draft.text}
+      <textarea {...wiring} class="input" rows="11" bind:this={copying.field} bind:value={draft.text}
       ></textarea>
     {/snippet}
   </Field>
   {#if sendsMail}
     <p class="small soft">{s.replies}</p>
     <div class="row end">
-      <button class="button" type="button" onclick={onnext}>{isLast ? t.cancel : s.skip}</button>
-      <button class="button primary" type="submit" aria-disabled={form.busy}
-        >{form.busy ? s.sending(progress.done, progress.all) : s.send(chosen.length)}</button
-      >
+      <Button onclick={onnext}>{isLast ? t.cancel : s.skip}</Button>
+      <Button submit variant="primary" busy={form.busy}>
+        {form.busy ? s.sending(progress.done, progress.all) : s.send(chosen.length)}
+      </Button>
     </div>
   {:else}
     <ul class="people stack tight">
       {#each people as one (one.person_id)}
-        {@const email = addressed(draft, one.display_name)}
+        {@const email = fill(draft, { name: one.display_name })}
         <li class="row">
           <span class="name">{s.recipient(one.display_name, one.email)}</span>
-          <button
-            class="button"
-            class:primary={only}
-            type="button"
+          <Button
+            variant={only ? 'primary' : 'plain'}
             aria-label={s.copyTo(one.display_name)}
-            onclick={() => copying.copy(email.text)}>{s.copy}</button
+            onclick={() => copying.copy(email.text)}>{s.copy}</Button
           >
           {#if one.email}
-            <a
-              class="button"
-              href={mailTo(one.email, email)}
-              aria-label={s.writeTo(one.display_name)}>{s.write}</a
-            >
+            <Button href={mailTo(one.email, email)} aria-label={s.writeTo(one.display_name)}>{s.write}</Button>
           {/if}
         </li>
       {/each}
     </ul>
     <div class="row end">
       {#if copying.said}<span class="small soft">{copying.said}</span>{/if}
-      <button class="button" type="button" onclick={onnext}>{isLast ? s.done : s.next}</button>
+      <Button onclick={onnext}>{isLast ? s.done : s.next}</Button>
     </div>
   {/if}
 </form>

@@ -2,24 +2,30 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { servicesApi, type Delivery } from '../api/services.ts';
-  import { asSentence } from '../errors.ts';
   import { dateTime } from '../formats.ts';
   import { Act } from '../operation/act.svelte.ts';
-  import Fault from '../operation/Fault.svelte';
   import { Watch } from '../operation/watch.svelte.ts';
   import { announce } from '../parts/announce.svelte.ts';
+  import Notice from '../parts/Notice.svelte';
+  import { queryParam, setQueryParam } from '../router.svelte.ts';
+  import { emailName } from '../strings/mail.ts';
   import { services } from '../strings/services.ts';
   import { plain, t } from '../strings.ts';
+  import Badge, { type Tone } from '../ui/Badge.svelte';
+  import Button from '../ui/Button.svelte';
+  import Checkbox from '../ui/Checkbox.svelte';
+  import Section from '../ui/Section.svelte';
+  import { sentence } from './message.ts';
 
   const REFRESH_MS = 3_000;
   const s = services.deliveries;
   const act = new Act();
-  let unsent = $state(false);
+  let unsent = $state(queryParam('failed') !== null);
   // The cursor of each page after the first, up to the one that is shown.
   let cursors = $state.raw<string[]>([]);
   // The number of attempts that a delivery had when it was retried here.
   let retriedAt = $state<Record<string, number>>({});
-  let heading = $state<HTMLElement>();
+  let list = $state<HTMLElement>();
   const watch = new Watch(() => servicesApi.deliveries(unsent, cursors.at(-1)), REFRESH_MS);
   onMount(() => watch.begin());
 
@@ -31,9 +37,15 @@
     void watch.read();
   }
 
+  function filter(onlyFailed: boolean): void {
+    unsent = onlyFailed;
+    setQueryParam('failed', onlyFailed ? '1' : null);
+    show([]);
+  }
+
   function turnTo(wanted: string[]): void {
     show(wanted);
-    heading?.focus();
+    list?.focus();
   }
 
   function retry(all: Delivery[]): void {
@@ -43,103 +55,91 @@
         retriedAt[one.id] = one.attempts;
       }
       // The button that had the focus is gone.
-      heading?.focus({ preventScroll: true });
+      list?.focus({ preventScroll: true });
       announce(s.retried(all.length));
     });
   }
 
   function label({ event, webhook, person_name }: Delivery): string {
-    const recipient = webhook === null ? (person_name ?? s.erased) : s.webhook(webhook);
-    return `${s.events[event] ?? plain(event)} ${s.to(recipient)}`;
+    if (webhook === null) return `${emailName(event)} ${s.to(person_name ?? s.erased)}`;
+    return `${s.events[event] ?? plain(event)} ${s.to(s.webhook(webhook))}`;
   }
 
-  function status(one: Delivery): [text: string, tone: string] {
-    if (isRetrying(one)) return [s.retrying, ''];
+  function status(one: Delivery): [text: string, tone: Tone] {
+    if (isRetrying(one)) return [s.retrying, 'neutral'];
     if (one.state === 'sent') return [s.sent, 'good'];
-    if (one.state === 'waiting') return [s.queued, one.error ? 'warn' : ''];
-    return one.can_retry ? [s.failed, 'bad'] : [s.skipped, ''];
+    if (one.state === 'waiting') return [s.queued, one.error ? 'warn' : 'neutral'];
+    return one.can_retry ? [s.failed, 'bad'] : [s.skipped, 'neutral'];
   }
 </script>
 
-<section class="card stack" aria-labelledby="deliveries">
-  <h2 id="deliveries" tabindex="-1" bind:this={heading}>{s.title}</h2>
-  <p class="soft">{s.about}</p>
-  <div class="row apart">
-    <label class="choice">
-      <input type="checkbox" bind:checked={unsent} onchange={() => show([])} />
-      {s.unsentOnly}
-    </label>
+<Section title={s.title} wide>
+  {#snippet actions()}
+    <Checkbox label={s.unsentOnly} bind:checked={() => unsent, filter} />
     {#if retryable.length > 1}
-      <button class="button primary" type="button" aria-disabled={act.busy} onclick={() => retry(retryable)}>
-        {s.retryAll(retryable.length)}
-      </button>
+      <Button busy={act.busy} onclick={() => retry(retryable)}>{s.retryAll(retryable.length)}</Button>
     {/if}
-  </div>
-  <Fault trouble={act.trouble ?? watch.trouble} />
+  {/snippet}
+  {@const error = act.trouble ?? watch.trouble}
+  {#if error}<Notice kind="bad" text={error.text} requestId={error.requestId} />{/if}
   {#if watch.found}
     {@const { items, next } = watch.found}
     {#if items.length === 0}<p class="soft">{unsent ? s.noneUnsent : s.empty}</p>{/if}
-    <ol>
+    <ol tabindex="-1" aria-label={s.title} bind:this={list}>
       {#each items as one (one.id)}
         {@const [text, tone] = status(one)}
         <li>
-          <span class="status"><span class="badge {tone}">{text}</span></span>
-          <div class="words">
-            <p>{label(one)}</p>
-            <p class="small soft">
-              {dateTime(one.at)}{one.interview_title ? ` · ${one.interview_title}` : ''}
+          <span class="status"><Badge {tone}>{text}</Badge></span>
+          <div class="text">
+            <p>
+              {label(one)}
+              {#if one.interview_title}<span class="soft">· {one.interview_title}</span>{/if}
             </p>
-            {#if one.error}<p class="small">{asSentence(one.error)}</p>{/if}
-            {#if one.can_retry}
-              <p class="small soft">
-                {one.fix ?? ''}
-                {s.attempts(one.attempts)}
-                {one.again_at && !isRetrying(one) ? s.next(dateTime(one.again_at)) : ''}
-              </p>
+            {#if one.error}<p class="small soft">{sentence(one.error)}</p>{/if}
+            {#if one.again_at && retryable.includes(one)}
+              <p class="small soft">{s.attempts(one.attempts)} {s.next(dateTime(one.again_at))}</p>
+            {:else if one.fix}
+              <p class="small soft">{one.fix}</p>
             {/if}
           </div>
           {#if retryable.includes(one)}
-            <button
-              class="button"
-              type="button"
-              aria-label={s.retryOf(label(one))}
-              aria-disabled={act.busy}
-              onclick={() => retry([one])}>{s.retry}</button
-            >
+            <Button aria-label={s.retryOf(label(one))} busy={act.busy} onclick={() => retry([one])}>{s.retry}</Button>
           {/if}
+          <time class="small soft" datetime={one.at}>{dateTime(one.at)}</time>
         </li>
       {/each}
     </ol>
     {#if next || cursors.length > 0}
       <div class="row">
-        {#if cursors.length > 0}
-          <button class="button" type="button" onclick={() => turnTo(cursors.slice(0, -1))}>{s.newer}</button>
-        {/if}
-        {#if next}
-          <button class="button" type="button" onclick={() => turnTo([...cursors, next])}>{s.older}</button>
-        {/if}
+        {#if cursors.length > 0}<Button onclick={() => turnTo(cursors.slice(0, -1))}>{s.newer}</Button>{/if}
+        {#if next}<Button onclick={() => turnTo([...cursors, next])}>{s.older}</Button>{/if}
       </div>
     {/if}
-  {:else if !watch.trouble}
+  {:else if !error}
     <p class="soft" role="status">{t.loading}</p>
   {/if}
-</section>
+</Section>
 
 <style>
+  ol:focus {
+    outline: none;
+  }
   li {
     display: flex;
     flex-wrap: wrap;
-    align-items: flex-start;
-    gap: var(--s2) var(--s4);
-    padding-block: var(--s3);
+    align-items: baseline;
+    justify-content: flex-end;
+    gap: var(--s1) var(--s3);
+    padding-block: var(--s2);
+  }
+  li + li {
     border-block-start: 1px solid var(--line);
   }
   .status {
-    flex: 0 0 5.5rem;
+    flex: 0 0 4.5rem;
   }
-  .words {
-    flex: 1 1 16rem;
-    min-width: 0;
+  .text {
+    flex: 1 1 13rem;
     overflow-wrap: anywhere;
   }
 </style>

@@ -1,0 +1,26 @@
+// The names of the kinds of email, by the event of their delivery, and the email without a template.
+const NAMES: Readonly<Record<string, string>> = {
+  appointment: 'Invitation',
+  moved: 'Updated invitation',
+  cancelled: 'Cancellation',
+  'interview.reminder': 'Interview reminder',
+  'scorecard.reminder': 'Scorecard reminder',
+  'decision.email': 'Message',
+  'booking.link': 'Booking link',
+  'application.receipt': 'Application receipt',
+  'task.alert': 'Urgent task',
+  'account.invitation': 'Account invitation',
+  'password.reset': 'Password reset',
+  'password.forgot': 'Password reset',
+};
+
+export function emailName(event: string): string {
+  return NAMES[event] ?? 'Email';
+}
+
+export const blankEmail = {
+  label: 'No template',
+  subject: '{position} at {organisation}',
+  text: 'Hello {name},\n\n\n\nKind regards,\n{sender}\n{organisation}',
+  unwritten: 'Write your message.',
+};

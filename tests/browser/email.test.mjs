@@ -1,0 +1,108 @@
+// Setting up email in the browser with a real mail server, editing a template, and what arrives.
+import assert from 'node:assert/strict';
+import { after, before } from 'node:test';
+import { Browser, screenshot } from './browser.mjs';
+import { button, link, PASSWORD, PHONE, story } from './hiring.mjs';
+import { MailServer } from './mail-server.mjs';
+import { Server } from './server.mjs';
+
+const ADMIN = 'maya@example.org';
+const server = new Server({});
+const mail = new MailServer();
+const pages = {};
+const step = story(pages);
+let browser;
+let accessToken;
+
+async function call(method, path, body) {
+  const headers = { 'Content-Type': 'application/json' };
+  if (accessToken) headers.Authorization = `Bearer ${accessToken}`;
+  const response = await fetch(`${server.url}/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
+  assert.ok(response.ok, `${path}: ${await response.clone().text()}`);
+  return response.json();
+}
+
+before(async () => {
+  await Promise.all([server.start(), mail.start()]);
+  browser = await Browser.open(server.url);
+  const token = server.setupLink().split('#').at(-1);
+  const setup = { token, organisation: 'Lighthouse', display_name: 'Maya Chen', email: ADMIN, password: PASSWORD };
+  accessToken = (await call('POST', '/setup', setup)).access_token;
+});
+
+after(async () => {
+  mail.stop();
+  await browser?.close();
+  await server.remove();
+});
+
+step('a failed test says what to change, and a passed one turns email on', async () => {
+  const page = (pages.admin = await browser.person());
+  await page.goto(`${server.url}/signin?next=/services`);
+  await page.getByLabel(/^E-?mail/).fill(ADMIN);
+  await page.getByLabel('Password', { exact: true }).fill(PASSWORD);
+  await button(page, 'Sign in').click();
+  await button(page, 'Set up email').click();
+  await page.getByLabel('SMTP server').fill('127.0.0.1');
+  await page.getByLabel('Port', { exact: true }).fill(mail.port);
+  await page.getByLabel('Sender address').fill('jobs@example.org');
+  await button(page, 'Test and save').click();
+  await page.getByText('Check the encryption and the port.').waitFor();
+  await browser.look(page, 'email-setup');
+  await page.getByLabel('Encryption').selectOption('none');
+  await button(page, 'Test and save').click();
+  await mail.read(ADMIN, /^Test email/);
+  await button(page, 'Send me a test email').waitFor();
+});
+
+step('an edited template survives a reload, a lost network and a colleague, and can be reset', async () => {
+  const page = pages.admin;
+  await link(page, 'Email templates').click();
+  const preview = page.getByRole('figure');
+  await page.getByLabel('Message').fill('Dear {name},\n\nCome and meet us at ');
+  await button(page, 'Organisation').click();
+  await page.reload();
+  await preview.getByText('meet us at Lighthouse').waitFor();
+  await browser.look(page, 'email-templates');
+
+  await page.context().setOffline(true);
+  await button(page, 'Save').click();
+  await page.locator('form').getByRole('alert').waitFor();
+  await page.context().setOffline(false);
+  await call('PUT', '/email-templates/invitation', { subject: 'Newer', text: 'From a colleague' });
+  await button(page, 'Save').click();
+  await page.getByText('From a colleague').waitFor();
+  await button(page, 'Save').click();
+  await button(page, 'Reset to default').click();
+  await preview.getByText('has invited you').waitFor();
+  await button(page, 'Undo').click();
+  await preview.getByText('meet us at Lighthouse').waitFor();
+});
+
+step('the emails fit a phone, and a new interviewer gets from theirs into the room', async () => {
+  const noa = await call('POST', '/people', { email: 'noa@example.org', display_name: 'Noa Levi', role: 'interviewer' });
+  const rounds = [{ id: 'first', title: 'Phone screen', minutes: 30, interviewers: [noa.id] }];
+  const path = `/positions/${(await call('POST', '/positions', { title: 'Night porter', rounds })).id}`;
+  await call('POST', `${path}/candidates`, { candidates: [{ email: 'zoe@example.org', name: 'Zoë <b>Åberg' }] });
+  const candidate = (await call('GET', `${path}/pipeline`)).items[0].person_id;
+  const place = `https://meet.example.org/${'x'.repeat(70)}`;
+  const time = { starts_at: '2035-06-15T10:00:00Z', minutes: 30, time_zone: 'Europe/Berlin', place };
+  const { interview_id: room } = await call('POST', `${path}/interviews`, { candidate, round: 'first', ...time });
+
+  const page = (pages.reader = await browser.person());
+  await page.setViewportSize(PHONE);
+  await page.setContent((await mail.read('zoe@example.org', /Night porter \(Phone screen\)$/)).html);
+  await page.getByText('Dear Zoë <b>Åberg,').waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
+  await screenshot(page, 'email-invitation', true);
+  await browser.accessible(page, 'invitation');
+
+  await page.setContent((await mail.read(noa.email, /^Interview with Zoë/)).html);
+  const url = await link(page, 'Open the interview').getAttribute('href');
+  await page.goto(url);
+  await page.locator('input[type="password"]').fill(PASSWORD);
+  await page.keyboard.press('Enter');
+  await page.waitForURL(`**/rooms/${room}`);
+  await page.goto(url);
+  await page.waitForURL(`**/rooms/${room}`);
+});
