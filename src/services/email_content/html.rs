@@ -8,6 +8,8 @@ const FONT: &str = "font-family:-apple-system,'Segoe UI',Roboto,Helvetica,Arial,
 const TABLE: &str = "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\"";
 const ACCENT: &str = "#12694d";
 const SMALL: &str = "font-size:14px;color:#59635e";
+/// Two lines on a phone.
+const SHOWN_URL_BYTES_MAX: usize = 60;
 
 impl EmailContent {
     /// The HTML document, under the organisation's name.
@@ -79,12 +81,20 @@ fn with_links(text: &str) -> String {
     let word = |word: &str| {
         let (url, rest) = word.split_at(word.trim_end_matches(is_trailing).len());
         if url.starts_with("https://") || url.starts_with("http://") {
-            anchor(url, url) + rest
+            anchor(&shorten(url), url) + rest
         } else {
             escape(word)
         }
     };
     text.split_inclusive(char::is_whitespace).map(word).collect()
+}
+
+/// A long URL without its path. Meeting links have hundreds of characters.
+fn shorten(url: &str) -> String {
+    match url.match_indices('/').nth(2).filter(|_| url.len() > SHOWN_URL_BYTES_MAX) {
+        Some((path, _)) => format!("{}/…", &url[..path]),
+        None => url.to_owned(),
+    }
 }
 
 fn escape(text: &str) -> String {

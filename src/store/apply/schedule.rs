@@ -45,5 +45,8 @@ pub(super) fn rewind(db: &Connection, to: Time) -> ApplyResult<()> {
         db.execute("UPDATE invitation SET changed_at = ?1 WHERE changed_at > ?1", [to.0])?;
         db.execute("UPDATE decision_email SET at = ?1 WHERE at > ?1", [to.0])?;
     }
+    if crate::query::mail::known(db)? {
+        db.execute("UPDATE email_log SET at = ?1 WHERE at > ?1", [to.0])?;
+    }
     Ok(())
 }
