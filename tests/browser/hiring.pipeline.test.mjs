@@ -174,8 +174,10 @@ step('a no-show is recorded, and scheduled again together with another candidate
   await page.getByLabel('Select Priya Raman').check();
   await steps.bulkAction(page, 'Schedule interview');
   const day = new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10);
-  await dialog().getByLabel('Date for Jonas Weber').fill(day);
-  await dialog().getByLabel('Time for Jonas Weber').fill('09:00');
+  for (const [name, time] of [['Jonas Weber', '09:00'], ['Priya Raman', '11:00']]) {
+    await dialog().getByLabel(`Date for ${name}`).fill(day);
+    await dialog().getByLabel(`Time for ${name}`).fill(time);
+  }
   await button(dialog(), 'Schedule 2 interviews').click();
   await button(dialog(), 'Done').click();
   await row('Jonas Weber', 'scheduled').getByText('Technical', { exact: true }).waitFor();

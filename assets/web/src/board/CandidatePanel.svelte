@@ -44,10 +44,8 @@
 <section class="stack" id="candidate-panel" aria-labelledby="candidate-name" tabindex="-1" data-profile>
   <header>
     <Avatar {name} />
-    <div class="who">
-      <h2 id="candidate-name"><a href={candidateUrl(profile.id, position.id)}><bdi>{name}</bdi></a></h2>
-      <p class="small soft">{[row?.email, row?.source].filter(Boolean).join(' · ')}</p>
-    </div>
+    <h2 id="candidate-name"><a href={candidateUrl(profile.id, position.id)}><bdi>{name}</bdi></a></h2>
+    <p class="small soft">{[row?.email, row?.source].filter(Boolean).join(' · ')}</p>
     <div class="controls no-print">
       {@render control(ChevronUp, s.previous, 'K', panel.has(-1), () => panel.move(-1))}
       {@render control(ChevronDown, s.next, 'J', panel.has(1), () => panel.move(1))}
@@ -75,14 +73,13 @@
   }
   header {
     --avatar: 2.5rem;
-    display: flex;
-    align-items: flex-start;
-    gap: var(--s3);
-  }
-  .who {
-    flex: 1;
-    min-width: 0;
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    column-gap: var(--s3);
     overflow-wrap: anywhere;
+  }
+  header > :global(:first-child) {
+    grid-row: 1 / 3;
   }
   h2 a {
     color: inherit;
@@ -91,12 +88,17 @@
     text-decoration: none;
   }
   p {
+    grid-area: 2 / 2 / 3 / 4;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
   .controls {
+    position: relative;
     display: flex;
+    grid-area: 1 / 3;
+    align-self: start;
+    margin-block: calc((1.25rem - var(--target)) / 2);
     margin-inline: calc(-1 * var(--s2));
   }
   @media screen and (min-width: 70rem) {

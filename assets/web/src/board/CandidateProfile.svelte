@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Candidate } from '../api/candidates.ts';
   import Comments from '../candidates/Comments.svelte';
+  import CvDocument from '../candidates/CvDocument.svelte';
   import CvTab from '../candidates/CvTab.svelte';
   import Details from '../candidates/Details.svelte';
   import Interview from '../candidates/Interview.svelte';
@@ -100,6 +101,10 @@
       <h2 class="hidden-text">{s.tabs[shown]}</h2>
       {#if shown === 'profile' && candidate.details}
         <Details {candidate} details={candidate.details} />
+        <!-- Screening needs the answers and the CV together. -->
+        {#if profile.row?.stage === 'new' && candidate.cv?.text}
+          <CvDocument name={candidate.display_name} cv={candidate.cv} pdf={null} />
+        {/if}
       {:else if shown === 'cv'}
         <CvTab {candidate} {onsaved} />
       {:else if shown === 'comments'}
@@ -151,6 +156,7 @@
   }
   .actions > :global(.button) {
     min-width: min-content;
+    padding-inline: var(--s2);
   }
   .actions > :global(.button:first-child) {
     flex: auto;

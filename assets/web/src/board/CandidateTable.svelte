@@ -2,6 +2,7 @@
 <script lang="ts">
   import ArrowDown from '@lucide/svelte/icons/arrow-down';
   import ArrowUp from '@lucide/svelte/icons/arrow-up';
+  import ChevronsUpDown from '@lucide/svelte/icons/chevrons-up-down';
   import type { Position } from '../api/hiring.ts';
   import { SELECTION_MAX } from '../api/pipeline.ts';
   import { boardText } from '../strings/board.ts';
@@ -39,7 +40,7 @@
   {@const Arrow = list.descending ? ArrowDown : ArrowUp}
   <th scope="col" aria-sort={isSorted ? (list.descending ? 'descending' : 'ascending') : undefined}>
     <button type="button" onclick={() => list.sortBy(column)}>
-      {s.columns[column]}{#if isSorted}<Arrow />{/if}
+      {s.columns[column]}{#if isSorted}<Arrow />{:else}<span><ChevronsUpDown /></span>{/if}
     </button>
   </th>
 {/snippet}
@@ -69,7 +70,8 @@
     <tbody>
       {#each list.rows as row (row.person_id)}
         {@const { person_id: id, display_name: name } = row}
-        {@const startsAt = currentInterview(row)?.starts_at}
+        {@const interview = currentInterview(row)}
+        {@const startsAt = interview?.state === 'cancelled' ? null : interview?.starts_at}
         {@const round = roundTitle(position, row.round)}
         <tr data-candidate={id} data-stage={row.stage} onclick={(event) => open(event, id)}>
           <td class="select">
@@ -104,6 +106,12 @@
 <style>
   .frame {
     container-type: inline-size;
+  }
+  table {
+    font-variant-numeric: normal;
+  }
+  thead span {
+    display: none;
   }
   th,
   td {
@@ -181,8 +189,16 @@
       padding-inline: 0 var(--s2);
       border: 0;
     }
+    /* The headings are no longer above their columns, so they show that they sort. */
+    thead span {
+      display: flex;
+    }
+    thead tr {
+      flex-wrap: wrap;
+    }
     thead th {
       flex: auto;
+      padding: 0;
     }
     tbody tr {
       display: grid;

@@ -13,14 +13,15 @@
   let { column, competency, showsEvidence }: Props = $props();
   const s = positions.compare;
 
+  let rounds = $derived(column.held.filter((held) => cellsOf(held, competency.id).length > 0));
   let ratings = $derived(
-    column.held.flatMap((held) => {
+    rounds.flatMap((held) => {
       // Two kits may describe the levels of one competency differently.
       const anchors = held.kit.kit?.competencies.find(({ id }) => id === competency.id)?.anchors;
       return cellsOf(held, competency.id).map((cell) => ({
         cell,
         anchor: typeof cell.mark === 'number' ? anchors?.[cell.mark - 1] : undefined,
-        by: column.held.length > 1 ? s.by(cell.name, held.round) : cell.name,
+        by: rounds.length > 1 ? s.by(cell.name, held.round) : cell.name,
       }));
     }),
   );
@@ -30,7 +31,7 @@
   {#each ratings as { cell, anchor, by }, n (n)}
     <li>
       <div class="row apart"><span>{by}</span><span><RatingMark {cell} /></span></div>
-      {#if anchor}<p class="small soft">{anchor}</p>{/if}
+      {#if anchor && anchor !== ratings[n + 1]?.anchor}<p class="small soft">{anchor}</p>{/if}
       {#if cell.evidence}
         <blockquote class="small" class:only-print={!showsEvidence} dir="auto">{cell.evidence}</blockquote>
       {/if}

@@ -8,9 +8,8 @@
   import { saying } from '../api/client.ts';
   import type { Position } from '../api/hiring.ts';
   import { pipeline } from '../api/pipeline.ts';
-  import ApplicationPageSettings from '../apply/ApplicationPageSettings.svelte';
-  import ImportCvs from '../apply/ImportCvs.svelte';
   import { date } from '../formats.ts';
+  import Lazy from '../parts/Lazy.svelte';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
@@ -24,7 +23,6 @@
   import Confirm from '../ui/Confirm.svelte';
   import { toast } from '../ui/toast.svelte.ts';
   import { divided } from './actions.ts';
-  import AddCandidatesDialog from './AddCandidatesDialog.svelte';
   import FileDrop from './FileDrop.svelte';
   import type { CandidateList } from './list.svelte.ts';
 
@@ -111,11 +109,23 @@
 {#if isOpen}<FileDrop onfiles={take} onproblem={(text) => (problem = text)} />{/if}
 
 {#if dialog === 'add'}
-  <AddCandidatesDialog position={position.id} file={files[0]} oncvs={() => take([])} {ondone} {onclose} />
+  <Lazy quiet load={() => import('./AddCandidatesDialog.svelte')}>
+    {#snippet children(AddCandidatesDialog)}
+      <AddCandidatesDialog position={position.id} file={files[0]} oncvs={() => take([])} {ondone} {onclose} />
+    {/snippet}
+  </Lazy>
 {:else if dialog === 'cvs'}
-  <ImportCvs positionId={position.id} {files} {ondone} {onclose} />
+  <Lazy quiet load={() => import('../apply/ImportCvs.svelte')}>
+    {#snippet children(ImportCvs)}
+      <ImportCvs positionId={position.id} {files} {ondone} {onclose} />
+    {/snippet}
+  </Lazy>
 {:else if dialog === 'page'}
-  <ApplicationPageSettings positionId={position.id} {ondone} {onclose} />
+  <Lazy quiet load={() => import('../apply/ApplicationPageSettings.svelte')}>
+    {#snippet children(ApplicationPageSettings)}
+      <ApplicationPageSettings positionId={position.id} {ondone} {onclose} />
+    {/snippet}
+  </Lazy>
 {:else if dialog === 'scorecards'}
   <Modal open title={positions.waiting.title} {onclose}><MissingCards {position} /></Modal>
 {:else if dialog === 'close'}

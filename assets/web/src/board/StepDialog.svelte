@@ -2,12 +2,9 @@
 <script lang="ts">
   import { hiring, type Position } from '../api/hiring.ts';
   import type { PipelineRow } from '../api/pipeline.ts';
-  import SendBookingLinks from '../booking/SendBookingLinks.svelte';
+  import Lazy from '../parts/Lazy.svelte';
   import Modal from '../parts/Modal.svelte';
   import Notice from '../parts/Notice.svelte';
-  import AppointmentDialog from '../positions/forms/AppointmentDialog.svelte';
-  import ScheduleDialog from '../positions/forms/ScheduleDialog.svelte';
-  import DecisionEmail from '../schedule/DecisionEmail.svelte';
   import MarkHeld from '../schedule/MarkHeld.svelte';
   import { boardText } from '../strings/board.ts';
   import { positions } from '../strings/positions.ts';
@@ -46,45 +43,75 @@
   }
 </script>
 
-{#if dialog.kind === 'book'}
-  {@const candidates = dialog.rows.map((row) => ({
-    id: row.person_id,
-    name: row.display_name,
-    round: row.round,
-  }))}
-  <SendBookingLinks positionId={position.id} {candidates} {ondone} {onclose} />
-{:else if dialog.kind === 'schedule' || dialog.kind === 'log'}
-  <ScheduleDialog {position} candidates={dialog.rows} past={dialog.kind === 'log'} {ondone} {onclose} />
-{:else if dialog.kind === 'appointment'}
-  <AppointmentDialog interviewId={dialog.interview} name={dialog.name} {ondone} {onclose} />
-{:else if dialog.kind === 'held'}
-  <MarkHeld interview={dialog.interview} onheld={ondone} {onclose} />
-{:else if dialog.kind === 'status'}
-  <StatusDialog {workflow} rows={dialog.rows} status={dialog.status} {onclose} />
-{:else if dialog.kind === 'email' || dialog.kind === 'write'}
-  {@const blank = dialog.kind === 'write'}
-  <Modal open title={boardText.actions.names[dialog.kind]} onclose={closeEmail}>
-    <DecisionEmail position={position.id} people={idsOf(dialog.rows)} {blank} onclose={closeEmail} />
-  </Modal>
-{:else if dialog.kind === 'remove'}
-  {@const { row } = dialog}
-  <Confirm
-    title={positions.people.removeTitle(row.display_name, position.title)}
-    text={positions.people.removeAbout(row.display_name)}
-    action={positions.people.removeNamed(row.display_name)}
-    danger
-    run={() => remove(row)}
-    {onclose}
-  />
-{:else if dialog.kind === 'uncancelled'}
-  <Modal open title={s.notCancelledTitle} {onclose}>
-    {#each dialog.waiting as { person_id, interview_id, waits_for } (interview_id)}
-      {@const name = dialog.rows.find((row) => row.person_id === person_id)?.display_name ?? ''}
-      <Notice kind="warn" text={s.notCancelled(name, waits_for)}>
-        <Button onclick={() => openAppointment(interview_id, name)}>{s.openAppointment}</Button>
-      </Notice>
-    {/each}
-  </Modal>
-{:else if dialog.kind === 'failed'}
-  <Modal open title={s.failed} {onclose}><Notice kind="bad" text={dialog.problem} /></Modal>
-{/if}
+<div>
+  {#if dialog.kind === 'book'}
+    {@const candidates = dialog.rows.map((row) => ({
+      id: row.person_id,
+      name: row.display_name,
+      round: row.round,
+    }))}
+    <Lazy quiet load={() => import('../booking/SendBookingLinks.svelte')}>
+      {#snippet children(SendBookingLinks)}
+        <SendBookingLinks positionId={position.id} {candidates} {ondone} {onclose} />
+      {/snippet}
+    </Lazy>
+  {:else if dialog.kind === 'schedule' || dialog.kind === 'log'}
+    <Lazy quiet load={() => import('../positions/forms/ScheduleDialog.svelte')}>
+      {#snippet children(ScheduleDialog)}
+        <ScheduleDialog {position} candidates={dialog.rows} past={dialog.kind === 'log'} {ondone} {onclose} />
+      {/snippet}
+    </Lazy>
+  {:else if dialog.kind === 'appointment'}
+    <Lazy quiet load={() => import('../positions/forms/AppointmentDialog.svelte')}>
+      {#snippet children(AppointmentDialog)}
+        <AppointmentDialog interviewId={dialog.interview} name={dialog.name} {ondone} {onclose} />
+      {/snippet}
+    </Lazy>
+  {:else if dialog.kind === 'held'}
+    <MarkHeld interview={dialog.interview} onheld={ondone} {onclose} />
+  {:else if dialog.kind === 'status'}
+    <StatusDialog {workflow} rows={dialog.rows} status={dialog.status} {onclose} />
+  {:else if dialog.kind === 'email' || dialog.kind === 'write'}
+    {@const blank = dialog.kind === 'write'}
+    <Modal open title={boardText.actions.names[dialog.kind]} onclose={closeEmail}>
+      <Lazy quiet load={() => import('../schedule/DecisionEmail.svelte')}>
+        {#snippet children(DecisionEmail)}
+          <DecisionEmail position={position.id} people={idsOf(dialog.rows)} {blank} onclose={closeEmail} />
+        {/snippet}
+      </Lazy>
+    </Modal>
+  {:else if dialog.kind === 'remove'}
+    {@const { row } = dialog}
+    <Confirm
+      title={positions.people.removeTitle(row.display_name, position.title)}
+      text={positions.people.removeAbout(row.display_name)}
+      action={positions.people.removeNamed(row.display_name)}
+      danger
+      run={() => remove(row)}
+      {onclose}
+    />
+  {:else if dialog.kind === 'uncancelled'}
+    <Modal open title={s.notCancelledTitle} {onclose}>
+      {#each dialog.waiting as { person_id, interview_id, waits_for } (interview_id)}
+        {@const name = dialog.rows.find((row) => row.person_id === person_id)?.display_name ?? ''}
+        <Notice kind="warn" text={s.notCancelled(name, waits_for)}>
+          <Button onclick={() => openAppointment(interview_id, name)}>{s.openAppointment}</Button>
+        </Notice>
+      {/each}
+    </Modal>
+  {:else if dialog.kind === 'failed'}
+    <Modal open title={s.failed} {onclose}><Notice kind="bad" text={dialog.problem} /></Modal>
+  {/if}
+</div>
+
+<style>
+  /* A form that could not be loaded says so where it would have opened. */
+  div > :global([role='alert']) {
+    position: fixed;
+    inset: 30% var(--s4) auto;
+    z-index: 30;
+    max-width: 34rem;
+    margin-inline: auto;
+    box-shadow: var(--shadow-high);
+  }
+</style>

@@ -1,5 +1,6 @@
 // Short dates and durations for dense lists.
 import { clock, date } from '../formats.ts';
+import { boardText } from '../strings/board.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
@@ -31,7 +32,8 @@ export function interviewTime(time: string): string {
 
 // "5 min", "4 hr" or "2 days".
 export function elapsed(time: string, now: number = Date.now()): string {
-  const passed = Math.max(0, now - Date.parse(time));
+  const passed = now - Date.parse(time);
+  if (passed < MINUTE_MS) return boardText.list.justNow;
   const format = (unit: string, length: number): string =>
     Math.floor(passed / length).toLocaleString(undefined, { style: 'unit', unit });
   if (passed >= DAY_MS) return format('day', DAY_MS);

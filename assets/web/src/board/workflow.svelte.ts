@@ -29,6 +29,8 @@ export class Workflow {
   }
 
   open(dialog: Dialog): void {
+    // A second click while the form loads must not open it twice.
+    if (this.dialogs.some(({ kind }) => kind === dialog.kind)) return;
     this.dialogs = [...this.dialogs, dialog];
   }
 

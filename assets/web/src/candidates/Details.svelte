@@ -17,6 +17,10 @@
 
   let shown = $derived(candidate.applications.find((one) => one.position_id === candidate.position_id));
   let others = $derived(candidate.applications.filter((one) => one !== shown));
+  // An application has its own date, with its answers and in the timeline.
+  let hasApplied = $derived(
+    candidate.timeline.some(({ kind, subject }) => kind === 'applied' && subject === shown?.title),
+  );
   let facts = $derived(
     [
       { label: s.email, values: [candidate.email], href: mailto(candidate.email ?? '') },
@@ -24,7 +28,7 @@
       { label: s.location, values: [details.location] },
       { label: s.links, values: details.links },
       { label: s.source, values: [details.source] },
-      { label: positions.added, values: [shown && date(shown.added_at)] },
+      { label: positions.added, values: [shown && !hasApplied ? date(shown.added_at) : null] },
       { label: positions.closedOn, values: [shown?.closed_at && date(shown.closed_at)] },
       ...details.other.map(({ label, value }) => ({ label, values: [value], href: undefined })),
     ].filter(({ values }) => values[0]),

@@ -99,10 +99,10 @@
     margin-inline-start: auto;
   }
   .decision {
-    margin-block-start: var(--s1);
-    margin-inline-start: var(--s3);
-    padding-inline-start: var(--s5);
-    border-inline-start: 2px solid var(--line);
+    margin-block-start: var(--s2);
+    padding: var(--s2) var(--s3);
+    border-radius: var(--round);
+    background: var(--sunken);
   }
   strong {
     font-weight: 560;

@@ -127,6 +127,7 @@
 <style>
   table {
     table-layout: fixed;
+    font-variant-numeric: normal;
   }
   thead td {
     width: 10rem;

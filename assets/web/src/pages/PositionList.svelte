@@ -131,8 +131,18 @@
       flex-wrap: nowrap;
     }
   }
-  /* The menu opens towards the start, and needs room there on a phone. */
+  .stack > :global(.head) {
+    flex-wrap: nowrap;
+    align-items: center;
+    gap: var(--s2);
+  }
   .stack :global(.head > .row) {
-    margin-inline-start: auto;
+    flex: none;
+    gap: var(--s1);
+  }
+  @media (max-width: 40rem) {
+    .stack :global(table tbody tr:first-child) {
+      border: 0;
+    }
   }
 </style>

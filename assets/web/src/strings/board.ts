@@ -90,6 +90,7 @@ export const boardText = {
     round: 'Round',
     beforeInterview: 'Before interview',
     removedRound: 'Removed round',
+    justNow: 'Just now',
     bounced: 'Email not delivered',
     emptyTitle: 'No candidates yet',
     emptyAbout: 'Publish an application page, add people by name, or drop a folder of CVs here.',

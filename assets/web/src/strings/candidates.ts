@@ -19,23 +19,11 @@ export const candidateText = {
 
   details: {
     edit: 'Edit details',
-    name: 'Name',
     email: 'Email',
     phone: 'Phone',
     location: 'Location',
     source: 'Source',
-    sourceAbout: 'For example a referral, an agency or a job board.',
     links: 'Links',
-    linksAbout: 'One per line.',
-    emailAbout: 'If you change it, links that were sent to the old address stop working.',
-    locked:
-      'Only an admin can change the name and email address, because this account is also used ' +
-      'elsewhere.',
-    other: 'Imported fields',
-    otherAbout: 'Clear a field to remove it.',
-    save: 'Save',
-    saving: 'Saving…',
-    saved: 'Details saved.',
   },
 
   positions: {
