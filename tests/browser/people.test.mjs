@@ -46,7 +46,6 @@ step('a new colleague is invited by email', async () => {
   await admin.getByLabel('Email').fill(EMAIL);
   await admin.keyboard.press('Enter');
   await admin.getByRole('heading', { name: 'Invitation emailed' }).waitFor();
-  await see(browser, admin, 'people-emailed');
   await button(admin, 'Done').click();
   await ilse.goto(await emailedLink(/Lighthouse/));
   await ilse.getByLabel('Password', { exact: true }).fill(PASSWORD);

@@ -64,7 +64,7 @@ test('an own token is made, shown once, and taken back', async () => {
   const used = page.getByText(/last used \d+ \w+ \d+/);
   for (let looks = 0; looks < 50 && !(await used.isVisible()); looks += 1) {
     await page.reload();
-    await page.getByText('Nightly report').waitFor();
+    await page.getByText('Nightly report', { exact: true }).waitFor();
   }
   await used.waitFor();
   await browser.look(page, 'tokens-used');

@@ -35,7 +35,7 @@
       {#each FEATURES as { name, href } (name)}
         {@const isOn = watch.found[name]}
         <ListItem title={s[name].name} detail={isOn ? '' : s[name].off} data-feature={name}>
-          {#if !isOn}<a {href} aria-label={s[name].next}>{s.setUp}</a>{/if}
+          {#if !isOn}<a {href}>{s[name].next}</a>{/if}
           <Badge tone={isOn ? 'good' : 'neutral'}>{isOn ? s.on : s.off}</Badge>
         </ListItem>
       {/each}

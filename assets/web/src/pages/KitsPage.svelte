@@ -77,7 +77,7 @@
   />
   <Loaded resource={list}>
     {#snippet children(all)}
-      {@const drafts = (all.drafts ?? []).filter((draft) => matches(draft.title))}
+      {@const drafts = (all.drafts ?? []).filter(({ title }) => matches(`${title ?? ''}`))}
       {@const found = all.items.filter((kit) => matches(`${kit.title} ${kit.role}`))}
       {@const own = found.filter((kit) => !kit.built_in)}
       {#if drafts.length > 0}

@@ -4,7 +4,6 @@ export const features = {
   title: 'Optional features',
   on: 'On',
   off: 'Off',
-  setUp: 'Set up',
   email: {
     name: 'Email',
     inSentence: 'email',
