@@ -172,20 +172,35 @@ pub fn unstarted(
     person: PersonId,
     now: Time,
 ) -> Result<Vec<PendingInterview>, Fault> {
+    first_unstarted(db, person, now, super::ALL)
+}
+
+/// The first `items_max` of [`unstarted`].
+pub(super) fn first_unstarted(
+    db: &Connection,
+    person: PersonId,
+    now: Time,
+    items_max: usize,
+) -> Result<Vec<PendingInterview>, Fault> {
     if super::schema_version::current(db)? < CODE_PAD {
         return Ok(Vec::new());
     }
     let own_cards = OWN_CARDS.replacen("member", open_memberships(db)?, 1);
     let mut statement = db.prepare_cached(&format!(
         "SELECT i.id, a.starts_at + a.minutes * 60000 AS ended_at
-         FROM ({own_cards}) AS w CROSS JOIN interview AS i CROSS JOIN appointment AS a
+         FROM ({own_cards} AND m.ahead_at <= ?2) AS w
+         CROSS JOIN interview AS i CROSS JOIN appointment AS a
          WHERE i.id = w.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
          AND a.interview = i.id AND a.starts_at + max(a.minutes, 60) * 60000 <= ?2"
     ))?;
     let (mut rows, mut found) = (statement.query(params![person.to_string(), now.0])?, Vec::new());
-    while let Some(row) = rows.next()? {
+    while found.len() < items_max
+        && let Some(row) = rows.next()?
+    {
         let (interview, at) = (id(row, "id")?, time(row, "ended_at")?);
-        if !is_moot_for(db, interview, Some(person))? {
+        if !is_moot_for(db, interview, Some(person))?
+            && !position_access::hides_interview(db, interview, person)?
+        {
             found.push(PendingInterview { interview, at, rates: true, moot: false });
         }
     }
@@ -305,7 +320,9 @@ pub fn understaffed(
 
 /// The smallest table that has every membership which may still need something from its person.
 pub(super) fn open_memberships(db: &Connection) -> Result<&'static str, Fault> {
-    Ok(if super::schema_version::current(db)? >= BOOKING { "open_member" } else { "member" })
+    let all = "(SELECT o.*, coalesce(n.scheduled_at, 9223372036854775807) AS ahead_at
+        FROM member AS o CROSS JOIN interview AS n ON n.id = o.interview)";
+    Ok(if super::schema_version::current(db)? >= BOOKING { "open_member" } else { all })
 }
 
 /// When an upgrade brought scorecards. `None` for an installation that had them from its setup on.

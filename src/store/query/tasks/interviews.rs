@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
+use greenroom_domain::limit;
 use greenroom_domain::person::{Person, Role};
 use greenroom_domain::pipeline::PipelineStage;
 use greenroom_domain::schema_version::BOOKING;
@@ -57,13 +58,18 @@ pub fn upcoming(
     } else {
         "0"
     };
+    let longest_ms = limit::INTERVIEW_MINUTES_MAX * 60_000;
+    // The list of states selects the partial index of open interviews.
     let mut statement = db.prepare_cached(&format!(
-        "SELECT i.id, m.part, coalesce(i.started_at, i.scheduled_at) AS at
+        "SELECT m.interview AS id, m.part, i.scheduled_at AS at, m.ahead_at AS rank
          FROM {members} AS m CROSS JOIN interview AS i
-         WHERE m.person = ?1 AND i.id = m.interview AND i.kind = 'live' AND (i.state = 'live'
-             OR i.state IN ('scheduled', 'lobby')
-             AND coalesce(i.scheduled_at + max({minutes}, 60) * 60000 > ?2, 1))
-         ORDER BY at NULLS LAST, i.id"
+         WHERE m.person = ?1 AND m.ahead_at > ?2 - {longest_ms}
+         AND i.id = m.interview AND i.kind = 'live' AND i.state IN ('scheduled', 'lobby')
+         AND m.ahead_at > ?2 - max({minutes}, 60) * 60000
+         UNION ALL SELECT i.id, m.part, i.started_at, 0 FROM interview AS i CROSS JOIN member AS m
+         WHERE i.state IN ('scheduled', 'lobby', 'live') AND i.state = 'live' AND +i.kind = 'live'
+         AND m.interview = i.id AND m.person = ?1
+         ORDER BY rank, id"
     ))?;
     let mut rows = statement.query(params![viewer.to_string(), now.0])?;
     let mut found = Vec::new();
@@ -112,7 +118,7 @@ pub fn each_pending(
         Ok::<_, Fault>(true)
     };
     let mut left = items_max;
-    offer(hiring_todos::unstarted(db, viewer.id, now)?, &mut left)?;
+    offer(hiring_todos::first_unstarted(db, viewer.id, now, items_max + 1)?, &mut left)?;
     if schema_version::current(db)? < BOOKING {
         offer(hiring_todos::pending(db, viewer.id)?, &mut left)?;
         return Ok(more);
@@ -151,7 +157,7 @@ pub fn each_pending(
 const ATTENDED: &str = "SELECT i.id, i.owner = ?1 AS leads, a.position
     FROM open_member AS m CROSS JOIN interview AS i ON i.id = m.interview
     LEFT JOIN appointment AS a ON a.interview = i.id LEFT JOIN position AS p ON p.id = a.position
-    WHERE m.person = ?1 AND i.state = 'finished' AND p.closed_at IS NULL ORDER BY m.interview";
+    WHERE m.person = ?1 AND m.ahead_at IS NULL AND p.closed_at IS NULL ORDER BY m.interview";
 
 /// The interviews with a disputed passage, which is a task even after the position has closed.
 const DISPUTED: &str = "SELECT i.id, a.position,
