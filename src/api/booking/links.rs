@@ -7,7 +7,7 @@ use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::fresh;
 use greenroom_domain::booking::BookingCommand;
-use greenroom_domain::id::PersonId;
+use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
@@ -18,6 +18,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::notify::reminders;
 use greenroom_services::{availability, booking};
 use greenroom_store::Fault;
+use greenroom_store::query::booking::BookingLink;
 use greenroom_store::query::booking::slots::SlotFinder;
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
@@ -75,6 +76,17 @@ pub(crate) struct BookingRecipient {
     /// Their note, if they asked for other times.
     #[schema(required)]
     times_request: Option<String>,
+    #[schema(required)]
+    previous: Option<PreviousOffer>,
+}
+
+/// The panel and place of a candidate's earlier link or upcoming interview in the round.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct PreviousOffer {
+    interviewers: Vec<PersonId>,
+    pool: bool,
+    #[schema(required)]
+    place: Option<String>,
 }
 
 pub(crate) async fn send(
@@ -131,6 +143,28 @@ pub(crate) async fn preview(
     Ok(Json(app.replica.read(read).await?))
 }
 
+fn previous(
+    db: &Connection,
+    link: Option<&BookingLink>,
+    upcoming: Option<InterviewId>,
+) -> Result<Option<PreviousOffer>, Fault> {
+    let offered = link.filter(|link| !link.has_ended).map(|link| PreviousOffer {
+        interviewers: link.offer.interviewers.clone(),
+        pool: link.offer.pool,
+        place: link.offer.place.clone(),
+    });
+    let Some(interview) = upcoming else { return Ok(offered) };
+    let Some(room) = query::room::load(db, interview)? else { return Ok(offered) };
+    let place = query::appointment::of(db, interview)?.and_then(|one| one.appointment.place);
+    let panel = query::booking::panel_of(&room);
+    Ok(Some(match (offered, panel.as_slice()) {
+        (Some(offer), [one]) if offer.pool && offer.interviewers.contains(one) => {
+            PreviousOffer { place, ..offer }
+        }
+        _ => PreviousOffer { interviewers: panel, pool: false, place },
+    }))
+}
+
 fn summarise(
     db: &Connection,
     checked: &CheckedOffer,
@@ -159,6 +193,7 @@ fn summarise(
                 Entry::Vacant(new) => *new.insert(find(minutes)?.slots().len()),
             },
             reschedules: upcoming.is_some(),
+            previous: previous(db, link.as_ref(), upcoming)?,
             times_request: link.and_then(|link| link.times_request),
         });
     }
