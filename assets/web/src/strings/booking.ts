@@ -1,0 +1,70 @@
+// Text of the page on which a candidate books their interview.
+const list = new Intl.ListFormat('en');
+
+export const bookingText = {
+  choose: 'Choose a time for your interview',
+  chooseAgain: 'Choose a new time',
+  booked: 'Your interview is booked',
+  minutes: (n: number, hasExtra: boolean): string =>
+    hasExtra ? `${n} min with extra time` : `${n} min`,
+  videoCall: 'video call',
+  day: 'Day',
+  // The first parts of a date, such as "Tue" and "5".
+  dayChip: (weekday: string, day: string): string => `${weekday} ${day}`,
+  time: 'Time',
+  earlier: 'Earlier days',
+  later: 'Later days',
+  zone: 'Time zone',
+  zoneName: (city: string): string => (city === 'UTC' ? city : `${city} time`),
+  selectFirst: 'Select a time',
+  book: (day: string, time: string): string => `Book ${day} at ${time}`,
+  move: (day: string, time: string): string => `Move to ${day} at ${time}`,
+  booking: 'Booking…',
+  taken: 'That time is no longer available. Choose another one.',
+  bookedBefore: 'You had already booked the time below. To change it, select Reschedule.',
+  noSlots: 'No times are available at the moment. Tell the hiring team when you are free.',
+  keep: (when: string): string => `Keep ${when}`,
+  withPeople: (names: readonly string[]): string => `With ${list.format(names)}`,
+  inBrowser: 'Video call in your browser',
+  emailed: 'Your invitation comes by email, with the link to this page.',
+  keepLink: 'Keep the link to this page: you need it to join or reschedule.',
+  overruns: 'Your extra time does not fit at this time. Please choose another one.',
+  addToCalendar: 'Add to calendar',
+  join: 'Open interview page',
+  reschedule: 'Reschedule',
+  sendRequest: 'Send request',
+  times: {
+    none: 'None of these times work',
+    title: 'Ask for other times',
+    note: 'When are you free?',
+    sent: 'The hiring team has your request for other times and will contact you.',
+    stays: 'Until then, this booking stays in place.',
+    inZone: (zone: string): string => `(Time zone: ${zone})`,
+  },
+  adjust: {
+    title: 'Request an adjustment',
+    change: 'Change your adjustment request',
+    about: 'It applies to all your interviews for this position. You do not have to give a reason.',
+    sent: 'The hiring team has your adjustment request.',
+    removed: 'You have no adjustment request.',
+  },
+  withdraw: {
+    action: 'Withdraw application',
+    title: 'Withdraw your application?',
+    about: (position: string): string =>
+      `You will no longer be considered for ${position}, and any upcoming interview is cancelled.`,
+    note: 'Reason',
+  },
+  withdrawn: {
+    title: 'Your application is withdrawn',
+    text: 'Thank you for letting us know. If you change your mind, contact the person who sent you this link.',
+  },
+  ended: {
+    title: 'This link is no longer active',
+    text: 'Check your most recent message from the hiring team, or contact the person who sent you this link.',
+  },
+  invalid: {
+    title: 'This link does not work',
+    text: 'It may be incomplete or replaced. Open the link in your most recent message, or ask its sender for a new one.',
+  },
+};
