@@ -7,10 +7,11 @@
 //! **Invariant:** a released migration never changes. A database from a different migration text or
 //! a newer Greenroom is refused.
 
+mod downgrade_losses;
 #[cfg(test)]
 mod tests;
 
-use greenroom_domain::schema_version::{CODE_PAD, RUBRICS};
+pub(super) use downgrade_losses::losses;
 use rusqlite::{Connection, TransactionBehavior, params};
 use sha2::{Digest, Sha256};
 
@@ -271,55 +272,6 @@ pub(super) fn lower_journal_file(
     lower(&tx, JOURNAL, from, *to)?;
     tx.commit()?;
     Ok(())
-}
-
-/// The data that a lower schema version cannot store, and that a downgrade would delete.
-pub(super) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fault> {
-    let lower = Connection::open_in_memory()?;
-    opened(&lower, STATE)?;
-    raise_state(&lower, 0, to)?;
-    let kept = columns(&lower)?;
-    let mut losses = Vec::new();
-    let mut add = |what: String, count: String| -> Result<(), Fault> {
-        let rows = db.query_row(&count, [], |row| row.get::<_, i64>(0))? as u64;
-        losses.push(DowngradeLoss { what, rows });
-        Ok(())
-    };
-    if (to + 1..=current_version(db)?).contains(&RUBRICS) {
-        // Rubrics are fields of a JSON document, so comparing columns does not find them.
-        let fields = ["follow_ups", "example", "reference", "red_flags"];
-        let has = fields.map(|field| format!("instr(body, '\"{field}\":')")).join(" OR ");
-        add("kit.rubrics".to_owned(), format!("SELECT count(*) FROM kit WHERE {has}"))?;
-    }
-    if (to + 1..=current_version(db)?).contains(&CODE_PAD) {
-        for kind in ["chat.message", "code.ran"] {
-            add(
-                format!("event.{kind}"),
-                format!("SELECT count(*) FROM event WHERE kind = '{kind}'"),
-            )?;
-        }
-    }
-    if (to + 1..=current_version(db)?).contains(&greenroom_domain::schema_version::BOOKING) {
-        for status in ["new", "hired", "offer_declined"] {
-            let count = format!("SELECT count(*) FROM applicant_status WHERE status = '{status}'");
-            add(format!("applicant_status.{status}"), count)?;
-        }
-    }
-    let mut gone: Option<String> = None;
-    // The pipeline's tables are derived, so nothing is lost with them.
-    let is_source = |(table, _): &(String, String)| !table.starts_with("pipeline_");
-    for (table, column) in columns(db)?.into_iter().filter(is_source) {
-        if !kept.iter().any(|(known, _)| *known == table) {
-            if gone.as_ref() != Some(&table) {
-                add(table.clone(), format!("SELECT count(*) FROM \"{table}\""))?;
-                gone = Some(table);
-            }
-        } else if !kept.contains(&(table.clone(), column.clone())) {
-            let count = format!("SELECT count(\"{column}\") FROM \"{table}\"");
-            add(format!("{table}.{column}"), count)?;
-        }
-    }
-    Ok(losses)
 }
 
 /// Tables with their columns, in order.
