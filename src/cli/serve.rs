@@ -29,7 +29,6 @@ use greenroom_services::jobs::abandoned_interviews::AbandonTimeouts;
 use greenroom_services::jobs::backup::Backups;
 use greenroom_services::jobs::{report, token_usage};
 use greenroom_services::models::SharedModels;
-use greenroom_services::notify::outbox;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::{DataDir, DirectoryError};
 use greenroom_store::query;
@@ -226,7 +225,6 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     let mut servers = front.serve(&settings, listener, &app, &router, &stopping);
     servers.push(tokio::spawn(server::unix(operator, router, stopping)));
     tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
-    tokio::spawn(outbox::run(app.clone()));
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
     jobs::spawn(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })

@@ -10,7 +10,7 @@ const LISTS: [&str; 19] = [
     "/api/v1/interviews/{id}/readings",
     "/api/v1/interviews/{id}/shares",
     "/api/v1/people/{id}/tokens",
-    "/api/v1/positions",
+    "/api/v1/openings",
     "/api/v1/kits",
     "/api/v1/calibrations",
     "/api/v1/auth/oidc",
@@ -95,7 +95,9 @@ pub(crate) fn query(method: &str, path: &str) -> Vec<Value> {
         ("GET", "/api/v1/search") => vec![("q", WORDS, text), limit, stale],
         ("GET", "/api/v1/people") => {
             let cursor = ("cursor", "The `next` value of the previous page", text.clone());
-            vec![limit, cursor, ("q", WORDS, text), stale]
+            let about = "`true` leaves out the role `candidate`, and `false` all other roles";
+            let staff = ("staff", about, json!({"type": "boolean"}));
+            vec![limit, cursor, ("q", WORDS, text), staff, stale]
         }
         ("GET", path) if LISTS.contains(&path) => {
             vec![limit, ("cursor", "The `next` value of the previous page", text), stale]
@@ -186,7 +188,9 @@ fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static st
             let id = json!({"type": "string", "format": "uuid"});
             let room = ("interview_id", "The CV that this interview shows", id.clone());
             let room = (method == "GET" && path.ends_with("cv")).then_some(room);
-            [("position_id", about, id)].into_iter().chain(room).collect()
+            let inline = ("inline", "`true` shows a PDF in a frame", json!({"type": "boolean"}));
+            let inline = room.is_some().then_some(inline);
+            [("position_id", about, id)].into_iter().chain(room).chain(inline).collect()
         }
         ("GET", "/api/v1/double-bookings") => vec![
             ("starts_at", "RFC 3339. Defaults to now", text.clone()),
@@ -213,6 +217,34 @@ fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static st
             ("position_id", "Only candidates of this position", text.clone()),
             ("format", "`csv` returns a CSV file", text),
             stale,
+        ],
+        _ => recruiting_parameters(method, path),
+    }
+}
+
+fn recruiting_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static str, Value)> {
+    let text = json!({"type": "string"});
+    let limit = ("limit", "The maximum number of items", json!({"type": "integer", "minimum": 1}));
+    let stale = ("stale", "`ok` allows a possibly stale read from this node", text.clone());
+    match (method, path) {
+        ("GET", "/api/v1/me/today") => vec![limit, stale],
+        ("GET", "/api/v1/positions") => {
+            let states = json!({"type": "string", "enum": ["open", "closed"]});
+            let cursor = ("cursor", "The `next` value of the previous page", text);
+            vec![limit, cursor, ("state", "Defaults to both", states), stale]
+        }
+        ("GET", "/api/v1/candidates") => vec![
+            ("q", WORDS, text.clone()),
+            ("position_id", "Only this position", json!({"type": "string", "format": "uuid"})),
+            ("cursor", "The `next` value of the previous page", text),
+            limit,
+        ],
+        ("GET", "/api/v1/me/availability/week") => {
+            vec![("from", "The first date. Defaults to this week's Monday", text)]
+        }
+        ("GET", "/api/v1/funnel") => vec![
+            ("position_id", "Only candidates of this position", text.clone()),
+            ("since", "Only applications since this month in UTC, such as `2027-03`", text),
         ],
         _ => crate::hiring::positions::pipeline::query_parameters(method, path),
     }

@@ -8,6 +8,7 @@ use greenroom_services::app::SharedApp;
 use greenroom_services::jobs::abandoned_interviews::{self, AbandonTimeouts};
 use greenroom_services::jobs::backup::{self, Backups};
 use greenroom_services::jobs::{erasure_cleanup, key_rotation, metrics_history, report, retention};
+use greenroom_services::notify::outbox;
 use tokio::sync::mpsc;
 
 /// Starts the background jobs.
@@ -24,6 +25,7 @@ pub(super) fn spawn(
     tokio::spawn(retention::run(replica.clone()));
     tokio::spawn(key_rotation::run(replica.clone()));
     tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
+    tokio::spawn(outbox::run(app.clone()));
     tokio::spawn(backup::run(backups));
 }
 

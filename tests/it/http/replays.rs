@@ -139,13 +139,7 @@ async fn transcript_case(org: &Org) -> Case {
 
 /// The case for a route, with its own people, or `None` if the route has no case yet.
 async fn case(org: &Org, path: &str) -> Option<Case> {
-    if let Some(case) = super::replays_of_booking::case(org, path).await {
-        return Some(case);
-    }
-    if let Some(case) = super::replays_of_candidates::case(org, path).await {
-        return Some(case);
-    }
-    if let Some(case) = super::replays_of_hiring::case(org, path).await {
+    if let Some(case) = hiring_case(org, path).await {
         return Some(case);
     }
     if let Some(step @ ("retry" | "follow-up")) = path.rsplit('/').next() {
@@ -479,4 +473,14 @@ async fn answered_case(org: &Org, step: &str) -> Case {
     let answer = text(&fixtures::answer(&owner, &practice, 0, fixtures::ANSWER).await["answer_id"]);
     let path = fixtures::path(&practice, &format!("/answers/{answer}/{step}"));
     Case::new(&owner, &path, json!({})).watch(&fixtures::path(&practice, ""))
+}
+
+async fn hiring_case(org: &Org, path: &str) -> Option<Case> {
+    if let Some(case) = super::replays_of_booking::case(org, path).await {
+        return Some(case);
+    }
+    if let Some(case) = super::replays_of_candidates::case(org, path).await {
+        return Some(case);
+    }
+    super::replays_of_hiring::case(org, path).await
 }
