@@ -51,6 +51,7 @@ pub(super) enum Screening {
 #[serde(rename_all = "snake_case")]
 pub(super) enum Progress {
     Scheduled,
+    Missed,
     Started,
     Finished,
     Rated,

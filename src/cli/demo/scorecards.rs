@@ -25,7 +25,7 @@ pub(super) async fn advance(
 ) -> Result<(), CliError> {
     let at = |rest: &str| format!("/api/v1/interviews/{interview}/{rest}");
     let (level, recommendation, outcome) = match progress {
-        Progress::Scheduled => return Ok(()),
+        Progress::Scheduled | Progress::Missed => return Ok(()),
         Progress::Started => return panel[0].post(&at("start"), &json!({})).await.map(drop),
         Progress::Finished | Progress::Rated => (4, "yes", None),
         Progress::Advance => (4, "yes", Some("advance")),
