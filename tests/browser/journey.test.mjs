@@ -496,7 +496,7 @@ step('a page whose script is gone offers a reload', async () => {
 step('a candidate loads no admin or hiring code', async () => {
   await candidate.goto(`${server.url}/account`);
   await heading(candidate, 'Account').waitFor();
-  const pages = ['AccountPage', 'InvitePage', 'Practise', 'Progress', 'ReportPage', 'Room'];
+  const pages = ['AccountPage', 'InvitePage', 'NotFound', 'Practise', 'Progress', 'ReportPage', 'Room'];
   await assertNoStaffCode(candidateScripts, pages);
 });
 
