@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::api::{Api, items, text};
 use crate::cluster::Cluster;
 use crate::deadline::until;
+use crate::hiring::leaks::unpacked;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::org::{ADMIN, Org, fresh_email};
 
@@ -41,6 +42,16 @@ fn token(email: &str) -> String {
 async fn invite(admin: &Api, address: &str) -> Value {
     let body = json!({"email": address, "display_name": "Noa", "role": "interviewer"});
     admin.post("/api/v1/people", body).await.ok(201)
+}
+
+/// Lets time pass, by changing the rows of the stopped node.
+fn age(org: &mut Org, sql: &str) {
+    org.node.terminate();
+    let db = rusqlite::Connection::open(org.node.data_dir().join("state.db")).unwrap();
+    assert!(db.execute(sql, []).unwrap() > 0);
+    drop(db);
+    org.node.restart();
+    org.admin.api = org.admin.api.at(org.node.address());
 }
 
 async fn api_client(org: &Org) -> Api {
@@ -151,4 +162,35 @@ async fn email_set_up_through_a_follower_works_after_a_failover_until_it_is_turn
     assert_eq!(invite(&admin, &fresh_email("noa")).await.get("emailed"), None);
     let forgot = admin.post("/api/v1/auth/forgot-password", json!({"email": ADMIN})).await;
     assert_eq!(forgot.ok(202), json!({"sends_mail": false}));
+}
+
+#[tokio::test]
+async fn logged_email_is_exported_and_expires_with_its_position() {
+    let mut org = Org::start().await;
+    let cleo = org.person("candidate").await;
+    let smtp = turn_on(&org).await;
+    let admin = &org.admin.api;
+    let body = json!({"title": "Porter", "retention_days": 10});
+    let id = text(&admin.post("/api/v1/positions", body).await.ok(201)["id"]);
+    let path = |step: &str| format!("/api/v1/positions/{id}/{step}");
+    let candidates = json!({"candidates": [{"email": cleo.email, "name": "Sam"}]});
+    admin.post(&path("candidates"), candidates).await.ok(200);
+    let emails = json!({"emails": [{"person_id": cleo.id, "subject": "News", "text": "Hello"}]});
+    admin.post(&path("decision-emails"), emails).await.ok(201);
+    assert!(email(&smtp, &cleo.email, 1).await.contains(&format!("mailto:{ADMIN}?subject=Re")));
+    let is_exported = async |api: &Api| {
+        unpacked(&api.get("/api/v1/me/export").await)["email_log.json"].contains("decision.email")
+    };
+    assert!(is_exported(&cleo.api).await);
+
+    admin.post(&path("close"), json!({})).await.ok(200);
+    age(&mut org, "UPDATE position SET closed_at = closed_at - 20 * 86400000");
+    let rules = json!({"rules": [{"kind": "live", "days": 10}]});
+    org.admin.api.put("/api/v1/admin/retention", rules).await.ok(200);
+    until("the delivery to expire", async || {
+        let log = org.admin.api.get("/api/v1/admin/deliveries").await.ok(200);
+        items(&log).is_empty().then_some(())
+    })
+    .await;
+    assert!(!is_exported(&cleo.api.at(org.node.address())).await);
 }

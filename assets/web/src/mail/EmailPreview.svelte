@@ -13,8 +13,8 @@
   }
   let { template, text, organisation }: Props = $props();
   const sender = session.me?.display_name ?? '';
-  // Tomorrow at 10:00.
-  const when = dateTime(new Date(new Date().setHours(34, 0, 0, 0)).toISOString());
+  const HOUR_MS = 3_600_000;
+  const when = dateTime(new Date((Math.ceil(Date.now() / HOUR_MS) + 24) * HOUR_MS).toISOString());
   let sample = $derived({ ...s.sample, organisation, sender, when });
   let allowed = $derived(Object.entries(sample).filter(([name]) => template.placeholders.includes(name)));
   let email = $derived(fill(text, Object.fromEntries(allowed)));

@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Value, json};
 
-use super::{api_client, email, invite, schedule, token, turn_on};
+use super::{age, api_client, email, invite, schedule, token, turn_on};
 use crate::api::{Reply, items, text};
 use crate::deadline::until;
 use crate::http::account_security::code;
@@ -12,16 +12,6 @@ use crate::node::Node;
 use crate::org::{ADMIN, Org, PASSWORD, Person, fresh_email, token_of};
 
 const NEW_PASSWORD: &str = "another sentence that nobody guesses";
-
-/// Lets time pass, by changing the rows of the stopped node.
-fn age(org: &mut Org, sql: &str) {
-    org.node.terminate();
-    let db = rusqlite::Connection::open(org.node.data_dir().join("state.db")).unwrap();
-    assert!(db.execute(sql, []).unwrap() > 0);
-    drop(db);
-    org.node.restart();
-    org.admin.api = org.admin.api.at(org.node.address());
-}
 
 async fn auth(org: &Org, step: &str, body: Value) -> Reply {
     org.node.api().post(&format!("/api/v1/auth/{step}"), body).await
