@@ -119,7 +119,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [frame, token, form, document, job_ad, settings, sound, model, table, transcript, offer, toml]
+        target: [calendar, email_template, frame, token, form, document, job_ad, settings, sound, model, table, transcript, offer, toml]
     env:
       GREENROOM_UI: skip
     steps:
