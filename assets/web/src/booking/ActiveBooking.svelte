@@ -45,7 +45,9 @@
     ...(interview ? [] : [details.place ?? s.videoCall]),
   ]);
   let action = $derived(
-    slot ? s[interview ? 'move' : 'book'](dayLabel(slot, zone), timeLabel(slot, zone)) : s.selectFirst,
+    slot
+      ? s[interview ? 'move' : 'book'](dayLabel(slot, zone), timeLabel(slot, zone))
+      : s.selectFirst,
   );
 
   function choose(time: Time | null): void {
@@ -85,7 +87,9 @@
 </script>
 
 {#snippet request(kind: RequestKind, text: string)}
-  <button class={['request', kind]} type="button" onclick={() => dialogs?.show(kind)}>{text}</button>
+  <button class={['request', kind]} type="button" onclick={() => dialogs?.show(kind)}>
+    {text}
+  </button>
 {/snippet}
 
 <p class="soft">

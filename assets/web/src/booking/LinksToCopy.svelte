@@ -45,7 +45,7 @@
   </ul>
   <!-- The link comes first, so that a spreadsheet never reads a name as a formula. -->
   <Disclosure title={s.asList}>
-    <CopyText label={s.allLinks} value={links.map(({ name, url }) => `${url} ${name}`).join('\n')} />
+    <CopyText label={s.allLinks} value={links.map((one) => `${one.url} ${one.name}`).join('\n')} />
   </Disclosure>
 {/if}
 

@@ -1,4 +1,4 @@
-<!-- The candidate's requests: other times, adjustments, withdrawal. A closed one keeps its text. -->
+<!-- The candidate's requests: other times, adjustments, withdrawal. Closing keeps the text. -->
 <script lang="ts" module>
   export type RequestKind = 'times' | 'adjust' | 'withdraw';
 </script>
@@ -32,12 +32,8 @@
   let kind = $state<RequestKind>('times');
   let open = $state(false);
   let notes = $state({ times: '', withdraw: '' });
-  // It follows the stored request, which another tab may change, but not every reload of the page.
-  let stored = $derived(JSON.stringify(details.adjustments));
   let adjustments = $state(untrack(() => ({ ...details.adjustments })));
-  $effect(() => {
-    adjustments = JSON.parse(stored) as typeof adjustments;
-  });
+  let draftBase = '';
   let lengths = $derived(
     EXTRA_PERCENT.map((percent): { value: number; label: string } => ({
       value: percent,
@@ -46,6 +42,10 @@
   );
 
   export function show(wanted: RequestKind): void {
+    // The draft stays, unless the stored request has changed, perhaps in another tab.
+    const stored = JSON.stringify(details.adjustments);
+    if (stored !== draftBase) adjustments = { ...details.adjustments };
+    draftBase = stored;
     kind = wanted;
     form.problem = null;
     form.errors = {};
@@ -67,7 +67,12 @@
     <FormTrouble {form} />
     {#if kind === 'adjust'}
       <p class="soft">{s.adjust.about}</p>
-      <Select name="more_time" label={a.time} options={lengths} bind:value={adjustments.more_time} />
+      <Select
+        name="more_time"
+        label={a.time}
+        options={lengths}
+        bind:value={adjustments.more_time}
+      />
       <div>
         <Checkbox label={a.text} bind:checked={adjustments.text_only} />
         <Checkbox label={a.delivery} bind:checked={adjustments.no_delivery} />
@@ -82,7 +87,8 @@
       />
     {:else}
       {#if kind === 'withdraw'}<p>{s.withdraw.about(details.position)}</p>{/if}
-      <TextField name="note" label={s[kind].note} rows={3} optional {error} bind:value={notes[kind]} />
+      {@const label = s[kind].note}
+      <TextField name="note" {label} rows={3} optional {error} bind:value={notes[kind]} />
     {/if}
     <div class="row">
       <Button onclick={() => (open = false)}>{t.cancel}</Button>

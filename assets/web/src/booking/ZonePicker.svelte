@@ -7,7 +7,9 @@
 
   let { zone = $bindable(), prefix = '' }: { zone: string; prefix?: string } = $props();
   const known = allZones();
-  let zones = $derived([...new Set([zone, ...known])].sort((a, b) => city(a).localeCompare(city(b))));
+  let zones = $derived(
+    [...new Set([zone, ...known])].sort((a, b) => city(a).localeCompare(city(b))),
+  );
 </script>
 
 <div class="small soft">

@@ -57,14 +57,20 @@ export const bookingText = {
   },
   withdrawn: {
     title: 'Your application is withdrawn',
-    text: 'Thank you for letting us know. If you change your mind, contact the person who sent you this link.',
+    text:
+      'Thank you for letting us know. If you change your mind, ' +
+      'contact the person who sent you this link.',
   },
   ended: {
     title: 'This link is no longer active',
-    text: 'Check your most recent message from the hiring team, or contact the person who sent you this link.',
+    text:
+      'Check your most recent message from the hiring team, ' +
+      'or contact the person who sent you this link.',
   },
   invalid: {
     title: 'This link does not work',
-    text: 'It may be incomplete or replaced. Open the link in your most recent message, or ask its sender for a new one.',
+    text:
+      'It may be incomplete or replaced. Open the link in your most recent message, ' +
+      'or ask its sender for a new one.',
   },
 };

@@ -60,7 +60,8 @@ export const linksText = {
     'Pick times by hand, or send anyway: the link shows no times until the hours are set.',
   setHours: 'Set your hours',
   tooFew: (capacity: number, n: number): string =>
-    `There is room for about ${count(capacity, 'interview')}, and you are inviting ${n} candidates.`,
+    `There is room for about ${count(capacity, 'interview')}, ` +
+    `and you are inviting ${n} candidates.`,
   inactive: (names: readonly string[]): string =>
     `${has(names)} left the pipeline and will not get a link.`,
   reschedules: (names: readonly string[]): string =>
