@@ -8,7 +8,7 @@ use super::candidate_page::enter;
 use super::leaks::unpacked;
 use super::{appoint, at, in_days, position};
 use crate::api::{Reply, text};
-use crate::deadline::until;
+use crate::deadline::until_idle;
 use crate::fixtures;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::org::{Org, Person, fresh_email, shared, token_of};
@@ -40,7 +40,8 @@ async fn set_address(manager: &Person, person: &str, email: &str) {
 async fn all_sent(org: &Org) {
     let due = "SELECT (SELECT count(*) FROM delivery WHERE again_at IS NOT NULL)
         + (SELECT count(*) FROM alert WHERE NOT notified)";
-    until("the emails", async || (count(&org.node, due) == 0).then_some(())).await;
+    // Faster polling would starve the mail server, which runs on this thread.
+    until_idle("the emails", async || (count(&org.node, due) == 0).then_some(())).await;
 }
 
 fn emails_about(smtp: &SmtpServer, to: &Person, subject: &str) -> usize {
