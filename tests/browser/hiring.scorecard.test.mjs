@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { Browser, resize } from './browser.mjs';
 import { button, link, PASSWORD, see, story, submitScorecard } from './hiring.mjs';
+import { candidateRow, chooseAction } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -154,6 +155,7 @@ step('the debrief has the notes, ticks, chat and code, and the report has the co
   const { ilse } = pages;
   await link(ilse, 'Go to the debrief').click();
   await ilse.getByRole('heading', { name: 'Ratings' }).waitFor();
+  await ilse.getByRole('tab', { name: 'Notes and transcript' }).click();
   const notes = ilse.getByRole('region', { name: 'Notes', exact: true });
   for (const text of [COLLEAGUE_NOTE, 'Asked about on-call.', 'Ilse Brandt and Mei Chen']) {
     await notes.getByText(text).waitFor();
@@ -170,16 +172,17 @@ step('the debrief has the notes, ticks, chat and code, and the report has the co
 step('a manager marks interviews as held in the pipeline and on a candidate’s page', async () => {
   const amara = await signedIn('amara', position);
   const confirm = () => button(amara.getByRole('dialog'), 'Mark as held').click();
-  const row = amara.locator('[data-stage]').filter({ hasText: 'Bo Testwell' });
+  const row = candidateRow(amara, 'Bo Testwell');
   await row.getByText('Time passed').waitFor();
-  await button(row, 'Mark as held: Bo Testwell').click();
+  await chooseAction(amara, 'Mark as held', 'Bo Testwell');
   await confirm();
-  await row.getByText('Awaiting scorecards').waitFor();
-  await link(amara, 'Cy Testwell').click();
+  await candidateRow(amara, 'Bo Testwell', 'awaiting_scorecards').waitFor();
+  const { people } = await call('amara', 'GET', position);
+  await amara.goto(`${server.url}/candidates/${people.at(-1).person_id}`);
   await amara.getByRole('heading', { name: 'Cy Testwell', level: 1 }).waitFor();
-  await amara.getByRole('button', { name: /^Mark as held/ }).click();
+  await chooseAction(amara, 'Mark as held');
   await confirm();
-  await amara.getByText('Awaiting scorecards').waitFor();
+  await amara.getByText('0 of 2 scorecards').waitFor();
 
   const { ilse } = pages;
   await ilse.goto(`${server.url}/scorecards/${interviews['Cy Testwell']}`);

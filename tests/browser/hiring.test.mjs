@@ -7,6 +7,7 @@ import { after, before, test } from 'node:test';
 import { Browser } from './browser.mjs';
 import { assertNoStaffCode, watchScripts } from './scripts.mjs';
 import { button, heading, link, PASSWORD, PHONE, see, story, submitScorecard } from './hiring.mjs';
+import { backToCandidates, candidateRow, chooseAction, closeCandidate } from './pipeline-steps.mjs';
 import { agree, ask, inLobby, join, notes, openTab, start } from './room-steps.mjs';
 import { Server } from './server.mjs';
 
@@ -146,35 +147,37 @@ step('the manager opens a position, says who interviews and adds two candidates'
   await heading(marta, 'Night nurse, ward 4').waitFor();
   position = new URL(marta.url()).pathname.split('/').at(-1);
   await look('marta', 'position-first');
-  await button(marta, 'Choose interviewers').click();
+  await marta.getByText('Choose interviewers').click();
   await marta.getByLabel('Ilse Brandt').check();
   await marta.getByLabel('Idris Cole').check();
   await look('marta', 'position-rounds');
-  await button(marta, 'Save rounds').click();
+  await button(marta, 'Save changes').click();
+  await marta.getByText('Position saved.').first().waitFor();
+  await backToCandidates(marta);
   await button(marta, 'Add candidates').first().click();
   await dialog.getByLabel('Name').fill('Noor Haddad');
   await dialog.getByLabel('Email').fill('noor@example.org');
   await look('marta', 'position-add');
   await button(dialog, 'Add').click();
   await dialog.getByText('Noor Haddad was added.').waitFor();
-  await button(dialog, 'Add multiple').click();
+  await dialog.getByRole('radio', { name: 'A list' }).check();
   const lines = 'Jonas Lindqvist <jonas@example.org>\nSomebody, nowhere';
   await dialog.getByLabel('Candidates').fill(lines);
   await button(dialog, 'Add').click();
   await dialog.getByText('1 row could not be imported').waitFor();
   await look('marta', 'position-add-lines');
   await button(dialog, 'Done').click();
-  await marta.getByText('2 candidates are not scheduled yet.').waitFor();
+  await candidateRow(marta, 'Jonas Lindqvist', 'to_schedule').waitFor();
   await look('marta', 'position-people');
 });
 
 step('an interview is scheduled, and the letters are there to be copied', async () => {
   const { marta } = pages;
-  await button(marta, 'Schedule an interview with Noor Haddad').click();
+  await chooseAction(marta, 'Schedule interview', 'Noor Haddad');
   const dialog = dialogOf('marta');
   const soon = new Date(Date.now() + 25 * 60_000).toISOString();
   await button(dialog, 'Schedule').click();
-  await marta.waitForFunction(() => document.activeElement?.name === 'starts_at');
+  await marta.waitForFunction(() => document.activeElement?.matches('[type="date"][aria-invalid]'));
   await dialog.getByLabel('Date', { exact: true }).fill(soon.slice(0, 10));
   await dialog.getByLabel('Time', { exact: true }).fill(soon.slice(11, 16));
   await dialog.getByLabel('Room or video call link').fill('https://meet.example.org/ward-4');
@@ -192,8 +195,7 @@ step('an interview is scheduled, and the letters are there to be copied', async 
 
 step('the guest link is replaced, and the next step joins with the new one', async () => {
   const { marta } = pages;
-  await marta.getByRole('button', { name: /^More\s*actions for Noor Haddad/ }).click();
-  await marta.getByRole('button', { name: /^Schedule and emails/ }).click();
+  await chooseAction(marta, 'Reschedule or cancel');
   const dialog = dialogOf('marta');
   await dialog.getByText('Emails', { exact: true }).click();
   await button(dialog, 'Replace link').click();
@@ -204,13 +206,14 @@ step('the guest link is replaced, and the next step joins with the new one', asy
   letter = await dialog.getByRole('textbox', { name: 'Email to Noor Haddad' }).inputValue();
   assert.notEqual(letter, first);
   await marta.keyboard.press('Escape');
+  await closeCandidate(marta);
 });
 
 step('the candidate comes by the letter, asks for more time and agrees', async () => {
   const noor = (pages.noor = await browser.person());
   guestScripts = watchScripts(noor);
   await noor.setViewportSize(PHONE);
-  await noor.goto(/https?:\/\/\S+/.exec(letter.slice(letter.indexOf('Join with your personal link')))[0]);
+  await noor.goto(/https?:\/\/\S+/.exec(letter.slice(letter.indexOf('Open the interview:')))[0]);
   await noor.getByText('You do not need an account or password.').waitFor();
   await look('noor', 'invited');
   await button(noor, 'Go to the interview').click();
@@ -376,11 +379,11 @@ step('the other sees nothing of it yet, and the manager sees who is missing', as
   await go('marta', '/');
   await marta.getByText('Waiting for scorecards from Idris Cole').waitFor();
   await look('marta', 'today');
-  await marta.getByRole('link', { name: /^View outstanding scorecards/ }).click();
+  await marta.getByRole('link', { name: /^View scorecards/ }).click();
   await marta.getByRole('heading', { name: 'Waiting for scorecards' }).waitFor();
   await look('marta', 'debrief-waits');
   await go('marta', `/positions/${position}`);
-  await marta.getByText('Jonas Lindqvist is not scheduled yet.').waitFor();
+  await candidateRow(marta, 'Noor Haddad', 'awaiting_scorecards').waitFor();
   await look('marta', 'position-cards');
 });
 
@@ -417,7 +420,7 @@ step('the debrief begins with the largest disagreement, and the manager decides'
   const although = 'The head nurse asks her about it on Monday.';
   await marta.getByLabel(/^Why are you deciding/).fill(although);
   await button(marta, 'Record decision').click();
-  await link(marta, 'Back to Night nurse, ward 4').waitFor();
+  await marta.locator('[data-outcome="offer"]').waitFor();
   await button(marta, 'Email the candidate').click();
   await button(marta, 'Copy text for Noor Haddad').waitFor();
   await look('marta', 'decision-email-copy');
@@ -436,12 +439,11 @@ step('the candidate contests a passage, and the manager reads it', async () => {
   await noor.getByText('It was at five.').waitFor();
   await look('noor', 'contested');
   await assertNoStaffCode(guestScripts, ['Invite', 'Room']);
-  await link(marta, 'Back to Night nurse, ward 4').click();
-  await marta.getByText('1 passage disputed').waitFor();
+  await link(marta, 'Night nurse, ward 4').click();
+  await marta.getByTitle('1 passage disputed').waitFor();
   await look('marta', 'position-contested');
-  await link(marta, 'Debrief for Noor Haddad, Interview').click();
-  await button(marta, 'Handover').click();
-  await marta.getByText('It was at five.').waitFor();
+  await chooseAction(marta, 'Open debrief', 'Noor Haddad');
+  await marta.getByText('It was at five.').first().waitFor();
   await look('marta', 'debrief-contested');
 });
 
@@ -491,9 +493,10 @@ step('two candidates are read side by side', async () => {
   await link(marta, 'Compare 2 candidates').click();
   await heading(marta, 'Compare candidates').waitFor();
   const row = (name) => marta.getByRole('row', { name });
+  await marta.getByLabel('Show evidence').check();
   await row(/Handover/).getByText('Says what was done.').first().waitFor();
   await row(/^Recommendations/).getByText('Strong yes').waitFor();
-  await row(/^Stage/).getByText('1 passage disputed').waitFor();
+  await row(/^Sta(ge|tus)/).getByText('1 passage disputed').waitFor();
   await look('marta', 'compare');
 });
 
@@ -503,7 +506,7 @@ step('agreement, fairness and the calendar are found, and say what they lack', a
   await ilse.getByRole('heading', { name: 'Your ratings' }).waitFor();
   await look('ilse', 'agreement-own');
   await go('marta', '/agreement');
-  await marta.getByRole('heading', { name: 'Your organisation' }).waitFor();
+  await marta.getByRole('heading', { name: 'Not enough shared ratings yet' }).waitFor();
   await look('marta', 'agreement-thin');
   await go('marta', '/fairness');
   await marta.getByRole('heading', { name: 'Not enough responses yet' }).waitFor();
@@ -512,7 +515,6 @@ step('agreement, fairness and the calendar are found, and say what they lack', a
   await link(marta, 'Night nurse, ward 4').waitFor();
   await look('marta', 'positions');
   await go('ilse', '/account');
-  await ilse.locator('summary').getByText('Your calendar').click();
   await button(ilse, 'Create calendar link').click();
   await ilse.getByLabel('Calendar link').waitFor();
   await look('ilse', 'account');
@@ -521,7 +523,7 @@ step('agreement, fairness and the calendar are found, and say what they lack', a
 step('an unused kit is deleted after a confirmation', async () => {
   const { marta } = pages;
   await go('marta', '/kits');
-  const row = marta.getByRole('listitem').filter({ has: link(marta, 'Patient relations') });
+  const row = marta.getByRole('row').filter({ has: link(marta, 'Patient relations') });
   await row.getByRole('button').first().click();
   await button(row, 'Delete').click();
   await look('marta', 'kit-delete');
@@ -561,7 +563,7 @@ test('an empty server leads to a scheduled interview in at most 15 clicks', asyn
   await button(dialog, 'Add').click();
   await dialog.getByText('Noor Haddad was added.').waitFor();
   await button(dialog, 'Done').click();
-  await button(page, 'Schedule Noor Haddad').click();
+  await chooseAction(page, 'Schedule interview', 'Noor Haddad');
   const tomorrow = new Date(Date.now() + 86_400_000).toISOString();
   await fill(dialog, { Date: tomorrow.slice(0, 10), Time: '10:00' });
   await button(dialog, 'Invite an interviewer').click();

@@ -1,14 +1,10 @@
-// What candidates and people who hire are told by pure functions: clocks, the connection, kept words,
-// the order of tasks.
+// What candidates and people who hire are told by pure functions: clocks, the connection, kept words.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Task } from '../src/api/hiring.ts';
 import { byQuestion, passages } from '../src/visit/kept.ts';
 import { meetingLink } from '../src/visit/place.ts';
 import { verdict } from '../src/visit/line.ts';
-import { away, keepAway, ordered, wayOf } from '../src/visit/order.ts';
 import { clocks, waiting } from '../src/visit/when.ts';
-import { shelf } from './world.ts';
 
 const START = '2027-01-05T13:00:00.000Z';
 
@@ -96,55 +92,4 @@ test('only a web address becomes a link', () => {
   for (const place of ['javascript:alert(1)', 'Room 4', 'data:text/html,a', '']) {
     assert.equal(meetingLink(place), null, place);
   }
-});
-
-const NOW = new Date(2027, 0, 5, 12);
-const task = (kind: Task['kind'], hours: number, remind = false): Task => ({
-  kind,
-  interview_id: `${kind}${hours}`,
-  title: 'Porter',
-  at: new Date(NOW.getTime() + hours * 3_600_000).toISOString(),
-  remind,
-  people: [],
-});
-
-test('what is most urgent comes first, and interviews of later days last', () => {
-  const tasks = [
-    task('interview', 48),
-    task('contest', -1),
-    task('decision', -1),
-    task('cards_missing', -1),
-    task('card', -1),
-    task('card', -50),
-    task('card', -2, true),
-    task('interview', 3),
-    task('interview', 1),
-  ];
-  assert.deepEqual(
-    ordered(tasks, NOW).map(({ interview_id }) => interview_id),
-    [
-      'interview1',
-      'interview3',
-      'card-2',
-      'card-50',
-      'card-1',
-      'cards_missing-1',
-      'decision-1',
-      'contest-1',
-      'interview48',
-    ],
-  );
-  assert.equal(wayOf(task('card', 1)), '/scorecards/card1');
-  assert.equal(wayOf(task('contest', 1)), '/debriefs/contest1');
-});
-
-test('what is put away comes back the next day', () => {
-  const kept = shelf();
-  keepAway(kept, NOW, ['card 1']);
-  assert.deepEqual(away(kept, NOW), ['card 1']);
-  assert.deepEqual(away(kept, new Date(2027, 0, 6, 0, 1)), []);
-  keepAway(kept, NOW, []);
-  assert.equal(kept.size(), 0);
-  kept.setItem('greenroom.tasks.away', 'no JSON');
-  assert.deepEqual(away(kept, NOW), []);
 });

@@ -78,13 +78,14 @@
     container-type: inline-size;
   }
   .line > * {
-    vertical-align: top;
+    vertical-align: middle;
   }
   tbody th {
     min-width: 10rem;
     color: var(--ink);
   }
   th p {
+    margin-inline-start: 1.25rem;
     font-weight: 400;
   }
   th .badge {
@@ -95,7 +96,7 @@
     gap: 0.375rem;
     align-items: center;
     min-height: var(--target);
-    margin-block-start: -0.625rem;
+    margin-block: -0.375rem;
     padding: 0;
     border: 0;
     background: none;

@@ -20,8 +20,9 @@
   });
   let advice = $derived.by(() => {
     if (booked === null) return '';
-    const allowed = withExtra(booked, extra);
-    const longer = extra > 0 ? s.keepFree(allowed, booked) : '';
+    const planned = meeting.details.value?.planned_minutes;
+    const allowed = planned ? booked : withExtra(booked, extra);
+    const longer = extra > 0 ? s.keepFree(allowed, planned ?? booked) : '';
     return `${longer} ${minutes > allowed ? s.tight : ''}`.trim();
   });
 </script>

@@ -33,7 +33,8 @@
   let elapsed = $derived.by(() => {
     if (!view.started_at) return s.notStarted;
     const passed = Math.max(0, Math.floor((meeting.now - Date.parse(view.started_at)) / 60_000));
-    const planned = details?.minutes && withExtra(details.minutes, details.adjustments.more_time);
+    const extra = details?.planned_minutes ? 0 : (details?.adjustments.more_time ?? 0);
+    const planned = details?.minutes && withExtra(details.minutes, extra);
     return s.elapsed(passed, planned || null);
   });
 

@@ -1,30 +1,60 @@
-<!-- The home page of interviewers, managers and admins: their tasks and interviews. -->
+<!-- Today, the home page of staff: what needs this person, and their next interviews. -->
 <script lang="ts">
   import Briefcase from '@lucide/svelte/icons/briefcase';
-  import Interviews from '../parts/Interviews.svelte';
+  import Check from '@lucide/svelte/icons/check';
+  import { onMount } from 'svelte';
+  import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
-  import Tasks from '../parts/Tasks.svelte';
+  import { decides } from '../roles.ts';
   import { queryParam } from '../router.svelte.ts';
+  import { session } from '../session.svelte.ts';
   import { welcome } from '../strings/features.ts';
-  import { visit } from '../strings/visit.ts';
+  import { todayText as s } from '../strings/today.ts';
+  import { t } from '../strings.ts';
+  import PastInterviews from '../today/PastInterviews.svelte';
+  import TaskList from '../today/TaskList.svelte';
+  import { refreshToday, today, watchToday } from '../today/today.svelte.ts';
   import Button from '../ui/Button.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
-  import { tasks } from '../visit/tasks.svelte.ts';
 
-  // An interview that has a task is listed only there.
-  let except = $derived(new Set(tasks.shown.map((task) => task.interview_id)));
-  let isAfterSetup = $derived(queryParam('welcome') !== null && tasks.shown.length === 0);
+  onMount(watchToday);
+  onMount(refreshToday);
+  let isEmpty = $derived(today.count + today.upcoming.length === 0 && !today.all?.more);
+  let isAfterSetup = $derived(queryParam('welcome') !== null && isEmpty);
 </script>
 
-<div class="stack wide">
-  <PageHead title={visit.home.title} />
+<div class="page stack">
+  <PageHead title={s.title} />
+  {#if today.problem}
+    <Notice kind={today.all ? 'warn' : 'bad'} text={today.all ? s.outdated : today.problem}>
+      <Button onclick={refreshToday}>{t.retry}</Button>
+    </Notice>
+  {/if}
   {#if isAfterSetup}
     <EmptyState icon={Briefcase} title={welcome.title} text={welcome.hiringAbout}>
       <Button variant="primary" href="/positions?new">{welcome.createPosition}</Button>
       <Button href="/people">{welcome.people}</Button>
     </EmptyState>
-  {:else}
-    <Tasks />
+  {:else if today.all}
+    {#if isEmpty && decides(session.me?.role)}
+      <EmptyState icon={Check} title={s.empty} text={s.emptyForManagers}>
+        <Button variant="primary" href="/positions">{s.toPositions}</Button>
+      </EmptyState>
+    {:else if isEmpty}
+      <EmptyState icon={Check} title={s.empty} text={s.emptyForInterviewers}>
+        <Button href="/availability">{s.toHours}</Button>
+      </EmptyState>
+    {/if}
+    <TaskList />
+    <Disclosure title={s.sections.past}><PastInterviews /></Disclosure>
+  {:else if !today.problem}
+    <p class="soft" role="status">{t.loading}</p>
   {/if}
-  {#if tasks.known || tasks.trouble}<Interviews {except} />{/if}
 </div>
+
+<style>
+  .page {
+    max-width: 62rem;
+  }
+</style>

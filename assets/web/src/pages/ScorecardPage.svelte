@@ -35,7 +35,7 @@
   import Loaded from '../ui/Loaded.svelte';
   import { Resource } from '../ui/resource.svelte.ts';
   import { toast } from '../ui/toast.svelte.ts';
-  import { readTasks } from '../visit/tasks.svelte.ts';
+  import { refreshToday } from '../today/today.svelte.ts';
 
   let { id: pageId }: { id: string } = $props();
   const id = untrack(() => pageId);
@@ -125,7 +125,7 @@
         return interview;
       });
     }
-    void readTasks();
+    void refreshToday();
     void record.load();
   }
   function who(competency: string): string {

@@ -7,7 +7,7 @@
   import Modal from '../parts/Modal.svelte';
   import { rating as s } from '../strings/rating.ts';
   import { t } from '../strings.ts';
-  import { readTasks } from '../visit/tasks.svelte.ts';
+  import { refreshToday } from '../today/today.svelte.ts';
   import type { Sheet } from './card.svelte.ts';
 
   let { sheet, open = $bindable() }: { sheet: Sheet; open: boolean } = $props();
@@ -18,7 +18,7 @@
     await sheet.decline(reason.trim());
     open = false;
     announce(s.declined);
-    void readTasks();
+    void refreshToday();
   }
 </script>
 

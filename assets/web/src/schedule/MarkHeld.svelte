@@ -7,7 +7,7 @@
   import { t } from '../strings.ts';
   import Button from '../ui/Button.svelte';
   import { toast } from '../ui/toast.svelte.ts';
-  import { readTasks } from '../visit/tasks.svelte.ts';
+  import { refreshToday } from '../today/today.svelte.ts';
   import { markHeld } from './held.ts';
 
   interface Props {
@@ -26,7 +26,7 @@
       await markHeld(interview);
       open = false;
       toast.show(s.done);
-      void readTasks();
+      void refreshToday();
       onheld();
     } catch (error) {
       problem = saying(error);

@@ -16,8 +16,9 @@
     adjustments: Adjustments;
     // How long the interview is planned to be.
     minutes: number | null;
+    onsaved?: () => void;
   }
-  let { id, adjustments, minutes }: Props = $props();
+  let { id, adjustments, minutes, onsaved }: Props = $props();
   const s = visit.adjust;
   const TIMES = [0, 25, 50, 100] as const;
   const form = new Form();
@@ -36,6 +37,7 @@
     told = (await visitApi.adjust(id, { ...wanted, note: wanted.note.trim() })).adjustments;
     saved = true;
     announce(s.saved);
+    onsaved?.();
   }
 </script>
 

@@ -1,0 +1,6 @@
+// The dialogs that a task can open. The page mounts them, because the task's row may go meanwhile.
+import type { Alert } from '../api/today.ts';
+
+export type TaskDialog =
+  | { kind: 'appointment'; interviewId: string; name: string }
+  | { kind: 'address' | 'link' | 'email'; alert: Alert };
