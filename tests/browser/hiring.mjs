@@ -69,7 +69,8 @@ export async function see(browser, page, name, { dark = false } = {}) {
   await page.setViewportSize(before);
   assert.deepEqual(await page.evaluate(() => window.__breaches), [], `${name}: content policy`);
   assert.deepEqual(browser.trouble, [], `${name}: faults on the page, or requests to elsewhere`);
-  const place = fullPage ? page.locator('main') : dialog;
+  // A dialog that loads on demand may have opened meanwhile.
+  const place = (await dialog.count()) === 0 ? page.locator('main') : dialog;
   const steps = await place.locator('.button.primary:visible').allTextContents();
   assert.ok(steps.length <= 1, `${name} has several next steps: ${steps}`);
 }

@@ -21,10 +21,13 @@ before(async () => {
   const variables = Object.entries(process.env).filter(([name]) => !name.startsWith('GREENROOM_'));
   const options = { env: Object.fromEntries(variables), stdio: ['ignore', 'pipe', 'inherit'] };
   demo = spawn(process.env.GREENROOM_BIN, ['demo'], options);
+  let printed = '';
   for await (const line of createInterface({ input: demo.stdout })) {
+    printed += `${line}\n`;
     position = /http\S+\/positions\/\S+/.exec(line)?.[0];
     if (position) break;
   }
+  assert.ok(position, `the demo printed no position:\n${printed}`);
   browser = await Browser.open(position);
   page = pages.admin = await browser.person();
   await page.setViewportSize(LAPTOP);

@@ -61,6 +61,7 @@ test('an export is previewed, remapped and imported, and its bad row is correcte
   const page = await signedIn(`/positions/${id}`);
   const dialog = page.getByRole('dialog');
   await button(page, 'Add candidates').first().click();
+  await dialog.waitFor();
   await see(browser, page, 'import-start');
   await dialog.getByLabel('Or import a file').setInputFiles(latin1('may.csv', EXPORT));
   await dialog.getByText('2 rows are ready to import. 1 row will be skipped.').waitFor();

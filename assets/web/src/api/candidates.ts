@@ -1,5 +1,5 @@
 // The candidate page, and CVs in interviews.
-import { del, get, patch, post, put } from './client.ts';
+import { del, get, post, put } from './client.ts';
 import type { Schemas } from './schemas.ts';
 
 export type Candidate = Schemas['CandidateResponse'];
@@ -27,8 +27,6 @@ function ofApplication({ id, position_id }: Shown, rest = ''): string {
 
 export const candidates = {
   show: (shown: Shown): Promise<Candidate> => get(ofApplication(shown)),
-  update: (shown: Shown, changes: Schemas['CandidateDetailsPatch']): Promise<Candidate> =>
-    patch(ofApplication(shown), changes),
   comment: (id: string, text: string, position: string | null): Promise<Candidate> =>
     post(`${path(id)}/comments`, { text, position_id: position }),
   deleteComment: (id: string, comment: string): Promise<void> =>

@@ -26,12 +26,11 @@ const LIGHT = '?people=false';
 export const pipeline = {
   // These four return the position with an empty `people`.
   position: (id: Id) => get<Position>(at(id, LIGHT)),
-  save: (id: Id, body: Schemas['PositionBody']) => put<Position>(at(id, LIGHT), body),
   close: (id: Id) => post<Position>(at(id, `/close${LIGHT}`)),
   adoptKit: (id: Id, kit: string, version: number) =>
     put<Position>(at(id, `/kits/${encodeURIComponent(kit)}${LIGHT}`), { version }),
-
   reopen: (id: Id) => post<Position>(at(id, `/reopen${LIGHT}`)),
+
   positions: (query: Query) => get<Schemas['PositionSummaryPage']>(`/positions?${search(query)}`),
   page: (id: Id, query: Query) => get<PipelinePage>(at(id, `/pipeline?${search(query)}`)),
   rows: async (id: Id, people: readonly Id[]): Promise<PipelineRow[]> => {

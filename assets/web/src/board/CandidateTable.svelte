@@ -173,7 +173,7 @@
   .round span {
     max-width: 18cqi;
   }
-  @container (max-width: 39rem) {
+  @container (max-width: 38rem) {
     table,
     thead,
     tbody {
@@ -197,8 +197,8 @@
       flex-wrap: wrap;
     }
     thead th {
-      flex: auto;
-      padding: 0;
+      padding-inline-end: var(--s2);
+      font-weight: 400;
     }
     tbody tr {
       display: grid;

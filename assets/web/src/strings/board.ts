@@ -73,7 +73,9 @@ export const boardText = {
     active: 'Active',
     archived: 'Archived',
     all: 'All',
-    tab: (title: string, n: number): string => `${title} ${whole(n)}`,
+    // "Round 2 0" would read as one number.
+    tab: (title: string, n: number): string =>
+      /\d$/.test(title) ? `${title} (${whole(n)})` : `${title} ${whole(n)}`,
     search: 'Search by name or email',
     searchShort: 'Search',
     byStage: 'Filter by status',
