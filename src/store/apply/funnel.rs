@@ -102,7 +102,9 @@ fn steps(
         }
     }
     if placement.stage == Hired {
-        steps.insert(HIRED.to_owned(), stay(Some(application.added_at), ended));
+        // A candidate may have been added after their first interview.
+        let began = held.iter().filter_map(|(at, _)| *at).fold(application.added_at, Time::min);
+        steps.insert(HIRED.to_owned(), stay(Some(began), ended));
     }
     steps
 }
