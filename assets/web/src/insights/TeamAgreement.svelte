@@ -106,6 +106,8 @@
           {#snippet bar(person)}<DifferenceBar levels={person.severity.value} />{/snippet}
         </FigureTable>
       </section>
+    {:else if enough}
+      <p class="soft">{s.noPeople}</p>
     {/if}
     {#if enough || people.length > 0}
       <Disclosure title={insights.statistics}>

@@ -79,6 +79,8 @@ export const insights = {
     clarify: 'Clarify the rating descriptions',
     read: 'Read the rating descriptions',
     people: 'By interviewer',
+    noPeople:
+      'An interviewer is listed here after rating 10 interviews alongside at least two colleagues.',
     peopleAbout: 'Neither direction is better. A large gap suggests different readings of the scale.',
     columns: ['Name', 'Compared with others', 'Ratings'],
     detailColumns: ['Statistic', 'Estimate'],
