@@ -93,6 +93,7 @@
   }
   .interview {
     z-index: 1;
+    box-shadow: 0 0 0 1px var(--paper);
     background: var(--info-soft);
     color: var(--info);
   }
