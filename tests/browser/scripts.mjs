@@ -14,13 +14,14 @@ const STAFF_TEXT = {
   guide: 'End for everyone',
   kits: 'Duplicate to edit',
   operation: 'Transfer leadership',
-  positions: 'Add another round',
+  positionForms: 'Add a round',
+  positions: 'No open positions',
   rating: 'Quote selected text',
   staff: 'Interviewer insights',
 };
 
 // Paths that only the API clients of staff pages have.
-const STAFF_PATHS = ['/admin/overview', '/admin/audit', '/me/tasks', '/interviewers'];
+const STAFF_PATHS = ['/admin/overview', '/admin/audit', '/me/today', '/interviewers'];
 
 /**
  * @param {import('playwright-core').Page} page

@@ -80,7 +80,12 @@
   <div class="extras">
     <Folds>
       {#if details && ahead}
-        <Adjust id={room.id} adjustments={details.adjustments} minutes={details.minutes} />
+        <Adjust
+          id={room.id}
+          adjustments={details.adjustments}
+          minutes={details.planned_minutes ?? details.minutes}
+          onsaved={() => meeting.details.load()}
+        />
         <Lazy quiet load={() => import('../candidates/OwnCv.svelte')}>
           {#snippet children(OwnCv)}<OwnCv interview={room.id} />{/snippet}
         </Lazy>

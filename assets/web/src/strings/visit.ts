@@ -39,7 +39,7 @@ export const visit = {
     title: 'Request an adjustment',
     hint: 'Extra time, typing instead of speaking, or anything else you need',
     about:
-      'Tell your interviewers what you need so that they can plan for it. You do not have to ' +
+      'Tell the hiring team what you need, for this and any later rounds. You do not have to ' +
       'give a reason, and you can change your request until the interview starts.',
     time: 'Extra time',
     times: {
@@ -127,10 +127,6 @@ export const visit = {
     listened: 'You can close this page.',
   },
 
-  home: {
-    title: 'Today',
-  },
-
   observing: (people: string): string => `Observing: ${people}`,
 
   list: {
@@ -139,10 +135,6 @@ export const visit = {
     openNamed: (title: string): string => `Open ${title}`,
     words: 'Transcript',
     wordsNamed: (title: string): string => `Transcript of ${title}`,
-    card: 'Scorecard',
-    cardNamed: (title: string): string => `Scorecard for ${title}`,
-    debrief: 'Debrief',
-    debriefNamed: (title: string): string => `Debrief for ${title}`,
   },
 };
 
