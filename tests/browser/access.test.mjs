@@ -116,8 +116,8 @@ test('a manager restricts a position, rejects a candidate and reads her history'
   await page.getByRole('tabpanel').getByText('Has not led a team yet').waitFor();
   await openTab(page, 'CV');
   await page.locator('input[type=file]').setInputFiles(CV);
-  await page.getByText('one-column.pdf').first().waitFor();
+  await page.getByText('one-column.pdf', { exact: true }).waitFor();
   await browser.look(page, 'candidate-applications');
-  await page.getByRole('link', { name: /^Night porter/ }).click();
-  await page.getByText('one-column.pdf').first().waitFor({ state: 'detached' });
+  await link(page.getByRole('navigation', { name: 'Positions' }), 'Night porter').click();
+  await page.getByText('one-column.pdf', { exact: true }).waitFor({ state: 'detached' });
 });

@@ -79,7 +79,7 @@
         {#if removed.length > 0 && !sendsMail}<p>{s.tellRemoved(removed)}</p>{/if}
         <Invitations {appointment} justSaved />
         <FormActions>
-          <Button variant="primary" onclick={onclose}>{appointmentText.emails.done}</Button>
+          <Button onclick={onclose}>{appointmentText.emails.done}</Button>
         </FormActions>
       {:else}
         <!-- Hidden and not removed, so that "Keep interview" finds what was typed. -->

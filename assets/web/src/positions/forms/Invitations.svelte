@@ -35,7 +35,8 @@
       </div>
       {#if email.why}<p class="small soft">{email.why}</p>{/if}
       <Disclosure title={s.subject(email.subject)} open={isToSend(email, appointment)}>
-        <CopyText label={s.text(name)} value={email.text} rows={6} copyLabel={s.copyTo(name)}>
+        {@const primary = justSaved && email === emails.find((one) => isToSend(one, appointment))}
+        <CopyText label={s.text(name)} value={email.text} rows={6} copyLabel={s.copyTo(name)} {primary}>
           <Button variant="quiet" href={mailTo(email.email, email)} aria-label={s.writeTo(name)}>
             {s.write}
           </Button>
@@ -55,9 +56,12 @@
 
 <style>
   li {
-    padding-block: var(--s3) var(--s2);
+    padding-block: var(--s3) 0;
     border-block-start: 1px solid var(--line);
     overflow-wrap: anywhere;
+  }
+  li :global(details) {
+    border: 0;
   }
   strong {
     font-weight: 560;

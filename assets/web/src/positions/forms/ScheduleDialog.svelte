@@ -163,7 +163,7 @@
         {/if}
       {/each}
     </div>
-    <FormActions><Button variant="primary" onclick={onclose}>{s.emails.done}</Button></FormActions>
+    <FormActions><Button onclick={onclose}>{s.emails.done}</Button></FormActions>
   {:else}
     <Loaded resource={staff}>
       {#snippet children(people)}
@@ -189,5 +189,6 @@
 <style>
   .result {
     outline: none;
+    scroll-margin-block-start: 6rem;
   }
 </style>
