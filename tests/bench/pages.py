@@ -46,7 +46,8 @@ PAGES = {
     "candidates, search": ["/candidates?q=applicant"],
     "People": ["/people?staff=true"],
     "funnel": ["/funnel"],
-    "agreement": ["/reliability"],
+    "agreement": ["/reliability?latest=200"],
+    "agreement, all time": ["/reliability"],
     "fairness": ["/fairness"],
 }
 

@@ -5,6 +5,7 @@
 //! reveal the others.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroUsize;
 
 use axum::Json;
 use axum::extract::{Query, State};
@@ -33,6 +34,12 @@ pub(crate) struct ReliabilityQuery {
     kit_id: Option<String>,
     from: Option<String>,
     to: Option<String>,
+}
+
+/// Limits a report to the newest interviews that the caller may read.
+#[derive(Deserialize)]
+pub(crate) struct LatestQuery {
+    latest: Option<NonZeroUsize>,
 }
 
 type RatingRows = Vec<RatingRow<InterviewId, String, PersonId>>;
@@ -71,6 +78,7 @@ pub(crate) async fn reliability(
     State(app): State<SharedApp>,
     caller: Caller,
     Query(params): Query<ReliabilityQuery>,
+    Query(LatestQuery { latest }): Query<LatestQuery>,
 ) -> Result<Json<ReliabilityResponse>, ApiError> {
     let viewer = caller.person()?.clone();
     let period = TimeRange {
@@ -81,7 +89,7 @@ pub(crate) async fn reliability(
     let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
         let rated = query::scorecard::rated(db, &period, limit::RATED_INTERVIEWS_MAX + 1)?;
-        let (rows, complete) = rows(&shared_app, db, &viewer, &rated, kit.as_deref())?;
+        let (rows, complete) = rows(&shared_app, db, &viewer, &rated, kit.as_deref(), latest)?;
         let raters: BTreeSet<PersonId> = rows.iter().map(|row| row.rater).collect();
         let names = names(db, raters)?;
         Ok((rows, names, complete))
@@ -115,12 +123,13 @@ pub(crate) async fn reliability(
 pub(crate) async fn own(
     State(app): State<SharedApp>,
     caller: Caller,
+    Query(LatestQuery { latest }): Query<LatestQuery>,
 ) -> Result<Json<OwnSeverityResponse>, ApiError> {
     let viewer = caller.person()?.clone();
     let (shared_app, person) = (app.clone(), viewer.id);
     let read = move |db: &Connection| {
         let rated = query::scorecard::rated_by(db, person, limit::RATED_INTERVIEWS_MAX + 1)?;
-        rows(&shared_app, db, &viewer, &rated, None)
+        rows(&shared_app, db, &viewer, &rated, None, latest)
     };
     let work = move |(rows, complete): (RatingRows, bool), _: &StopSignal| {
         // Keep only interviews that the caller rated too.
@@ -155,15 +164,17 @@ fn borrowed(rows: &RatingRows) -> Vec<RatingRow<InterviewId, &str, PersonId>> {
 }
 
 /// Returns the ratings, as first submitted, of interviews whose scorecards the viewer may read, and
-/// whether all of `rated` were within [`limit::RATED_INTERVIEWS_MAX`].
+/// whether all of `rated` were within `latest` and [`limit::RATED_INTERVIEWS_MAX`].
 fn rows(
     app: &App,
     db: &Connection,
     viewer: &Person,
     rated: &[InterviewId],
     kit_id: Option<&str>,
+    latest: Option<NonZeroUsize>,
 ) -> Result<(RatingRows, bool), Fault> {
     let mut found = Vec::new();
+    let mut remaining = latest.map_or(usize::MAX, NonZeroUsize::get);
     for interview in rated.iter().copied().take(limit::RATED_INTERVIEWS_MAX) {
         if query::position_access::hides_interview(db, interview, viewer.id)? {
             continue;
@@ -179,6 +190,10 @@ fn rows(
         {
             continue;
         }
+        if remaining == 0 {
+            return Ok((found, false));
+        }
+        remaining -= 1;
         for card in query::scorecard::all(db, interview)? {
             found.extend(ratings(&card));
         }

@@ -162,6 +162,7 @@ fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static st
     let number = json!({"type": "integer", "minimum": 1});
     let stale = ("stale", "`ok` allows a possibly stale read from this node", text.clone());
     let one_of = |formats: [&str; 3]| json!({"type": "string", "enum": formats});
+    let latest = ("latest", "Only this many of the newest interviews", number.clone());
     let version = ("version", "Defaults to the latest version", number.clone());
     match (method, path) {
         ("GET", "/api/v1/kits/{id}") => vec![version, stale],
@@ -202,7 +203,9 @@ fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static st
         ("GET", "/api/v1/positions/{id}/decision-emails") => {
             vec![("people", "Up to 50 ids of candidates, separated by commas", text)]
         }
+        ("GET", "/api/v1/me/rating") => vec![latest],
         ("GET", "/api/v1/reliability") => vec![
+            latest,
             ("kit_id", "Only interviews with this kit", text.clone()),
             ("from", "Ended on this day or later", text.clone()),
             ("to", "Ended on this day or earlier", text),

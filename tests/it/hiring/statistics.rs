@@ -100,6 +100,8 @@ async fn agreement_matches_the_published_value_and_counts_only_revealed_scorecar
         assert_eq!((&own["n_ratings"], &own["enough"]), (&json!(ratings), &json!(false)));
         assert!(!text(&own["why"]).is_empty());
     }
+    let latest = manager.api.get(&format!("{path}&latest=2")).await.ok(200);
+    assert_eq!((&latest["n_interviews"], &latest["complete"]), (&json!(2), &json!(false)));
     let nothing = manager.api.get("/api/v1/me/rating").await.ok(200);
     assert_eq!((&nothing["n_ratings"], &nothing["severity"]["value"]), (&json!(0), &Value::Null));
     let ahead = manager.api.get(&format!("{path}&from=2100-01-01")).await.ok(200);

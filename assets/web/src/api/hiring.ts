@@ -1,7 +1,6 @@
 // What the pages of hiring need from the server: positions, kits, appointments, scorecards,
 // decisions. The shapes first, the calls below.
 import { del, get, post, put } from './client.ts';
-import { allPages, atCursor } from './pages.ts';
 import type { Narrow, Schemas } from './schemas.ts';
 import type { Evidence, Id, Page } from './types.ts';
 
@@ -57,7 +56,6 @@ export type Estimate = Schemas['Estimate'];
 export type Reliability = Schemas['ReliabilityResponse'];
 export type OwnRating = Schemas['OwnSeverityResponse'];
 export type Fairness = Schemas['FairnessResponse'];
-export type Task = Schemas['TaskResponse'];
 
 const enc = encodeURIComponent;
 
@@ -120,14 +118,12 @@ export const hiring = {
   decide: (id: Id, body: { outcome: Outcome; reason: string; anyway?: string }) =>
     post<Decisions>(`/interviews/${enc(id)}/decision`, body),
 
-  reliability: (filter: { kit_id?: string; from?: string; to?: string }) =>
+  reliability: (filter: { kit_id?: string; from?: string; to?: string; latest?: string }) =>
     get<Reliability>(`/reliability?${new URLSearchParams(filter)}`),
-  ownRating: () => get<OwnRating>('/me/rating'),
+  ownRating: (latest: number) => get<OwnRating>(`/me/rating?latest=${latest}`),
   fairness: (position?: Id) => get<Fairness>(`/fairness${position ? `?position_id=${enc(position)}` : ''}`),
   fairnessUrl: (position?: Id) =>
     `/api/v1/fairness?format=csv${position ? `&position_id=${enc(position)}` : ''}`,
-  // They are read again every minute, so a very long list is not read to its end.
-  tasks: () => allPages((cursor) => get<Page<Task>>(atCursor('/me/tasks', cursor)), 3),
 };
 
 export type { Evidence };

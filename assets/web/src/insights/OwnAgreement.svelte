@@ -14,11 +14,11 @@
   import { Resource } from '../ui/resource.svelte.ts';
   import Values from '../ui/Values.svelte';
   import DifferenceBar from './DifferenceBar.svelte';
-  import { withInterval } from './estimate.ts';
+  import { LATEST_INTERVIEWS, withInterval } from './estimate.ts';
   import Finding from './Finding.svelte';
 
   const s = insights.agreement;
-  const report = new Resource(hiring.ownRating);
+  const report = new Resource(() => hiring.ownRating(LATEST_INTERVIEWS));
 </script>
 
 <PageHead title={s.own} />

@@ -14,14 +14,17 @@
   import Loaded from '../ui/Loaded.svelte';
   import { Resource } from '../ui/resource.svelte.ts';
   import DifferenceBar from './DifferenceBar.svelte';
-  import { withInterval } from './estimate.ts';
+  import { LATEST_INTERVIEWS, withInterval } from './estimate.ts';
   import FigureTable from './FigureTable.svelte';
   import Filter from './Filter.svelte';
   import { filtered } from './filtered.svelte.ts';
   import Finding from './Finding.svelte';
 
   const s = insights.agreement;
-  const PERIODS = ['3', '12'].map((value) => ({ value, label: s.lastMonths(value) }));
+  const PERIODS = [
+    ...['3', '12'].map((value) => ({ value, label: s.lastMonths(value) })),
+    { value: 'all', label: insights.allTime },
+  ];
 
   let kit = $derived(queryParam('kit') ?? '');
   let months = $derived(PERIODS.find(({ value }) => value === queryParam('months'))?.value ?? '');
@@ -29,7 +32,8 @@
   const report = filtered(
     () => [kit, months],
     () => {
-      const period = months ? { from: monthsBefore(new Date(), Number(months)) } : {};
+      if (!months) return hiring.reliability({ kit_id: kit, latest: String(LATEST_INTERVIEWS) });
+      const period = months === 'all' ? {} : { from: monthsBefore(new Date(), Number(months)) };
       return hiring.reliability({ kit_id: kit, ...period });
     },
   );
@@ -65,7 +69,7 @@
   <Filter
     name="months"
     label={insights.period}
-    all={insights.allTime}
+    all={s.latest(LATEST_INTERVIEWS)}
     options={PERIODS}
     bind:value={months}
   />
@@ -80,7 +84,7 @@
         notes={[
           s.basis(n_ratings, n_interviews),
           !isSure(alpha) && s.unsure,
-          !complete && incomplete.agreement,
+          !complete && months !== '' && incomplete.agreement,
         ]}
       >
         {#if band !== 'reliable'}

@@ -8,3 +8,6 @@ export function withInterval(estimate: Estimate, format: (value: number) => stri
   if (low === null || high === null) return format(value);
   return `${format(value)} (${s.interval(format(low), format(high))})`;
 }
+
+// Agreement opens on this many interviews: enough for narrow intervals, and about how people rate now.
+export const LATEST_INTERVIEWS = 200;

@@ -63,6 +63,7 @@ export const insights = {
   agreement: {
     title: 'Interviewer agreement',
     kit: 'Kit',
+    latest: (n: number): string => `Latest ${n} interviews`,
     allKits: 'All kits',
     lastMonths: (n: string): string => `Last ${n} months`,
     thin: 'Not enough shared ratings yet',
