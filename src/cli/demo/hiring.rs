@@ -58,7 +58,7 @@ impl<'a> HiringTeam<'a> {
     async fn open(&self, script: &ScriptPosition) -> Result<String, CliError> {
         let all = competencies(&self.manager.get(&format!("/api/v1/kits/{}", script.kit)).await?);
         let mut interviewers = Vec::new();
-        for person in &self.panel {
+        for person in &self.panel[..script.panel] {
             interviewers.push(person.get("/api/v1/me").await?["id"].take());
         }
         let shares = all.chunks(all.len().div_ceil(script.rounds.len()));
@@ -98,7 +98,8 @@ impl<'a> HiringTeam<'a> {
             let appointment = self.manager.post(&at("interviews"), &body).await?;
             let interview = appointment["interview_id"].as_str().unwrap_or_default();
             self.fill_in_forms(interview, person, candidate).await?;
-            scorecards::advance((&self.manager, &self.panel), interview, *progress, n).await?;
+            let panel = &self.panel[..position.panel];
+            scorecards::advance((&self.manager, panel), interview, *progress, n).await?;
         }
         match candidate.next {
             Some(Screening::Shortlist) => {

@@ -15,6 +15,8 @@ pub(super) struct ScriptPosition {
     pub(super) title: String,
     pub(super) description: String,
     pub(super) kit: String,
+    /// The number of interviewers in each round.
+    pub(super) panel: usize,
     /// The id and title of each round.
     pub(super) rounds: Vec<(String, String)>,
     pub(super) sources: Vec<String>,
