@@ -403,13 +403,15 @@ step('the other rates too, and reads the debrief', async () => {
 
 step('the debrief begins with the largest disagreement, and the manager decides', async () => {
   const { marta } = pages;
-  await go('marta', `/debriefs/${room}`);
+  await go('marta', '/');
+  await link(marta, 'Decide: Noor Haddad').click();
   await heading(marta, 'Debrief: Noor Haddad').waitFor();
   const rows = marta.locator('[data-competency]');
   assert.match(await rows.first().textContent(), /Handover.*3 levels apart/s);
   await button(marta, 'Handover').click();
   await marta.getByText('Reads changes aloud, at the bed').waitFor();
   await look('marta', 'debrief', { dark: true });
+  await marta.getByRole('link', { name: /^Today\s*2/ }).waitFor();
   // The position has one round, so there is none to advance to.
   await marta.getByRole('option', { name: /^Advance/ }).waitFor({ state: 'detached' });
   await marta.getByLabel('Outcome').selectOption('Make an offer');
@@ -438,7 +440,7 @@ step('the candidate contests a passage, and the manager reads it', async () => {
   await button(dialog, 'Send').click();
   await noor.getByText('It was at five.').waitFor();
   await look('noor', 'contested');
-  await assertNoStaffCode(guestScripts, ['Invite', 'Room']);
+  await assertNoStaffCode(guestScripts, ['InvitePage', 'Room']);
   await link(marta, 'Night nurse, ward 4').click();
   await marta.getByTitle('1 passage disputed').waitFor();
   await look('marta', 'position-contested');

@@ -33,7 +33,7 @@ class TodayState {
 
   setSnoozed(keys: readonly string[]): void {
     this.snoozed = keys;
-    storeSnoozed(storage, new Date(), keys);
+    storeSnoozed(storage, Date.now(), keys);
   }
 
   showMore(): Promise<void> {
@@ -62,7 +62,7 @@ export async function refreshToday(): Promise<void> {
     if (request !== latest) return;
     today.all = all;
     today.now = Date.now();
-    today.snoozed = readSnoozed(storage, new Date());
+    today.snoozed = readSnoozed(storage, Date.now());
     today.problem = '';
   } catch (error) {
     if (request === latest) today.problem = saying(error);
