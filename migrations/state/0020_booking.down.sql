@@ -25,7 +25,7 @@ DROP TRIGGER open_member_on_leave;
 DROP TRIGGER open_member_on_role;
 DROP TRIGGER open_member_on_scorecard;
 DROP TRIGGER open_member_on_decision;
-DROP TRIGGER open_member_on_new_lead;
+DROP TRIGGER open_member_on_change;
 DROP TRIGGER open_member_on_end;
 DROP VIEW missing_hours;
 DROP VIEW email_alert;
@@ -34,6 +34,7 @@ DROP TABLE adjustment_request;
 DROP TABLE extra_time;
 DROP TABLE alert;
 DROP TABLE open_member;
+DROP INDEX member_as_candidate;
 
 DROP TRIGGER email_log_on_delete;
 DROP TRIGGER email_log_on_eviction;

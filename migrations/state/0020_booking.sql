@@ -116,8 +116,8 @@ END;
 -- The search index over applications, derived by `store/apply/intake/search_index.rs`. FTS5 is not
 -- used: its rows depend on transaction boundaries, which differ between nodes.
 
--- One row for each application, in order of arrival. `terms` is a JSON array, or NULL until the
--- end of the command that changed the name, the email address or the CV.
+-- One row for each application, in order of arrival. `terms` is a JSON array, or NULL from a
+-- change of the name, the email address or the CV until the row is indexed again.
 CREATE TABLE search_entry (
     id       INTEGER PRIMARY KEY,
     person   TEXT NOT NULL,
@@ -428,6 +428,13 @@ END;
 CREATE TRIGGER email_log_on_eviction AFTER DELETE ON delivery WHEN old.person IS NOT NULL BEGIN
     DELETE FROM email_log WHERE id = old.id
         AND (candidate IS NOT person OR position IS NULL OR state = 'skipped');
+    -- An application keeps its newest 500, far more than any real one has.
+    DELETE FROM email_log WHERE id IN (
+        SELECT l.id FROM email_log AS e CROSS JOIN email_log AS l
+        WHERE e.id = old.id AND l.person = e.person AND l.position = e.position
+        AND NOT EXISTS (SELECT 1 FROM delivery WHERE id = l.id)
+        AND NOT EXISTS (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = e.person)
+        ORDER BY l.at DESC, l.id DESC LIMIT -1 OFFSET 500);
     UPDATE email_log SET state = 'failed' WHERE id = old.id AND state = 'waiting';
 END;
 -- Without its row here, such a delivery could be neither rendered nor hidden from a rival.
@@ -601,15 +608,21 @@ CREATE TRIGGER alert_on_address AFTER UPDATE OF email ON person WHEN new.email <
 END;
 
 -- The memberships of staff that may still need something from them, so that Today does not read a
--- person's whole history. It may hold more than that, and never less.
+-- person's whole history. It may hold more than that, and never less. `ahead_at` is the scheduled
+-- time, the largest integer if there is none, and NULL once the interview has finished.
 CREATE TABLE open_member (
     person    TEXT NOT NULL,
     interview TEXT NOT NULL,
     part      TEXT NOT NULL,
+    ahead_at  INTEGER,
     PRIMARY KEY (person, interview)
 ) STRICT, WITHOUT ROWID;
+CREATE INDEX open_member_by_time ON open_member (person, ahead_at, interview, part);
+-- Every access check asks where its viewer is a candidate.
+CREATE INDEX member_as_candidate ON member (person, part, interview) WHERE part = 'candidate';
 CREATE VIEW unsettled_member AS
-SELECT m.person, m.interview, m.part
+SELECT m.person, m.interview, m.part,
+    iif(i.state = 'finished', NULL, coalesce(i.scheduled_at, 9223372036854775807)) AS ahead_at
 FROM member AS m CROSS JOIN interview AS i ON i.id = m.interview
 CROSS JOIN person AS p ON p.id = m.person
 LEFT JOIN scorecard AS s ON s.interview = m.interview AND s.person = m.person
@@ -641,7 +654,7 @@ CREATE TRIGGER open_member_on_decision AFTER INSERT ON decision BEGIN
     AND person IN (SELECT person FROM member WHERE interview = new.interview);
     INSERT INTO open_member SELECT * FROM unsettled_member WHERE interview = new.interview;
 END;
-CREATE TRIGGER open_member_on_new_lead AFTER UPDATE OF owner ON interview BEGIN
+CREATE TRIGGER open_member_on_change AFTER UPDATE OF owner, scheduled_at ON interview BEGIN
     DELETE FROM open_member WHERE interview = new.id
     AND person IN (SELECT person FROM member WHERE interview = new.id);
     INSERT INTO open_member SELECT * FROM unsettled_member WHERE interview = new.id;

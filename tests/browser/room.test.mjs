@@ -127,7 +127,7 @@ step('Today lists each interview once, at its own time', async () => {
   const member = { person_id: people.noor.id, part: 'candidate' };
   await call('ilse', 'POST', `/interviews/${interview}/members`, member);
   const ilse = await signIn('ilse', '/');
-  const day = nextWeek.toLocaleDateString('en-GB', { dateStyle: 'medium', timeZone: 'UTC' });
+  const day = nextWeek.toLocaleDateString('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
   await ilse.getByRole('listitem').filter({ hasText: 'Day nurse' }).getByText(day).waitFor();
   assert.equal(await ilse.getByRole('listitem').filter({ hasText: 'Night nurse' }).count(), 1);
   await look(ilse, 'today');
@@ -253,6 +253,7 @@ step('the debrief and its printout have the notes and the transcript', async () 
   await call('ilse', 'PUT', `${path}/scorecards/me`, card);
   await call('ilse', 'POST', `${path}/scorecards/me/submit`, {});
   await marta.reload();
+  await marta.getByRole('tab', { name: 'Notes and transcript' }).click();
   await marta.getByText(NOTE).first().waitFor();
   const colours = await marta.locator('[data-recommendation]').evaluateAll((all) => {
     return all.map((one) => getComputedStyle(one).getPropertyValue('--recommendation'));

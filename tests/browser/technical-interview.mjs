@@ -231,6 +231,7 @@ step('both interviewers submit a scorecard, and the debrief has the code', async
     await submitScorecard(page);
   }
   await link(mei, 'Go to the debrief').click();
+  await mei.getByRole('tab', { name: 'Notes and transcript' }).click();
   await mei.getByText(NOTE).first().waitFor();
   await mei.getByRole('radio', { name: 'Code', exact: true }).check();
   const first = mei.getByRole('article').filter({ hasText: 'gift card' });

@@ -182,7 +182,7 @@ fn mutate(rng: &mut Rng, file: &[u8], other: &[u8]) -> Vec<u8> {
 }
 
 /// Feeds mutated files of a corpus to a parser, and returns how many it accepted.
-fn feed_mutations(target: &str, reader: impl Fn(&[u8]) -> bool) -> usize {
+pub(crate) fn feed_mutations(target: &str, reader: impl Fn(&[u8]) -> bool) -> usize {
     let mut rng = Rng::new();
     let files: Vec<Vec<u8>> = corpus(target)
         .into_iter()

@@ -95,7 +95,8 @@ impl Org {
     /// A new invited person. Returns the account and the invitation token.
     pub(crate) async fn invited(&self, role: &str) -> (Value, String) {
         let email = fresh_email(role);
-        let body = json!({"email": email, "display_name": "Sam", "role": role});
+        let body = json!({"email": email, "display_name": "Sam", "role": role,
+            "send_email": false});
         let account = self.admin.api.post("/api/v1/people", body).await.ok(201);
         let link = token_of(&account["invite_url"]);
         (account, link)

@@ -29,6 +29,7 @@ pub(super) fn table() -> Vec<Route> {
             accounts::invite,
             "Create an invitation or password reset link",
         )
+        .takes("AccountLinkBody")
         .in_person(),
         get("/api/v1/me/tokens", Person, api_tokens::own, "List your API tokens").in_person(),
         post("/api/v1/me/tokens", Person, api_tokens::create_own, "Create an API token")

@@ -31,7 +31,7 @@ pub(super) async fn run_checks(installation: &Installation, results: &CheckResul
 
 async fn mail(settings: &Settings) -> CheckResult {
     let Some(host) = &settings.mail.host else {
-        return CheckResult::skipped("mail.host is not set, so no emails are sent");
+        return CheckResult::skipped("mail.host is not set; test email on the Integrations page");
     };
     let notifier = match Notifier::open(&settings.mail, &[]) {
         Ok(notifier) => notifier,

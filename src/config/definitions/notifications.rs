@@ -82,7 +82,7 @@ pub(super) const FROM: Setting = Setting {
     example: "interviews@example.org",
     brief: "Sender address of emails",
     long: "Required with `mail.host`. Your organisation's name is shown as the sender, and \
-         replies go to the interview's organiser.",
+         replies go to the person who scheduled.",
     set: |settings, value| {
         let address = Email::parse("mail.from", value.text()?).map_err(|error| error.detail)?;
         let address = with_ascii_domain(address.as_str()).filter(|address| address.is_ascii());

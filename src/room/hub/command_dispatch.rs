@@ -1,6 +1,6 @@
 //! Passes each applied command on to the open rooms that it affects.
 
-use greenroom_domain::command::RecruitingCommand::Schedule;
+use greenroom_domain::command::RecruitingCommand::{Booking, Schedule};
 use greenroom_domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
 use greenroom_domain::event::EventKind;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
@@ -111,9 +111,11 @@ impl Hub {
             Command::Hire(step) if matches!(**step, HiringCommand::Appoint { .. }) => {
                 self.reload_rooms(None)
             }
-            Command::Recruit(step) if matches!(&**step, Schedule(step) if step.changes_panel()) => {
-                self.reload_rooms(None)
-            }
+            Command::Recruit(step) => match &**step {
+                Schedule(step) if step.changes_panel() => self.reload_rooms(None),
+                Booking(step) if step.changes_appointment() => self.reload_rooms(None),
+                _ => {}
+            },
             Command::ChangePassword { person, keep, .. } => self.end_person(*person, *keep),
             // A new password ends every older session.
             Command::AcceptInvite { person, session, .. } => {

@@ -1,7 +1,9 @@
 //! Emails and webhooks: their templates, and the worker that sends them from the outbox.
 
+mod booking_link;
 mod cancellations;
 pub mod emails;
+pub mod mail_server;
 pub mod outbox;
 pub mod reminders;
 pub mod templates;

@@ -10,7 +10,7 @@ use rusqlite::{Connection, params};
 
 use super::super::query;
 use super::people::account_changes::replace_links;
-use super::{ApplyResult, guests, hiring, kits, people, privacy, shares};
+use super::{ApplyResult, guests, kits, people, privacy, shares};
 use crate::audit;
 
 pub(super) fn apply(
@@ -42,7 +42,7 @@ pub(super) fn apply(
         }
         AccessCommand::ReissueLink { interview, person, tell: notifications } => {
             reissue_link(db, envelope, *interview, *person)?;
-            hiring::send(db, notifications, envelope.at)?;
+            super::outbox::send(db, notifications, envelope.at)?;
             Ok(CommandOutcome::Done)
         }
         AccessCommand::DeleteKit { id } => kits::delete(db, envelope, id),

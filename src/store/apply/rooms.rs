@@ -76,8 +76,9 @@ fn effective_actor(
     command: &RoomCommand,
 ) -> ApplyResult<Option<PersonId>> {
     // A panel change has checked its caller, who may hand over the lead halfway through it.
+    // A booking is authorised by its link.
     if let Command::Recruit(step) = &envelope.command
-        && matches!(**step, RecruitingCommand::Schedule(_))
+        && matches!(**step, RecruitingCommand::Schedule(_) | RecruitingCommand::Booking(_))
     {
         return Ok(Some(room.plan.owner));
     }

@@ -421,6 +421,7 @@ fn all_commands() -> Vec<Command> {
     commands.extend(super::outbox::commands());
     commands.extend(super::application::commands());
     commands.extend(super::practices::commands().into_iter().chain(super::code_pad::commands()));
+    commands.extend(super::variants::of_version_20());
     commands
 }
 

@@ -4,7 +4,10 @@ use greenroom_domain::command::{Command, KeyStep, RecruitingCommand};
 use greenroom_domain::pad::PadCommand;
 use greenroom_domain::room::RoomCommand;
 
-use super::{application, candidate_profile, code_pad, outbox, pipeline, practices, schedule};
+use super::{
+    application, availability, booking, candidate_profile, code_pad, intake, mail, outbox,
+    pipeline, practices, revision, schedule, tasks,
+};
 
 const PROFILE: usize = 102;
 const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
@@ -13,9 +16,15 @@ const OUTBOX: usize = SCHEDULE + schedule::KINDS;
 const APPLICATION: usize = OUTBOX + outbox::KINDS;
 const PRACTICE: usize = APPLICATION + application::KINDS;
 const PAD: usize = PRACTICE + practices::KINDS;
+const INTAKE: usize = PAD + code_pad::KINDS;
+const AVAILABILITY: usize = INTAKE + intake::KINDS;
+const BOOKING: usize = AVAILABILITY + availability::KINDS;
+const MAIL: usize = BOOKING + booking::KINDS;
+const TASKS: usize = MAIL + mail::KINDS;
+const REVISION: usize = TASKS + tasks::KINDS;
 
 /// The number of kinds of command.
-pub(super) const KINDS: usize = PAD + code_pad::KINDS;
+pub(super) const KINDS: usize = REVISION + revision::KINDS;
 
 /// A command's index. A new command fails to compile here, and then fails the test until it has a
 /// sample.
@@ -96,6 +105,12 @@ fn index_of_recruiting(step: &RecruitingCommand) -> usize {
         RecruitingCommand::Profile(step) => PROFILE + candidate_profile::variant_index(step),
         RecruitingCommand::Pipeline(step) => PIPELINE + pipeline::variant_index(step),
         RecruitingCommand::Schedule(step) => SCHEDULE + schedule::variant_index(step),
+        RecruitingCommand::Intake(step) => INTAKE + intake::variant_index(step),
+        RecruitingCommand::Availability(step) => AVAILABILITY + availability::variant_index(step),
+        RecruitingCommand::Booking(step) => BOOKING + booking::variant_index(step),
+        RecruitingCommand::Mail(step) => MAIL + mail::variant_index(step),
+        RecruitingCommand::Task(step) => TASKS + tasks::variant_index(step),
+        RecruitingCommand::Revision(step) => REVISION + revision::variant_index(step),
         RecruitingCommand::Outbox(step) => OUTBOX + outbox::variant_index(step),
         RecruitingCommand::Application(step) => APPLICATION + application::variant_index(step),
     }
@@ -122,4 +137,17 @@ fn index_of_room_command(act: &RoomCommand) -> usize {
         RoomCommand::Chat { .. } => PAD + 5,
         RoomCommand::RecordRun { .. } => PAD + 6,
     }
+}
+
+/// The samples of the commands that schema version 20 adds.
+pub(super) fn of_version_20() -> Vec<Command> {
+    [
+        intake::commands(),
+        availability::commands(),
+        booking::commands(),
+        mail::commands(),
+        tasks::commands(),
+        revision::commands(),
+    ]
+    .concat()
 }

@@ -46,6 +46,10 @@ async fn position_case(org: &Org, rest: &str) -> Option<Case> {
     let case = |body| Case::new(&manager, &at, body).watch(&position);
     Some(match rest {
         "/{id}/close" => case(json!({})),
+        "/{id}/reopen" => {
+            manager.post(&format!("{position}/close"), json!({})).await.ok(200);
+            case(json!({}))
+        }
         "/{id}/candidates" => {
             let body = || json!({"csv": format!("Noor, {}\nnobody", fresh_email("noor"))});
             case(body()).other(body())

@@ -36,7 +36,7 @@ pub(super) async fn with_mail() -> (Org, SmtpServer) {
 /// A signed-in person whose address is their first name at example.org.
 pub(super) async fn named(org: &Org, name: &str, role: &str) -> Person {
     let email = format!("{}@example.org", name.split(' ').next().unwrap().to_lowercase());
-    let body = json!({"email": email, "display_name": name, "role": role});
+    let body = json!({"email": email, "display_name": name, "role": role, "send_email": false});
     let account = org.admin.api.post("/api/v1/people", body).await.ok(201);
     let body = json!({"token": token_of(&account["invite_url"]), "password": PASSWORD});
     Person::of(&org.node.api(), org.node.api().post("/api/v1/auth/accept", body).await.ok(200))

@@ -127,6 +127,8 @@ async fn busy_times_follow_an_allowed_feed_survive_its_failure_and_stay_private(
         provider.serve(&file);
         let status = ann.api.post(REFRESH, json!({})).await.ok(200);
         assert_eq!(status["calendar"]["problem"].as_str(), problem);
+        let today = ann.api.get("/api/v1/me/today").await.ok(200);
+        assert_eq!(today["alerts"][0]["kind"].as_str(), problem.and(Some("calendar")));
         assert_eq!(free(3).await, expected);
     }
 
