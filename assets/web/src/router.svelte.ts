@@ -1,13 +1,8 @@
 // Addresses to pages, with the History API. The server answers the same page for all of them.
 
 export type Route =
-  | { page: 'home' | 'setup' | 'signin' | 'invite' | 'people' | 'shared' | 'missing' }
-  | { page: 'reset-password' | 'email-templates' }
-  | { page: 'account' | 'data' | 'privacy' | 'progress' | 'facts' | 'audit' | 'calibrations' }
-  | { page: 'kits' | 'positions' | 'agreement' | 'fairness' | 'operation' | 'jobs' }
-  | { page: 'services' | 'practise' | 'book' | 'candidates' | 'availability' | 'insights' }
-  | { page: 'candidate' | 'job' | 'apply'; id: string }
-  | { page: 'room' | 'report' | 'kit' | 'position' | 'compare' | 'scorecard' | 'debrief'; id: string };
+  | { page: 'home' | 'missing' | (typeof PAGES)[number] }
+  | { page: (typeof OF_ONE)[keyof typeof OF_ONE]; id: string };
 
 // Pages about one thing, by the first part of their address.
 const OF_ONE = {
