@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures_util::future::BoxFuture;
-use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::Refusal;
 use greenroom_runtime::pool::{Pool, Requester};
@@ -39,6 +39,10 @@ use super::state_machine::{MachineAdapter, OnApplied};
 use super::wire_protocol::{NodeInfo, PeerService};
 use super::write_quota::WriteQuota;
 use super::{startup_check, timing};
+
+/// How long a schema upgrade may take. It can derive rows for every candidate, and a node that gave
+/// up waiting would fail to start.
+const UPGRADE_SECONDS: u64 = 30 * 60;
 
 /// The id of a cluster's first node. The cluster assigns later ones.
 const FIRST_NODE: u64 = 1;
@@ -238,8 +242,10 @@ impl Replica {
         let debug_enabled = tracing::enabled!(tracing::Level::DEBUG);
         let request_id = debug_enabled.then(|| envelope.request_id.clone()).flatten();
         let started = Instant::now();
+        let is_upgrade = matches!(envelope.command, Command::RaiseLevel { .. });
+        let seconds = if is_upgrade { UPGRADE_SECONDS } else { limit::PROPOSAL_SECONDS };
+        let limit = Duration::from_secs(seconds);
         let write = self.inner.raft.client_write(Proposal::new(envelope));
-        let limit = Duration::from_secs(limit::PROPOSAL_SECONDS);
         let result = tokio::time::timeout(limit, write).await.map_err(|_| Unavailable::Unknown)?;
         self.inner.metrics.quorum.observe(started.elapsed().as_secs_f64());
         match result {
