@@ -75,6 +75,8 @@ pub(crate) struct InviteResponse {
     /// Set for a guest link, which opens only this interview.
     #[schema(required)]
     interview: Option<InvitedInterview>,
+    /// Whether the link replaces the password of an account that is in use.
+    is_reset: bool,
     /// Whether the person may set their name.
     joins: bool,
     /// Whether the person may set a password.
@@ -116,6 +118,7 @@ pub(crate) async fn show(
         }
     };
     Ok(Json(InviteResponse {
+        is_reset: person.joined && guest_interview.is_none(),
         email: person.email,
         display_name: person.display_name,
         organisation: identity.and_then(|identity| identity.organisation),

@@ -31,6 +31,9 @@
 
   let interview = $derived(invitation.value?.interview);
   let organisation = $derived(invitation.value?.organisation);
+  let isReset = $derived(invitation.value?.is_reset ?? false);
+  let about = $derived(organisation && !isReset ? (interview ? s.toInterview : s.to)(organisation) : '');
+  let action = $derived(isReset ? entryText.reset.save : interview ? s.enter : s.accept);
   let setsPassword = $derived(!interview || (wantsAccount && password !== ''));
   let checks = $derived({
     display_name: invitation.value?.joins ? needed(name) : undefined,
@@ -68,7 +71,7 @@
     <Button big href="/signin">{t.nav.signIn}</Button>
   </Door>
 {:else}
-  <Door title={s.title} about={organisation ? (interview ? s.toInterview : s.to)(organisation) : ''}>
+  <Door title={isReset ? entryText.reset.title : s.title} {about}>
     <Loaded resource={invitation}>
       {#snippet children({ email, joins, sets_password, expires_at })}
         <form class="stack" novalidate onsubmit={(event) => form.submit(event, checks, accept)}>
@@ -77,7 +80,7 @@
             <p class="small soft">{interview ? s.isFor(email) : s.as(email)}</p>
           </div>
           {#if form.problem}<FormTrouble {form} />{/if}
-          {#if joins}
+          {#if joins && !isReset}
             <TextField
               name="display_name"
               autocomplete="name"
@@ -97,7 +100,7 @@
             </div>
           {/if}
           <Button submit big variant="primary" busy={form.busy}>
-            {form.busy ? s.accepting : interview ? s.enter : s.accept}
+            {form.busy && !isReset ? s.accepting : action}
           </Button>
         </form>
         {#if interview}

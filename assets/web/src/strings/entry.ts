@@ -63,7 +63,7 @@ export const entryText = {
       'share it.',
     later: 'I want to sign in later without this link',
     laterAbout: 'Choose a password to sign in with. This link will then stop working.',
-    until: (when: string): string => `This invitation expires on ${when}.`,
+    until: (when: string): string => `This link expires on ${when}.`,
     name: 'Your name',
     accept: 'Accept invitation',
     accepting: 'Accepting…',
