@@ -9,7 +9,7 @@ use rusqlite::{Connection, params_from_iter};
 use serde_json::{Value, json};
 
 use crate::api::text;
-use crate::deadline::until;
+use crate::deadline::{until, until_idle};
 use crate::node::Node;
 use crate::org::{Org, Person, fresh_email};
 
@@ -73,6 +73,11 @@ pub(crate) async fn multiply(org: &mut Org, copies: usize, shared: &[&str]) {
     let admin = org.admin.id.clone();
     let shared = [shared, &[admin.as_str()]].concat();
     edit(org, |db| TABLES.split(' ').for_each(|table| copy_rows(db, table, copies, &shared)));
+    // The next write derives the rows of all copies, which can outlast its timeout.
+    org.admin.api.put("/api/v1/admin/purpose", json!({"purpose": "both"})).await;
+    let db = Connection::open(org.node.data_dir().join("state.db")).unwrap();
+    let is_stale = || db.prepare("SELECT 1 FROM pipeline_stale").unwrap().exists([]).unwrap();
+    until_idle("the derived rows", async || (!is_stale()).then_some(())).await;
 }
 
 /// Stops the node, changes its state in one transaction, and starts it again.

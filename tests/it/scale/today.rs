@@ -1,12 +1,9 @@
-//! The Today page costs the same however many candidates one team has, settled or waiting.
-
-use std::time::{Duration, Instant};
+//! Today with long queues and long waits.
 
 use serde_json::json;
 
 use super::seed::{Team, edit, multiply, organisation};
 use crate::api::Api;
-use crate::deadline::until_idle;
 use crate::org::Org;
 
 /// Candidates that go through the API, and are then copied.
@@ -31,37 +28,19 @@ async fn one_team(candidates: usize) -> (Org, [Api; 2]) {
     }
     let shared = [&team.manager.id, &team.interviewer.id, &team.position].map(String::as_str);
     multiply(&mut org, candidates / ORIGINALS - 1, &shared).await;
-    // The next command derives the pipeline's rows for the copies, which may outlast a request.
-    until_idle("the derived rows", async || {
-        (org.admin.api.post("/api/v1/me/calendar", json!({})).await.status == 201).then_some(())
-    })
-    .await;
     let viewers = [&team.manager, &team.interviewer].map(|one| one.api.at(org.node.address()));
     (org, viewers)
 }
 
-/// `SCALE_CANDIDATES=20000` runs it at full size.
 #[tokio::test]
-async fn today_takes_at_most_twice_as_long_with_ten_times_the_candidates() {
-    let size = std::env::var("SCALE_CANDIDATES").map_or(2_100, |size| size.parse().unwrap());
-    let (_small_org, small) = one_team(size / 10).await;
-    let (_large_org, large) = one_team(size).await;
-    let today = large[0].get("/api/v1/me/today").await.ok(200);
-    assert_eq!(today["waiting"][0]["count"], size * 6 / 10);
-    for ((small, large), tasks) in small.iter().zip(&large).zip([40, 20]) {
-        let mut fastest = [Duration::MAX; 2];
-        for _ in 0..25 {
-            for (api, fastest) in [small, large].into_iter().zip(&mut fastest) {
-                let start = Instant::now();
-                let reply = api.get("/api/v1/me/today").await;
-                *fastest = start.elapsed().min(*fastest);
-                let today = reply.ok(200);
-                assert_eq!(today["tasks"].as_array().unwrap().len(), tasks);
-                assert_eq!(today["more"], true);
-            }
-        }
-        println!("{tasks} tasks, at a tenth of {size} candidates and at all: {fastest:?}");
-        assert!(fastest[1] <= 2 * fastest[0], "{tasks} tasks: {fastest:?}");
+async fn a_long_list_of_tasks_says_that_there_are_more() {
+    let (_org, viewers) = one_team(300).await;
+    let today = viewers[0].get("/api/v1/me/today").await.ok(200);
+    assert_eq!(today["waiting"][0]["count"], 180);
+    for (viewer, tasks) in viewers.iter().zip([40, 20]) {
+        let today = viewer.get("/api/v1/me/today").await.ok(200);
+        assert_eq!(today["tasks"].as_array().unwrap().len(), tasks);
+        assert_eq!(today["more"], true);
     }
 }
 

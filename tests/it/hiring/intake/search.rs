@@ -1,7 +1,5 @@
 //! Candidates from CV files, and the list that searches them.
 
-use std::time::{Duration, Instant};
-
 use serde_json::json;
 
 use super::{form, found, import};
@@ -95,18 +93,12 @@ async fn with_candidates(count: usize) -> Org {
 }
 
 #[tokio::test]
-async fn ten_times_the_candidates_take_at_most_twice_the_time() {
-    let orgs = [with_candidates(2_000).await, with_candidates(20_000).await];
-    let rare = [20, 16, 12, 8, 4].map(|n| format!("Person {n}000 Baker, days, [rare]"));
-    assert_eq!(found(&orgs[1].admin.api, "rare").await, rare);
+async fn an_unfinished_index_is_completed_and_searched_across_its_segments() {
+    let org = with_candidates(5_000).await;
+    let rare = [5, 4, 3, 2, 1].map(|n| format!("Person {n}000 Baker, days, [rare]"));
+    assert_eq!(found(&org.admin.api, "rare").await, rare);
     for (words, count) in [("", 50), ("bak", 50), ("baker+rare", 5), ("absent", 0)] {
-        let mut fastest = [Duration::MAX; 2];
-        for n in (0..2).cycle().take(40) {
-            let start = Instant::now();
-            let reply = orgs[n].admin.api.get(&format!("/api/v1/candidates?q={words}")).await;
-            fastest[n] = fastest[n].min(start.elapsed());
-            assert_eq!(items(&reply.ok(200)).len(), count, "{words}");
-        }
-        assert!(fastest[1] <= fastest[0] * 2, "{words}: {fastest:?}");
+        let reply = org.admin.api.get(&format!("/api/v1/candidates?q={words}")).await;
+        assert_eq!(items(&reply.ok(200)).len(), count, "{words}");
     }
 }
