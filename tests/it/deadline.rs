@@ -34,6 +34,8 @@ async fn poll<T>(interval: Duration, mut check: impl AsyncFnMut() -> Option<T>) 
         if let Some(found) = check().await {
             return found;
         }
+        // A slow check would otherwise never yield to the mock servers on this thread.
+        ticker.reset();
         ticker.tick().await;
     }
 }

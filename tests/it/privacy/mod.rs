@@ -82,8 +82,9 @@ pub(crate) fn files_with(folder: &Path, words: &[String]) -> Vec<String> {
             found.extend(files_with(&entry.path(), words));
         }
         let Ok(bytes) = std::fs::read(entry.path()) else { continue };
+        let text = String::from_utf8_lossy(&bytes);
         for word in words {
-            if bytes.windows(word.len()).any(|window| window == word.as_bytes()) {
+            if text.contains(word.as_str()) {
                 found.push(format!("{} in {}", word, entry.path().display()));
             }
         }
