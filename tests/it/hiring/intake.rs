@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 
 use super::at;
 use crate::api::{Api, Call, Reply, items, text};
+use crate::http::delivery::smtp_server::SmtpServer;
+use crate::org::Org;
 
 /// A multipart request with these fields and a text file.
 fn form(api: &Api, path: &str, fields: &[(&str, &str)], cv: &str) -> Call {
@@ -27,6 +29,22 @@ fn import(api: &Api, position: &Value, (name, email): (&str, &str), cv: &str) ->
 
 async fn set_page(api: &Api, position: &Value, page: Value) -> Reply {
     api.put(&at(position, "/application-page"), page).await
+}
+
+/// Turns a page with one question on or off.
+pub(super) async fn publish(org: &Org, position: &Value, enabled: bool) {
+    let page = json!({"enabled": enabled, "questions": [{"text": "Why?", "required": true}]});
+    set_page(&org.admin.api, position, page).await.ok(200);
+}
+
+/// Applies on that page, with an answer and a CV.
+pub(super) async fn apply((org, smtp): (&Org, &SmtpServer), position: &Value, email: &str) {
+    let body = json!({"position_id": position["id"], "name": "Cleo", "email": email});
+    org.node.api().post("/api/v1/applications", body).await.ok(202);
+    let emails = smtp.emails_to(email);
+    let token = super::mail::token(emails.iter().rfind(|one| one.contains("/apply/")).unwrap());
+    let fields = [("token", &*token), ("answers", r#"[{"question": "Why?", "answer": "Bread"}]"#)];
+    form(&org.node.api(), "/api/v1/applications/confirm", &fields, "Baker").send().await.ok(201);
 }
 
 /// The results of a search, read two at a time, each as its name and its marked snippet.

@@ -31,7 +31,7 @@ async fn email(smtp: &SmtpServer, to: &str, n: usize) -> String {
 }
 
 /// The token in the link of an email's only button.
-fn token(email: &str) -> String {
+pub(super) fn token(email: &str) -> String {
     let parts: Vec<&str> = email.split("class=\"button\" href=\"").collect();
     assert_eq!(parts.len(), 2, "{email}");
     let url = parts[1].split('"').next().unwrap();
@@ -45,7 +45,7 @@ async fn invite(admin: &Api, address: &str) -> Value {
 }
 
 /// Lets time pass, by changing the rows of the stopped node.
-fn age(org: &mut Org, sql: &str) {
+pub(super) fn age(org: &mut Org, sql: &str) {
     org.node.terminate();
     let db = rusqlite::Connection::open(org.node.data_dir().join("state.db")).unwrap();
     assert!(db.execute(sql, []).unwrap() > 0);

@@ -5,6 +5,7 @@ mod classification;
 mod non_interference;
 mod observation;
 mod records;
+mod retention;
 mod side_channels;
 mod teams;
 mod upgrade;

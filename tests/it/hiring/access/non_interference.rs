@@ -13,7 +13,7 @@ use super::{upload_cv, with_mail};
 use crate::api::text;
 use crate::fixtures;
 use crate::hiring::candidate_page::{comment, enter, page, put_file};
-use crate::hiring::{at, card, in_days, position, submit};
+use crate::hiring::{at, card, in_days, intake, position, submit};
 use crate::http::cv::upload;
 use crate::http::delivery::smtp_server::SmtpServer;
 use crate::http::routes::NOWHERE;
@@ -70,6 +70,7 @@ impl World {
 
     /// Fills Cleo's application with everything that it can have.
     async fn process(&mut self, opening: &Value) {
+        intake::apply((&self.org, &self.smtp), opening, &self.people["Cleo"].email).await;
         let live = self.schedule(opening).await;
         let (manager, cleo) = (&self.people["Chief"], &self.people["Cleo"].id);
         let only = format!("?position_id={}", text(&opening["id"]));
@@ -189,6 +190,7 @@ async fn a_rivals_application() {
     let build = async |world: &mut World, secret: bool| {
         let opening = position(&world.people["Chief"], None, &[&world.people["Chief"]]).await;
         world.subjects.positions.push(text(&opening["id"]));
+        intake::publish(&world.org, &opening, true).await;
         for name in ["Mona", "Adam", "Ivan"] {
             enter(&world.people["Chief"], &opening, "", &world.people[name].email).await;
             let (own, _) = outside(&world.people[name], &world.people["Cleo"].email).await;
@@ -213,7 +215,9 @@ async fn a_restricted_position() {
             let body =
                 json!({"title": "Head baker", "rounds": opening["rounds"], "restricted": true});
             world.people["Chief"].api.put(&at(&opening, ""), body).await.ok(200);
+            intake::publish(&world.org, &opening, true).await;
             world.process(&opening).await;
+            intake::publish(&world.org, &opening, false).await;
         }
     };
     check(build, &["Mona", "Ivan"], "Adam").await;
