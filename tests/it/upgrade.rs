@@ -199,7 +199,7 @@ fn bless(version: u32) {
         admin.post("/api/v1/positions", position).await.ok(201);
     });
     node.kill();
-    let mut args = vec!["-cz".to_owned(), "--owner=0".to_owned(), "--group=0".to_owned()];
+    let mut args = ["-c", "-Igzip -9", "--owner=0", "--group=0"].map(str::to_owned).to_vec();
     args.extend(NOT_DATA.map(|name| format!("--exclude={name}")));
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     tar(&args, &golden(version), &node.data_dir());
