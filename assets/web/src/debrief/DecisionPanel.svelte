@@ -130,7 +130,9 @@
   {:else if latest}
     {@const goesOn = latest.outcome === 'advance' && debrief.rounds[0]?.id === debrief.id}
     <div class="stack tight no-print">
-      {#if position && goesOn}
+      {#if goesOn && !debrief.canAdvance}
+        <Button variant="primary" onclick={() => setChanging(true)}>{roundsText.final}</Button>
+      {:else if position && goesOn}
         <Button variant="primary" href="/positions/{position.id}?candidate={candidates[0]}">
           {roundsText.nextRound}
         </Button>
@@ -143,7 +145,9 @@
           {roundsText.email}
         </Button>
       {/if}
-      {#if decisions.is_decider}<Button onclick={() => setChanging(true)}>{s.again}</Button>{/if}
+      {#if decisions.is_decider && (debrief.canAdvance || !goesOn)}
+        <Button onclick={() => setChanging(true)}>{s.again}</Button>
+      {/if}
     </div>
   {/if}
   {#if decisions.items.length > 1}

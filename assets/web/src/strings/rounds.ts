@@ -28,6 +28,7 @@ export const roundsText = {
   blind: 'The other scorecards appear once you have submitted yours, so that they do not sway you.',
   earlier: 'Earlier decisions',
   overtaken: 'Another decision was recorded in the meantime. Record yours again to replace it.',
+  final: 'Make the final decision',
   nextRound: 'Schedule the next round',
   email: 'Email the candidate',
   incomplete: 'Why are you deciding before all scorecards are in?',
