@@ -36,9 +36,12 @@
   let { kind, display_name: name } = $derived(alert);
   let candidateUrl = $derived(`/positions/${alert.position_id}?candidate=${alert.person_id}`);
   let problem = $state('');
+  let busy = $state(false);
 
   async function finish(): Promise<void> {
+    busy = true;
     problem = await markDone(alert, onchange);
+    busy = false;
   }
   function bounceAction(): Action | null {
     const label = s.checkAddress;
@@ -75,6 +78,7 @@
   {action}
   since={alert.at}
   urgent
+  {busy}
   {primary}
   ondismiss={kind === 'adjustment' ? undefined : finish}
 >

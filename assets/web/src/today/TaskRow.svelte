@@ -22,13 +22,14 @@
     subject?: string;
     since?: string | null;
     urgent?: boolean;
+    busy?: boolean;
     primary?: boolean;
     onsnooze?: (() => void) | undefined;
     ondismiss?: (() => void) | undefined;
     children?: Snippet;
   }
   let { kind, icon: Icon, title, facts, action, subject, since, ...rest }: Props = $props();
-  let { href, badge, urgent, primary, onsnooze, ondismiss, children } = $derived(rest);
+  let { href, badge, urgent, busy = false, primary, onsnooze, ondismiss, children } = $derived(rest);
   const MINUTE_MS = 60_000;
   const LATE_MS = 3 * 24 * 60 * MINUTE_MS;
   let waited = $derived(since ? today.now - Date.parse(since) : 0);
@@ -55,7 +56,7 @@
       <Button
         variant={primary ? 'primary' : 'plain'}
         aria-label={s.named(action.label, subject ?? title)}
-        {...'href' in action ? { href: action.href } : { onclick: action.run }}
+        {...'href' in action ? { href: action.href } : { onclick: action.run, busy }}
       >
         {action.label}
       </Button>
