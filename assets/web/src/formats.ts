@@ -68,7 +68,3 @@ export function figure(value: number): string {
 export function percent(share: number): string {
   return PERCENT.format(share);
 }
-
-export function shortHash(hash: string): string {
-  return hash.slice(0, 10);
-}

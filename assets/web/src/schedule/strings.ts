@@ -10,7 +10,6 @@ export const scheduleText = {
 
   email: {
     open: 'Email the candidate',
-    openAll: 'Email the candidates',
     template: 'Template',
     templates: {
       decline: 'Rejection',

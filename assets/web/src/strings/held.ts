@@ -9,7 +9,6 @@ export const heldText = {
   done: 'Marked as held.',
   overdue: 'Time passed',
   log: 'Log interview',
-  logging: 'Logging…',
   logAbout: 'This time has passed, so the interview is logged as held. No invitation is sent.',
   logged: (name: string): string =>
     `The interview with ${name} is logged. Its interviewers can complete their scorecards.`,

@@ -18,8 +18,6 @@ export const speech = {
   level: 'Microphone level',
 
   // For admins, where the server cannot listen.
-  onServer: 'To find out why, run this on the server:',
-  command: 'sudo -u greenroom greenroom speech status',
   gone: 'Connection lost. Keep talking; your speech is saved on this device.',
   goneKept:
     'Connection lost. Your speech is saved on this device and will be transcribed when the ' +
