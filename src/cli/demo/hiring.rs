@@ -18,6 +18,7 @@ const TIME_ZONE: &str = "Europe/London";
 /// The signed-in staff of the positions.
 pub(super) struct HiringTeam<'a> {
     anonymous: &'a NodeClient,
+    admin: NodeClient,
     manager: NodeClient,
     panel: Vec<NodeClient>,
     now: Time,
@@ -30,6 +31,7 @@ impl<'a> HiringTeam<'a> {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_millis();
         Ok(HiringTeam {
             anonymous,
+            admin: client(accounts.with_role("admin")?),
             manager: client(accounts.with_role("manager")?),
             panel: panel.map(client).collect(),
             now: Time(now as i64),
@@ -40,9 +42,11 @@ impl<'a> HiringTeam<'a> {
     pub(super) async fn hire(&self) -> Result<String, CliError> {
         let weekly = (1..=5).map(|day| json!({"day": day, "from": "09:00", "to": "16:00"}));
         let hours = json!({"time_zone": TIME_ZONE, "weekly": weekly.collect::<Value>()});
-        for person in self.panel.iter().chain([&self.manager]) {
+        for person in self.panel.iter().chain([&self.manager, &self.admin]) {
             person.put("/api/v1/me/availability", &hours).await?;
         }
+        let retention = json!({"rules": [{"kind": "live", "days": 365}]});
+        self.admin.put("/api/v1/admin/retention", &retention).await?;
         let mut id = String::new();
         // Lists show the newest first.
         for position in HiringScript::built_in().positions.iter().rev() {
@@ -61,6 +65,7 @@ impl<'a> HiringTeam<'a> {
         for person in &self.panel[..script.panel] {
             interviewers.push(person.get("/api/v1/me").await?["id"].take());
         }
+        let admin = self.admin.get("/api/v1/me").await?;
         let shares = all.chunks(all.len().div_ceil(script.rounds.len()));
         let rounds = script.rounds.iter().zip(shares).map(|((id, title), competencies)| {
             json!({"id": id, "title": title, "minutes": 45, "competencies": competencies,
@@ -68,7 +73,7 @@ impl<'a> HiringTeam<'a> {
         });
         let body = json!({
             "title": script.title, "description": script.description, "kit_id": script.kit,
-            "rounds": rounds.collect::<Value>(), "asks_demographics": true,
+            "rounds": rounds.collect::<Value>(), "asks_demographics": true, "team": [admin["id"]],
         });
         let position = self.manager.post("/api/v1/positions", &body).await?;
         Ok(position["id"].as_str().unwrap_or_default().to_owned())
@@ -99,7 +104,7 @@ impl<'a> HiringTeam<'a> {
             let interview = appointment["interview_id"].as_str().unwrap_or_default();
             self.fill_in_forms(interview, person, candidate).await?;
             let panel = &self.panel[..position.panel];
-            scorecards::advance((&self.manager, panel), interview, *progress, n).await?;
+            scorecards::advance((&self.manager, panel), interview, *progress, n + round).await?;
         }
         match candidate.next {
             Some(Screening::Shortlist) => {

@@ -15,6 +15,20 @@ const EVIDENCE: [&str; 5] = [
     "Led the work and measured its result.",
 ];
 
+/// Summaries against a candidate, and for them.
+const SUMMARIES: [[&str; 3]; 2] = [
+    [
+        "Friendly, but the examples stayed vague.",
+        "Needed a lot of prompting to get to a result.",
+        "Not yet ready to work without close support.",
+    ],
+    [
+        "Clear and concrete, and open about a mistake.",
+        "Asked good questions before proposing anything.",
+        "Calm under pressure. I would like to work with them.",
+    ],
+];
+
 /// Takes a scheduled interview as far as the script says. `seed` varies the ratings, so that the
 /// panel mostly agrees.
 pub(super) async fn advance(
@@ -43,7 +57,9 @@ pub(super) async fn advance(
             json!({"competency": id, "rating": rating, "evidence": EVIDENCE[rating - 1]})
         };
         let ratings: Value = assessed.iter().enumerate().map(rate).collect();
-        let card = json!({"ratings": ratings, "recommendation": recommendation});
+        let summary = SUMMARIES[usize::from(level > 2)][(seed + seat) % 3];
+        let card =
+            json!({"ratings": ratings, "recommendation": recommendation, "summary": summary});
         rater.put(&at("scorecards/me"), &card).await?;
         rater.post(&at("scorecards/me/submit"), &json!({})).await?;
     }
