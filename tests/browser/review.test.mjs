@@ -164,10 +164,11 @@ test('reports of live interviews and imported practices need no review', async (
     await page.reload();
   };
   await showWith({ kind: 'live' });
+  await page.getByText('Measurements', { exact: true }).click();
   await page.getByRole('region', { name: 'Delivery' }).waitFor();
-  await page.getByText('Score details and charts').click();
-  await page.locator('[aria-labelledby="reasons"] [data-driver]').first().click();
-  await page.locator('article:focus-within').waitFor();
+  await page.locator('summary', { hasText: 'Why us?' }).click();
+  await page.getByText(ANSWER).waitFor();
+  assert.equal(await page.locator('[data-score]').count(), 0);
   await showWith({ answers: [], calibration: { ...report.calibration, version: 'seed-v1' } });
   await page.getByRole('heading', { name: 'Results from the previous system' }).waitFor();
   assert.equal(await page.locator('[data-practice-report]').count(), 0);

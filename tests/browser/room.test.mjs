@@ -218,7 +218,7 @@ step('a manager reads the interview, and everyone sees them once they join', asy
   await look(noor, 'candidate');
   await button(marta, 'Stop observing').click();
   await noor.getByText('Observing: Marta Keller').waitFor({ state: 'detached' });
-  await assertNoStaffCode(candidateScripts, ['Room', 'SignIn']);
+  await assertNoStaffCode(candidateScripts, ['Room', 'SignInPage']);
 });
 
 step('a note that is being typed survives the next question and the end', async () => {
