@@ -41,6 +41,8 @@ def build(tree, name):
 
 def measure(program, only, folder):
     """One round of `greenroom bench`; the figures by what was measured and how many wrote."""
+    if "," in only:
+        return {key: figure for what in only.split(",") for key, figure in measure(program, what, folder).items()}
     command = [program, "--data-dir", folder, "bench", "--rounds", "1", "--only", only, "--json"]
     environment = {key: value for key, value in os.environ.items() if not key.startswith("GREENROOM_")}
     done = subprocess.run(command, cwd=folder, env=environment, check=True, stdout=subprocess.PIPE,
