@@ -119,7 +119,7 @@ impl JwksCache {
         self.keys.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    /// Returns the key set, reloading it if it is stale or `want_new` is set, within the limit.
+    /// Returns the key set, reloading it if it is stale or `force_reload` is set, within the limit.
     async fn current(&self, force_reload: bool) -> Option<CachedJwks> {
         let before = self.get();
         let max_age = Duration::from_secs(limit::ISSUER_KEYS_SECONDS);

@@ -3,7 +3,7 @@
 //! - At startup the system clock is trusted, even if the log has later times.
 //! - A jump at runtime is accepted after a minute. Until then time follows the monotonic clock.
 //! - Time never goes back by ten seconds or less: it runs at half speed until the clock catches up.
-//! - If the log is further ahead, the leader turns the cluster's time back (`timekeeper`).
+//! - If the log is further ahead, the leader turns the cluster's time back (`clock_monitor`).
 
 use std::sync::atomic::{AtomicI64, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};

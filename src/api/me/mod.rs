@@ -1,4 +1,4 @@
-//! Account handlers: setup, sign-in, sign-out, passwords, second factors and practice context.
+//! Handlers for the caller's account, practice context and parsed CV.
 
 pub(crate) mod account;
 pub(crate) mod parsed_cv;

@@ -46,7 +46,7 @@ const FOREIGN: SpeechAdvice = (
      or ask your administrator to enable your language.",
 );
 
-/// The advice for the last passage. `unclear_to` is the transcriber, if the passage was unclear.
+/// The advice for the last passage. `transcriber` is set if the passage was unclear.
 pub(super) fn advice_for(transcriber: Option<&Reader>, foreign: bool) -> Option<SpeechAdvice> {
     match transcriber {
         _ if foreign => Some(FOREIGN),
