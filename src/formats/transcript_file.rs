@@ -1,16 +1,27 @@
-//! Parses the transcripts that meeting programs export: WebVTT, SRT, and the text of the documents
-//! that Teams and Meet write.
+//! Parses the transcripts that meeting programs and transcription tools export.
 //!
-//! **Invariant:** the text of a cue is never dropped. A damaged cue is an error with its line.
+//! There are three families of layouts: caption `cues`, `headers` with a name and a time above each
+//! turn, and `dialogue` with a label or a time at the start of a row. Each only says what the
+//! `parts` of the file are, and one function turns those into the result.
+//!
+//! **Invariant:** every word is imported, is structure (a time, a label, a cue id or markup), or is
+//! listed as skipped. A text that fits no layout is an error.
 
+mod cue_speakers;
 mod cues;
+mod dialogue;
+mod headers;
 mod labels;
-mod turns;
+mod markup;
+mod non_speech;
+mod parts;
+mod times;
 
 #[cfg(test)]
 mod tests;
 
 use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
 
 /// The label of speech that the file attributes to no one.
 pub const UNKNOWN_SPEAKER: &str = "Unknown speaker";
@@ -28,10 +39,44 @@ pub struct TranscriptLine {
     pub to_ms: u64,
 }
 
+/// What a transcript file contains.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Transcript {
+    /// The speech, sorted by time.
+    pub lines: Vec<TranscriptLine>,
+    /// The text that is not speech.
+    pub skipped: Vec<Skipped>,
+}
+
+/// Neighbouring rows of a transcript file that are not imported.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct Skipped {
+    /// The rows, separated by line breaks.
+    pub text: String,
+    /// Why they are not speech.
+    pub reason: SkipReason,
+}
+
+/// Why text in a transcript file is not imported.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SkipReason {
+    /// It comes before the first turn, like a title or a list of attendees.
+    Preamble,
+    /// It is a notice or a footer of the meeting program.
+    Notice,
+    /// It is a summary or an action item.
+    Summary,
+    /// It is a comment or a style in a caption file, or a label without speech.
+    Comment,
+    /// Rolling captions show it again. It is imported once.
+    Repeated,
+}
+
 /// Why a text is not a usable transcript.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TranscriptFileError {
-    /// It has no cues and no speaker labels.
+    /// It has no speech in a known layout.
     #[error(
         "no speech was found in this file; upload the transcript as Teams, Zoom or Meet exports \
          it (WebVTT, SRT or DOCX)"
@@ -45,59 +90,100 @@ pub enum TranscriptFileError {
     CueTime(usize),
 }
 
-/// Parses a transcript and sorts it by time. Where a colon may or may not end a speaker's label,
-/// the `known` labels decide.
-pub fn parse(text: &str, known: &[&str]) -> Result<Vec<TranscriptLine>, TranscriptFileError> {
-    let text = text.replace("\r\n", "\n").replace('\u{feff}', "");
-    let rows: Vec<&str> = text.split(['\n', '\r']).map(str::trim).collect();
-    let has_header = rows.iter().find(|row| !row.is_empty()).is_some_and(|row| is_header(row));
-    let mut lines = if has_header || rows.iter().any(|row| cues::times(row).is_some()) {
-        cues::parse(&rows, has_header, known)?
-    } else {
-        turns::parse(&rows, known)
-    };
-    for line in &mut lines {
-        (line.speaker, line.text) = (one_line(&line.speaker), one_line(&line.text));
+/// Why [`read`] refuses a text.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum TranscriptReadError {
+    /// It is empty or damaged.
+    #[error(transparent)]
+    File(#[from] TranscriptFileError),
+    /// It has text, but fits no layout.
+    #[error(
+        "this file is not in a known transcript layout; export the transcript as WebVTT or SRT, or \
+         start each turn with the speaker's name and a colon"
+    )]
+    UnknownLayout,
+    /// It has a summary and no turns.
+    #[error(
+        "this file looks like notes or a summary, not a transcript; export the transcript itself, \
+         or import the recording"
+    )]
+    Notes,
+    /// It has typed messages.
+    #[error(
+        "this file looks like a chat log, not a transcript; export the meeting's transcript or \
+         captions, or import the recording"
+    )]
+    Chat,
+}
+
+/// A row of the file that is not blank.
+#[derive(Clone, Copy)]
+struct Row<'a> {
+    text: &'a str,
+    /// Its line number, from 1.
+    number: usize,
+    /// Whether it is the first row or follows a blank one.
+    starts_block: bool,
+}
+
+/// Reads a transcript. Where a colon may or may not end a speaker's label, the `known` labels
+/// decide.
+pub fn read(text: &str, known: &[&str]) -> Result<Transcript, TranscriptReadError> {
+    let text = text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\u{feff}', "");
+    let text = text.replace(['\r', '\u{b}', '\u{c}', '\u{2028}'], "\n").replace('\u{a0}', " ");
+    let rows = rows_of(&text);
+    if non_speech::is_chat(&rows) {
+        return Err(TranscriptReadError::Chat);
     }
-    lines.retain(|line| !line.text.is_empty());
+    let mut transcript = if rows.is_empty() || cues::is_caption_file(&rows) {
+        cue_speakers::read(&cues::split(&rows)?, known)
+    } else {
+        read_document(&rows_of(&markup::without_markdown(&text)), known)?
+    };
     // Teams writes overlapping cues in the order in which it recognised them.
-    lines.sort_by_key(|line| line.from_ms);
-    if lines.is_empty() { Err(TranscriptFileError::Empty) } else { Ok(lines) }
+    transcript.lines.sort_by_key(|line| line.from_ms);
+    if transcript.lines.is_empty() {
+        Err(TranscriptFileError::Empty.into())
+    } else {
+        Ok(transcript)
+    }
+}
+
+/// Like [`read`], but returns only the speech.
+pub fn parse(text: &str, known: &[&str]) -> Result<Vec<TranscriptLine>, TranscriptFileError> {
+    match read(text, known) {
+        Ok(transcript) => Ok(transcript.lines),
+        Err(TranscriptReadError::File(error)) => Err(error),
+        Err(_) => Err(TranscriptFileError::Empty),
+    }
+}
+
+fn read_document(rows: &[Row<'_>], known: &[&str]) -> Result<Transcript, TranscriptReadError> {
+    let transcript = headers::read(rows).or_else(|| dialogue::read(rows, known));
+    transcript.filter(|transcript| !transcript.lines.is_empty()).ok_or_else(|| {
+        let has = |test: fn(&str) -> bool| rows.iter().any(|row| test(row.text));
+        if has(non_speech::is_summary_heading) && !has(non_speech::is_transcript_heading) {
+            TranscriptReadError::Notes
+        } else {
+            TranscriptReadError::UnknownLayout
+        }
+    })
+}
+
+fn rows_of(text: &str) -> Vec<Row<'_>> {
+    let mut rows = Vec::new();
+    let mut starts_block = true;
+    for (at, text) in text.lines().map(str::trim).enumerate() {
+        if !text.is_empty() {
+            rows.push(Row { text, number: at + 1, starts_block });
+        }
+        starts_block = text.is_empty();
+    }
+    rows
 }
 
 /// Collapses white space and control characters into single spaces.
 pub fn one_line(text: &str) -> String {
     let words = text.split(|c: char| c.is_whitespace() || c.is_control());
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-}
-
-fn is_header(row: &str) -> bool {
-    row.starts_with("WEBVTT")
-}
-
-/// Parses `[hours:]minutes:seconds[.fraction]` into milliseconds. SRT has a decimal comma, and
-/// Teams does not pad with zeros: `0:0:2.90` is 2.09 seconds.
-fn timestamp(text: &str) -> Option<u64> {
-    let number = |digits: &str| {
-        let is_number = digits.len() <= 4 && digits.bytes().all(|byte| byte.is_ascii_digit());
-        digits.parse::<u64>().ok().filter(|_| is_number)
-    };
-    let (whole, fraction) = text.split_once(['.', ',']).unwrap_or((text, "0"));
-    if !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
-        return None;
-    }
-    let is_unpadded = whole.find(':') == Some(1) && whole.matches(':').count() == 2;
-    let ms = if is_unpadded && fraction.len() < 3 {
-        number(fraction)?
-    } else {
-        number(&format!("{fraction:0<3.3}"))?
-    };
-    let seconds = match whole.split(':').map(number).collect::<Option<Vec<u64>>>()?[..] {
-        [minutes, seconds] if seconds <= 60 => minutes * 60 + seconds,
-        [hours, minutes, seconds] if minutes < 60 && seconds <= 60 => {
-            (hours * 60 + minutes) * 60 + seconds
-        }
-        _ => return None,
-    };
-    Some(seconds * 1_000 + ms)
 }

@@ -1,132 +1,138 @@
-//! Parses WebVTT and SRT cues, and finds their speakers.
+//! Splits a caption file into cues: WebVTT, SRT, SBV, and the console output of Whisper tools.
 
-use super::labels::{self, SpeakerLabels};
-use super::{TranscriptFileError, TranscriptLine, UNKNOWN_SPEAKER, is_header, timestamp};
+use super::markup::{CueRow, without_markup};
+use super::parts::Part;
+use super::times::timestamp;
+use super::{Row, SkipReason, TranscriptFileError, non_speech};
 
-/// The tags of WebVTT and SRT. Any other text in angle brackets was spoken.
-const TAGS: [&str; 9] = ["v", "c", "i", "b", "u", "lang", "ruby", "rt", "font"];
+/// The settings that may follow a cue's times. Other text there was spoken.
+const SETTINGS: [&str; 10] =
+    ["align", "line", "position", "region", "size", "vertical", "X1", "X2", "Y1", "Y2"];
 
-/// The longest tag, which is a voice tag with a long name.
-const TAG_BYTES_MAX: usize = 512;
-
-/// The longest character reference.
-const REFERENCE_BYTES_MAX: usize = 10;
+/// The cues of a file.
+#[derive(Default)]
+pub(super) struct CaptionFile<'a> {
+    /// The rows before the first cue.
+    pub(super) preamble: Vec<Part<'a>>,
+    pub(super) cues: Vec<Cue<'a>>,
+    /// Whether it has neither a header nor cue numbers, like the documents of Teams.
+    pub(super) is_bare: bool,
+}
 
 /// One cue's times and rows.
-struct Cue {
-    from_ms: u64,
-    to_ms: u64,
-    rows: Vec<CueRow>,
-}
-
-/// A row of a cue without markup. A voice tag starts a new one.
 #[derive(Default)]
-struct CueRow {
-    voice: Option<String>,
-    text: String,
+pub(super) struct Cue<'a> {
+    pub(super) from_ms: u64,
+    pub(super) to_ms: u64,
+    /// The speaker in its identifier.
+    pub(super) speaker: Option<&'a str>,
+    pub(super) rows: Vec<CueRow>,
+    /// The rows between its text and the next cue.
+    pub(super) skipped: Vec<Part<'a>>,
 }
 
-/// How a file names its speakers.
-#[derive(Clone, Copy)]
-enum LabelStyle {
-    /// `<v Ada>Hello`: Teams.
-    Voice,
-    /// `Ada: Hello`: Zoom.
-    Colon,
-    /// `(Ada)` above the text: Meet.
-    Brackets,
-    /// `Ada` above the text: older Teams documents.
-    FirstRow,
-}
-
-/// The start and end in a cue's timing row. Cue settings may follow them.
-pub(super) fn times(row: &str) -> Option<(u64, u64)> {
-    let (from, to) = row.split_once("-->")?;
-    Some((timestamp(from.trim())?, timestamp(to.split_whitespace().next()?)?))
-}
-
-/// One line per cue and speaker. A cue without a label continues the previous speaker.
-pub(super) fn parse(
-    rows: &[&str],
-    has_header: bool,
-    known: &[&str],
-) -> Result<Vec<TranscriptLine>, TranscriptFileError> {
-    let cues = cues(rows)?;
-    let first_rows = || cues.iter().filter_map(|cue| Some(cue.rows.first()?.text.trim()));
-    let labels = SpeakerLabels::of(first_rows(), known);
-    let colons = first_rows().filter_map(|row| labels.split(row)).count();
-    let brackets = first_rows().filter_map(labels::in_brackets).count();
-    let is_bare = !has_header && !rows.iter().any(|row| is_number(row));
-    let named = cues.iter().filter(|cue| cue.rows.len() > 1 && labels::is_name(&cue.rows[0].text));
-    let style = match () {
-        () if cues.iter().flat_map(|cue| &cue.rows).any(|row| row.voice.is_some()) => {
-            LabelStyle::Voice
-        }
-        () if is_bare && colons * 2 < cues.len() && named.count() * 2 > cues.len() => {
-            LabelStyle::FirstRow
-        }
-        // A few captions such as "(laughter)" are not labels.
-        () if brackets > colons && brackets * 4 >= cues.len() => LabelStyle::Brackets,
-        () => LabelStyle::Colon,
-    };
-    let (mut lines, mut speaker) = (Vec::<TranscriptLine>::new(), UNKNOWN_SPEAKER);
-    for cue in &cues {
-        for (n, row) in cue.rows.iter().enumerate() {
-            let text = row.text.as_str();
-            let labelled = match style {
-                LabelStyle::Voice => row.voice.as_deref().map(|voice| (voice, text)),
-                LabelStyle::Colon if n == 0 => labels.split(text.trim()),
-                LabelStyle::Colon => labels.split_inner(text.trim()),
-                LabelStyle::Brackets => labels::in_brackets(text.trim()),
-                LabelStyle::FirstRow if n > 0 => None,
-                LabelStyle::FirstRow if cue.rows.len() > 1 => Some((text, "")),
-                LabelStyle::FirstRow => Some((UNKNOWN_SPEAKER, text)),
-            };
-            let (label, text) = labelled.unwrap_or((speaker, text));
-            speaker = if label.trim().is_empty() { UNKNOWN_SPEAKER } else { label };
-            match lines.last_mut().filter(|line| n > 0 && line.speaker == speaker) {
-                Some(line) => line.text.extend([" ", text]),
-                None => lines.push(TranscriptLine {
-                    speaker: speaker.to_owned(),
-                    text: text.to_owned(),
-                    from_ms: cue.from_ms,
-                    to_ms: cue.to_ms,
-                }),
-            }
-        }
+impl<'a> CaptionFile<'a> {
+    fn skip(&mut self, text: &'a str, reason: SkipReason) {
+        let parts = self.cues.last_mut().map_or(&mut self.preamble, |cue| &mut cue.skipped);
+        parts.push(Part::Skip(text, reason));
     }
-    Ok(lines)
+}
+
+/// Whether the rows have a WebVTT header, or cues that start near the top or fill much of the file.
+pub(super) fn is_caption_file(rows: &[Row<'_>]) -> bool {
+    let is_timing = |row: &Row<'_>| timing(row.text).is_some();
+    has_header(rows)
+        || rows.iter().take(4).any(is_timing)
+        || rows.iter().filter(|row| is_timing(row)).count() * 10 > rows.len()
+}
+
+fn has_header(rows: &[Row<'_>]) -> bool {
+    rows.first().is_some_and(|row| row.text.starts_with("WEBVTT"))
+}
+
+/// The start and end in a cue's timing row, and any text after them and the settings.
+fn timing(row: &str) -> Option<(u64, u64, &str)> {
+    let Some((from, rest)) = row.split_once("-->") else {
+        let (from, to) = row.split_once(',').filter(|(from, _)| from.contains('.'))?;
+        return Some((timestamp(from)?, timestamp(to)?, ""));
+    };
+    let (to, mut rest) = first_word(rest.trim_start());
+    while rest.split_once(':').is_some_and(|(name, _)| SETTINGS.contains(&name)) {
+        rest = first_word(rest).1;
+    }
+    Some((timestamp(from.trim_start_matches('[').trim())?, timestamp(to)?, rest))
+}
+
+fn first_word(text: &str) -> (&str, &str) {
+    let (word, rest) = text.split_once([' ', '\t', ']']).unwrap_or((text, ""));
+    (word, rest.trim_start())
 }
 
 /// Splits rows into cues. Blank rows are not relied on, because editors add and remove them.
-fn cues(rows: &[&str]) -> Result<Vec<Cue>, TranscriptFileError> {
-    let (mut cues, mut in_comment) = (Vec::<Cue>::new(), false);
-    for (at, row) in rows.iter().enumerate().filter(|(_, row)| !row.is_empty()) {
-        let starts_block = at == 0 || rows[at - 1].is_empty();
-        let is_comment = matches!(row.split_whitespace().next(), Some("NOTE" | "STYLE" | "REGION"));
-        if starts_block {
-            in_comment = is_comment || is_header(row);
+pub(super) fn split<'a>(rows: &[Row<'a>]) -> Result<CaptionFile<'a>, TranscriptFileError> {
+    let has_header = has_header(rows);
+    let mut file = CaptionFile { is_bare: !has_header, ..CaptionFile::default() };
+    let mut skipping = None;
+    let mut speaker = None;
+    for (at, row) in rows.iter().enumerate().filter(|(_, row)| row.text != "WEBVTT") {
+        let has_text = file.cues.last().is_none_or(|cue| !cue.rows.is_empty());
+        if row.starts_block && skipping != Some(SkipReason::Summary) {
+            skipping = block_reason(row.text).filter(|_| has_text || row.text.starts_with("NOTE "));
         }
-        if let Some((from_ms, to_ms)) = times(row) {
-            cues.push(Cue { from_ms, to_ms: to_ms.max(from_ms), rows: Vec::new() });
-            in_comment = false;
-        } else if !in_comment && is_damaged_timing(row) {
-            return Err(TranscriptFileError::CueTime(at + 1));
-        } else if let Some(cue) = cues.last_mut().filter(|_| !in_comment) {
-            let blanks = rows[at + 1..].iter().position(|row| !row.is_empty());
-            let blanks_to_cue = blanks.filter(|blanks| times(rows[at + 1 + blanks]).is_some());
-            let has_text = !cue.rows.is_empty();
-            let is_identifier = match (starts_block, blanks_to_cue) {
-                (true, Some(0)) => has_text || !row.contains(' '),
-                (true, Some(_)) | (false, Some(0)) => has_text && is_cue_id(row),
-                _ => false,
+        let next_timing = rows.get(at + 1).filter(|next| timing(next.text).is_some());
+        let is_identifier = next_timing.is_some_and(|next| {
+            let is_attached = row.starts_block && !next.starts_block;
+            let is_id = is_cue_id(row.text) || webex_speaker(row.text).is_some();
+            is_id && (has_text || is_attached) || is_attached && has_text && has_header
+        });
+        if let Some((from_ms, to_ms, text)) = timing(row.text) {
+            let mut cue = Cue {
+                from_ms,
+                to_ms: to_ms.max(from_ms),
+                speaker: speaker.take(),
+                ..Cue::default()
             };
-            if !is_identifier {
-                without_markup(row, &mut cue.rows);
+            if !text.is_empty() {
+                without_markup(text, &mut cue.rows);
             }
+            file.cues.push(cue);
+            skipping = None;
+        } else if is_identifier {
+            file.is_bare &= !is_number(row.text);
+            speaker = webex_speaker(row.text);
+            if speaker.is_none() && !is_cue_id(row.text) {
+                file.skip(row.text, SkipReason::Comment);
+            }
+        } else if let Some(reason) = skipping {
+            file.skip(row.text, reason);
+        } else if is_damaged_timing(row.text) {
+            return Err(TranscriptFileError::CueTime(row.number));
+        } else if let Some(cue) = file.cues.last_mut() {
+            without_markup(row.text, &mut cue.rows);
+        } else {
+            file.skip(row.text, SkipReason::Preamble);
         }
     }
-    Ok(cues)
+    Ok(file)
+}
+
+/// Why a block without times that starts with this row is not speech.
+fn block_reason(row: &str) -> Option<SkipReason> {
+    if matches!(first_word(row).0, "NOTE" | "STYLE" | "REGION" | "WEBVTT") {
+        Some(SkipReason::Comment)
+    } else if non_speech::is_summary_heading(row) {
+        Some(SkipReason::Summary)
+    } else {
+        non_speech::is_notice(row).then_some(SkipReason::Notice)
+    }
+}
+
+/// The name in an identifier like `1 "Ada Lovelace" (1180233216)`.
+fn webex_speaker(row: &str) -> Option<&str> {
+    let (number, rest) = row.split_once(['"', '“'])?;
+    let (name, id) = rest.rsplit_once(['"', '”'])?;
+    let id = id.trim_matches([' ', '(', ')']);
+    (is_number(number.trim()) && (id.is_empty() || is_cue_id(id))).then_some(name)
 }
 
 fn is_number(row: &str) -> bool {
@@ -136,7 +142,8 @@ fn is_number(row: &str) -> bool {
 /// Whether a row is a cue's number, or the id that Teams gives it.
 fn is_cue_id(row: &str) -> bool {
     let is_id = |byte: u8| byte.is_ascii_hexdigit() || b"-/".contains(&byte);
-    is_number(row) || row.len() > 30 && row.bytes().all(is_id)
+    let has_sequence = row.split_once('/').is_some_and(|(_, sequence)| sequence.contains('-'));
+    is_number(row) || (row.len() > 30 || has_sequence) && row.bytes().all(is_id)
 }
 
 /// Whether a row starts with a time and has an arrow, or what is left of one.
@@ -144,73 +151,7 @@ fn is_damaged_timing(row: &str) -> bool {
     let Some((from, _)) = row.split_once('>') else { return false };
     let has_arrow = from.ends_with(['-', '–', '—']);
     has_arrow
-        && from.starts_with(|c: char| c.is_ascii_digit())
+        && from.trim_start_matches('[').starts_with(|c: char| c.is_ascii_digit())
         && from.contains(':')
         && from.split_whitespace().count() <= 2
-}
-
-/// Appends a row without its tags and with its character references resolved.
-fn without_markup(mut rest: &str, rows: &mut Vec<CueRow>) {
-    let mut row = CueRow::default();
-    while let Some(first) = rest.chars().next() {
-        let mut length = first.len_utf8();
-        if let Some(tag) = enclosed(rest, "<", b'>', TAG_BYTES_MAX).filter(|tag| is_tag(tag)) {
-            length = tag.len() + 2;
-            if tag.split([' ', '\t', '.']).next() == Some("v") {
-                if !row.text.trim().is_empty() {
-                    rows.push(CueRow { text: unescaped(&row.text), voice: row.voice.take() });
-                    row.text.clear();
-                }
-                row.voice = Some(unescaped(tag.split_once([' ', '\t']).unwrap_or_default().1));
-            }
-        } else if let Some(position) = enclosed(rest, "{\\", b'}', TAG_BYTES_MAX) {
-            length = position.len() + 3;
-        } else {
-            row.text.push(first);
-        }
-        rest = &rest[length..];
-    }
-    rows.push(CueRow { text: unescaped(&row.text), ..row });
-}
-
-/// The text between `open`, at the start, and the next `close`.
-fn enclosed<'a>(text: &'a str, open: &str, close: u8, bytes_max: usize) -> Option<&'a str> {
-    let inner = text.strip_prefix(open)?;
-    Some(&inner[..inner.bytes().take(bytes_max).position(|byte| byte == close)?])
-}
-
-fn is_tag(tag: &str) -> bool {
-    let name = tag.trim_start_matches('/').split([' ', '\t', '.']).next().unwrap_or_default();
-    TAGS.iter().any(|known| known.eq_ignore_ascii_case(name)) || timestamp(tag).is_some()
-}
-
-/// Resolves character references such as `&amp;` and `&#233;`.
-fn unescaped(mut rest: &str) -> String {
-    let mut text = String::with_capacity(rest.len());
-    while let Some(first) = rest.chars().next() {
-        let name = enclosed(rest, "&", b';', REFERENCE_BYTES_MAX);
-        let resolved = name.and_then(|name| Some((character(name)?, name.len() + 2)));
-        let (character, length) = resolved.unwrap_or((first, first.len_utf8()));
-        text.push(character);
-        rest = &rest[length..];
-    }
-    text
-}
-
-fn character(name: &str) -> Option<char> {
-    Some(match name {
-        "amp" => '&',
-        "lt" => '<',
-        "gt" => '>',
-        "quot" => '"',
-        "apos" => '\'',
-        "nbsp" => ' ',
-        "lrm" => '\u{200e}',
-        "rlm" => '\u{200f}',
-        _ => {
-            let digits = name.strip_prefix('#')?;
-            let hex = digits.strip_prefix(['x', 'X']).map(|hex| u32::from_str_radix(hex, 16));
-            char::from_u32(hex.unwrap_or_else(|| digits.parse()).ok()?)?
-        }
-    })
 }

@@ -1,5 +1,7 @@
 //! Tests of each export format, and properties of the parser.
 
+mod properties;
+
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -46,14 +48,14 @@ fn every_export_format_gives_the_same_turns() {
 }
 
 #[test]
-fn a_cue_without_a_label_continues_the_previous_speaker() {
+fn a_cue_without_a_label_has_an_unknown_speaker() {
     let text = "WEBVTT\n\n00:01.000 --> 00:02.000\nHello?\n\n00:03.000 --> 00:04.000\n\
         - Ada: Is 1 < 2 > 0?\n- Bo: Yes.\n\n00:05.000 --> 00:06.000\nThe result was: good.\n";
     let wanted = [
         "1000 Unknown speaker|Hello?",
         "3000 Ada|Is 1 < 2 > 0?",
         "3000 Bo|Yes.",
-        "5000 Bo|The result was: good.",
+        "5000 Unknown speaker|The result was: good.",
     ];
     assert_eq!(turns(text), wanted);
     assert_eq!(parse(text, &["The result was"]).unwrap()[3].speaker, "The result was");
@@ -66,6 +68,97 @@ fn a_damaged_cue_and_a_text_without_speech_are_errors() {
     assert_eq!(parse(damaged, &[]), Err(TranscriptFileError::CueTime(6)));
     for text in ["", "WEBVTT\n\n", "A letter\nwithout speakers."] {
         assert_eq!(parse(text, &[]), Err(TranscriptFileError::Empty));
+    }
+}
+
+#[test]
+fn subtitles_that_label_only_changes_of_speaker_continue() {
+    let cues = ["Ada: Tell me", "why.", "Go on.", "Bo: It was", "late.", "Very late."];
+    let cues = cues.iter().enumerate().map(|(n, text)| format!("0:0{n} --> 0:0{n}.9\n{text}\n\n"));
+    let lines = parse(&cues.collect::<String>(), &[]).unwrap();
+    let speakers: Vec<&str> = lines.iter().map(|line| line.speaker.as_str()).collect();
+    assert_eq!(speakers, ["Ada", "Ada", "Ada", "Bo", "Bo", "Bo"]);
+}
+
+const TEAMS: &str = "Ada King   0:00\nWhy?\n\nBo   0:05\nWell.\n";
+const MEET: &str = "00:00:00\nAda King: Why?\nBo: Well.\nAda King: And?\nBo: Well.\n";
+
+#[test]
+fn notices_and_summaries_are_listed_as_skipped() {
+    use SkipReason::{Notice, Summary};
+    for (file, text, reason) in [
+        (TEAMS, "Petra Quill liittyi kokoukseen", Notice),
+        (TEAMS, "Ada King 文字起こしを停止しました", Notice),
+        (TEAMS, "Ada King hat die Transkription beendet.", Notice),
+        (TEAMS, "Petra Quill a quitté la réunion.", Notice),
+        (TEAMS, "Transcriptie gestopt door Ada King", Notice),
+        (TEAMS, "Action items\nBo: Send the task.", Summary),
+        (MEET, "Transkription nach 00:41:07 beendet\nEs kann Fehler enthalten.", Notice),
+        (MEET, "00:41:07 より後に文字起こしが終了しました", Notice),
+        (MEET, "Next steps:\nBo: Send the task.", Summary),
+    ] {
+        let transcript = read(&format!("{file}\n{text}"), &[]).unwrap();
+        assert_eq!(transcript.lines, parse(file, &[]).unwrap(), "{text}");
+        assert_eq!(transcript.skipped, [Skipped { text: text.to_owned(), reason }]);
+    }
+}
+
+#[test]
+fn speech_that_resembles_structure_is_imported() {
+    for said in [
+        "Ada King left the meeting.",
+        "Then I left the meeting",
+        "We met at 10:30\nand left.",
+        "Monday 10:30\nwas the deadline.",
+        "\nAda King told me so.",
+        "Summary.",
+        "Result: fewer losses.",
+    ] {
+        for file in [TEAMS, MEET] {
+            let transcript = read(&format!("{file}{said}"), &[]).unwrap();
+            assert_eq!(transcript.lines.last().unwrap().text, one_line(&format!("Well. {said}")));
+        }
+    }
+}
+
+#[test]
+fn speech_after_a_marker_of_fathom_is_imported() {
+    let text = "0:04 - Ada\n  Why?\n  ACTION ITEM: Call - WATCH: https://example.org/1  Go on.\n\n\
+        0:09 - Bo (example.org)\n  Well.";
+    assert_eq!(turns(text), ["4000 Ada|Why? Go on.", "9000 Bo (example.org)|Well."]);
+}
+
+#[test]
+fn a_name_without_a_time_starts_a_turn() {
+    for edit in ["\nAda King\nGo on.", "Ada King: Go on."] {
+        assert_eq!(turns(&format!("{TEAMS}{edit}"))[2], "5000 Ada King|Go on.");
+    }
+    let text = "Ada:\n[00:01] Why?\n[00:02] Go on.\nBo:\n[00:03] Well.";
+    assert_eq!(turns(text), ["1000 Ada|Why?", "2000 Ada|Go on.", "3000 Bo|Well."]);
+}
+
+#[test]
+fn joined_transcripts_keep_their_order() {
+    let wanted = ["0 Ada King|Why?", "5000 Bo|Well.", "5000 Ada King|Why?", "10000 Bo|Well."];
+    assert_eq!(turns(&format!("{TEAMS}\n{TEAMS}")), wanted);
+}
+
+#[test]
+fn other_documents_are_refused_with_their_cause() {
+    use TranscriptReadError::{Chat, Notes, UnknownLayout};
+    for (text, error) in [
+        ("Bo Li\nEmail: bo@example.org\nHobbies: Chess\nNationality: Irish", UnknownLayout),
+        ("Company: Mill\nRole: Baker\nCompany: Inn\nRole: Cook", UnknownLayout),
+        ("Agenda\n09:00 Welcome\n09:15 Budget\n10:00 Lunch", UnknownLayout),
+        ("[{\n\"by\": \"Ada\",\n\"text\": \"Why?\"\n},{\n\"by\": \"Bo\"\n}]", UnknownLayout),
+        ("Quick recap\nThey met.\nNext steps\nAda: Call.\nAda: Write.\nBo: Wait.", Notes),
+        ("Resumen\nHablaron.\nMétodo: Contó zonas (00:01:00).\nSalario: Pide más.", Notes),
+        ("14:00:21 From Ada to Everyone:\n\tHi\n14:00:30 From Bo to Everyone:\n\tHi", Chat),
+        ("00:11:09\tAda:\tHi\n00:11:40\tBo:\tHello", Chat),
+        ("04/11/2026, 10:02 - Ada: Hi\n04/11/2026, 10:03 - Bo: Hello", Chat),
+        ("00:00:21.000,00:00:24.000\nAda: Hi", Chat),
+    ] {
+        assert_eq!(read(text, &[]), Err(error), "{text}");
     }
 }
 

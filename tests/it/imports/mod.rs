@@ -4,6 +4,7 @@ mod candidates;
 mod cvs;
 mod kits;
 mod limits;
+mod transcripts;
 mod workbooks;
 
 use hyper::Method;

@@ -1,4 +1,5 @@
-//! Reads a meeting's transcript from WebVTT, SRT or a document. The result is its lines.
+//! Reads a meeting's transcript from WebVTT, SRT or a document. The result is a
+//! [`transcript_file::Transcript`].
 
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use serde::{Deserialize, Serialize};
@@ -43,10 +44,11 @@ impl UploadParser for TranscriptFile {
             return Err(Refusal::new(RefusalCode::InputTooLarge, detail));
         }
         let speakers: Vec<&str> = self.speakers.iter().map(String::as_str).collect();
-        let lines =
-            transcript_file::parse(&text, &speakers).map_err(|why| unreadable(why.to_string()))?;
+        let transcript =
+            transcript_file::read(&text, &speakers).map_err(|why| unreadable(why.to_string()))?;
+        let lines = &transcript.lines;
         check_length(lines.len(), lines.iter().map(|line| line.text.len()).sum())?;
-        Ok(json(&lines))
+        Ok(json(&transcript))
     }
 }
 
