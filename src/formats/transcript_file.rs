@@ -12,6 +12,7 @@ mod cues;
 mod dialogue;
 mod headers;
 mod labels;
+mod markers;
 mod markup;
 mod non_speech;
 mod parts;

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use super::non_speech;
+use super::markers;
 
 /// The longest label. Display names carry pronouns, departments and companies.
 const LABEL_CHARS_MAX: usize = 100;
@@ -67,8 +67,7 @@ impl<'a> SpeakerLabels<'a> {
                 is_name(label)
             };
             self.known.contains(label)
-                || (count >= OCCURRENCES_MIN || is_likely)
-                    && non_speech::leading_marker(row).is_none()
+                || (count >= OCCURRENCES_MIN || is_likely) && markers::leading(row).is_none()
         })
     }
 

@@ -3,9 +3,9 @@
 //!
 //! The lists are in lower case, and `|` separates their entries.
 
-use super::{Row, SkipReason, labels, times};
+use super::{Row, labels, times};
 
-/// The longest notice, heading or marker.
+/// The longest notice or heading.
 const NOTICE_BYTES_MAX: usize = 400;
 
 const TRANSCRIPT_HEADINGS: &str = "transcript|full transcript|meeting transcript|transkript|\
@@ -95,26 +95,6 @@ pub(super) fn mentions_transcription(row: &str) -> bool {
 /// Whether a short row has a word for "meeting" or "transcription".
 pub(super) fn mentions_meeting(row: &str) -> bool {
     mentions_transcription(row) || matches_list(MEETING_STEMS, row, |row, stem| row.contains(stem))
-}
-
-/// Splits off a marker of Fathom, like `ACTION ITEM: Call Bo - WATCH: https://…`. The speech
-/// continues after the link.
-pub(super) fn leading_marker(row: &str) -> Option<(&str, SkipReason, &str)> {
-    const LINK: &str = "- WATCH";
-    let row = row.trim_start();
-    let (kind, _) = row.split_once(':')?;
-    let link = row[..row.floor_char_boundary(NOTICE_BYTES_MAX)].find(LINK);
-    let reason = match kind {
-        "SCREEN SHARING" => SkipReason::Notice,
-        "ACTION ITEM" | "HIGHLIGHT" | "BOOKMARK" => SkipReason::Summary,
-        _ if link.is_some() && !kind.contains(char::is_lowercase) => SkipReason::Summary,
-        _ => return None,
-    };
-    let mut rest = link.map_or("", |at| row[at + LINK.len()..].trim_start_matches([':', ' ']));
-    if rest.starts_with("http") {
-        rest = rest.split_once(' ').unwrap_or_default().1;
-    }
-    Some((&row[..row.len() - rest.len()], reason, rest))
 }
 
 /// Whether the rows are the saved chat of Zoom, Webex, Meet or a messenger.

@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 
 use super::{
-    SkipReason, Skipped, Transcript, TranscriptLine, UNKNOWN_SPEAKER, non_speech, one_line,
+    SkipReason, Skipped, Transcript, TranscriptLine, UNKNOWN_SPEAKER, markers, non_speech, one_line,
 };
 
 /// The text before the first turn may be this long even if the speech is shorter.
@@ -81,7 +81,7 @@ struct TranscriptBuilder {
 
 impl TranscriptBuilder {
     fn add_row(&mut self, mut row: &str) {
-        while let Some((marker, reason, rest)) = non_speech::leading_marker(row) {
+        while let Some((marker, reason, rest)) = markers::leading(row) {
             self.skip(marker, reason);
             row = rest;
         }
