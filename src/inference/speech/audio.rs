@@ -1,7 +1,14 @@
 //! Audio decoding. Converts input to the internal format: mono at `RATE`, from -1 to 1.
 
+mod codec;
 mod compressed;
+mod container;
+mod downmix;
+mod mp4;
+mod opus;
 mod resampler;
+mod source;
+mod track;
 pub mod wav;
 
 #[cfg(test)]
@@ -9,9 +16,11 @@ mod tests;
 
 use std::io::{Cursor, Read};
 
-pub(super) use compressed::{AudioSource, CompressedAudio};
+pub(super) use compressed::CompressedAudio;
+use downmix::Downmix;
 use hound::{SampleFormat, WavReader, WavSpec, WavWriter};
 pub(super) use resampler::Resampler;
+pub(super) use source::AudioSource;
 
 use super::RATE;
 
@@ -26,6 +35,12 @@ pub const RECORDING_SECONDS_MAX: u32 = 3_600;
 
 /// Samples resampled per block, to avoid a second copy of the recording.
 const BLOCK_SAMPLES: usize = 4_096;
+
+/// How often the level of each channel is measured: several times per syllable.
+pub(super) const LEVELS_PER_SECOND: usize = 20;
+
+/// The start of a Matroska or WebM file.
+const MATROSKA_SIGNATURE: &[u8] = b"\x1a\x45\xdf\xa3";
 
 /// Why audio cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -42,7 +57,7 @@ pub enum AudioError {
     /// A compressed file whose container cannot be read. Holds a description of its type.
     #[error(
         "this looks like {0}, but it is incomplete or of a kind that is not supported; export it \
-         again as MP3, M4A, MP4, FLAC, Ogg Vorbis or WAV"
+         again as MP3, M4A, MP4, WebM, FLAC, Ogg or WAV"
     )]
     Container(&'static str),
     /// A supported container with an unsupported codec. Holds the codec's name.
@@ -57,7 +72,7 @@ pub enum AudioError {
     /// A compressed file is damaged. Holds the cause.
     #[error("this recording cannot be decoded ({0}); export or convert it again")]
     Undecodable(String),
-    /// A file cannot be read. Holds the cause.
+    /// A file or one of its tracks cannot be read. Holds the cause.
     #[error("{0}")]
     File(String),
     /// A compressed recording is too long.
@@ -102,10 +117,12 @@ pub enum AudioError {
     Begin,
 }
 
-/// Whether a file starts like MP3, AAC, MP4, FLAC or Ogg.
+/// Whether a file starts like MP3, AAC, MP4, FLAC, Ogg, Matroska or WebM.
 pub fn is_compressed(head: &[u8]) -> bool {
     matches!(head, [0xff, 0xe0..=0xfd, ..])
-        || [&b"ID3"[..], b"OggS", b"fLaC"].iter().any(|start| head.starts_with(start))
+        || [&b"ID3"[..], b"OggS", b"fLaC", MATROSKA_SIGNATURE]
+            .iter()
+            .any(|start| head.starts_with(start))
         || head.get(4..8) == Some(b"ftyp")
 }
 
@@ -154,23 +171,22 @@ pub fn to_wav(samples: &[f32]) -> Vec<u8> {
     file.into_inner()
 }
 
+fn undecodable(cause: impl ToString) -> AudioError {
+    AudioError::Undecodable(cause.to_string())
+}
+
 /// Downmixes to mono and resamples to `RATE`.
 fn mixed(samples: impl Iterator<Item = f32>, channels: u16, mut to: Resampler) -> Vec<f32> {
     let mut samples = samples.fuse();
-    let mut moments = std::iter::from_fn(|| {
-        let first = samples.next()?;
-        let others: f32 = samples.by_ref().take(usize::from(channels) - 1).sum();
-        let mean = (first + others) / f32::from(channels);
-        // Float samples may be out of range or not finite.
-        Some(if mean.is_finite() { mean.clamp(-1.0, 1.0) } else { 0.0 })
-    });
+    let channels = usize::from(channels);
+    let mut downmix = Downmix::default();
     let (mut block, mut out) = (Vec::with_capacity(BLOCK_SAMPLES), Vec::new());
     loop {
-        block.extend(moments.by_ref().take(BLOCK_SAMPLES));
+        block.extend(samples.by_ref().take(BLOCK_SAMPLES.next_multiple_of(channels)));
         if block.is_empty() {
             break;
         }
-        to.push(&block, &mut out);
+        to.push(&downmix.mean(&block, channels), &mut out);
         block.clear();
     }
     to.end(&mut out);

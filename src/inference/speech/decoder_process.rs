@@ -2,8 +2,9 @@
 //! The file is untrusted, and a panic in a codec would abort the node.
 //!
 //! The child reads the file from standard input (a pipe, or the file of an import). It writes the
-//! length in seconds as an `f64` and then 16-bit samples at `RATE` to standard output, or a refusal
-//! as JSON to standard error. The pipe holds it back, so decoded audio does not pile up.
+//! length in seconds as an `f64` and the number of channels as a byte to standard output, and then
+//! for each second the channels' levels and the mix as 16-bit samples at `RATE`. A refusal goes to
+//! standard error as JSON. The pipe holds the child back, so decoded audio does not pile up.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Read, Write};
@@ -16,6 +17,8 @@ use greenroom_runtime::child_process;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::Child;
 
+use super::audio::LEVELS_PER_SECOND;
+use super::diarization::ChannelLevels;
 use super::recording::Recording;
 use super::vad::SpeechSegmenter;
 use super::{Passage, RATE};
@@ -34,6 +37,10 @@ pub struct DecoderProcess {
     child: Child,
     segmenter: SpeechSegmenter,
     length_s: f64,
+    channels: usize,
+    /// The levels from frame `levels_from` on.
+    levels: Vec<u8>,
+    levels_from: usize,
     has_ended: bool,
 }
 
@@ -70,12 +77,20 @@ impl DecoderProcess {
 
     async fn of(mut child: Child) -> Result<DecoderProcess, DecoderError> {
         // A child that fails writes nothing, and `next_passage` reports why.
-        let length_s = match &mut child.stdout {
-            Some(stdout) => stdout.read_f64_le().await.unwrap_or(0.0),
-            None => 0.0,
+        let (length_s, channels) = match &mut child.stdout {
+            Some(out) => (out.read_f64_le().await.unwrap_or(0.0), out.read_u8().await.unwrap_or(0)),
+            None => (0.0, 0),
         };
         let segmenter = SpeechSegmenter::new(RATE, 0.0).map_err(io::Error::other)?;
-        Ok(DecoderProcess { child, segmenter, length_s, has_ended: false })
+        Ok(DecoderProcess {
+            child,
+            segmenter,
+            length_s,
+            channels: channels.max(1).into(),
+            levels: Vec::new(),
+            levels_from: 0,
+            has_ended: false,
+        })
     }
 
     /// The length of the whole recording according to its container.
@@ -88,6 +103,12 @@ impl DecoderProcess {
         self.segmenter.received_s()
     }
 
+    /// The levels of the recording's channels during the passage that was returned last.
+    pub fn channel_levels(&self) -> ChannelLevels {
+        let from_s = self.levels_from as f64 / LEVELS_PER_SECOND as f64;
+        ChannelLevels::new(from_s, self.channels, self.levels.clone())
+    }
+
     /// The next passage of speech; `None` at the end.
     pub async fn next_passage(&mut self) -> Result<Option<Passage>, DecoderError> {
         loop {
@@ -95,8 +116,11 @@ impl DecoderProcess {
             if passage.is_some() || self.has_ended {
                 return Ok(passage);
             }
+            self.drop_settled_levels();
             let mut second = Vec::new();
             if let Some(stdout) = &mut self.child.stdout {
+                let level_bytes = (LEVELS_PER_SECOND * self.channels) as u64;
+                stdout.take(level_bytes).read_to_end(&mut self.levels).await?;
                 stdout.take(2 * u64::from(RATE)).read_to_end(&mut second).await?;
             }
             let samples = second.chunks_exact(2).map(|two| i16::from_le_bytes([two[0], two[1]]));
@@ -107,6 +131,14 @@ impl DecoderProcess {
                 self.has_ended = true;
             }
         }
+    }
+
+    fn drop_settled_levels(&mut self) {
+        let settled = (self.segmenter.settled_s() * LEVELS_PER_SECOND as f64) as usize;
+        let frames =
+            settled.saturating_sub(self.levels_from).min(self.levels.len() / self.channels);
+        self.levels.drain(..frames * self.channels);
+        self.levels_from += frames;
     }
 
     async fn check_exit(&mut self) -> Result<(), DecoderError> {
@@ -157,13 +189,17 @@ pub fn run_child() -> io::Result<()> {
     let mut out = BufWriter::new(io::stdout().lock());
     if let Ok(recording) = &recording {
         out.write_all(&recording.seconds().to_le_bytes())?;
+        out.write_all(&[recording.levels().0 as u8])?;
     }
     let error = match recording {
         Ok(mut recording) => loop {
             match recording.next_samples() {
-                Ok(Some(samples)) => samples.iter().try_for_each(|sample| {
-                    out.write_all(&((sample * 32_768.0).round() as i16).to_le_bytes())
-                })?,
+                Ok(Some(samples)) => {
+                    out.write_all(recording.levels().1)?;
+                    for sample in samples {
+                        out.write_all(&((sample * 32_768.0).round() as i16).to_le_bytes())?;
+                    }
+                }
                 Ok(None) => return out.flush(),
                 Err(error) => break error,
             }

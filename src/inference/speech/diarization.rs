@@ -2,16 +2,21 @@
 //!
 //! Each speaker is a full-covariance Gaussian over cepstral coefficients, as in classic BIC
 //! clustering. Sentences are assigned to the likeliest speaker and the speakers estimated again
-//! until nothing changes. The result is a suggestion that a person checks.
+//! until nothing changes. The result is a suggestion that a person checks. Where people have
+//! their own tracks or channels, `sources` uses those first.
 //!
 //! **Invariant:** nothing here is stored or compared across recordings.
 
 mod cepstrum;
+mod channel_levels;
 mod gaussian;
+mod sources;
 
 pub use cepstrum::VoiceAnalyser;
+pub use channel_levels::{ChannelBalance, ChannelLevels};
 use gaussian::Gaussian;
 pub use gaussian::VoiceStatistics;
+pub use sources::groupings;
 
 /// Starts from different sentences, because one start may end in a local optimum.
 const STARTS: usize = 12;
@@ -21,6 +26,11 @@ const ROUNDS_MAX: usize = 15;
 
 /// The speaker of each sentence, numbered from 0 in the order in which they first speak.
 pub fn assign(sentences: &[VoiceStatistics], speakers: usize) -> Vec<usize> {
+    number_by_appearance(cluster(sentences, speakers).1)
+}
+
+/// The best assignment of sentences to speakers, after its log likelihood.
+fn cluster(sentences: &[VoiceStatistics], speakers: usize) -> (f64, Vec<usize>) {
     let all = VoiceStatistics::sum(sentences.iter());
     // Short sentences say too little about a voice to start from.
     let mut longest: Vec<&VoiceStatistics> = sentences.iter().collect();
@@ -29,7 +39,10 @@ pub fn assign(sentences: &[VoiceStatistics], speakers: usize) -> Vec<usize> {
     let starts = (0..longest.len()).step_by(longest.len().div_ceil(STARTS).max(1));
     let results =
         starts.map(|first| refine(sentences, &all, spread(&longest, first, &all, speakers)));
-    let best = results.max_by(|(a, _), (b, _)| a.total_cmp(b)).unwrap_or_default().1;
+    results.max_by(|(a, _), (b, _)| a.total_cmp(b)).unwrap_or_default()
+}
+
+fn number_by_appearance(speakers: Vec<usize>) -> Vec<usize> {
     let mut order = Vec::new();
     let number = |speaker: usize| {
         if !order.contains(&speaker) {
@@ -37,7 +50,7 @@ pub fn assign(sentences: &[VoiceStatistics], speakers: usize) -> Vec<usize> {
         }
         order.iter().take_while(|earlier| **earlier != speaker).count()
     };
-    best.into_iter().map(number).collect()
+    speakers.into_iter().map(number).collect()
 }
 
 /// Initial speakers: one sentence, and then each time the one that those so far explain worst.

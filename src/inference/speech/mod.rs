@@ -9,6 +9,7 @@
 pub mod audio;
 pub mod decoder_process;
 pub mod diarization;
+mod noise_guard;
 pub mod recording;
 pub mod remote;
 pub mod sentences;

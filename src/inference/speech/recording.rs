@@ -3,7 +3,7 @@
 //! **Invariant:** a compressed recording is never in memory as a whole in decoded form.
 
 use std::fs::File;
-use std::io::{Read, Seek};
+use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ pub const COMPRESSED_SECONDS_MAX: u64 = 2 * 3_600;
 /// The largest WAV file, which is read as a whole. An hour of 48 kHz stereo audio is 0.7 GB.
 const WAV_BYTES_MAX: u64 = 1 << 30;
 
-/// The bytes at a file's start that identify its format and usually its codec.
+/// The bytes at a file's start that identify its format.
 const HEAD_BYTES: usize = 4_096;
 
 /// A recording that is being decoded.
@@ -43,7 +43,7 @@ impl Recording {
         (&file).take(HEAD_BYTES as u64).read_to_end(&mut bytes).map_err(unread)?;
         let is_compressed = audio::is_compressed(&bytes);
         if is_compressed && path.is_file() {
-            return Recording::compressed(&AudioSource::File(file), &bytes, COMPRESSED_SECONDS_MAX);
+            return Recording::of_file(file);
         }
         file.take(WAV_BYTES_MAX).read_to_end(&mut bytes).map_err(unread)?;
         if bytes.len() as u64 > WAV_BYTES_MAX {
@@ -59,22 +59,17 @@ impl Recording {
     }
 
     /// Opens a regular file of any supported format, and never holds all of it in memory.
-    pub fn of_file(mut file: File) -> Result<Recording, AudioError> {
-        let mut head = Vec::new();
-        let read =
-            file.rewind().and_then(|()| (&file).take(HEAD_BYTES as u64).read_to_end(&mut head));
-        read.map_err(|error| AudioError::File(error.to_string()))?;
-        Recording::compressed(&AudioSource::File(file), &head, COMPRESSED_SECONDS_MAX)
+    pub fn of_file(file: File) -> Result<Recording, AudioError> {
+        Recording::compressed(&AudioSource::File(Arc::new(file)), COMPRESSED_SECONDS_MAX)
     }
 
     /// Opens a compressed file that is in memory.
     pub fn of_compressed(bytes: Arc<[u8]>, seconds_max: u64) -> Result<Recording, AudioError> {
-        let head = &bytes[..bytes.len().min(HEAD_BYTES)];
-        Recording::compressed(&AudioSource::Memory(bytes.clone()), head, seconds_max)
+        Recording::compressed(&AudioSource::Memory(bytes), seconds_max)
     }
 
-    fn compressed(source: &AudioSource, head: &[u8], most: u64) -> Result<Recording, AudioError> {
-        let audio = CompressedAudio::open(source, head)?;
+    fn compressed(source: &AudioSource, most: u64) -> Result<Recording, AudioError> {
+        let audio = CompressedAudio::open(source)?;
         let seconds = audio.seconds;
         Recording::new(RecordingSamples::Compressed(Box::new(audio)), seconds, most)
     }
@@ -91,22 +86,26 @@ impl Recording {
         self.seconds
     }
 
+    /// The number of measured channels, and their levels during the last samples.
+    pub(super) fn levels(&self) -> (usize, &[u8]) {
+        match &self.samples {
+            RecordingSamples::Compressed(audio) => (audio.channels(), &audio.levels),
+            RecordingSamples::Wav(_) | RecordingSamples::Ended => (0, &[]),
+        }
+    }
+
     /// The next samples; `None` at the end.
     pub fn next_samples(&mut self) -> Result<Option<Vec<f32>>, AudioError> {
-        let mut block = Vec::new();
-        let has_more = match &mut self.samples {
-            RecordingSamples::Wav(samples) => {
-                block.extend(samples.by_ref().take(RATE as usize));
-                !block.is_empty()
-            }
-            RecordingSamples::Compressed(audio) => audio.read(&mut block)?,
+        let block = match &mut self.samples {
+            RecordingSamples::Wav(samples) => samples.by_ref().take(RATE as usize).collect(),
+            RecordingSamples::Compressed(audio) => audio.next_second()?,
             RecordingSamples::Ended if self.samples_read == 0 => return Err(AudioError::Empty),
             RecordingSamples::Ended => return Ok(None),
         };
         self.samples_read += block.len() as u64;
         let given_s = self.samples_read as f64 / f64::from(RATE);
         self.seconds = self.seconds.max(given_s);
-        if !has_more {
+        if block.is_empty() {
             (self.samples, self.seconds) = (RecordingSamples::Ended, given_s);
         }
         // The container may understate the length.

@@ -143,7 +143,7 @@ impl RemoteTranscriber {
         // Encoding half a million samples would block the async runtime for too long.
         let encoded = tokio::task::spawn_blocking(move || {
             let wav = audio::to_wav(&passage.samples);
-            (wav, Passage { samples: Vec::new(), ..passage })
+            (wav, passage)
         });
         let (wav, passage) =
             encoded.await.map_err(|error| RemoteSpeechError::Broken(error.to_string()))?;
@@ -166,9 +166,14 @@ impl RemoteTranscriber {
                 tracing::warn!(why, "the server at `speech.url` is busy");
             }
         }
-        result.map_err(|why| {
+        let transcription = result.map_err(|why| {
             if is_busy { RemoteSpeechError::Busy } else { RemoteSpeechError::Broken(why) }
-        })
+        })?;
+        let is_invented = super::noise_guard::is_stock_phrase(&transcription.text)
+            && tokio::task::spawn_blocking(move || super::noise_guard::lacks_voice(&passage))
+                .await
+                .map_err(|error| RemoteSpeechError::Broken(error.to_string()))?;
+        Ok(if is_invented { Transcription::default() } else { transcription })
     }
 
     /// Sends the audio, and again without the optional fields that the server refuses.

@@ -18,18 +18,27 @@ pub struct Sentence {
 
 /// The sentences, which together have all of the text. Without word timestamps there is only one.
 pub fn split(passage: &Passage, transcription: &Transcription) -> Vec<Sentence> {
+    split_at(passage, transcription, &[])
+}
+
+/// Like [`split`], and also starts a sentence at the words with these indices.
+pub fn split_at(
+    passage: &Passage,
+    transcription: &Transcription,
+    starts: &[usize],
+) -> Vec<Sentence> {
     let (mut from_s, end_s) = passage.speech_span();
     let text = if transcription.is_gap(passage) { GAP_TEXT } else { transcription.text.trim() };
     let (mut sentences, mut start, mut searched) = (Vec::new(), 0, 0);
     let mut previous: Option<&TranscribedWord> = None;
-    for word in &transcription.words {
+    for (n, word) in transcription.words.iter().enumerate() {
         // A remote transcriber's words may lack the punctuation of its text.
         let bare = word.text.trim_matches(|c: char| !c.is_alphanumeric());
         let Some(at) = text[searched..].find(bare).filter(|_| !bare.is_empty()) else { continue };
         // An opening quotation mark belongs to the word.
         let cut = searched + text[searched..searched + at].rfind(' ').map_or(at, |space| space + 1);
         let before = text[start..cut].trim();
-        let ends = before.ends_with(['.', '?', '!', '。', '？', '！']);
+        let ends = starts.contains(&n) || before.ends_with(['.', '?', '!', '。', '？', '！']);
         if let Some(last) = previous.filter(|last| ends || word.from_s - last.to_s >= PAUSE_SECONDS)
         {
             sentences.push(Sentence { text: before.to_owned(), from_s, to_s: last.to_s });

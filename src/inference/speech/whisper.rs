@@ -36,7 +36,7 @@ use greenroom_insight::StopSignal;
 pub(super) use mel_spectrogram::MelSpectrogram;
 use tokens::WhisperTokens;
 
-use super::{Passage, RATE, Transcription, TranscriptionOptions};
+use super::{Passage, RATE, Transcription, TranscriptionOptions, noise_guard};
 use crate::tensor::vector;
 
 /// Input is padded to at least eight seconds. With seven a model is as accurate as with thirty;
@@ -167,6 +167,9 @@ impl WhisperModel {
         if written.is_silence() || !text.contains(char::is_alphanumeric) {
             let unclear = written.silence < SILENCE_OF_NOISE && passage.has_words();
             return Transcription { unclear, ..Transcription::default() };
+        }
+        if noise_guard::is_stock_phrase(&text) && noise_guard::lacks_voice(passage) {
+            return Transcription::default();
         }
         let language = written.language.map(|token| self.tokens.language(token).to_owned());
         let is_foreign = written

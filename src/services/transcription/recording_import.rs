@@ -10,7 +10,9 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents::uploads::transcript;
 use greenroom_inference::speech::decoder_process::{DecoderError, DecoderProcess};
 use greenroom_inference::speech::diarization::{self, VoiceAnalyser};
-use greenroom_inference::speech::{Passage, Transcription, TranscriptionOptions, sentences};
+use greenroom_inference::speech::{
+    GAP_TEXT, Passage, Transcription, TranscriptionOptions, sentences,
+};
 use greenroom_runtime::pool::Requester;
 use greenroom_store::{Fault, query};
 use sha2::Digest;
@@ -112,13 +114,20 @@ async fn transcribe(
     let (analyser, mut options) =
         (Arc::<VoiceAnalyser>::default(), TranscriptionOptions::default());
     let (mut all, mut voices, mut bytes) = (Vec::new(), Vec::new(), 0);
+    let mut balances = Vec::new();
     while let Some(passage) = decoder.next_passage().await.map_err(decode_refusal)? {
         let (done_s, audio_s) = (passage.from_s, decoder.length_s());
         import.phase.send_replace(ImportPhase::Transcribing { done_s, audio_s });
         let transcription =
             transcribe_with_retry(app, requester, &passage, &options, &terms).await?;
         options.follow(&transcription.text);
-        let found = sentences::split(&passage, &transcription);
+        let levels = decoder.channel_levels();
+        let changes = levels.source_changes(&transcription.words);
+        let found = sentences::split_at(&passage, &transcription, &changes);
+        balances.extend(found.iter().map(|sentence| {
+            let balance = levels.balance(sentence.from_s, sentence.to_s);
+            if sentence.text == GAP_TEXT { balance.with_least_weight() } else { balance }
+        }));
         let spans: Vec<_> = found.iter().map(|item| (item.from_s, item.to_s)).collect();
         let analyser = analyser.clone();
         let analyse = tokio::task::spawn_blocking(move || analyser.statistics(&passage, &spans));
@@ -127,13 +136,12 @@ async fn transcribe(
         bytes += transcription.text.len();
         transcript::check_length(all.len(), bytes)?;
     }
-    if all.iter().all(|sentence| sentence.text == greenroom_inference::speech::GAP_TEXT) {
+    if all.iter().all(|sentence| sentence.text == GAP_TEXT) {
         let detail = "no speech was understood in this recording; check that it has sound, and \
             that the speech model is set up for its language";
         return Err(Refusal::new(RefusalCode::InputUnreadable, detail));
     }
-    let counts = 1..=limit::RECORDING_SPEAKERS_MAX;
-    let group = move || counts.map(|speakers| diarization::assign(&voices, speakers)).collect();
+    let group = move || diarization::groupings(&voices, &balances, limit::RECORDING_SPEAKERS_MAX);
     let groupings = tokio::task::spawn_blocking(group).await.map_err(failed)?;
     Ok(DraftTranscript { source, sentences: all, groupings })
 }

@@ -19,7 +19,8 @@ use crate::org::Org;
 const PATH: &str = "/api/v1/speech";
 
 /// One second of synthetic speech in each compressed format.
-const COMPRESSED: [&str; 5] = ["voice.mp3", "voice.m4a", "voice.mp4", "voice.flac", "voice.ogg"];
+const COMPRESSED: [&str; 6] =
+    ["voice.mp3", "voice.m4a", "voice.mp4", "voice.flac", "voice.ogg", "voice.opus"];
 
 pub(super) fn sample(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/speech/recordings").join(name)
@@ -80,11 +81,11 @@ fn recording(seconds: f64) -> Vec<u8> {
 fn model_can_be_installed_before_the_first_start_and_is_listed() {
     let sandbox = Sandbox::new();
     let none = assert_exit(&mut sandbox.speech(&["status"]), 0);
-    assert!(String::from_utf8_lossy(&none.stdout).contains("greenroom speech install"));
+    assert!(String::from_utf8_lossy(&none.stdout).contains("greenroom model install speech"));
     assert_eq!(sandbox.status()["available"], false);
     let wav = sandbox.file("a.wav", &recording(1.0));
     let unread = assert_exit(&mut sandbox.speech(&["read", wav.to_str().unwrap()]), 3);
-    assert!(err(&unread).contains("greenroom speech install"), "{}", err(&unread));
+    assert!(err(&unread).contains("greenroom model install speech"), "{}", err(&unread));
 
     let (good, page) = (model(), b"<!doctype html><title>A model</title>");
     let good_file = sandbox.file("ggml-made-up.bin", &good);
@@ -146,7 +147,7 @@ fn recording_is_transcribed_without_a_node() {
             "{name}: {transcript}"
         );
     }
-    assert!(err(&assert_exit(&mut read(&sample("voice.opus")), 1)).contains("Opus"));
+    assert!(err(&assert_exit(&mut read(&sample("ac3.mkv")), 1)).contains("AC-3"));
     // Silence produces no text.
     let silence = sandbox.file("silence.wav", &to_wav(&[0.0; 48_000]));
     let output = assert_exit(&mut read(&silence), 0);
@@ -282,8 +283,10 @@ async fn node_transcribes_recordings_as_soon_as_a_model_is_installed() {
 
     let compressed = |name| std::fs::read(sample(name)).unwrap();
     assert_eq!(send(&person.api, &compressed("voice.mp4")).await.ok(200)["text"], SAYS);
-    let opus = send(&person.api, &compressed("voice.opus")).await;
-    assert!(text(&opus.refused(415, "input.unsupported_type")["detail"]).contains("Opus"));
+    let tracks = send(&person.api, &compressed("two-tracks.mkv")).await.ok(200);
+    assert_eq!(tracks["text"], format!("{SAYS} {SAYS}"));
+    let ac3 = send(&person.api, &compressed("ac3.mkv")).await;
+    assert!(text(&ac3.refused(415, "input.unsupported_type")["detail"]).contains("AC-3"));
 }
 
 /// Silence at 8 kHz and 8 bits, the smallest file for its duration.

@@ -4,6 +4,8 @@
 mod synthetic;
 
 mod cli;
+mod decoding;
+mod import_removal;
 mod recording_import;
 mod room;
 pub(crate) mod transcript_import;
@@ -18,6 +20,18 @@ const VOWELS: [[f64; 3]; 5] = [
     [570.0, 840.0, 2_410.0],
     [300.0, 870.0, 2_240.0],
 ];
+
+/// A stereo WAV file at 16 kHz.
+fn stereo_wav(frames: impl Iterator<Item = [i16; 2]>) -> Vec<u8> {
+    let sample_format = hound::SampleFormat::Int;
+    let spec =
+        hound::WavSpec { channels: 2, sample_rate: 16_000, bits_per_sample: 16, sample_format };
+    let mut file = std::io::Cursor::new(Vec::new());
+    let mut writer = hound::WavWriter::new(&mut file, spec).unwrap();
+    frames.flatten().for_each(|sample| writer.write_sample(sample).unwrap());
+    writer.finalize().unwrap();
+    file.into_inner()
+}
 
 /// Synthetic speech of this duration at 16 kHz, with four syllables per second and no pauses.
 pub(crate) fn voice(seconds: f64) -> Vec<i16> {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::cli::sample;
 use super::room::transcriber;
-use super::voice;
+use super::{stereo_wav, voice};
 use crate::api::{Api, Reply, text};
 use crate::deadline::until;
 use crate::fixtures;
@@ -59,8 +59,8 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
 
     candidate.api.put(path, json!({"bytes": 1})).await.refused(403, "access.denied");
     api.put(path, json!({"bytes": 5_u64 << 30})).await.refused(413, "input.too_large");
-    let opus = transcribe(api, path, &std::fs::read(sample("voice.opus")).unwrap()).await;
-    assert!(opus["state"] == "failed" && text(&opus["detail"]).contains("Opus"), "{opus}");
+    let ac3 = transcribe(api, path, &std::fs::read(sample("ac3.mkv")).unwrap()).await;
+    assert!(ac3["state"] == "failed" && text(&ac3["detail"]).contains("AC-3"), "{ac3}");
 
     api.put(path, json!({"bytes": file.len()})).await.ok(200);
     send_part(api, path, 0, &file[..1_000]).await.ok(200);
@@ -109,6 +109,40 @@ async fn a_recording_is_uploaded_in_parts_and_imported_under_its_speakers() {
     org.wait_for_backup().await;
     let work = std::fs::read_dir(org.node.data_dir().join("backup-work")).unwrap();
     assert_eq!(work.count(), 0, "the audio never has a name on disk");
+}
+
+#[tokio::test]
+async fn tracks_and_channels_separate_equal_voices_and_a_ring_tone_gives_no_text() {
+    let (url, _requests) = transcriber(&["Thank you."; 12]);
+    let setting = |_: &_| vec!["env".to_owned(), format!("GREENROOM_SPEECH_URL={url}")];
+    let org = Org::on(Node::start_wrapped(setting)).await;
+    let (owner, candidate) = (org.person("manager").await, org.person("candidate").await);
+    let api = &owner.api;
+    let live = api.post("/api/v1/interviews", json!({"kind": "live"})).await.ok(201);
+    let member = json!({"person_id": candidate.id, "part": "candidate"});
+    api.post(&fixtures::path(&live, "/members"), member).await.ok(201);
+    let cv = format!("/api/v1/candidates/{}/cv", candidate.id);
+    send_file(api, Method::PUT, &cv, b"Skills: Kafka, ClickHouse").await.ok(200);
+    let lines = async |file: &[u8], field: &str| {
+        let ready = transcribe(api, &fixtures::path(&live, "/recording"), file).await;
+        ready["lines"].as_array().unwrap().iter().map(|line| line[field].clone()).collect::<Value>()
+    };
+    // The mix, the microphone, the call and a silent track.
+    let obs = std::fs::read(sample("obs.mkv")).unwrap();
+    assert_eq!(lines(&obs, "speaker").await, json!([0, 1, 0]));
+
+    // Each microphone also picks up the other person.
+    let turn = [voice(1.2), vec![0; 28_000]].concat();
+    let turns = [[1, 3], [3, 1], [3, 1], [1, 3]].into_iter();
+    let frames = turns.flat_map(|by| turn.iter().map(move |sample| by.map(|by| sample / by)));
+    assert_eq!(lines(&stereo_wav(frames), "speaker").await, json!([0, 1, 1, 0]));
+
+    let ring = (0..32_000).map(|n| {
+        let wave = |hertz: f32| (std::f32::consts::TAU * hertz * n as f32 / 16_000.0).sin();
+        (3_000.0 * (wave(262.0) + wave(330.0) + wave(392.0)) * (1.0 + 0.5 * wave(3.0))) as i16
+    });
+    let call = stereo_wav(turn.iter().copied().chain(ring).map(|sample| [sample; 2]));
+    assert_eq!(lines(&call, "text").await, json!(["Thank you.", "[inaudible]"]));
 }
 
 #[tokio::test]
