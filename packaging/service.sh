@@ -54,6 +54,14 @@ settings() {
   chmod 0640 "$settings"
 }
 
+# The sockets for the ports that tls.acme.domain implies.
+acme_sockets() {
+  grep -Eq '^((tls\.)?acme\.)?domain *=' "$settings" || return 0
+  shown=$(env -i PATH="$PATH" greenroom --config "$settings" config show) || return 0
+  if echo "$shown" | grep -q '^listen = ".*:443"'; then printf 'greenroom.socket '; fi
+  if echo "$shown" | grep -q '^tls.redirect_listen = ".*:80"'; then printf 'greenroom-redirect.socket'; fi
+}
+
 start() {
   if ! [ -e "$settings" ]; then return; fi
   chown root:greenroom "$settings"
@@ -64,7 +72,7 @@ start() {
   # Behind a proxy the ports are the proxy's.
   if ! grep -Eq '^listen *= *".*:443"' "$settings"; then
     systemctl --quiet disable $sockets 2>/dev/null || true
-    sockets=""
+    sockets=$(acme_sockets)
   fi
   systemctl --quiet enable greenroom.service $sockets
   if ! [ -d /run/systemd/system ]; then

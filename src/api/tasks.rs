@@ -6,6 +6,7 @@ mod waiting;
 
 use axum::Json;
 use axum::extract::{Query, State};
+use greenroom_domain::person::Role;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
@@ -37,6 +38,16 @@ pub(crate) struct TodayResponse {
     upcoming: Vec<interviews::TodayInterview>,
     /// Whether a larger `limit` may return more.
     more: bool,
+    /// For admins, why the ACME certificate could not be ordered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    certificate: Option<CertificateTask>,
+}
+
+/// A failed certificate order.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct CertificateTask {
+    what: String,
+    fix: String,
 }
 
 pub(crate) async fn today(
@@ -47,6 +58,11 @@ pub(crate) async fn today(
     let viewer = caller.person()?.clone();
     let now = app.replica.now();
     let limit = Paging::of(params.limit.or(Some(ITEMS)), None).limit()?;
+    let problem = match app.acme.get() {
+        Some(acme) if viewer.role == Role::Admin => acme.status().await?.problem,
+        _ => None,
+    };
+    let certificate = problem.map(|found| CertificateTask { what: found.what, fix: found.fix });
     let read = move |db: &Connection| {
         let own = positions::of(db, &viewer)?;
         // One more than fits shows whether there are more.
@@ -58,7 +74,7 @@ pub(crate) async fn today(
         alerts.truncate(limit);
         waiting.truncate(limit);
         upcoming.truncate(limit);
-        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more })
+        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more, certificate })
     };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -7,7 +7,6 @@
 //! error with an exit code.
 
 mod endpoint;
-pub(super) mod fetch;
 mod response;
 #[cfg(test)]
 mod tests;
@@ -251,7 +250,8 @@ impl NodeClient {
                     .why(error.to_string())
                     .next(
                         "with tls.local_authority, pass local-authority.pem from the node's data \
-                         directory to --ca; otherwise check the scheme and port",
+                         directory to --ca, but not for the name in tls.acme.domain; otherwise \
+                         check the scheme and port",
                     )
             }
             NodeEndpoint::Tcp(authority) | NodeEndpoint::Tls(authority, _) => {

@@ -160,28 +160,34 @@ async fn token(settings: &Settings, client: &NodeClient, json: bool) -> Result<(
         "The token admits one machine and expires at {}. On that machine, with an empty data \
          directory:\n\n{}",
         of("expires_at"),
-        steps(settings, of("url"), of("token")),
+        steps(settings, of("url"), of("token"), reply["acme_certificate"] == true),
     ));
     output::text(&format!("{}\n", of("token")))
 }
 
 /// The commands to run on the new machine, assuming the same kind of installation.
-fn steps(settings: &Settings, url: &str, token: &str) -> String {
+fn steps(settings: &Settings, url: &str, token: &str, by_acme: bool) -> String {
     let mut lines = Vec::new();
     let mut join = format!("greenroom cluster join {url} --token {token}");
     // A reverse proxy has its own certificate.
     let by_proxy = settings.public_url.is_some() && settings.schemes() == ListenSchemes::Plain;
-    if url.starts_with("https:") && settings.tls.certificate_file.is_none() && !by_proxy {
+    if url.starts_with("https:") && settings.tls.certificate_file.is_none() && !by_proxy && !by_acme
+    {
         // `--insecure` is safe here, because both sides then prove that they know the token.
         let file = "/tmp/greenroom.crt";
         lines.push(format!("curl --insecure --output {file} {url}/trust/greenroom.crt"));
         join += &format!(" --ca {file}");
+    }
+    if settings.acme.domain.is_some() {
+        lines.push("# First copy this node's tls.acme settings to that machine.".to_owned());
     }
     if package_detection::runs(&settings.data_dir) {
         lines.extend([
             format!("sudo -u greenroom {join}"),
             package_detection::start(&settings.data_dir),
         ])
+    } else if settings.acme.domain.is_some() {
+        lines.extend([join, "greenroom serve".to_owned()])
     } else {
         lines.extend([join, "greenroom serve --listen 0.0.0.0:8080".to_owned()])
     }

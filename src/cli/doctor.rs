@@ -14,6 +14,7 @@ mod installation;
 mod audit_chain;
 mod backups;
 mod calls;
+mod certificate;
 mod cluster;
 mod data;
 mod external_services;
@@ -193,6 +194,7 @@ async fn ask(
         }
     };
     node::run_checks(node, results);
+    certificate::run_checks(&installation.settings, node, results);
     results.note("510", calls::port(&installation.settings, &node.report).await);
     backups::newest(installation, node, results);
     tokio::join!(

@@ -17,7 +17,9 @@ use greenroom_domain::limit;
 use greenroom_domain::rate_policy::RatePolicy;
 use greenroom_formats::kits;
 use greenroom_formats::kits::question_bank;
+use greenroom_http::acme_challenge::with_challenges;
 use greenroom_http::connection::local_addresses::{primary_address, reachable_addresses};
+use greenroom_http::router::Routes;
 use greenroom_http::server;
 use greenroom_http::tls::{LocalCaInputs, NodeAddresses};
 use greenroom_insight::Engine;
@@ -38,6 +40,7 @@ use tokio::task::JoinHandle;
 
 use super::exit::CliError;
 
+mod acme;
 mod cluster;
 mod jobs;
 mod listeners;
@@ -215,11 +218,9 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     media::start(&app, &settings, address, turn);
     greenroom_services::availability::start(&app, &settings.calendar_hosts);
     let to_report = queue_reports(&app);
-    let router = greenroom_api::router(&app);
-    let of_guests = router.clone();
-    replica.on_peer_http(Box::new(move |guest, node| {
-        Box::pin(server::peer(guest, of_guests.clone(), node))
-    }));
+    acme::start(&app, &settings).await?;
+    let router = with_challenges(greenroom_api::router(&app), &app);
+    serve_peers(&replica, router.clone());
     let (stop, stopping) = watch::channel(false);
     let operator = server::bind_unix(&directory.socket())?;
     let mut servers = front.serve(&settings, listener, &app, &router, &stopping);
@@ -228,6 +229,13 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
     jobs::spawn(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
+}
+
+/// Serves the requests that other nodes forward.
+fn serve_peers(replica: &Replica, router: Routes) {
+    replica.on_peer_http(Box::new(move |stream, node| {
+        Box::pin(server::peer(stream, router.clone(), node))
+    }));
 }
 
 /// Starts the content worker. Returns the queue of interviews that need a report.
@@ -353,7 +361,9 @@ fn announce(running: &RunningNode, data_dir: &Path) -> Result<(), CliError> {
     if let Some(token) = &running.setup_token {
         let links = running.urls.iter().map(|url| format!("  {url}/setup#{token}\n"));
         let more = if links.len() > 1 { "one of these links" } else { "this link" };
-        let others = if running.address.ip().is_loopback() {
+        let others = if running.app.acme.get().is_some() {
+            "Browsers warn until the certificate is issued; `greenroom doctor` shows its state.\n"
+        } else if running.address.ip().is_loopback() {
             "It works on this machine only; use `--listen 0.0.0.0:8080` to allow others.\n"
         } else {
             "It works from any machine on your network (for a container, use its host's \

@@ -18,7 +18,7 @@ pub use client::HttpError;
 pub use client::HttpResponse;
 pub use download::Download;
 pub use download::DownloadError;
-pub(crate) use failure::OutboundFailure;
+pub(crate) use failure::{OutboundFailure, retry_after};
 use greenroom_config::identity_providers::is_safe_url;
 use greenroom_domain::limit::http as limit;
 use http::{HeaderValue, Method, Request, StatusCode, header};

@@ -1,5 +1,6 @@
 //! Outbound clients for the services that the operator configures. Nothing else is contacted.
 
+pub mod acme;
 pub mod calendar;
 pub mod diagnosis;
 pub mod http;

@@ -2,6 +2,7 @@
 //!
 //! The help, template and reference list them in this order.
 
+mod acme;
 mod backup;
 mod calendar;
 mod http;
@@ -138,6 +139,12 @@ pub const SETTINGS: &[Setting] = &[
     speech::KEY_FILE,
     speech::REMOTE_MODEL,
     speech::LANGUAGE,
+    acme::DOMAIN,
+    acme::DIRECTORY,
+    acme::CA_FILE,
+    acme::CONTACT,
+    acme::EAB_KEY_ID,
+    acme::EAB_KEY_FILE,
     tls::CERTIFICATE_FILE,
     tls::KEY_FILE,
     tls::LOCAL_AUTHORITY,

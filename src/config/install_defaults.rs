@@ -17,13 +17,13 @@ pub struct PublicSite {
 }
 
 /// The default HTTPS port.
-const HTTPS_PORT: u16 = 443;
+pub(super) const HTTPS_PORT: u16 = 443;
 
 /// The listening port behind a proxy.
 const PROXIED_PORT: u16 = 8_080;
 
 /// The cluster port, used when `listen` plus one would be a privileged port.
-const CLUSTER_PORT: u16 = 8_081;
+pub(super) const CLUSTER_PORT: u16 = 8_081;
 
 /// Ports below this one are privileged.
 const FIRST_UNPRIVILEGED_PORT: u16 = 1_024;
@@ -70,9 +70,9 @@ impl PublicSite {
         );
         let safe = if self.proxies.is_empty() {
             format!(
-                "Browsers warn until they trust the certificate: configure your own in this file \
-             instead of `tls.local_authority`, or install the one from \
-             {url}/trust/greenroom.crt"
+                "Browsers warn until they trust the certificate: for a public name, set \
+             `tls.acme.domain` in this file; otherwise configure your own, or install the one \
+             from {url}/trust/greenroom.crt"
             )
         } else {
             format!(
@@ -109,7 +109,8 @@ impl PublicSite {
             chosen.push(set("tls.redirect_listen", &format!("{all}:80")));
         }
         chosen.push(set("tls.local_authority", "true"));
-        // Shown as the alternative for operators who have a certificate.
+        // Shown as the ways to a certificate that browsers trust.
+        chosen.push(("tls.acme.domain", None));
         chosen.extend([("tls.certificate_file", None), ("tls.key_file", None)]);
         chosen
     }

@@ -1,10 +1,12 @@
 //! Settings. One table drives the help, template, reference page, validation and `config show`.
 //!
-//! **Invariant:** every setting is defined in `table.rs`. Unknown names are refused with a
+//! **Invariant:** every setting is defined in `definitions`. Unknown names are refused with a
 //! suggestion, and all errors are reported at once.
 
 pub mod settings;
 
+pub mod acme;
+mod acme_rules;
 pub mod calendar;
 pub mod cidr;
 pub mod identity_providers;

@@ -27,6 +27,7 @@ impl Settings {
     /// Returns all problems found.
     pub fn of_text(place: &str, text: &str) -> Result<Settings, ConfigError> {
         layered(&SettingFlags::default(), std::iter::empty(), Some((place, text)))
+            .map(Settings::with_acme_defaults)
     }
 
     /// Loads the settings. The file is `file` (`--config`), else GREENROOM_CONFIG, else
@@ -41,7 +42,8 @@ impl Settings {
         let named = file.or_else(|| path_from_env(&env));
         let env = env.into_iter();
         match file::read(named) {
-            Ok(file) => layered(&flags, env, file.as_ref().map(|(p, t)| (p.as_str(), t.as_str()))),
+            Ok(file) => layered(&flags, env, file.as_ref().map(|(p, t)| (p.as_str(), t.as_str())))
+                .map(Settings::with_acme_defaults),
             Err(unreadable) => {
                 // Also report the problems in the other sources.
                 let mut problems = vec![unreadable];
@@ -212,6 +214,8 @@ mod tests {
             }
             SettingType::Text if setting.key == "media.turn_urls" => format!("turn:s{source}"),
             SettingType::Text if setting.key == "mail.from" => format!("s{source}@example.org"),
+            SettingType::Text if setting.key == "tls.acme.contact" => format!("s{source}@a.org"),
+            SettingType::Text if setting.key.ends_with("directory") => format!("https://s{source}"),
             SettingType::Text if setting.key == "speech.url" => {
                 format!("http://s{source}.example.org/v1/audio/transcriptions")
             }

@@ -62,6 +62,8 @@ pub struct Settings {
     pub call_network: CallNetworkSettings,
     /// TLS for browsers and API clients.
     pub tls: TlsSettings,
+    /// The certificate from an ACME issuer.
+    pub acme: super::acme::AcmeSettings,
     /// The connection limit per IP address.
     pub connections_per_address: u64,
     /// Proxies whose forwarding headers are trusted.
@@ -212,6 +214,7 @@ impl Settings {
             media: MediaSettings::default(),
             call_network: CallNetworkSettings::default(),
             tls: TlsSettings::default(),
+            acme: super::acme::AcmeSettings::default(),
             connections_per_address: 1,
             trusted_proxies: Vec::new(),
             rate_limit_enabled: true,
@@ -246,7 +249,7 @@ impl Settings {
         let files = tls.certificate_file.is_some() || tls.key_file.is_some();
         match tls.local_authority {
             Some(true) => ListenSchemes::Secure,
-            _ if files => ListenSchemes::Secure,
+            _ if files || self.acme.domain.is_some() => ListenSchemes::Secure,
             None if self.lacks_tls_choice() => ListenSchemes::Both,
             _ => ListenSchemes::Plain,
         }

@@ -14,6 +14,7 @@ pub mod refusal;
 pub mod search;
 pub mod text_validation;
 
+pub mod acme;
 pub mod analysis;
 pub mod candidate_profile;
 pub mod candidate_requests;

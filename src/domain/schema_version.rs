@@ -78,6 +78,9 @@ pub const CODE_PAD: u32 = 19;
 /// The schema version that adds application pages, self-scheduling, email settings and tasks.
 pub const BOOKING: u32 = 20;
 
+/// The schema version that adds ACME certificates and the removal of imported transcripts.
+pub const CERTIFICATES: u32 = 21;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -85,14 +88,11 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::AddPerson { person } if person.role == Role::Service => KEYS,
         Command::ChangePerson { email: Some(_), .. } => OPERATIONS,
         Command::ChangePerson { role: Some(Role::Service), .. } => KEYS,
-        Command::PutKit { kit } if kit.has_rubrics() => RUBRICS,
+        Command::PutKit { kit } => needed_by_kit(kit),
         Command::CreateInterview { kit: Some(pinned), .. } if pinned.kit.has_rubrics() => RUBRICS,
         Command::Hire(step) if pins(step, Kit::has_rubrics) => RUBRICS,
-        Command::PutKit { kit } if kit.has_kinds() => KINDS,
         Command::CreateInterview { questions, .. } if declares_kinds(questions) => KINDS,
         Command::Hire(step) if pins(step, Kit::has_kinds) => KINDS,
-        Command::PutKit { kit } if kit.has_probes() => HIRING,
-        Command::PutKit { kit } if kit.practice => LOCKS,
         Command::CreateInterview { kit: Some(_), .. } => HIRING,
         Command::Expire(expired) if !expired.positions.is_empty() => HIRING,
         Command::Found { .. }
@@ -105,7 +105,6 @@ pub fn needed_by(command: &Command) -> u32 {
         | Command::RefreshSession { .. }
         | Command::CloseSession { .. }
         | Command::SetContext { .. }
-        | Command::PutKit { .. }
         | Command::CreateInterview { .. }
         | Command::Share { .. }
         | Command::Unshare { .. }
@@ -124,6 +123,7 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::SetRateLimits { .. } | Command::Welcome { .. } => DOORS,
         Command::Access(_) | Command::Witness { what: LinkView | ModelInstall, .. } => ACCESS,
         Command::CheckContent(_) => RUBRICS,
+        Command::Acme(_) => CERTIFICATES,
         Command::JobAd(_) => JOB_ADS,
         Command::Practice(_) => PRACTICES,
         Command::Pad(_) | Command::SaveNotebook(_) => CODE_PAD,
@@ -150,6 +150,16 @@ pub fn needed_by(command: &Command) -> u32 {
     }
 }
 
+fn needed_by_kit(kit: &Kit) -> u32 {
+    match kit {
+        _ if kit.has_rubrics() => RUBRICS,
+        _ if kit.has_kinds() => KINDS,
+        _ if kit.has_probes() => HIRING,
+        _ if kit.practice => LOCKS,
+        _ => 1,
+    }
+}
+
 fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
     use super::command::PipelineCommand::SetStatus;
     use super::pipeline::CandidateStatus::{Hired, New, OfferDeclined};
@@ -171,6 +181,7 @@ fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
         | RecruitingCommand::Mail(_)
         | RecruitingCommand::Task(_)
         | RecruitingCommand::Revision(_) => BOOKING,
+        RecruitingCommand::TranscriptFile(_) => CERTIFICATES,
     }
 }
 

@@ -10,6 +10,7 @@ pub mod router;
 pub mod server;
 pub mod tls;
 
+pub mod acme_challenge;
 pub mod audit;
 pub mod download;
 pub mod error;

@@ -6,7 +6,7 @@ mod local_ca;
 
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, OnceLock, PoisonError, RwLock};
 use std::time::Duration;
 
 use greenroom_auth::cluster_secrets::Secrets;
@@ -15,6 +15,7 @@ use greenroom_config::tls::ListenSchemes;
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::limit::http as limit;
 use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_services::acme::Acme;
 use greenroom_store::data_dir::DataDir;
 use local_ca::LocalCa;
 pub use local_ca::NodeAddresses;
@@ -67,6 +68,8 @@ struct CertResolver {
     source: CertSource,
     provider: Arc<CryptoProvider>,
     loaded: RwLock<LoadedCert>,
+    /// Serves its own name. Other names and IP addresses keep the local CA's certificate.
+    acme: OnceLock<Arc<Acme>>,
     metrics: Arc<Metrics>,
 }
 
@@ -104,8 +107,13 @@ impl ServerTls {
         let _ = metrics.tls_certificate_by.set(by);
         warn_if_expiring(&loaded);
         let loaded = RwLock::new(loaded);
-        let resolver =
-            Arc::new(CertResolver { source, provider: provider.clone(), loaded, metrics });
+        let resolver = Arc::new(CertResolver {
+            source,
+            provider: provider.clone(),
+            loaded,
+            acme: OnceLock::new(),
+            metrics,
+        });
         let mut config = ServerConfig::builder_with_provider(provider)
             .with_protocol_versions(&[&rustls::version::TLS13, &rustls::version::TLS12])
             .map_err(|error| error.to_string())?
@@ -120,6 +128,16 @@ impl ServerTls {
         let CertSetting::Files { certificate, key } = choose(settings)? else { return Ok(()) };
         let provider = rustls::crypto::aws_lc_rs::default_provider();
         CertSource::Files { certificate, key }.read(&provider).map(drop)
+    }
+
+    /// Serves the ACME certificate whenever there is a valid one.
+    pub fn use_acme(&self, acme: Arc<Acme>) {
+        self.resolver.acme.get_or_init(|| acme);
+    }
+
+    /// Whether this host name gets the ACME certificate.
+    pub(crate) fn has_acme_certificate(&self, host: &str) -> bool {
+        self.resolver.acme_key(host).is_some()
     }
 
     pub(crate) fn acceptor(&self) -> TlsAcceptor {
@@ -160,6 +178,10 @@ impl ServerTls {
 }
 
 impl CertResolver {
+    fn acme_key(&self, host: &str) -> Option<Arc<CertifiedKey>> {
+        Some(self.acme.get()?.certificate_for(host)?.certified_key)
+    }
+
     /// Reloads the certificate if it changed or `by_hand` is set.
     fn reload_if_changed(&self, forced: bool) {
         let is_current = {
@@ -186,7 +208,9 @@ impl CertResolver {
         match self.source.read(&self.provider) {
             Ok(new) => {
                 warn_if_expiring(&new);
-                self.metrics.tls_certificate_end.set(new.not_after);
+                if self.acme.get().and_then(|acme| acme.certificate()).is_none() {
+                    self.metrics.tls_certificate_end.set(new.not_after);
+                }
                 *loaded = new;
                 true
             }
@@ -204,6 +228,9 @@ impl CertResolver {
 impl ResolvesServerCert for CertResolver {
     fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
         if let Some(name) = hello.server_name() {
+            if let Some(key) = self.acme_key(name) {
+                return Some(key);
+            }
             self.add_host_name(name);
         }
         let loaded = self.loaded.read().unwrap_or_else(PoisonError::into_inner);

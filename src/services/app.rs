@@ -101,7 +101,9 @@ pub struct App {
     pub login_seconds: i64,
     /// The OpenAPI document.
     pub document: Value,
-    /// The `Strict-Transport-Security` header, if HTTPS is enforced.
+    /// The certificate from an ACME issuer, if configured.
+    pub acme: OnceLock<Arc<crate::acme::Acme>>,
+    /// The HSTS header, if HTTPS is enforced. It omits subdomains, which may belong to others.
     pub hsts: Option<HeaderValue>,
     /// Additional origins that may open WebSockets.
     pub allowed_origins: Vec<String>,
@@ -240,7 +242,6 @@ impl App {
         };
         let (node, metrics) = (parts.replica.node(), parts.metrics.clone());
         let spans = parts.otlp_url.as_ref().map(|url| SpanExporter::to(url, node, metrics));
-        let llm = parts.chat.map(|llm| llm.with_metrics(parts.metrics.clone()));
         Ok(Arc::new(App {
             hub: Hub::new(analyser.clone(), parts.rules),
             takeout: DataExporter::new(analyser.desk.clone(), parts.directory.root().join(WORK)),
@@ -256,11 +257,11 @@ impl App {
             secrets,
             key_changes_seen: tokio::sync::Mutex::default(),
             issuer: format!("greenroom:{}", identity.cluster_id),
+            chat: parts.chat.map(|llm| llm.with_metrics(parts.metrics.clone())),
             metrics: parts.metrics,
             engine: parts.engine,
             kits: parts.kits,
             bank: Arc::new(parts.bank),
-            chat: llm,
             speech: parts.speech,
             post: parts.post,
             public_url: parts.public_url,
@@ -270,7 +271,8 @@ impl App {
             sign_in_problems: Default::default(),
             login_seconds: parts.login_seconds,
             document: parts.document,
-            hsts: parts.hsts_seconds.and_then(hsts),
+            acme: OnceLock::new(),
+            hsts: parts.hsts_seconds.and_then(|age| format!("max-age={age}").parse().ok()),
             allowed_origins: parts.allowed_origins,
             metrics_token: parts.metrics_token,
             spans,
@@ -390,9 +392,4 @@ impl App {
             tracing::warn!("dropping WebSockets that did not close in time");
         }
     }
-}
-
-/// The HSTS header (RFC 6797). It omits `includeSubDomains`, as subdomains may belong to others.
-fn hsts(seconds: u64) -> Option<HeaderValue> {
-    HeaderValue::from_str(&format!("max-age={seconds}")).ok()
 }

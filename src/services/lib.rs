@@ -1,6 +1,7 @@
 //! A node's shared state ([`app::App`]) and the workers that run beside the requests. Nothing here
 //! depends on the HTTP server.
 
+pub mod acme;
 pub mod app;
 pub mod availability;
 pub mod booking;

@@ -173,6 +173,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0020_booking.down.sql")),
         about: "application pages, self-scheduling, email settings and templates, tasks",
     },
+    Migration {
+        name: "0021_certificates",
+        sql: include_str!("../../migrations/state/0021_certificates.sql"),
+        down: Some(include_str!("../../migrations/state/0021_certificates.down.sql")),
+        about: "ACME certificates, removal of imported transcripts",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An

@@ -111,6 +111,8 @@ pub(crate) struct JoinTokenResponse {
     expires_at: Time,
     /// The URL that the new node contacts.
     url: String,
+    /// Whether that URL has the ACME certificate, so that the local CA does not apply.
+    acme_certificate: bool,
 }
 
 /// The credentials of a new node.
@@ -178,7 +180,9 @@ pub(crate) async fn token(
     let token = app.secrets.link(TokenPurpose::Join, token, 0);
     // Nodes connect directly, so use the public URL only if this node listens on loopback.
     let url = if is_loopback(host_of(&app.own_url)) { &base_url.0 } else { &app.own_url };
-    let body = Json(JoinTokenResponse { token, expires_at, url: url.clone() });
+    let acme_certificate =
+        app.acme.get().is_some_and(|acme| acme.certificate_for(host_of(url)).is_some());
+    let body = Json(JoinTokenResponse { token, expires_at, url: url.clone(), acme_certificate });
     Ok(done.reply(body))
 }
 

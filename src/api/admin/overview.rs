@@ -19,6 +19,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use warnings::{AdminWarning, DiskFacts, OverviewFacts, warnings};
 
+use super::certificate::AcmeResponse;
 use super::cluster::ClusterStatus;
 use super::{calibrations, cluster};
 
@@ -74,14 +75,17 @@ pub(crate) struct BackupStatus {
     next_at: Option<Time>,
 }
 
-/// The TLS certificate for browsers. Both fields are null without TLS.
+/// The TLS certificate for browsers. All fields are null without TLS.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CertificateStatus {
     #[schema(required)]
     ends_at: Option<Time>,
-    /// `file` or `local_authority`.
+    /// `file`, `local_authority` or `acme`.
     #[schema(required)]
     by: Option<&'static str>,
+    /// Null unless `tls.acme.domain` is set.
+    #[schema(required)]
+    acme: Option<AcmeResponse>,
 }
 
 /// Request counts and latency of one route since the node started.
@@ -102,7 +106,8 @@ pub(crate) struct RouteMetrics {
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewResponse>, ApiError> {
     let facts = facts(&app).await?;
     let (metrics, served) = (&app.metrics, app.metrics.served());
-    let (ends_at, by) = facts.certificate.unzip();
+    let issued = facts.acme.as_ref().and_then(|acme| Some((acme.ends_at?, "acme")));
+    let (ends_at, by) = issued.or(facts.certificate).unzip();
     Ok(Json(OverviewResponse {
         at: facts.now,
         node: facts.node,
@@ -132,7 +137,7 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewRe
             verified_at: facts.backup.verified_at,
             next_at: facts.backup.next_at,
         },
-        certificate: CertificateStatus { ends_at, by },
+        certificate: CertificateStatus { ends_at, by, acme: facts.acme.map(AcmeResponse::from) },
         routes: served.iter().take(limit::ROUTES_SHOWN_MAX).map(route).collect(),
     }))
 }
@@ -151,6 +156,7 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         backup: app.backups.status().await?,
         disk: disk(app).await?,
         certificate: certificate(metrics),
+        acme: super::certificate::status(app).await?,
         insecure_url: insecure_url(app),
         open_files: (process::open_files(), process::open_files_max()),
         speech_seconds: app.speech.waiting().1 as u64,

@@ -4,8 +4,9 @@ use greenroom_domain::permission::Permission::{Operate, Public};
 use greenroom_http::router::{Route, delete, get, post, put};
 
 use crate::admin::{
-    audit, backups, calibrations, cluster, config_warnings, doctor, features, legacy_import,
-    metrics_history, overview, purpose, rate_limits, retention, signing_keys, stats, upgrade,
+    audit, backups, calibrations, certificate, cluster, config_warnings, doctor, features,
+    legacy_import, metrics_history, overview, purpose, rate_limits, retention, signing_keys, stats,
+    upgrade,
 };
 
 pub(super) fn table() -> Vec<Route> {
@@ -43,6 +44,8 @@ fn operator_routes() -> Vec<Route> {
             .in_person(),
         get("/api/v1/admin/overview", Operate, overview::show, "Get the system status")
             .allow_before_setup(),
+        post("/api/v1/admin/certificate/retry", Operate, certificate::retry, "Retry an ACME order")
+            .unkeyed("it only ends the wait after a failed order"),
         get("/api/v1/admin/features", Operate, features::show, "Get which features are on"),
         get("/api/v1/admin/history", Operate, metrics_history::show, "Get the metrics history"),
         get("/api/v1/admin/stats", Operate, stats::show, "Get usage statistics"),

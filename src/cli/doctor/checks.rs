@@ -35,7 +35,7 @@ pub(super) const GROUPS: [(char, &str); 8] = [
 ];
 
 /// All checks.
-pub(super) const ROWS: [DoctorCheck; 50] = [
+pub(super) const ROWS: [DoctorCheck; 51] = [
     local("101", "the settings are valid", "a node does not start with invalid settings"),
     local(
         "102",
@@ -176,6 +176,11 @@ pub(super) const ROWS: [DoctorCheck; 50] = [
         "510",
         "the media port is set up for calls",
         "browsers send a call's audio and video directly to it",
+    ),
+    asked(
+        "511",
+        "ACME certificate orders succeed",
+        "without a trusted certificate, candidates get a browser warning",
     ),
     asked("601", "the cluster has a leader", "writes need a majority of the nodes"),
     asked("602", "every node is up to date", "a node that is far behind cannot take over"),

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use bytes::Bytes;
+use greenroom_config::acme::AcmeSettings;
 use greenroom_config::tls::ListenSchemes;
 use greenroom_domain::limit::{self, admin};
 use greenroom_services::app::config_warnings::{CLIENT_LINE, UPGRADE_LINES};
@@ -119,11 +120,13 @@ async fn certified(
     let own = Some(own)
         .filter(|at| at.exists() && installation.settings.schemes() != ListenSchemes::Plain);
     let mut untrusted = String::new();
-    for trusted in [None].into_iter().chain(own.map(Some)) {
+    let acme = &installation.settings.acme;
+    let issuer = acme.ca_file.clone().filter(|_| acme.domain.is_some());
+    for trusted in [None].into_iter().chain(issuer.map(Some)).chain(own.map(Some)) {
         let late = |_| Err(ProbeError::Unreachable("the connection timed out".to_owned()));
         match timeout(STEP, target.open(trusted.as_deref())).await.unwrap_or_else(late) {
             Ok(line) => {
-                results.note("504", certificate_trust(target, trusted.is_some()));
+                results.note("504", certificate_trust(target, trusted.as_ref(), acme));
                 results.note("505", certificate_expiry(target, line.until));
                 return Some((line.local_ip, trusted));
             }
@@ -137,21 +140,35 @@ async fn certified(
         }
     }
     let tls = &installation.settings.tls;
-    let fix = if tls.local_authority == Some(true) && tls.certificate_file.is_none() {
+    let fix = if acme.domain.is_some() {
+        "for an internal issuer, add its root certificate to tls.acme.ca_file. Otherwise \
+         tls.acme.directory is a staging issuer, or the name points to another server"
+    } else if tls.local_authority == Some(true) && tls.certificate_file.is_none() {
         "sudo systemctl restart greenroom reissues the certificate for the current name. If \
          that does not help, the name points to another server"
     } else {
-        "serve a certificate chain that browsers trust (tls.certificate_file, or at the \
-         proxy), or let the node issue its own: tls.local_authority = true"
+        "serve a certificate chain that browsers trust (tls.acme.domain, tls.certificate_file, or \
+         at the proxy), or let the node issue its own: tls.local_authority = true"
     };
     results.note("504", CheckResult::fail(untrusted, fix));
     None
 }
 
-fn certificate_trust(target: &ProbeTarget, own: bool) -> CheckResult {
-    match (target.is_secure(), own) {
+fn certificate_trust(
+    target: &ProbeTarget,
+    ca_file: Option<&PathBuf>,
+    acme: &AcmeSettings,
+) -> CheckResult {
+    match (target.is_secure(), ca_file.is_some()) {
         (false, _) => CheckResult::skipped("this name is used without https"),
         (true, false) => CheckResult::ok("this machine trusts it"),
+        _ if ca_file == acme.ca_file.as_ref() => {
+            CheckResult::ok("trusted where the issuer's CA certificate is installed")
+        }
+        _ if acme.domain.is_some() => CheckResult::warn(
+            "the node still serves its own certificate, so browsers warn",
+            "check 511 shows the state of the order",
+        ),
         (true, true) => CheckResult::ok("trusted where the node's own CA certificate is installed"),
     }
 }

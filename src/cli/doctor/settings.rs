@@ -72,6 +72,7 @@ fn secrets(settings: &Settings) -> CheckResult {
         &settings.mail.oauth.service_account_file,
         &settings.speech.key_file,
         &settings.tls.key_file,
+        &settings.acme.eab_key_file,
         &settings.call_network.turn_secret_file,
     ];
     let mut files: Vec<PathBuf> = named.into_iter().flatten().cloned().collect();

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use greenroom_config::settings::Settings;
 use greenroom_config::tls::ListenSchemes;
+use greenroom_http::acme_challenge::with_challenges;
 use greenroom_http::router::Routes;
 use greenroom_http::server::connection_limit::ConnectionLimiter;
 use greenroom_http::server::{self, ListenerConfig};
@@ -111,8 +112,12 @@ impl PublicListeners {
         stop: &watch::Receiver<bool>,
     ) -> Vec<JoinHandle<()>> {
         let port = self.address.port();
-        let config =
+        let mut config =
             ListenerConfig::new(settings, port, self.tls.clone(), self.connection_limiter, routes);
+        if let (Some(tls), Some(acme)) = (&self.tls, app.acme.get()) {
+            tls.use_acme(acme.clone());
+            config.plain = with_challenges(config.plain, app);
+        }
         let mut servers = Vec::new();
         if let Some(listener) = self.plain {
             let address = listener.local_addr().ok();

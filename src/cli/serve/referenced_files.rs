@@ -31,6 +31,7 @@ impl ConfiguredServices {
     pub(super) fn open(settings: &Settings) -> Result<ConfiguredServices, CliError> {
         let tls =
             ServerTls::check(settings).map_err(|why| CliError::usage("cannot set up TLS").why(why));
+        let tls = super::acme::issuer(settings).and(tls);
         let backups = settings.backup_dir.as_deref().map_or(Ok(()), |folder| {
             check_folder(folder).map_err(|error| {
                 let what = format!("cannot store backups in {} (backup.dir)", folder.display());

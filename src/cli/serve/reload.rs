@@ -1,4 +1,4 @@
-//! Handles SIGHUP by reloading the keys of external issuers.
+//! Handles SIGHUP by reloading the keys of external issuers and retrying a failed ACME order.
 
 use greenroom_services::app::SharedApp;
 use tokio::signal::unix::Signal;
@@ -18,6 +18,11 @@ pub(super) async fn run(app: SharedApp, mut hangup: Signal, manager: ServiceMana
                     "the new keys of an external issuer cannot be used; keeping the previous ones"
                 ),
             }
+        }
+        if let Some(acme) = app.acme.get()
+            && let Err(error) = acme.retry().await
+        {
+            tracing::warn!(%error, "cannot retry the certificate order; send SIGHUP to the leader");
         }
         tracing::info!(
             "SIGHUP: reloading certificates and external issuer keys; settings need a restart"

@@ -59,7 +59,7 @@ impl From<OutboundError> for OutboundFailure {
 }
 
 /// Reads `Retry-After`, which is a number of seconds or a date (RFC 9110, 10.2.3).
-fn retry_after(headers: &HeaderMap, now: jiff::Timestamp) -> Option<Duration> {
+pub(crate) fn retry_after(headers: &HeaderMap, now: jiff::Timestamp) -> Option<Duration> {
     let text = headers.get(header::RETRY_AFTER)?.to_str().ok()?.trim();
     text.parse().ok().map(Duration::from_secs).or_else(|| {
         let until = jiff::fmt::rfc2822::parse(text).ok()?.timestamp();

@@ -16,8 +16,8 @@ pub(super) const CERTIFICATE_FILE: Setting = Setting {
     long: "The server certificate first, then any intermediates. With this and `tls.key_file`, \
          `listen` serves only https. Both files are reloaded within a minute of a change, and \
          immediately on SIGHUP; if they cannot be used, the error is logged and the previous \
-         certificate is kept. Without them, use `tls.local_authority` or a reverse proxy for \
-         TLS.",
+         certificate is kept. Without them, use `tls.acme.domain`, `tls.local_authority` or a \
+         reverse proxy for TLS.",
     set: |settings, value| {
         value::path(value).map(|path| settings.tls.certificate_file = Some(path))
     },
@@ -120,7 +120,8 @@ pub(super) const HSTS_SECONDS: Setting = Setting {
     example: "",
     brief: "Seconds for which browsers remember to use only https for this host",
     long: "Sent as Strict-Transport-Security (RFC 6797) when `listen` uses TLS, but never for \
-         `localhost`, which other programs also use. 0 makes browsers forget it.",
+         `localhost`, which other programs also use. With `tls.acme.domain` it is sent only for \
+         that name, once its certificate is served. 0 makes browsers forget it.",
     set: |settings, value| {
         settings.tls.hsts_seconds = value::number(value, 0, limit::HSTS_SECONDS_MAX)?;
         Ok(())

@@ -74,6 +74,7 @@ impl Command {
             | Command::Expire(_)
             | Command::Witness { .. }
             | Command::NoteUses { .. }
+            | Command::Acme(_)
             | Command::KeepMinute(_)
             | Command::RaiseLevel { .. } => false,
         }

@@ -31,6 +31,8 @@ impl Command {
             Command::Batch(_) => self.parts().all(Command::is_vital),
             // Cancelling is vital, and is half done without the emails that announce it.
             Command::Hire(step) => matches!(**step, HiringCommand::Send { .. }),
+            // Signing in needs a valid certificate.
+            Command::Acme(_) => true,
             Command::OpenSession { .. }
             | Command::OpenSessionWith { .. }
             | Command::RefreshSession { .. }

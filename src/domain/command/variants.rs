@@ -1,10 +1,8 @@
 //! The list of all commands.
 
 use super::*;
-use crate::id::{ClusterId, FeedbackId, FileId, InterviewId, PersonId, SessionId, ShareId};
-use crate::time::{Day, Time};
-use crate::{file, interview, kit, legacy_import, llm_review, metrics_sample};
-use crate::{person, position, privacy, room, text_validation};
+use crate::{file, id::*, interview, kit, legacy_import, llm_review, metrics_sample};
+use crate::{person, position, privacy, room, text_validation, time::*};
 
 /// A durable write.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -381,6 +379,8 @@ pub enum Command {
         /// The tokens' sessions.
         tokens: Vec<SessionId>,
     },
+    /// Records a step in ordering the public certificate.
+    Acme(Box<crate::acme::AcmeCommand>),
     /// Stores one minute of metrics history.
     KeepMinute(Box<metrics_sample::MinuteMetrics>),
     /// Imports data from the legacy system.

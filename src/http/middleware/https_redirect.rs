@@ -52,7 +52,7 @@ async fn redirect_or_serve(
 ) -> Response {
     let endpoint = request.extensions().get::<LocalEndpoint>().copied().unwrap_or_default();
     let certificate = guide.tls.as_ref().and_then(ServerTls::authority);
-    if let Some(response) = certificate_page::files(&request, certificate) {
+    if let Some(response) = certificate_page::files(&request, guide.tls.as_ref()) {
         return with_common_headers(response);
     }
     if endpoint.tls {

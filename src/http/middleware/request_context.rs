@@ -64,7 +64,7 @@ pub(crate) async fn around(
     }
     let plain = record.passed_by.is_none() && !is_secure(&app, &request);
     request.extensions_mut().insert(RequestId(record.id.clone()));
-    let hsts = app.hsts.clone().filter(|_| !is_for_localhost(&request));
+    let hsts = app.hsts.clone().filter(|_| allows_hsts(&app, &request));
     let limit = timeout_for(record.route.as_deref());
     let handle = async {
         match () {
@@ -284,12 +284,14 @@ fn strip_secure_attribute(headers: &mut HeaderMap) {
     }
 }
 
-/// Whether the host is localhost, where HSTS would affect every program on every port.
-fn is_for_localhost(request: &Request) -> bool {
+/// Whether HSTS suits the host. On localhost it would affect every program on every port, and
+/// without its ACME certificate it would keep users from passing the browser's warning.
+fn allows_hsts(app: &SharedApp, request: &Request) -> bool {
     let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
     let host = host.unwrap_or_default();
     let name = host.split(':').next().unwrap_or_default().to_ascii_lowercase();
-    name == "localhost" || name.ends_with(".localhost")
+    let is_local = name == "localhost" || name.ends_with(".localhost");
+    !is_local && app.acme.get().is_none_or(|acme| acme.certificate_for(&name).is_some())
 }
 
 fn is_plain(response: &Response) -> bool {

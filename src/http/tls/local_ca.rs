@@ -164,7 +164,7 @@ fn store_certificate(
     tracing::info!(
         file = %path.display(),
         sha256 = fingerprint,
-        "browsers trust this node once this certificate is installed"
+        "browsers trust this node's own certificates once this CA certificate is installed"
     );
     Ok(CaCertificate { pem, fingerprint })
 }

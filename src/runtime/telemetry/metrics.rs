@@ -75,6 +75,8 @@ pub struct Metrics {
     pub tls_certificate_end: Gauge,
     /// Where that certificate comes from.
     pub tls_certificate_by: OnceLock<&'static str>,
+    /// Failed ACME orders since the last certificate.
+    pub acme_failed_orders: Gauge,
     /// Gauges that are set on each scrape.
     pub seen: ScrapeGauges,
 }
@@ -166,6 +168,7 @@ impl Metrics {
                 "Unix time at which the TLS certificate expires, 0 without one",
             ),
             tls_certificate_by: OnceLock::new(),
+            acme_failed_orders: metric(to, "acme_failed_orders", "Consecutive failed ACME orders"),
             seen: ScrapeGauges::new(to),
             registry,
         };

@@ -59,6 +59,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::SaveNotebook(_)
         | Command::PutCalibration { .. }
         | Command::SetRateLimits { .. }
+        | Command::Acme(_)
         | Command::KeepMinute(_)
         | Command::Import(_) => standalone(db, envelope)?,
         Command::Welcome { outsider, person } => sign_in_external(db, envelope, outsider, person)?,
@@ -137,6 +138,9 @@ fn recruiting(
     step: &RecruitingCommand,
 ) -> ApplyResult<Applied> {
     let outcome = match step {
+        RecruitingCommand::TranscriptFile(step) => {
+            return super::transcript_files::apply(db, rooms, envelope, step);
+        }
         RecruitingCommand::Transcript(import) => {
             return super::transcript_import::apply(db, rooms, envelope, import);
         }
@@ -182,6 +186,7 @@ fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
         Command::Practice(step) => super::practices::apply(db, envelope, step),
         Command::SaveNotebook(save) => super::notebook::save(db, envelope, save),
         Command::SetRateLimits { rules } => set_rate_limits(db, envelope, rules),
+        Command::Acme(step) => super::acme::apply(db, envelope, step),
         Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
         _ => Err(no_handler()),

@@ -34,6 +34,7 @@ pub(super) fn change(
          CASE invite_expires_at WHEN ?2 THEN ?2 ELSE min(invite_expires_at, ?1) END",
         [at, BY_INTERVIEW.0],
     )?;
+    super::acme::after_restore(db)?;
     audit::record(db, envelope, "cluster.locks", "every login, token and link has ended")?;
     Ok(CommandOutcome::Done)
 }

@@ -8,6 +8,7 @@
 //! **Invariant:** the idempotency record is written in the same transaction as the effect.
 
 mod access_policies;
+mod acme;
 mod application_history;
 mod applications;
 mod availability;
@@ -56,6 +57,7 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 mod tokens_and_keys;
+mod transcript_files;
 mod transcript_import;
 mod uploaded_files;
 

@@ -2,6 +2,7 @@
 //! share one consistent view, and so that the state machine can use them too.
 
 pub mod access_policy;
+pub mod acme;
 pub mod applicant_conflicts;
 pub mod applicant_status;
 pub mod application_history;
@@ -61,6 +62,7 @@ pub mod stats;
 pub mod tasks;
 pub mod tokens_and_keys;
 pub mod totp;
+pub mod transcript_import;
 pub mod uploaded_file;
 
 use std::str::FromStr;

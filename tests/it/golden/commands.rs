@@ -417,11 +417,11 @@ fn all_commands() -> Vec<Command> {
     commands.push(super::transcript_import::command());
     commands.extend(super::candidate_profile::commands());
     commands.extend(super::pipeline::commands());
-    commands.extend(super::schedule::commands());
-    commands.extend(super::outbox::commands());
+    commands.extend(super::schedule::commands().into_iter().chain(super::outbox::commands()));
     commands.extend(super::application::commands());
     commands.extend(super::practices::commands().into_iter().chain(super::code_pad::commands()));
-    commands.extend(super::variants::of_version_20());
+    commands.extend(super::variants::of_version_20().into_iter().chain(super::acme::commands()));
+    commands.extend(super::transcript_import::file_commands().map(Command::from));
     commands
 }
 

@@ -4,6 +4,7 @@
 //! `BLESS=1` rewrites the files, and a reviewer decides whether the change is acceptable.
 
 mod access;
+mod acme;
 mod application;
 mod availability;
 mod backups;

@@ -21,7 +21,9 @@ const AVAILABILITY: usize = INTAKE + intake::KINDS;
 const BOOKING: usize = AVAILABILITY + availability::KINDS;
 const MAIL: usize = BOOKING + booking::KINDS;
 const TASKS: usize = MAIL + mail::KINDS;
-const REVISION: usize = TASKS + tasks::KINDS;
+const ACME: usize = TASKS + tasks::KINDS;
+const TRANSCRIPT_FILE: usize = ACME + super::acme::KINDS;
+const REVISION: usize = TRANSCRIPT_FILE + super::transcript_import::KINDS;
 
 /// The number of kinds of command.
 pub(super) const KINDS: usize = REVISION + revision::KINDS;
@@ -84,6 +86,7 @@ pub(super) fn variant_index(command: &Command) -> usize {
         Command::Hire(step) => super::hiring::variant_index(step),
         Command::KeepMinute(_) => 84,
         Command::Access(step) => super::access::variant_index(step),
+        Command::Acme(step) => ACME + super::acme::variant_index(step),
         Command::Batch(_) => 93,
         Command::CheckContent(step) => super::content::variant_index(step),
         Command::JobAd(step) => super::job_ads::variant_index(step),
@@ -102,6 +105,9 @@ fn index_of_recruiting(step: &RecruitingCommand) -> usize {
     match step {
         RecruitingCommand::Kit(_) => 100,
         RecruitingCommand::Transcript(_) => 101,
+        RecruitingCommand::TranscriptFile(step) => {
+            TRANSCRIPT_FILE + super::transcript_import::variant_index(step)
+        }
         RecruitingCommand::Profile(step) => PROFILE + candidate_profile::variant_index(step),
         RecruitingCommand::Pipeline(step) => PIPELINE + pipeline::variant_index(step),
         RecruitingCommand::Schedule(step) => SCHEDULE + schedule::variant_index(step),

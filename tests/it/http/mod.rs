@@ -2,6 +2,7 @@
 
 mod access_tokens;
 pub(crate) mod account_security;
+mod acme;
 pub(crate) mod api_tokens;
 mod bodies;
 mod calibrations;

@@ -29,6 +29,7 @@ const UNKEYED: &[(&str, &str)] = &[
     ("/api/v1/positions/{id}/booking-links/preview", "it only reads"),
     ("/api/v1/interviews/{id}/answers/{answer_id}/improved", "it writes nothing"),
     ("/api/v1/admin/services/test", "it writes nothing"),
+    ("/api/v1/admin/certificate/retry", "it only ends the wait after a failed order"),
     ("/api/v1/admin/imports", "what came over before does not come again"),
     ("/api/v1/speech", "it writes nothing"),
     ("/api/v1/admin/models/{kind}/install", "a download that is running is not started again"),

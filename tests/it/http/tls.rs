@@ -98,7 +98,7 @@ fn get(host: &str, path: &str) -> String {
 }
 
 /// The address of the redirect port, from the log.
-fn plain_port(node: &Node) -> SocketAddr {
+pub(super) fn plain_port(node: &Node) -> SocketAddr {
     let log = node.stderr();
     let line = log.lines().find(|line| line.contains("redirecting plain HTTP")).unwrap();
     let address = line.split("Some(").nth(1).unwrap().split(')').next().unwrap();

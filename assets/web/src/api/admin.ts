@@ -47,6 +47,7 @@ export const api = {
   features: () => get<Schemas['FeaturesResponse']>('/admin/features'),
   overview: () => get<Overview>('/admin/overview'),
   history: () => get<Schemas['MetricsHistoryResponse']>('/admin/history'),
+  retryCertificate: () => post<Schemas['AcmeResponse']>('/admin/certificate/retry'),
   backUp: () => post<Backup>('/admin/backups'),
   joinToken: () => post<JoinToken>('/admin/cluster/tokens'),
   stepDown: () => post<Schemas['StepDownResponse']>('/admin/cluster/stepdown'),

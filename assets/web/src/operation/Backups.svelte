@@ -1,7 +1,7 @@
-<!-- The last verified backup and the next one, and when the certificate expires. -->
+<!-- The last verified backup and the next one. -->
 <script lang="ts">
   import type { Overview } from '../api/types.ts';
-  import { date, dateTime } from '../formats.ts';
+  import { dateTime } from '../formats.ts';
   import Notice from '../parts/Notice.svelte';
   import { operation } from '../strings/operation.ts';
   import Section from '../ui/Section.svelte';
@@ -10,7 +10,7 @@
 
   let { overview, ondone }: { overview: Overview; ondone: () => void } = $props();
   const s = operation.safety;
-  let { backup, certificate, cluster } = $derived(overview);
+  let { backup, cluster } = $derived(overview);
 
   function age(time: string): string {
     return s.ago(Math.max(0, Date.parse(overview.at) - Date.parse(time)) / 1000, dateTime(time));
@@ -33,15 +33,4 @@
     <BackUp {ondone} />
     {#if backup.dir}<a class="small" href="/help/backup#on-another-disk">{s.besideHow}</a>{/if}
   </div>
-</Section>
-
-<Section title={s.certificate}>
-  {#if certificate.ends_at}
-    <p>
-      {s.until(date(certificate.ends_at))}
-      {#if certificate.by}<span class="soft">{s.by[certificate.by]}</span>{/if}
-    </p>
-  {:else}
-    <p>{location.protocol === 'https:' ? s.proxy : s.noCertificate}</p>
-  {/if}
 </Section>

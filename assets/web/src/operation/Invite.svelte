@@ -24,7 +24,8 @@
   let lines = $derived.by(() => {
     if (!token) return '';
     const join = s.inviteJoin(token.url, token.token);
-    const isOwn = overview.certificate.by === 'local_authority' && token.url.startsWith('https:');
+    const hasLocalCa = ['local_authority', 'acme'].includes(overview.certificate.by ?? '');
+    const isOwn = hasLocalCa && !token.acme_certificate && token.url.startsWith('https:');
     return isOwn ? s.inviteTrusting(token.url, join) : join;
   });
 

@@ -7,6 +7,7 @@
   import CopyField from '../parts/CopyField.svelte';
   import { operation as s } from '../strings/operation.ts';
   import BackUp from './BackUp.svelte';
+  import CertificateRetry from './CertificateRetry.svelte';
   import { exactClock } from './figures.ts';
   import { merged, type Told, toldOf } from './order.ts';
   import Sign from './Sign.svelte';
@@ -94,6 +95,8 @@
                   >{s.cluster.invite}</button
                 >
               </div>
+            {:else if one.id === 'certificate.acme' && overview.certificate.acme}
+              <CertificateRetry acme={overview.certificate.acme} primary={isFirst} {ondone} />
             {:else if one.command}
               <CopyField label={s.command} value={one.command} plain second={!isFirst} />
             {/if}

@@ -13,6 +13,7 @@
   import Purpose from '../operation/Purpose.svelte';
   import Routes from '../operation/Routes.svelte';
   import Backups from '../operation/Backups.svelte';
+  import Certificate from '../operation/Certificate.svelte';
   import Standing from '../operation/Standing.svelte';
   import { still } from '../operation/still.ts';
   import Unowned from '../operation/Unowned.svelte';
@@ -62,6 +63,7 @@
     <Features onoff={(names) => (featuresOff = names)} />
     <Models />
     <Backups {overview} ondone={ask} />
+    <Certificate certificate={overview.certificate} />
     <Cluster {overview} oninvite={() => (inviting = true)} ondone={ask} />
     <Purpose />
     <Load {overview} />

@@ -179,15 +179,6 @@ export const operation = {
     goesOn:
       'The backup is taking longer than usual and continues in the background. It will appear ' +
       'here when it is done.',
-    certificate: 'Certificate',
-    until: (when: string): string => `Valid until ${when}.`,
-    by: {
-      file:
-        'Loaded from your files. Renew them before they expire; they are reloaded automatically.',
-      local_authority: 'Issued by this server and renewed automatically.',
-    },
-    proxy: 'Managed by the reverse proxy.',
-    noCertificate: 'None. This server does not use HTTPS.',
   },
 
   routes: {

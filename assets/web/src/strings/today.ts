@@ -17,6 +17,7 @@ export const todayText = {
   empty: 'You’re all caught up',
   emptyForManagers: 'New applicants, requests and decisions in your positions appear here.',
   emptyForInterviewers: 'Your interviews and scorecards appear here.',
+  toSystemStatus: 'Open System status',
   toPositions: 'Go to positions',
   toHours: 'Set your interview hours',
   outdated: 'This list could not be updated, so it may be out of date.',

@@ -1,5 +1,6 @@
 <!-- The sections of the Today page. The first row has the page's primary action. -->
 <script lang="ts">
+  import ShieldAlert from '@lucide/svelte/icons/shield-alert';
   import UserPlus from '@lucide/svelte/icons/user-plus';
   import Users from '@lucide/svelte/icons/users';
   import { tick } from 'svelte';
@@ -20,7 +21,9 @@
   let root = $state<HTMLElement>();
   let dialog = $state.raw<TaskDialog | null>(null);
   let { soon, understaffed, groups, finished, later } = $derived(sectionsOf(today, today.now));
-  let first = $derived(soon[0] ?? today.alerts[0] ?? understaffed[0] ?? groups[0] ?? finished[0]);
+  let first = $derived(
+    soon[0] ?? today.certificate ?? today.alerts[0] ?? understaffed[0] ?? groups[0] ?? finished[0],
+  );
 
   // A finished task takes its button, and so the focus, with it.
   async function keepFocus(): Promise<void> {
@@ -62,10 +65,21 @@
 
 <div bind:this={root} class="list" tabindex="-1" data-tasks={today.count}>
   {@render interviews(s.sections.soon, soon)}
-  {#if today.alerts.length + understaffed.length > 0}
+  {#if today.certificate !== null || today.alerts.length + understaffed.length > 0}
     <section aria-label={s.sections.urgent}>
       <h2>{s.sections.urgent}</h2>
       <ul>
+        {#if today.certificate}
+          <TaskRow
+            kind="certificate"
+            icon={ShieldAlert}
+            title={today.certificate.what}
+            facts={[today.certificate.fix]}
+            action={{ label: s.toSystemStatus, href: '/operation' }}
+            urgent
+            primary={today.certificate === first}
+          />
+        {/if}
         {#each today.alerts as alert (alert.id)}
           <AlertRow {alert} primary={alert === first} {onopen} {onchange} />
         {/each}

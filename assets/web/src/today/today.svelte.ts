@@ -23,7 +23,10 @@ class TodayState {
   upcoming = $derived(this.all?.upcoming ?? []);
   tasks = $derived(this.withoutSnoozed(this.all?.tasks));
   waiting = $derived(this.withoutSnoozed(this.all?.waiting));
-  count = $derived(this.alerts.length + this.tasks.length + this.waiting.length);
+  certificate = $derived(this.all?.certificate ?? null);
+  count = $derived(
+    this.alerts.length + this.tasks.length + this.waiting.length + (this.certificate ? 1 : 0),
+  );
   canShowMore = $derived(this.limit < ITEMS_MAX);
 
   get snoozedCount(): number {

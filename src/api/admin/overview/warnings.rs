@@ -6,6 +6,7 @@ use greenroom_cluster::{ClusterOverview, NodeRole, NodeView};
 use greenroom_domain::limit::{self, admin};
 use greenroom_domain::time::Time;
 use greenroom_room::calibrations::CalibrationChange;
+use greenroom_services::acme::status::AcmeStatus;
 use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_services::jobs::backup::BackupStatus;
 use greenroom_store::schema::NEWEST;
@@ -52,6 +53,8 @@ pub(super) struct OverviewFacts {
     pub(super) disk: DiskFacts,
     /// The HTTPS certificate's expiry and source.
     pub(super) certificate: Option<(Time, &'static str)>,
+    /// The state of the ACME certificate, if one is configured.
+    pub(super) acme: Option<AcmeStatus>,
     /// The URL at which other machines reach this node over plain HTTP.
     pub(super) insecure_url: Option<String>,
     /// The number of open files, and the limit.
@@ -267,12 +270,16 @@ impl WarningList {
                 "{url} is served without HTTPS: passwords can be intercepted, and browsers block \
                  the microphone."
             );
-            let fix = "Set tls.local_authority = true, or configure a certificate. Behind an \
-                 HTTPS proxy, set public_url to its address.";
+            let fix = "Set tls.acme.domain for a public name, or tls.local_authority = true. \
+                 Behind an HTTPS proxy, set public_url to its address.";
             self.add(WarningLevel::Fail, "https.missing", what, fix);
         }
         let soon = admin::CERTIFICATE_WARNING_DAYS * 24 * HOUR_MS;
-        if let Some((end, by)) = facts.certificate.filter(|(end, _)| end.0 - facts.now.0 < soon) {
+        if let Some(acme) = &facts.acme {
+            self.check_acme(acme);
+        } else if let Some((end, by)) =
+            facts.certificate.filter(|(end, _)| end.0 - facts.now.0 < soon)
+        {
             let is_over = end <= facts.now;
             let level = if is_over { WarningLevel::Fail } else { WarningLevel::Warn };
             let ends = if is_over { "expired on" } else { "expires on" };
@@ -286,6 +293,13 @@ impl WarningList {
         for notice in &facts.notices {
             self.add(WarningLevel::Warn, notice.code, &notice.what, &notice.fix);
         }
+    }
+
+    fn check_acme(&mut self, acme: &AcmeStatus) {
+        let Some(problem) = &acme.problem else { return };
+        let is_urgent = acme.ends_at.is_none() || acme.expires_soon;
+        let level = if is_urgent { WarningLevel::Fail } else { WarningLevel::Warn };
+        self.add(level, "certificate.acme", &problem.what, &problem.fix);
     }
 
     fn check_load(&mut self, facts: &OverviewFacts) {

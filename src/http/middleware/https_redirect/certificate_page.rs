@@ -4,26 +4,32 @@ use axum::extract::Request;
 use axum::http::{HeaderValue, Method, header};
 use axum::response::{IntoResponse, Response};
 
-use crate::connection::info::text;
-use crate::tls::CaCertificate;
+use crate::connection::info::{host_of, text};
+use crate::tls::{CaCertificate, ServerTls};
 
 const PAGE: &str = include_str!("page.html");
 const LEAD: &str = include_str!("lead.html");
 const INSTALL: &str = include_str!("install.html");
 
 /// Serves the files under `/trust`, also over HTTPS, so the certificate can be installed later.
-pub(super) fn files(request: &Request, certificate: Option<&CaCertificate>) -> Option<Response> {
+pub(super) fn files(request: &Request, tls: Option<&ServerTls>) -> Option<Response> {
     let name = request.uri().path().strip_prefix("/trust")?;
     let reads = matches!(*request.method(), Method::GET | Method::HEAD);
-    let (kind, body) = match (name, certificate) {
+    let host = host_of(text(request.headers(), &header::HOST).unwrap_or_default());
+    let (kind, body) = match (name, tls.and_then(ServerTls::authority)) {
         _ if !reads => return None,
         ("/page.css", _) => ("text/css; charset=utf-8", include_str!("page.css").to_owned()),
         ("/page.js", _) => ("text/javascript; charset=utf-8", include_str!("page.js").to_owned()),
         ("/greenroom.crt", Some(certificate)) => {
             ("application/x-x509-ca-cert", certificate.pem.clone())
         }
+        ("" | "/", _) if tls.is_some_and(|tls| tls.has_acme_certificate(host)) => {
+            let lead = "<p>This address has a certificate from a certificate authority. <a \
+                 href=\"/\">Back to Greenroom</a></p>";
+            return Some(page("There is nothing to install", lead, ""));
+        }
         ("" | "/", Some(certificate)) => {
-            let lead = "<p>Greenroom created its own certificate because none was configured. <a \
+            let lead = "<p>At this address, Greenroom uses a certificate that it created. <a \
                  href=\"/\">Back to Greenroom</a></p>";
             return Some(page("This server's certificate", lead, &install(request, certificate)));
         }

@@ -51,6 +51,7 @@ fn healthy_facts() -> OverviewFacts {
             is_full: false,
         },
         certificate: Some((NOW.plus_ms(60 * 24 * HOUR_MS), "file")),
+        acme: None,
         insecure_url: None,
         open_files: (90, 1_024),
         speech_seconds: 2,

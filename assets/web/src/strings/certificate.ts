@@ -1,0 +1,20 @@
+// The certificate on the System status page.
+export const certificateText = {
+  title: 'Certificate',
+  until: (when: string): string => `Valid until ${when}.`,
+  file: 'Loaded from your files. Renew them before they expire; they are reloaded automatically.',
+  local: 'Issued by this server, so browsers warn outside candidates.',
+  getTrusted: 'Get a trusted certificate',
+  proxy: 'Managed by the reverse proxy.',
+  none: 'None. This server does not use HTTPS.',
+  name: 'Hostname',
+  issuer: 'Issuer',
+  validUntil: 'Valid until',
+  renewal: 'Automatic renewal',
+  nextAttempt: 'Next attempt',
+  waiting: 'Browsers show a warning until the certificate is issued.',
+  ordering: 'Ordering a certificate…',
+  retry: 'Try again now',
+  retryAt: (when: string): string => `Next automatic attempt: ${when}`,
+  error: (text: string): string => `Error: ${text}`,
+};

@@ -1,0 +1,203 @@
+//! Orders certificates from an ACME issuer (RFC 8555) with the HTTP-01 challenge.
+
+mod certificate;
+mod error;
+mod transport;
+
+use std::path::Path;
+use std::time::Duration;
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+pub use certificate::ServerCertificate;
+pub use error::AcmeError;
+use greenroom_config::acme::AcmeSettings;
+use greenroom_domain::acme::{AcmeCertificate, AcmeChallenge, FailureCause, KeyText};
+use greenroom_domain::time::Time;
+use instant_acme::{
+    Account, AccountBuilder, AuthorizationStatus, ChallengeStatus, ChallengeType, Error,
+    ExternalAccountKey, Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy,
+};
+use transport::Transport;
+
+use crate::http::TrustRoots;
+
+/// The polling for validation and for issuance. Some issuers take minutes.
+const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(240));
+
+/// The configured issuer. Opening it contacts nothing.
+pub struct AcmeIssuer {
+    directory: String,
+    host: String,
+    transport: Transport,
+    contact: Option<String>,
+    binding: Option<ExternalAccountKey>,
+}
+
+/// An account at the issuer.
+pub struct AcmeAccount(Account);
+
+/// An order for one name.
+pub struct AcmeOrder(Order);
+
+/// When the issuer wants a certificate renewed (RFC 9773).
+pub struct RenewalWindow {
+    /// The start of the window.
+    pub start: Time,
+    /// Its end.
+    pub end: Time,
+    /// When to ask again.
+    pub check_after: Duration,
+}
+
+impl AcmeIssuer {
+    /// Reads the files that the settings name.
+    pub fn open(settings: &AcmeSettings) -> Result<AcmeIssuer, String> {
+        let url = settings.directory.parse::<http::Uri>();
+        let url = url.map_err(|error| format!("tls.acme.directory is not a URL: {error}"))?;
+        let trust = match &settings.ca_file {
+            Some(path) => TrustRoots::file(path)
+                .map_err(|why| format!("cannot read tls.acme.ca_file {}: {why}", path.display()))?,
+            None => TrustRoots::MACHINE,
+        };
+        let key = settings.eab_key_file.as_deref().map(binding_key).transpose()?;
+        let binding = settings.eab_key_id.clone().zip(key);
+        Ok(AcmeIssuer {
+            directory: settings.directory.clone(),
+            host: url.host().unwrap_or_default().to_owned(),
+            transport: Transport { trust, https_only: url.scheme_str() == Some("https") },
+            contact: settings.contact.as_ref().map(|address| format!("mailto:{address}")),
+            binding: binding.map(|(id, key)| ExternalAccountKey::new(id, &key)),
+        })
+    }
+
+    /// The issuer's host name. The rest of its URL may contain a secret.
+    pub fn host(&self) -> &str {
+        &self.host
+    }
+
+    /// Creates an account, and returns it with the credentials to store.
+    pub async fn register(&self) -> Result<(AcmeAccount, KeyText), AcmeError> {
+        let contact = self.contact.as_deref();
+        let new = NewAccount {
+            contact: contact.as_slice(),
+            terms_of_service_agreed: true,
+            only_return_existing: false,
+        };
+        let created = self.builder().create(&new, self.directory.clone(), self.binding.as_ref());
+        let (account, credentials) = created.await.map_err(AcmeError::of_registration)?;
+        let credentials = serde_json::to_string(&credentials).map_err(Error::from)?;
+        Ok((AcmeAccount(account), KeyText(credentials)))
+    }
+
+    /// Opens a stored account.
+    pub async fn account(&self, credentials: &KeyText) -> Result<AcmeAccount, AcmeError> {
+        // The parser's error could quote the key.
+        let credentials = serde_json::from_str(&credentials.0)
+            .map_err(|_| AcmeError::new(FailureCause::Account, "the stored account is invalid"))?;
+        Ok(AcmeAccount(self.builder().from_credentials(credentials).await?))
+    }
+
+    /// Sends the configured contact address, which may have changed since registration.
+    pub async fn update_contact(&self, account: &AcmeAccount) -> Result<(), AcmeError> {
+        let Some(contact) = self.contact.as_deref() else { return Ok(()) };
+        Ok(account.0.update_contacts(&[contact]).await?)
+    }
+
+    fn builder(&self) -> AccountBuilder {
+        Account::builder_with_http(Box::new(self.transport.clone()))
+    }
+}
+
+impl AcmeAccount {
+    /// Places an order. Issuers exempt one that names its predecessor from their rate limits.
+    pub async fn order(
+        &self,
+        domain: &str,
+        replaces: Option<&AcmeCertificate>,
+    ) -> Result<AcmeOrder, AcmeError> {
+        let names = [Identifier::Dns(domain.to_owned())];
+        if let Some(id) = replaces.and_then(certificate::identifier) {
+            match self.0.new_order(&NewOrder::new(&names).replaces(id)).await {
+                Ok(order) => return Ok(AcmeOrder(order)),
+                Err(Error::Other(error)) if error.is::<AcmeError>() => {
+                    return Err(Error::Other(error).into());
+                }
+                // The issuer lacks ARI, or an interrupted order has already named the certificate.
+                Err(error) => tracing::debug!(%error, "ordering without naming a predecessor"),
+            }
+        }
+        let order = self.0.new_order(&NewOrder::new(&names)).await;
+        order.map(AcmeOrder).map_err(AcmeError::of_new_order)
+    }
+
+    /// The suggested renewal window; `None` if the issuer offers none.
+    pub async fn renewal_window(
+        &self,
+        stored: &AcmeCertificate,
+    ) -> Result<Option<RenewalWindow>, AcmeError> {
+        let Some(id) = certificate::identifier(stored) else { return Ok(None) };
+        let (info, check_after) = match self.0.renewal_info(&id).await {
+            Err(Error::Unsupported(_)) => return Ok(None),
+            result => result?,
+        };
+        let start = Time(info.suggested_window.start.unix_timestamp() * 1_000);
+        let end = Time(info.suggested_window.end.unix_timestamp() * 1_000);
+        Ok((start < end).then_some(RenewalWindow { start, end, check_after }))
+    }
+}
+
+impl AcmeOrder {
+    /// The challenge to publish; `None` if the issuer remembers an earlier validation.
+    pub async fn challenge(&mut self) -> Result<Option<AcmeChallenge>, AcmeError> {
+        let mut all = self.0.authorizations();
+        let Some(mut authorization) = all.next().await.transpose()? else { return Ok(None) };
+        if authorization.status == AuthorizationStatus::Valid {
+            return Ok(None);
+        }
+        let challenge = authorization
+            .challenge(ChallengeType::Http01)
+            .ok_or_else(|| AcmeError::other("the issuer does not offer the HTTP-01 challenge"))?;
+        let response = challenge.key_authorization().as_str().to_owned();
+        Ok(Some(AcmeChallenge { token: challenge.token.clone(), response }))
+    }
+
+    /// Asks the issuer to fetch the published challenge, and waits for its verdict.
+    pub async fn validate(&mut self) -> Result<(), AcmeError> {
+        let mut all = self.0.authorizations();
+        if let Some(mut authorization) = all.next().await.transpose()?
+            && let Some(mut challenge) = authorization.challenge(ChallengeType::Http01)
+            && challenge.status == ChallengeStatus::Pending
+        {
+            challenge.set_ready().await?;
+        }
+        let error = match self.0.poll_ready(&POLLING).await {
+            Ok(OrderStatus::Ready) => return Ok(()),
+            Ok(_) => AcmeError::other("the issuer rejected the order without a reason"),
+            Err(error @ (Error::Api(_) | Error::Timeout(_))) => error.into(),
+            Err(error) => return Err(error.into()),
+        };
+        // Most issuers give the reason only in the challenge.
+        let mut all = self.0.authorizations();
+        let Some(mut authorization) = all.next().await.transpose()? else { return Err(error) };
+        let challenges = &authorization.refresh().await?.challenges;
+        let problem = challenges.iter().find_map(|challenge| challenge.error.clone());
+        Err(problem.map_or(error, |problem| Error::Api(problem).into()))
+    }
+
+    /// Generates a key, and returns the certificate chain for it with that key.
+    pub async fn finalize(mut self) -> Result<(String, KeyText), AcmeError> {
+        let key = KeyText(self.0.finalize().await?);
+        Ok((self.0.poll_certificate(&POLLING).await?, key))
+    }
+}
+
+/// Reads the key for external account binding. The error never quotes the file.
+fn binding_key(path: &Path) -> Result<Vec<u8>, String> {
+    let setting = format!("tls.acme.eab_key_file {}", path.display());
+    let text = std::fs::read_to_string(path).map_err(|e| format!("cannot read {setting}: {e}"))?;
+    let text = text.trim_start_matches('\u{feff}').trim().trim_end_matches('=');
+    let key = URL_SAFE_NO_PAD.decode(text.replace('+', "-").replace('/', "_")).ok();
+    key.filter(|key| !key.is_empty())
+        .ok_or_else(|| format!("{setting} must contain only the issuer's HMAC key, in base64url"))
+}
