@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -98,4 +99,35 @@ test('with it one signs in, and the cookies and the socket are safe', async () =
   // Who trusts it has not trusted this machine with every other name.
   const other = await browser.person();
   await assert.rejects(other.goto(origin.replace(NAME, OTHER)), /ERR_CERT_COMMON_NAME_INVALID/);
+});
+
+test('a failed certificate order is a task, and an admin can retry it', async (t) => {
+  let requests = 0;
+  const issuer = createServer((_, response) => {
+    requests += 1;
+    response.writeHead(503).end(`Maintenance, request ${requests}`);
+  });
+  await new Promise((listening) => issuer.listen(0, '127.0.0.1', listening));
+  t.after(() => issuer.close());
+  const node = new Server({
+    GREENROOM_TLS_ACME_DOMAIN: NAME,
+    GREENROOM_TLS_ACME_DIRECTORY: `http://127.0.0.1:${issuer.address().port}/`,
+    GREENROOM_TLS_REDIRECT_LISTEN: '127.0.0.1:0',
+  });
+  t.after(() => node.remove());
+  await node.start();
+  const browser = await Browser.open(node.url);
+  browsers.push(browser);
+  const page = await browser.person({ ignoreHTTPSErrors: true });
+  await page.goto(`${node.url}/signin`);
+  await setUp(page, node);
+  await signIn(page, node.url, '/');
+  const task = page.locator('[data-task=certificate]');
+  await task.getByText(`${NAME} has no trusted certificate`).waitFor();
+  await browser.look(page, 'certificate-task');
+  await task.getByRole('link').click();
+  await page.getByText('Maintenance, request 1').waitFor();
+  await page.getByRole('button', { name: 'Try again now' }).click();
+  await page.getByText('Maintenance, request 2').waitFor();
+  await browser.look(page, 'certificate-status');
 });
