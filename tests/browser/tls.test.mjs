@@ -124,7 +124,6 @@ test('a failed certificate order is a task, and an admin can retry it', async (t
   await signIn(page, node.url, '/');
   const task = page.locator('[data-task=certificate]');
   await task.getByText(`${NAME} has no trusted certificate`).waitFor();
-  await browser.look(page, 'certificate-task');
   await task.getByRole('link').click();
   await page.getByText('Maintenance, request 1').waitFor();
   await page.getByRole('button', { name: 'Try again now' }).click();

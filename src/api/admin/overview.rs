@@ -75,7 +75,7 @@ pub(crate) struct BackupStatus {
     next_at: Option<Time>,
 }
 
-/// The TLS certificate for browsers. All fields are null without TLS.
+/// The TLS certificate for browsers. Its fields are null without TLS.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct CertificateStatus {
     #[schema(required)]
@@ -83,8 +83,8 @@ pub(crate) struct CertificateStatus {
     /// `file`, `local_authority` or `acme`.
     #[schema(required)]
     by: Option<&'static str>,
-    /// Null unless `tls.acme.domain` is set.
-    #[schema(required)]
+    /// Absent unless `tls.acme.domain` is set.
+    #[serde(skip_serializing_if = "Option::is_none")]
     acme: Option<AcmeResponse>,
 }
 

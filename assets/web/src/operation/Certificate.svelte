@@ -16,9 +16,7 @@
       [s.issuer, acme.issuer],
     ];
     if (by === 'acme' && endsAt) rows.push([s.validUntil, dateTime(endsAt)]);
-    if (acme.next_order_at) {
-      rows.push([acme.error ? s.nextAttempt : s.renewal, dateTime(acme.next_order_at)]);
-    }
+    if (acme.next_order_at && !acme.error) rows.push([s.renewal, dateTime(acme.next_order_at)]);
     return rows;
   });
 </script>
@@ -26,7 +24,7 @@
 <Section title={s.title} about={acme && by !== 'acme' ? s.waiting : ''}>
   {#if acme}
     <Values {values} />
-    {#if acme.ordering}<p class="soft">{s.ordering}</p>{/if}
+    {#if acme.ordering && !acme.error}<p class="soft">{s.ordering}</p>{/if}
   {:else if by === 'local_authority'}
     <p>{s.local} <a href="/help/certificates">{s.getTrusted}</a></p>
   {:else if endsAt}

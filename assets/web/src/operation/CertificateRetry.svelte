@@ -32,6 +32,7 @@
     <span class="small soft" role="status">
       {busy || !acme.next_order_at ? s.ordering : s.retryAt(dateTime(acme.next_order_at))}
     </span>
+    <a class="small" href="/help/certificates#what-can-go-wrong">{s.help}</a>
   </div>
   <Fault trouble={request.trouble} />
 {/if}

@@ -11,7 +11,7 @@ export const certificateText = {
   issuer: 'Issuer',
   validUntil: 'Valid until',
   renewal: 'Automatic renewal',
-  nextAttempt: 'Next attempt',
+  help: 'Help with certificates',
   waiting: 'Browsers show a warning until the certificate is issued.',
   ordering: 'Ordering a certificate…',
   retry: 'Try again now',
