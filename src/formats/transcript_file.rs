@@ -132,6 +132,7 @@ struct Row<'a> {
 pub fn read(text: &str, known: &[&str]) -> Result<Transcript, TranscriptReadError> {
     let text = text.replace("\r\r\n", "\n").replace("\r\n", "\n").replace('\u{feff}', "");
     let text = text.replace(['\r', '\u{b}', '\u{c}', '\u{2028}'], "\n").replace('\u{a0}', " ");
+    let text = markup::without_colours(&text);
     let rows = rows_of(&text);
     if non_speech::is_chat(&rows) {
         return Err(TranscriptReadError::Chat);

@@ -217,13 +217,17 @@ fn is_conversation(
     let is_brief = !follows_notes
         && turns <= BRIEF_TURNS_MAX
         && rows.len() <= turns * 2
-        && (turns > 1 && sentences == turns || transcript.skipped.is_empty() && is_dense)
+        && (turns > 1 && sentences == turns
+            || transcript.skipped.is_empty() && is_dense && (turns > 1 || sentences > 0))
+        && items == 0
         && speakers.keys().all(|name| labels::is_proper_name(name));
     // People who interrupt each other leave sentences unfinished, but have many turns each.
     let is_spoken = sentences * 2 >= turns || sentences > 0 && turns >= speakers.len() * 10;
-    let takes_turns = recurring * 2 >= turns && (is_dense || speakers.len() > 1 && is_spoken);
+
     // Notes report what each person said; in an interview, somebody asks.
     let has_question = lines().any(|line| line.text.contains(['?', '？']));
+    let is_exchange = speakers.values().filter(|count| has_question || **count > 1).count() > 1;
+    let takes_turns = recurring * 2 >= turns && (is_dense || is_exchange && is_spoken);
     turns > 0
         && items < turns
         && rows.len() <= turns * ROWS_PER_TURN_MAX

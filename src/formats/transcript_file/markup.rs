@@ -18,6 +18,19 @@ pub(super) struct CueRow {
     pub(super) text: String,
 }
 
+/// Removes the colour codes in the console output of Whisper tools.
+pub(super) fn without_colours(text: &str) -> String {
+    let mut pieces = text.split("\u{1b}[");
+    let first = pieces.next();
+    let rest = pieces.map(|piece| {
+        piece
+            .trim_start_matches(|c| matches!(c, '0'..='9' | ';'))
+            .strip_prefix('m')
+            .unwrap_or(piece)
+    });
+    first.into_iter().chain(rest).collect()
+}
+
 /// Removes the marks of headings and of bold labels.
 pub(super) fn without_markdown(text: &str) -> String {
     let rows = text.lines().map(|row| {

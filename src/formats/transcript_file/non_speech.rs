@@ -23,7 +23,7 @@ const FIELDS: &str = "date|dates|time|title|subject|topic|meeting|meeting title|
     keywords|language|languages|source|url|link|description|name|email|e-mail|phone|address|\
     skills|education|experience|company|employer|role|position|project|responsibilities|\
     technologies|environment|action|action item|decision|due|status|strengths|weaknesses|\
-    from|to|cc|sent|datum|teilnehmer|fecha|participantes";
+    website|nationality|city|country|from|to|cc|sent|datum|teilnehmer|fecha|participantes";
 
 const FOOTER_STARTS: &str = "this editable transcript was computer|transcription ended after 0|\
     meeting ended after 0|transcribed by |this transcript was generated|\

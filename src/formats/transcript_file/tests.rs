@@ -149,6 +149,7 @@ fn other_documents_are_refused_with_their_cause() {
     for (text, error) in [
         ("Bo Li\nEmail: bo@example.org\nHobbies: Chess\nNationality: Irish", UnknownLayout),
         ("Company: Mill\nRole: Baker\nCompany: Inn\nRole: Cook", UnknownLayout),
+        ("Permit: EU\nClerk.\nSector: Food\nCook.\nSector: Inns\nHost.", UnknownLayout),
         ("Agenda\n09:00 Welcome\n09:15 Budget\n10:00 Lunch", UnknownLayout),
         ("[{\n\"by\": \"Ada\",\n\"text\": \"Why?\"\n},{\n\"by\": \"Bo\"\n}]", UnknownLayout),
         ("Quick recap\nThey met.\nNext steps\nAda: Call.\nAda: Write.\nBo: Wait.", Notes),

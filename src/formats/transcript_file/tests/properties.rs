@@ -58,7 +58,7 @@ const LAYOUTS: &[[&str; 4]] = &[
     ["", "$name ($l):\n$text\n\n", "$l\n$text\n\n", ""],
     ["Audio file\na.m4a\nTranscript\n", "$l $name\n$text\n", "$l\n$text\n", ""],
     // Whisper tools, YouTube's SBV, and transcripts that were typed or copied from a page
-    ["", "[$range]  $name: $text\n", "[$range]  $text\n", ""],
+    ["", "[$range]  $name: $text\n", "[$range]  \x1b[38;5;71m$text\x1b[0m\n", ""],
     ["", "0:$s.000,0:$s.900\n$name: $text\n\n", "0:$s.000,0:$s.900\n$text\n\n", ""],
     ["# Baker\nDate: 4 May\n", "[$s] **$name:** $text\n", "[$s] $text\n", ""],
     ["", "$name: [$l] $text\n", "[$l] $text\n", ""],
