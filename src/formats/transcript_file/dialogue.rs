@@ -214,9 +214,11 @@ fn is_conversation(
     let items = rows.iter().filter(is_item).count();
     let sentences = lines().filter(|line| labels::ends_sentence(&line.text)).count();
     let is_dense = rows.iter().filter(|row| !row.text.is_empty()).count() * 4 <= turns * 5;
+    // Notes report what each person said; in an interview, somebody asks.
+    let has_question = lines().any(|line| line.text.contains(['?', '？']));
     let is_brief = !follows_notes
         && turns <= BRIEF_TURNS_MAX
-        && rows.len() <= turns * 2
+        && (is_dense || has_question && rows.len() <= turns * 4)
         && (turns > 1 && sentences == turns
             || transcript.skipped.is_empty() && is_dense && (turns > 1 || sentences > 0))
         && items == 0
@@ -224,8 +226,6 @@ fn is_conversation(
     // People who interrupt each other leave sentences unfinished, but have many turns each.
     let is_spoken = sentences * 2 >= turns || sentences > 0 && turns >= speakers.len() * 10;
 
-    // Notes report what each person said; in an interview, somebody asks.
-    let has_question = lines().any(|line| line.text.contains(['?', '？']));
     let is_exchange = speakers.values().filter(|count| has_question || **count > 1).count() > 1;
     let takes_turns = recurring * 2 >= turns && (is_dense || is_exchange && is_spoken);
     turns > 0
