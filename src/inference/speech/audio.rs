@@ -42,6 +42,13 @@ pub(super) const LEVELS_PER_SECOND: usize = 20;
 /// The start of a Matroska or WebM file.
 const MATROSKA_SIGNATURE: &[u8] = b"\x1a\x45\xdf\xa3";
 
+/// The audio of one packet.
+struct DecodedPacket {
+    interleaved: Vec<f32>,
+    channels: usize,
+    rate: u32,
+}
+
 /// Why audio cannot be decoded.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AudioError {

@@ -7,7 +7,7 @@ use symphonia::core::codecs::audio::{
 use symphonia::core::packet::Packet;
 
 use super::opus::OpusStream;
-use super::{AudioError, undecodable};
+use super::{AudioError, DecodedPacket, undecodable};
 
 /// Stands for a codec's name in an error.
 pub(super) const UNKNOWN: &str = "an unknown codec";
@@ -44,13 +44,6 @@ const SIGNATURES: [(&[u8], &str); 9] = [
 pub(super) enum PacketDecoder {
     Opus(Box<OpusStream>),
     Symphonia(Box<dyn AudioDecoder>),
-}
-
-/// The audio of one packet.
-pub(super) struct DecodedPacket {
-    pub(super) interleaved: Vec<f32>,
-    pub(super) channels: usize,
-    pub(super) rate: u32,
 }
 
 impl PacketDecoder {

@@ -3,8 +3,7 @@
 use opus_rs::multistream::{ChannelMappingTable, MultistreamDecoder};
 use symphonia::core::packet::Packet;
 
-use super::codec::DecodedPacket;
-use super::{AudioError, undecodable};
+use super::{AudioError, DecodedPacket, undecodable};
 
 /// Opus counts samples at this rate, whatever was recorded.
 const OPUS_RATE: u32 = 48_000;

@@ -2,10 +2,10 @@
 
 use std::collections::VecDeque;
 
-use super::codec::{DecodedPacket, PacketDecoder};
+use super::codec::PacketDecoder;
 use super::container::{TimedPacket, TrackPackets};
 use super::downmix::{Downmix, sanitize};
-use super::{AudioError, LEVELS_PER_SECOND, RATE, Resampler};
+use super::{AudioError, DecodedPacket, LEVELS_PER_SECOND, RATE, Resampler};
 
 /// Packets that may fail to decode: about a second. Each is replaced by silence.
 const DAMAGED_PACKETS_MAX: u32 = 40;
