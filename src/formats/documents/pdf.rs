@@ -1,12 +1,16 @@
 //! Extracts text from a PDF. A page has only glyph positions, so lines are built from those, and
 //! `reading_order` sorts them into reading order.
 
+mod accents;
+mod font_changes;
 mod headers_footers;
 mod reading_order;
 mod right_to_left;
 
 use std::collections::{HashMap, HashSet};
 
+use accents::{accented, is_accent};
+use font_changes::Font;
 use pdfboss_core::{Document, Error, ObjRef, Page};
 use pdfboss_text::{ReadingOrder, TextSpan, extract_spans};
 use reading_order::{TextCell, TextRow};
@@ -70,7 +74,7 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         drawn.chain(filled(&document, &page, &fields)).collect()
     });
     let rows = headers_footers::once(all.collect()).into_iter().flat_map(reading_order::read);
-    let text = rows.map(|row| row.text() + "\n").collect();
+    let text = font_changes::marked(rows.collect()).iter().map(|row| row.text() + "\n").collect();
     Ok(ExtractedText { text, pages: u32::try_from(pages).ok() })
 }
 
@@ -117,7 +121,8 @@ fn filled(document: &Document, page: &Page, fields: &HashMap<ObjRef, String>) ->
         };
         // The first line is at the top of the box.
         let y = (rect.y1 - 1.2 * SIZE).max(rect.y0);
-        let cells = vec![TextCell { from: rect.x0, to: rect.x1, text: text.trim().to_owned() }];
+        let text = text.trim().to_owned();
+        let cells = vec![TextCell { from: rect.x0, to: rect.x1, text, font_changes: Vec::new() }];
         rows.push(TextRow { cells, y, size: SIZE, filled: true });
     }
     rows
@@ -133,6 +138,7 @@ struct TextRun {
     /// A glyph drawn as an image, with almost no width. Its end is estimated, and spaces are drawn
     /// too.
     drawn: bool,
+    font: Font,
     text: String,
 }
 
@@ -155,9 +161,11 @@ fn lines(spans: &[TextSpan]) -> Vec<TextLine> {
     };
     let direction = [270, 180, 90, 0].into_iter().max_by_key(letters).unwrap_or(0);
     let mut lines: Vec<TextLine> = Vec::new();
+    let has_bold = spans.iter().any(|span| span.bold);
     let spans = spans.iter().filter(|span| turn(span) == direction);
-    let mut runs: Vec<(TextRun, &str)> =
-        spans.map(|span| (TextRun::of(span, direction), span.font_name.as_str())).collect();
+    let mut runs: Vec<(TextRun, &str)> = spans
+        .map(|span| (TextRun::of(span, direction, has_bold), span.font_name.as_str()))
+        .collect();
     let wide = wide_fonts(&runs);
     for (run, _) in runs.iter_mut().filter(|(_, font)| wide.contains(font)) {
         run.end = run.x + (run.end - run.x) * 1000.0 / 2048.0;
@@ -209,7 +217,7 @@ fn wide_fonts<'a>(runs: &[(TextRun, &'a str)]) -> HashSet<&'a str> {
 }
 
 impl TextRun {
-    fn of(span: &TextSpan, direction: i32) -> TextRun {
+    fn of(span: &TextSpan, direction: i32, has_bold: bool) -> TextRun {
         let (x, end, y) = match direction {
             90 => (span.y, span.end_y, -span.x),
             180 => (-span.x, -span.end_x, -span.y),
@@ -218,7 +226,15 @@ impl TextRun {
         };
         let drawn = end - x < 0.02 * span.size;
         let end = if drawn { x + span.size * LETTER } else { end };
-        TextRun { x, end, y, size: span.size, drawn, text: typed(span) }
+        TextRun {
+            x,
+            end,
+            y,
+            size: span.size,
+            drawn,
+            font: Font::of(span, has_bold),
+            text: typed(span),
+        }
     }
 
     /// Its end, given the end of the text before it.
@@ -275,8 +291,11 @@ impl TextLine {
                 _ => parts.push(TextLine { from: run.x, to: run.end, runs: vec![run], ..self }),
             }
         }
-        let cells =
-            parts.iter().map(|part| TextCell { from: part.from, to: part.to, text: part.text() });
+        let cells = parts.iter().map(|part| {
+            let text = part.text();
+            let font_changes = font_changes::find(part, &text);
+            TextCell { from: part.from, to: part.to, text, font_changes }
+        });
         let cells: Vec<TextCell> = cells.filter(|cell| !cell.text.is_empty()).collect();
         (!cells.is_empty()).then_some(TextRow { cells, y: self.y, size: self.size, filled: false })
     }
@@ -336,35 +355,6 @@ impl TextLine {
         }
         if from_right { as_typed(&in_order(text.trim())) } else { text.trim().to_owned() }
     }
-}
-
-/// Whether a character is a standalone accent.
-fn is_accent(c: char) -> bool {
-    ACCENTED.iter().any(|(accent, ..)| *accent == c)
-}
-
-/// Accents, the letters that take them, and the composed letters.
-const ACCENTED: [(char, &str, &str); 10] = [
-    ('\u{a8}', "aeiouyAEIOUı", "äëïöüÿÄËÏÖÜï"),
-    ('\u{b4}', "aeiouycnszAEIOUCNSZı", "áéíóúýćńśźÁÉÍÓÚĆŃŚŹí"),
-    ('\u{60}', "aeiouAEIOUı", "àèìòùÀÈÌÒÙì"),
-    ('\u{2c6}', "aeiouAEIOUı", "âêîôûÂÊÎÔÛî"),
-    ('\u{2dc}', "anoANO", "ãñõÃÑÕ"),
-    ('\u{2c7}', "cdenrsztCDENRSZT", "čďěňřšžťČĎĚŇŘŠŽŤ"),
-    ('\u{2d8}', "agAG", "ăğĂĞ"),
-    ('\u{b8}', "cstCST", "çşţÇŞŢ"),
-    ('\u{2d9}', "zIZ", "żİŻ"),
-    ('\u{2da}', "auAU", "åůÅŮ"),
-];
-
-/// Composes a trailing accent with the next letter, and returns the rest too. TeX draws an accent
-/// before its letter.
-fn accented<'a>(text: &str, next: &'a str) -> Option<(char, &'a str)> {
-    let accent = text.chars().next_back()?;
-    let letter = next.chars().next()?;
-    let (_, letters, whole) = ACCENTED.iter().find(|(known, ..)| *known == accent)?;
-    let joined = whole.chars().nth(letters.chars().position(|known| known == letter)?)?;
-    Some((joined, &next[letter.len_utf8()..]))
 }
 
 /// A run in its typed form. Word on a Mac maps a space to a tab, a return and a no-break space;

@@ -18,7 +18,8 @@ pub(super) fn once(mut pages: Vec<Vec<TextRow>>) -> Vec<Vec<TextRow>> {
         rows.retain(|row| {
             let own = (row.y, words(row, at + 1));
             if !margins[at].contains(&own) {
-                return true;
+                // On a full page, "Page 2 of 3" is close to the text.
+                return !(own.1.starts_with("page # of ") && is_number(&own.1));
             }
             let same = |(y, words): &(f32, String)| (y - row.y).abs() < 1.0 && *words == own.1;
             let occurs_in = |pages: &[Vec<(f32, String)>]| pages.iter().flatten().any(same);

@@ -10,6 +10,8 @@ pub(super) struct TextCell {
     pub(super) from: f32,
     pub(super) to: f32,
     pub(super) text: String,
+    /// The byte offsets of the spaces at which its font changes.
+    pub(super) font_changes: Vec<usize>,
 }
 
 /// One or more cells that were drawn side by side.
@@ -92,12 +94,13 @@ impl TextRow {
 fn is_date(text: &str) -> bool {
     const WORDS_MAX: usize = 4;
     let words = || text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    let is_year = |word: &str| {
-        word.len() == 4 && word.bytes().all(|c| c.is_ascii_digit()) && "12".contains(&word[..1])
-    };
     words().any(is_year)
         && words().filter(|word| word.contains(char::is_alphabetic)).count() <= WORDS_MAX
         && text.chars().filter(|c| c.is_alphabetic()).count() <= 24
+}
+
+pub(super) fn is_year(word: &str) -> bool {
+    word.len() == 4 && word.bytes().all(|c| c.is_ascii_digit()) && "12".contains(&word[..1])
 }
 
 /// An empty strip between two columns, with the baselines of its first and its last row.
