@@ -10,6 +10,7 @@ mod verbs;
 use std::ops::Range;
 
 use boilerplate::is_boilerplate;
+use free_headings::{begins_with_verb, is_in_duty_list};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
 use sections::{Heading, Section};
@@ -103,6 +104,7 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
     let job = JobProfile { title: title.clone(), complete: true, ..JobProfile::default() };
     let mut ad = Ad { job, duties: Vec::new() };
     let (mut section, mut has_items, mut needs_bullet) = (Section::Prose, false, false);
+    let mut is_long_duty = false;
     for (at, line) in lines.all.iter().enumerate().skip(page_text::ad_start(&lines)) {
         let mut line = line.clone();
         let has_begun = !ad.duties.is_empty() || !ad.job.requirements.is_empty();
@@ -117,16 +119,26 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &SkillIndex, text: &str) -> Ad {
             Some(Heading::Field | Heading::Unknown) => continue,
             None => {}
         }
-        if line.tokens.is_empty() || title == Some(lines.text(&line.tokens)) {
+        if line.tokens.is_empty()
+            || is_lead_in(&lines, &line)
+            || title == Some(lines.text(&line.tokens))
+        {
             continue;
         }
         line.is_bullet &= section != Section::Prose || !page_text::is_row_value(&lines, &line);
         // Prose after a list no longer belongs to the list's heading.
-        let is_item = line.is_bullet || !needs_bullet && line.paragraph_words <= ITEM_WORDS_MAX;
+        if line.is_first {
+            is_long_duty = section == Section::Duties && begins_with_verb(&lines, &line);
+        }
+        let fits = is_long_duty || line.paragraph_words <= ITEM_WORDS_MAX;
+        let is_item = line.is_bullet || !needs_bullet && fits;
         needs_bullet |= line.is_bullet || has_items && !is_item;
         has_items |= is_item;
         let is_closed = matches!(section, Section::Ignored | Section::Page);
-        let within = if is_item || is_closed { section } else { Section::Prose };
+        let within = match if is_item || is_closed { section } else { Section::Prose } {
+            Section::Prose if !line.is_bullet && is_in_duty_list(&lines, at) => Section::Duties,
+            within => within,
+        };
         let mut found = requirement(&lines, &line.tokens, skills, &hits, &amounts);
         let words = lines.words(&line.tokens);
         match classify(&words, &line, within, &found).filter(|_| !is_boilerplate(&words, within)) {
@@ -156,6 +168,7 @@ fn heading(lines: &Lines<'_>, at: usize, current: Section, has_begun: bool) -> O
         return Some(opens(Section::Page));
     }
     match sections::heading(lines, line) {
+        Some(Heading::Unknown) | None if page_text::is_field(lines, at) => Some(Heading::Field),
         Some(Heading::Unknown) => Some(opens(free_headings::by_list(lines, at, current))),
         None if page_text::is_label(line, &words) => Some(Heading::Field),
         None => free_headings::opened(lines, at, current)
@@ -163,6 +176,12 @@ fn heading(lines: &Lines<'_>, at: usize, current: Section, has_begun: bool) -> O
             .map(opens),
         known => known,
     }
+}
+
+/// Whether a line only leads into a list, as after the label in "Skills: What you have:".
+fn is_lead_in(lines: &Lines<'_>, line: &Line) -> bool {
+    lines.signs_after(line.tokens.end - 1).contains(&':')
+        && lines.words(&line.tokens).starts_with("what|who|this|these")
 }
 
 /// Whether a line is a title such as "Required Behaviors", which only sounds like a requirement.

@@ -27,7 +27,13 @@ const NEVER: &str = "equal opportunit*|equal employment|without regard|regardles
     you will benefit|you'll benefit|you will be rewarded|you'll be rewarded|by applying|\
     resumes must|cvs must|recruiting agenc*|recruitment agency|please reach out|sponsor visa*|\
     visa sponsorship is|every single qualification|recruiting scam*|recruitment scam*|\
-    applications are reviewed|applications will be reviewed|pursuant to the";
+    applications are reviewed|applications will be reviewed|pursuant to the|\
+    interviews will|interviews are held|interview date*|guaranteed an interview|\
+    guaranteed interview|post is subject to|role is subject to|position is subject to|\
+    appointment is subject to|employment is contingent|disability confident|with our recruiter|\
+    with a recruiter|take home exercise|take home test|take home assignment|final interview|\
+    you will be surrounded|you'll be surrounded|fulfilling career|rewarding career|hiring range|\
+    required to apply|valid work permit|photo id|screening checks|required to work onsite";
 
 /// What a job description says about itself.
 const DISCLAIMERS: &str = "this job description|this description|this position description|\
@@ -70,7 +76,12 @@ const BENEFIT_HINTS: &str = "insurance|healthcare|dental|cover|coverage|equity|s
     budget|allowance|stipend|bonus*|discount*|free|paid|pay|leave|holiday*|vacation|generous|\
     competitive|subsidi*|voucher*|scheme|wellness|wellbeing|gym|lunch*|snacks|laptop|macbook|\
     parking|childcare|retirement|sabbatical*|remote|flexible|socials|parties|events|benefits|\
-    opportunit*|chance to|supportive|friendly team|membership|reimburse*|days";
+    opportunit*|chance to|supportive|friendly team|membership|reimburse*|days|day week|\
+    dog|dogs|yoga|from anywhere|from home|time off|offsite*|retreat*|fruit|breakfast*|drinks";
+
+/// Words that a step of a hiring process often has.
+const PROCESS_HINTS: &str = "interview|interviews|recruiter|minute|minutes|min|mins|call with|\
+    chat with|intro call|phone screen|take home|reference check*|references|offer";
 
 /// Whether a line is about benefits, the company, equal opportunity or how to apply.
 pub(super) fn is_boilerplate(words: &Words, section: Section) -> bool {
@@ -88,9 +99,10 @@ pub(super) fn is_boilerplate(words: &Words, section: Section) -> bool {
         || words.starts_with("no|if you|if this|interested|ready to|don't|come|apply to|to apply")
 }
 
-/// Whether a list item reads like something that the employer gives.
+/// Whether a list item reads like something that the employer gives, or a step of its hiring.
 pub(super) fn suggests_benefit(words: &Words) -> bool {
-    (words.has(BENEFITS) || words.has(BENEFIT_HINTS)) && !suggests_demand(words)
+    (words.has(BENEFITS) || words.has(BENEFIT_HINTS) || words.has(PROCESS_HINTS))
+        && !suggests_demand(words)
 }
 
 /// Whether a list item reads like a requirement or a duty.
@@ -98,4 +110,5 @@ pub(super) fn suggests_demand(words: &Words) -> bool {
     words.has(ASKS)
         || words.has("experience|skills")
         || words.each().next().is_some_and(|word| VERBS.has(word))
+            && !words.starts_with("work from|take home|meet the")
 }

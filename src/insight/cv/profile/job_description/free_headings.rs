@@ -8,7 +8,7 @@ use super::{ASKS, VERBS};
 /// How a heading begins that is about benefits or the terms of the job.
 const TERMS: &str = "benefits available|benefits at|benefits for|benefits you|\
     employee benefits include|other notices|important notice*|additional information|\
-    other information|practical details|practicalities|please be aware";
+    other information|practical details|practicalities|please be aware|further information";
 
 /// Words of a heading.
 const HEADING_WORDS_MAX: usize = 14;
@@ -38,7 +38,20 @@ pub(super) fn opened(lines: &Lines<'_>, at: usize, current: Section) -> Option<S
     let named = named(&words);
     if signs.iter().filter(|c| **c == '.').count() == 1 {
         // "We take care of you." leads into a list; "We are looking for a cook." does not.
-        return named.filter(|section| next.is_bullet && *section == Section::Ignored);
+        if !next.is_bullet {
+            return None;
+        }
+        if named == Some(Section::Ignored) || lists_benefits(lines, at) && !words.has(ASKS) {
+            return Some(Section::Ignored);
+        }
+        let items = items(lines, at);
+        let demands = items.iter().filter(|item| suggests_demand(item)).count();
+        let resumes = current == Section::Ignored
+            && line.is_first
+            && breaks(before) > 1
+            && demands == items.len()
+            && !words.has("we|our");
+        return named.filter(|_| words.has("if you")).or(resumes.then_some(Section::Prose));
     }
     let is_short = line.tokens.len() <= SUBHEADING_WORDS_MAX;
     let is_apart_above = breaks(before) > 1;
@@ -48,7 +61,10 @@ pub(super) fn opened(lines: &Lines<'_>, at: usize, current: Section) -> Option<S
     let is_open = last.has("if|who|you'll|will|include|includes|because|following");
     let is_question = words.starts_with("what|what's|who|why|how|here is|here's");
     let is_list = matches!(current, Section::Requirements(_) | Section::Duties);
-    let is_item = is_list && VERBS.has(lines.document.fold_at(line.tokens.start)) && !is_short;
+    let is_banner =
+        is_apart_above && line.tokens.clone().all(|at| lines.is_title_case(&(at..at + 1)));
+    let is_item =
+        is_list && VERBS.has(lines.document.fold_at(line.tokens.start)) && !is_short && !is_banner;
     // "Someone who enjoys a busy kitchen" and "We are looking for a cook" say something.
     let is_statement = words.starts_with("someone|somebody|a|an") && !is_question && is_list
         || words.has("looking for a|looking for an");
@@ -102,6 +118,21 @@ fn items(lines: &Lines<'_>, heading: usize) -> Vec<Words> {
     };
     let list = below.iter().enumerate().take(SAMPLE_ITEMS).take_while(belongs);
     list.map(|(_, line)| lines.words(&line.tokens)).collect()
+}
+
+/// Whether the line at `at` is one of three in a row that each begin with the verb of a duty.
+/// Copying a page often loses the bullets.
+pub(super) fn is_in_duty_list(lines: &Lines<'_>, at: usize) -> bool {
+    let is_duty = |line: &Line| line.is_first && line.is_last && begins_with_verb(lines, line);
+    let near = &lines.all[at.saturating_sub(2)..lines.all.len().min(at + 3)];
+    near.windows(3).any(|three| three.iter().all(is_duty))
+}
+
+/// Whether a line begins like "Build" or "Builds".
+pub(super) fn begins_with_verb(lines: &Lines<'_>, line: &Line) -> bool {
+    let word = lines.document.fold_at(line.tokens.start);
+    line.tokens.len() > SUBHEADING_WORDS_MAX
+        && (VERBS.has(word) || word.strip_suffix('s').is_some_and(|verb| VERBS.has(verb)))
 }
 
 fn breaks(gap: &[char]) -> usize {

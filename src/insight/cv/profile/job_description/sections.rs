@@ -74,7 +74,8 @@ const PHRASES: [(Section, &str); 5] = [
          sound like you|sounds like you|is this you|is for you if|hear from you if|apply if|\
          should apply|someone who|somebody who|we're looking for|we are looking for|we look for|\
          we need from|we expect from|we ask of|to be successful|to succeed in this|\
-         your background|your toolkit|your skills|your experience|love to see|like to see",
+         your background|your toolkit|your skills|your experience|love to see|like to see|\
+         suit you if|meet you if|talk to you if|do well here|do well if|succeed here",
     ),
     (
         Section::Ignored,
@@ -109,7 +110,8 @@ const VOCABULARY: WordList = WordList::of(
      position preferred primary process profile purpose qualifications required requirements \
      responsibilities return rewards role salary schedule skills specification steps summary \
      takes tasks technical the this to us useful values we we're what what's who will work \
-     working you you'll your",
+     working you you'll your \
+     evaluation expertise including limited professional",
 );
 
 /// The last word of a heading that begins with the job's or the company's name.
@@ -119,7 +121,7 @@ const LIST_NOUNS: WordList =
 /// Labels of values that ask for nothing.
 const FIELDS: &str = "location*|salary|pay|rate|wage|shift*|hours|schedule|duration|type|posted|\
     date|deadline|department|reports to|reporting to|title|position|reference|ref|keywords|\
-    contact|email|phone|compensation|status|company";
+    contact|email|phone|compensation|status|company|job types";
 
 /// Words of a heading, and of a sentence that leads into a list.
 const HEADING_WORDS_MAX: usize = 7;
@@ -164,6 +166,13 @@ pub(super) fn heading(lines: &Lines<'_>, line: &Line) -> Option<Heading> {
 pub(super) fn section(heading: &Words) -> Option<Section> {
     if let Some(section) = named(heading) {
         return Some(section);
+    }
+    let mut last = heading.each().collect::<Vec<_>>().into_iter().rev();
+    // "As our cook, you will:"
+    if matches!((last.next(), last.next()), (Some("will"), Some("you")) | (Some("you'll"), _))
+        && heading.starts_with("as|you|you'll")
+    {
+        return Some(Section::Duties);
     }
     let (section, _) = SECTIONS.iter().find(|(_, phrases)| heading.has(phrases))?;
     // "Required and preferred skills", "Responsibilities and requirements"

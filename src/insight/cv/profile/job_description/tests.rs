@@ -76,6 +76,12 @@ fn the_page_around_an_ad_is_not_read() {
     for (above, below) in [
         ("Hull · 2 weeks ago · Over 100 applicants\nEasy Apply\nAbout the job", "Show more"),
         ("Harbour Foods • Hull • Permanent", "Seniority level\nEntry level\nFood Production"),
+        (
+            "Cook page is loaded",
+            "Worker Type\nFixed Term\n#LI-Hybrid\nFollow Us\nCandidate Privacy",
+        ),
+        ("Req ID", "Job Types: Full-time, Permanent\nReport job\nHiring Lab\nBrowse companies"),
+        ("Save", "Benefits found in job post\nCommuter help\nTalent Solutions"),
         ("- Home\n- Jobs\n- Sign in", "Similar jobs\n- Line cook at Quay Grill\n- Baker"),
         ("Do you have experience in baking?\nFull job description", "Report job\nPosted today"),
     ] {
@@ -125,6 +131,34 @@ fn a_requirement_may_have_the_words_of_boilerplate() {
         "A degree or an equivalent combination of education and experience",
     ] {
         assert_eq!(requirements(&format!("Requirements\n- {line}")), [line]);
+    }
+}
+
+#[test]
+fn hiring_steps_and_perks_are_not_read_whatever_their_heading() {
+    for below in [
+        "From hello to day one\n- A 20-minute call\n- A trial shift\n- An interview with the chef",
+        "Life is more than work.\n- Four-day week\n- Yoga on Mondays\n- Work from anywhere in May",
+        "- Interviews will be held on 3 May\n- This post is subject to references",
+    ] {
+        let ad = format!("Cook\n\nRequirements\n- Knowledge of food safety\n\n{below}");
+        assert_eq!(statements(&ad), ["Knowledge of food safety"], "{ad}");
+    }
+}
+
+#[test]
+fn duties_are_read_below_a_sentence_and_without_bullets() {
+    let duties =
+        ["Plan the menu each week", "Prepare lunch for the ward", "Train the two new porters"];
+    for (heading, bullet) in [
+        ("Benefits\n- Pension\n\nMost days go like this.", "- "),
+        ("As our cook, you will:", ""),
+        ("Responsibilities (including but not limited to)", ""),
+        ("Job Responsibilities:\tWhat You'll Do:", ""),
+        ("The kitchen is small.", ""),
+    ] {
+        let list = duties.map(|duty| format!("{bullet}{duty}")).join("\n");
+        assert_eq!(statements(&format!("Cook\n\n{heading}\n{list}")), duties, "{heading}");
     }
 }
 
