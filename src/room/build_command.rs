@@ -131,7 +131,9 @@ impl AnswerAnalyser {
             let (input, engine, stores_content, transcribed) = inputs;
             let input = input?;
             let started_at = Instant::now();
-            let mut analysis = engine.until(stop).analyse(&input);
+            let engine = engine.until(stop);
+            let mut analysis = engine.analyse(&input);
+            engine.drop_unreliable_conflicts(&input, &mut analysis);
             analysis.content.take_if(|_| !stores_content);
             if transcribed {
                 unmeasure_fillers(&mut analysis);

@@ -1,5 +1,6 @@
 //! Handlers for the profile parsed from the caller's CV, and for the caller's corrections to it.
 
+mod response;
 mod schema;
 
 use axum::Json;
@@ -12,9 +13,10 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_insight::StopSignal;
-use greenroom_insight::cv::profile::{CvProfile, JobProfile};
+use greenroom_insight::cv::profile::JobProfile;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
+use response::CvResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -49,7 +51,7 @@ pub(crate) struct StageBody {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ProfileResponse {
     #[schema(value_type = schema::CvProfile)]
-    cv: CvProfile,
+    cv: CvResponse,
     #[schema(value_type = schema::JobProfile)]
     job: JobProfile,
 }
@@ -91,10 +93,7 @@ async fn stored(app: &SharedApp, person: PersonId) -> Result<ProfileResponse, Ap
     let work = move |(context, career): (_, Option<Career>), stop: &StopSignal| {
         let context: greenroom_domain::person::CandidateContext = context;
         let engine = engine.until(stop);
-        let cv = match &career {
-            Some(career) => engine.told_profile(&context.cv_text, career),
-            None => engine.profile(&context.cv_text),
-        };
+        let cv = engine.reviewed_profile(&context.cv_text, career.as_ref()).into();
         ProfileResponse { cv, job: engine.job(&context.job_description) }
     };
     Ok(app.analyst.desk.compute_from(Some(person), read, work).await?)

@@ -300,9 +300,13 @@ pub(crate) async fn ledger(
         let cv = Some(cv.as_str()).filter(|text| !text.trim().is_empty());
         let engine = engine.until(stop);
         let ledger = engine.ledger(cv, &texts);
+        let with_conflicts = cv.filter(|_| !ledger.entries.is_empty());
+        let unreliable = with_conflicts.map(|cv| engine.unreliable_entries(cv, career.as_ref()));
         let corrected = cv.zip(career).map(|(cv, career)| engine.corrected(cv, &career));
-        let is_unresolved =
-            |entry: &LedgerEntry| !corrected.as_ref().is_some_and(|c| c.holds(&entry.conflict));
+        let is_unresolved = |entry: &LedgerEntry| {
+            !corrected.as_ref().is_some_and(|spans| spans.holds(&entry.conflict))
+                && !unreliable.as_ref().is_some_and(|entries| entries.caused(&entry.conflict))
+        };
         let entries = ledger.entries.into_iter().filter(is_unresolved).map(|entry| {
             let reference = |at: usize| {
                 let answer = answers.get(at)?;

@@ -5,10 +5,15 @@
 //! neighbours, the punctuation and the line's position. `entry_builder` and
 //! `title_employer_pairing` then assign titles and employers to dates.
 
+mod doubts;
 mod employment_classifier;
 mod entry_builder;
+mod europass;
 mod features;
+pub(crate) mod history;
 mod layout;
+mod layout_job;
+mod linkedin;
 pub mod model_training;
 mod name_candidates;
 mod tagger;
@@ -19,11 +24,12 @@ mod word_gap;
 use std::ops::Range;
 use std::sync::LazyLock;
 
+pub use doubts::Doubt;
 pub(crate) use employment_classifier::{EmployerMention, TenureClaim};
 use entry_builder::EntryCandidates;
 use greenroom_domain::career::CareerStageKind;
 use layout::CvPage;
-use tagger::CvModels;
+use tagger::{CvModels, CvSegment, PageScores};
 
 use crate::calibration::built_in::unpacked;
 use crate::text::Document;
@@ -48,11 +54,16 @@ static MODELS: LazyLock<CvModels> = LazyLock::new(|| {
     CvModels::parse(&unpacked(include_bytes!(concat!(env!("OUT_DIR"), "/careers-1"))))
 });
 
-/// Extracts the entries of a CV, in text order.
+/// Extracts the entries of a CV, in text order. Released calibrations depend on the result, so
+/// improvements belong in [`history`].
 pub(crate) fn read(document: &Document) -> Vec<CareerEntry> {
     let page = CvPage::read(document);
     let (scores, pieces) = MODELS.words(&page);
-    let mut found = EntryCandidates::of(&page, &scores, &pieces).read(MODELS.posts());
+    entries(&page, &scores, &pieces)
+}
+
+fn entries(page: &CvPage<'_>, scores: &PageScores, pieces: &[CvSegment]) -> Vec<CareerEntry> {
+    let mut found = EntryCandidates::of(page, scores, pieces).read(MODELS.posts());
     let is_new = |post: &CareerEntry, found: &[CareerEntry]| {
         let is_disjoint =
             |one: &Range<usize>| one.end <= post.place.start || post.place.end <= one.start;
@@ -62,7 +73,7 @@ pub(crate) fn read(document: &Document) -> Vec<CareerEntry> {
         };
         found.iter().all(own)
     };
-    let undated = title_employer_pairing::undated(&page, &pieces, !found.is_empty()).into_iter();
+    let undated = title_employer_pairing::undated(page, pieces, !found.is_empty()).into_iter();
     let more: Vec<CareerEntry> = undated.filter(|post| is_new(post, &found)).collect();
     found.extend(more);
     found.sort_by_key(|post| post.place.start);

@@ -7,6 +7,7 @@
 pub(crate) mod corrections;
 pub(crate) mod job_description;
 pub(crate) mod lines;
+pub(crate) mod review;
 pub(crate) mod skills;
 
 use std::ops::Range;
@@ -16,12 +17,14 @@ use greenroom_domain::career::{CareerStageKind, moment};
 use greenroom_domain::fixed_point::Milli;
 use greenroom_domain::limit;
 pub use job_description::{JobProfile, Requirement, RequirementWeight};
+pub use review::{ReviewedProfile, UnreliableEntries};
 use serde::Serialize;
 
-use super::parser::{self, CareerEntry};
+use super::parser::CareerEntry;
+pub use super::parser::Doubt;
 use crate::scoring::signals::{AmountUnit, amounts};
 use crate::text::dates::{PeriodEnd, YearMonth};
-use crate::text::lexicon::{Lexicon, WordList};
+use crate::text::lexicon::WordList;
 use crate::text::{Document, Punctuation};
 
 /// A name with its span in the text.
@@ -84,20 +87,21 @@ pub struct CvProfile {
     pub confirmed: bool,
 }
 
-pub(crate) fn read(lexicon: &Lexicon, skills: &skills::SkillIndex, text: &str) -> CvProfile {
-    let document = Document::read(lexicon, text);
-    let chars: Vec<char> = text.chars().collect();
-    let named = |range: &Range<usize>| named(&document, &chars, range);
-    let career = parser::read(&document);
-    let stages: Vec<ProfileStage> =
-        career.iter().map(|found| stage(&document, found, named)).collect();
+/// The profile of a CV with these entries.
+pub(crate) fn read(
+    document: &Document,
+    skills: &skills::SkillIndex,
+    text: &str,
+    career: &[CareerEntry],
+) -> CvProfile {
+    let stages = stages(document, text, career);
     let mut found: Vec<Skill> = Vec::new();
-    let amounts = amounts(&document);
-    let hits = skills.find(&document, text);
+    let amounts = amounts(document);
+    let hits = skills.find(document, text);
     // Ignore employers' names: serving coffee at "Java House" is not Java experience.
     let employers = || career.iter().filter_map(|stage| stage.employer.as_ref());
     let is_skill = |hit: &&skills::SkillMatch| {
-        !skills::is_vague(&document, hit) && !employers().any(|name| name.contains(&hit.first))
+        !skills::is_vague(document, hit) && !employers().any(|name| name.contains(&hit.first))
     };
     for hit in hits.iter().filter(is_skill) {
         let name = skills.name(hit.skill);
@@ -136,6 +140,12 @@ pub(crate) fn read(lexicon: &Lexicon, skills: &skills::SkillIndex, text: &str) -
         confirmed: false,
         stages,
     }
+}
+
+pub(crate) fn stages(document: &Document, text: &str, career: &[CareerEntry]) -> Vec<ProfileStage> {
+    let chars: Vec<char> = text.chars().collect();
+    let named = |range: &Range<usize>| named(document, &chars, range);
+    career.iter().map(|found| stage(document, found, named)).collect()
 }
 
 fn stage(

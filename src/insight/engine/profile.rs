@@ -1,16 +1,39 @@
 //! The engine's entry points for parsing CVs and job descriptions.
 
+use greenroom_domain::analysis::Analysis;
 use greenroom_domain::career::Career;
 
-use super::Engine;
+use super::{AnswerInput, Engine};
+use crate::cv::parser;
 use crate::cv::profile::corrections::{self, MisparsedSpans};
 use crate::cv::profile::job_description::{self, JobProfile};
-use crate::cv::profile::{self, CvProfile};
+use crate::cv::profile::{self, CvProfile, ReviewedProfile, UnreliableEntries, review};
+use crate::text::Document;
 
 impl Engine {
     /// A CV in parts.
     pub fn profile(&self, text: &str) -> CvProfile {
-        profile::read(self.call().lexicon(), self.skills(), text)
+        self.reviewed_profile(text, None).profile
+    }
+
+    /// A CV in parts, with what its owner should check. Their own `career` leaves nothing to check.
+    pub fn reviewed_profile(&self, text: &str, career: Option<&Career>) -> ReviewedProfile {
+        review::read(&Document::read(self.call().lexicon(), text), self.skills(), text, career)
+    }
+
+    /// Finds the entries of a CV that must not cause a contradiction warning.
+    pub fn unreliable_entries(&self, cv: &str, career: Option<&Career>) -> UnreliableEntries {
+        UnreliableEntries::of(&self.reviewed_profile(cv, career))
+    }
+
+    /// Removes the conflicts of an analysis that depend on an uncertain or misread CV entry.
+    /// [`Engine::analyse`] keeps them, because the results of a calibration never change.
+    pub fn drop_unreliable_conflicts(&self, input: &AnswerInput, analysis: &mut Analysis) {
+        let Some(cv) = &input.cv else { return };
+        if analysis.conflicts.iter().any(review::depends_on_history) {
+            let unreliable = self.unreliable_entries(cv, input.career.as_ref());
+            analysis.conflicts.retain(|conflict| !unreliable.caused(conflict));
+        }
     }
 
     /// A job description in parts.
@@ -20,11 +43,12 @@ impl Engine {
 
     /// Parses a CV and applies its owner's corrections.
     pub fn told_profile(&self, text: &str, career: &Career) -> CvProfile {
-        corrections::told_profile(&self.profile(text), text, career)
+        self.reviewed_profile(text, Some(career)).profile
     }
 
     /// Finds the parts of a CV that its owner corrected.
     pub fn corrected(&self, cv: &str, career: &Career) -> MisparsedSpans {
-        corrections::corrected(&self.profile(cv), career)
+        let document = Document::read(self.call().lexicon(), cv);
+        corrections::corrected(&profile::stages(&document, cv, &parser::read(&document)), career)
     }
 }

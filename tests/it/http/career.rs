@@ -4,7 +4,8 @@ use hyper::Method;
 use serde_json::{Value, json};
 
 use super::cv::upload;
-use crate::api::{Api, text};
+use crate::api::{Api, items, text};
+use crate::fixtures;
 use crate::org::{Org, shared};
 
 const PROFILE: &str = "/api/v1/me/profile";
@@ -82,4 +83,67 @@ async fn invalid_career_is_rejected_with_field_errors() {
     api.put(PROFILE, json!({"stages": [], "years": 3})).await.refused(400, "input.unknown_field");
     let read = api.get(PROFILE).await.ok(200);
     assert_eq!(read["cv"]["confirmed"], false, "nothing was kept");
+}
+
+#[tokio::test]
+async fn europass_and_linkedin_exports_are_read_without_doubt() {
+    let api = &shared().await.person("candidate").await.api;
+    upload(api, "cv.pdf", "", include_bytes!("../../documents/europass.pdf")).send().await.ok(200);
+    let read = api.get(PROFILE).await.ok(200);
+    let expected = [
+        ["OFFICE MANAGER", "FIELDFLOW FINANCE"],
+        ["ACCOUNTS CLERK", "KETTLE FOODS"],
+        ["RECEPTIONIST", "NORVALE"],
+        ["BA BUSINESS STUDIES", "University of Northby"],
+    ];
+    assert_eq!(posts(&read), expected);
+    assert_eq!(read["cv"]["needs_check"], false);
+
+    let jobs = [("Chef", "Norvale", 2019), ("Cook", "Norvale", 2017), ("Porter", "Quayo", 2015)];
+    let layouts = [
+        "TITLE at FIRM\nDATES (2 years)",
+        "DATES - Cork, Ireland\nTITLE\tFIRM\nWebsite: https://food.example",
+        "FIRM\nCity: Cork | Country: Ireland\n[ DATES ]\tTITLE\nServed lunch.",
+        "Dates\tDATES\nOccupation or position held\tTITLE\n\
+         Name and address of employer\tFIRM, 3 Quay Street, Cork",
+    ];
+    let write = |layout: &str| {
+        let job = |(title, firm, year): (&str, &str, u32)| {
+            let dates = format!("May {year} - April {}", year + 2);
+            layout.replace("TITLE", title).replace("FIRM", firm).replace("DATES", &dates)
+        };
+        jobs.map(job).join("\n")
+    };
+    let grouped = "Norvale\n4 years\nChef (nights)\nMay 2019 - April 2021 (2 years)\nBallyvore\n\
+        Cook\nMay 2017 - April 2019 (2 years)\nCork, Ireland\n\
+        Quayo\nPorter\nMay 2015 - April 2017 (2 years)";
+    for cv in layouts.map(write).into_iter().chain([grouped.to_owned()]) {
+        with_cv(api, &format!("Mira Tolland\nExperience\n{cv}")).await;
+        let read = api.get(PROFILE).await.ok(200);
+        assert_eq!(posts(&read), jobs.map(|(title, firm, _)| [title, firm]), "{cv}");
+        assert_eq!(read["cv"]["needs_check"], false, "{cv}");
+    }
+}
+
+#[tokio::test]
+async fn uncertain_job_causes_no_contradiction_until_it_is_confirmed() {
+    let api = &shared().await.person("candidate").await.api;
+    with_cv(api, "WORK EXPERIENCE\n2017 - 2021\nACCOUNTS CLERK KETTLE FOODS\nPaid invoices.").await;
+    let read = api.get(PROFILE).await.ok(200);
+    assert_eq!(read["cv"]["needs_check"], true);
+    assert_eq!(read["cv"]["stages"][0]["uncertain"], json!(["role", "employer"]));
+    let practice = fixtures::started(api).await;
+    let statement = "I joined Kettle Foods in 2010.";
+    let answer = fixtures::answer(api, &practice, 0, statement).await;
+    assert_eq!(answer["analysis"]["conflicts"], json!([]));
+    let ledger = async || items(&api.get("/api/v1/me/ledger").await.ok(200));
+    assert_eq!(ledger().await.len(), 0);
+
+    let career = json!({"stages": [
+        {"role": "ACCOUNTS CLERK", "employer": "KETTLE FOODS", "begun": "2017", "ended": "2021"},
+    ]});
+    assert_eq!(api.put(PROFILE, career).await.ok(200)["cv"]["needs_check"], false);
+    assert_eq!(ledger().await[0]["rule"], "date.start");
+    let answer = fixtures::answer(api, &practice, 1, statement).await;
+    assert_eq!(answer["analysis"]["conflicts"][0]["rule"], "date.start");
 }

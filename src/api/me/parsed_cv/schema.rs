@@ -4,6 +4,7 @@
 
 use greenroom_domain::career::CareerStageKind;
 use greenroom_domain::fixed_point::Milli;
+use greenroom_insight::cv::profile::Doubt;
 use utoipa::ToSchema;
 
 /// A CV, parsed into parts. Offsets count code points.
@@ -20,6 +21,10 @@ pub(crate) struct CvProfile {
     complete: bool,
     /// Whether its owner has confirmed or corrected it.
     confirmed: bool,
+    /// Whether a stage is uncertain or may be missing, so that its owner should check them.
+    needs_check: bool,
+    /// Lines that look like the dates of a job, but belong to no stage.
+    unread: Vec<TextSpan>,
 }
 
 /// A skill that a CV mentions.
@@ -47,6 +52,9 @@ pub(crate) struct CvStage {
     begun: Option<String>,
     #[schema(required)]
     ended: Option<String>,
+    /// The parts that may have been misread. Until its owner confirms it, such a stage causes no
+    /// question and no contradiction.
+    uncertain: Vec<Doubt>,
     from: u32,
     to: u32,
 }

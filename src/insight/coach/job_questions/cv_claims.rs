@@ -9,7 +9,7 @@ use greenroom_domain::text_validation::in_one_line;
 use super::topic::Topic;
 use super::{Sources, for_quote, templates};
 use crate::cv::profile::lines::{Line, Lines};
-use crate::cv::profile::{CvProfile, JobProfile, ProfileStage, Skill};
+use crate::cv::profile::{JobProfile, ProfileStage, ReviewedProfile, Skill};
 use crate::engine::Engine;
 use crate::scoring::signals::{AmountUnit, amounts};
 use crate::text::lexicon::WordClass;
@@ -26,12 +26,9 @@ pub(super) fn questions(
     ad: &Document,
     asked: &[Topic],
 ) -> Vec<JobQuestion> {
-    let profile = match sources.career {
-        Some(career) => engine.told_profile(sources.cv, career),
-        None => engine.profile(sources.cv),
-    };
+    let reviewed = engine.reviewed_profile(sources.cv, sources.career);
     let document = Document::read(engine.lexicon(), sources.cv);
-    let cv = Cv { lines: Lines::read(&document), profile, asked_before: sources.asked_before };
+    let cv = Cv { lines: Lines::read(&document), reviewed, asked_before: sources.asked_before };
     let is_new = |skill: &Skill| {
         let topic = Topic::of(engine, &skill.name);
         !asked.iter().any(|other| other.repeats(&topic))
@@ -41,14 +38,14 @@ pub(super) fn questions(
 
 struct Cv<'a> {
     lines: Lines<'a>,
-    profile: CvProfile,
+    reviewed: ReviewedProfile,
     asked_before: &'a [String],
 }
 
 impl Cv<'_> {
-    /// The current post, or else the latest.
+    /// The current post, or else the latest, among those that were read with certainty.
     fn post(&self) -> Option<JobQuestion> {
-        let posts = self.profile.stages.iter().filter(|stage| stage.kind == CareerStageKind::Work);
+        let posts = self.reviewed.certain().filter(|stage| stage.kind == CareerStageKind::Work);
         let described = posts.filter_map(|stage: &ProfileStage| {
             let role = stage.role.as_ref()?;
             // A name that the owner corrected may have no place in the text.
@@ -100,7 +97,7 @@ impl Cv<'_> {
             let is_asked = lines().any(|line| line.skills.first() == Some(&skill.name));
             (!is_asked, lines().any(|line| line.skills.contains(&skill.name)), skill.years)
         };
-        let skills = self.profile.skills.iter().filter(|one| one.to > 0 && is_new(one));
+        let skills = self.reviewed.profile.skills.iter().filter(|one| one.to > 0 && is_new(one));
         let skill = skills.rev().max_by_key(rank)?;
         let own_words = || in_one_line(&cut(&self.lines.document.text, (skill.from, skill.to)));
         let quote = self.quote_at(skill.from).unwrap_or_else(own_words);

@@ -83,7 +83,7 @@ pub(super) struct CvPage<'a> {
 }
 
 /// Company suffixes.
-const LEGAL: WordList = WordList::of("inc llc llp ltd plc gmbh corp pvt pte");
+pub(super) const LEGAL: WordList = WordList::of("inc llc llp ltd plc gmbh corp pvt pte");
 
 /// Distances to a date are capped at this many lines.
 const NEAR: usize = 5;
@@ -211,6 +211,25 @@ impl<'a> CvPage<'a> {
     /// The tokens of some units.
     pub(super) fn tokens(&self, units: &Range<usize>) -> Range<usize> {
         self.units[units.start].tokens.start..self.units[units.end - 1].tokens.end
+    }
+
+    /// The units of some tokens.
+    pub(super) fn units_of(&self, tokens: &Range<usize>) -> Range<usize> {
+        let before = |token: usize| self.units.partition_point(|unit| unit.tokens.start < token);
+        before(tokens.start)..before(tokens.end)
+    }
+
+    /// Whether any of these units has one of these categories.
+    pub(super) fn has_kind(&self, units: &Range<usize>, kinds: u32) -> bool {
+        self.units[units.clone()].iter().any(|unit| unit.kinds & kinds > 0)
+    }
+
+    /// Whether these units only name a place: "Leeds, UK", "Greater Boston Area".
+    pub(super) fn is_place(&self, units: &Range<usize>) -> bool {
+        const AROUND: WordList =
+            WordList::of("area bay city district greater hybrid metropolitan region remote");
+        let is_place = |at: usize| self.units[at].kinds & vocabulary::PLACE > 0;
+        units.clone().all(|at| is_place(at) || AROUND.has(self.word(Some(at))))
     }
 
     fn push(&mut self, text: &[char], tokens: Range<usize>, time: Option<CvDate>) {

@@ -22,6 +22,8 @@ fn letters(word: &str) -> &str {
 }
 
 /// Bits of [`kinds`].
+pub(super) const JOB: u32 = 1;
+pub(super) const FIRM: u32 = 2;
 pub(super) const SCHOOL: u32 = 4;
 pub(super) const PLACE: u32 = 16;
 

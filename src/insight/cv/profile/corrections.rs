@@ -31,8 +31,8 @@ pub(crate) fn told_profile(read: &CvProfile, text: &str, career: &Career) -> CvP
 }
 
 /// The spans of parsed entries that differ from the owner's version.
-pub(crate) fn corrected(read: &CvProfile, career: &Career) -> MisparsedSpans {
-    let wrong = read.stages.iter().filter(|stage| !career.stages.iter().any(|t| stage.is(t)));
+pub(crate) fn corrected(read: &[ProfileStage], career: &Career) -> MisparsedSpans {
+    let wrong = read.iter().filter(|stage| !career.stages.iter().any(|t| stage.is(t)));
     MisparsedSpans(wrong.map(ProfileStage::span).collect())
 }
 
@@ -60,7 +60,7 @@ impl ProfileStage {
     }
 
     /// The span from its first word to its last.
-    fn span(&self) -> (u32, u32) {
+    pub(super) fn span(&self) -> (u32, u32) {
         let names = || self.role.iter().chain(&self.employer).map(|name| (name.from, name.to));
         names().fold((self.from, self.to), |(from, to), name| (from.min(name.0), to.max(name.1)))
     }
