@@ -176,6 +176,27 @@ test('a CV is uploaded, edited and removed, and an unsent edit survives a reload
   assert.equal((await call('GET', '/me/context')).cv_text, CV);
 });
 
+test('an uncertain career history asks for a check until it is confirmed', async () => {
+  const context = await call('GET', '/me/context');
+  const cv_text =
+    'WORK EXPERIENCE\n2021 - 2023\nPicker, Harbour Freight\nCounted the stock.\n' +
+    '2017 - 2021\nACCOUNTS CLERK KETTLE FOODS\nPaid invoices.';
+  await call('PUT', '/me/context', { ...context, cv_text });
+  await open('/facts');
+  await link('Check career history').waitFor();
+  assert.equal(await page.getByText('ACCOUNTS CLERK').count(), 0);
+  await browser.look(page, 'facts-uncertain');
+  await link('Check career history').click();
+  await page.getByText('Check title and employer').waitFor();
+  await page.getByText('Check your CV').waitFor();
+  await browser.look(page, 'cv-uncertain');
+  await button('Confirm').click();
+  await page.getByText('Check your CV').waitFor({ state: 'detached' });
+  assert.equal(await page.getByText('Check title and employer').count(), 0);
+  await call('PUT', '/me/context', context);
+  await open('/practise');
+});
+
 test('a pasted ad becomes a practice about the ticked requirements', async () => {
   const box = page.getByRole('textbox', { name: 'Job ad' });
   const line = (name) => page.getByRole('checkbox', { name });

@@ -5,6 +5,7 @@
   import { api } from '../api/routes.ts';
   import type { Conflict, LedgerEntry } from '../api/types.ts';
   import { number } from '../formats.ts';
+  import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import Conflicts from '../report/Conflicts.svelte';
   import { incomplete } from '../strings/incomplete.ts';
@@ -38,6 +39,8 @@
     {#snippet children([ledger, { cv, job }])}
       {@const open = ledger.items.filter(isOpen)}
       {@const settled = ledger.items.filter((entry) => !isOpen(entry))}
+      {@const certain = cv.stages.filter((stage) => stage.uncertain.length === 0)}
+      {@const total = cv.needs_check ? null : cv.years}
       <Section title={s.open(open.length, ledger.answers)} about={open[0] ? s.ledgerAbout : ''}>
         {#if open.length > 0}
           <Conflicts conflicts={open} {links} />
@@ -56,14 +59,18 @@
         {/if}
       </Section>
 
-      <Section title={s.cv} about={cv.years ? s.years(number(cv.years), cv.goes_on) : ''}>
-        {#if cv.stages.length + cv.skills.length === 0}
+      <Section title={s.cv} about={total ? s.years(number(total), cv.goes_on) : ''}>
+        {#if cv.needs_check}
+          <Notice kind="warn" text={s.uncertain}>
+            <Button href="/practise?about">{s.check}</Button>
+          </Notice>
+        {:else if cv.stages.length + cv.skills.length === 0}
           <p class="soft">{s.noCv}</p>
           <div><Button variant="primary" href="/practise?about">{s.toCv}</Button></div>
         {/if}
-        {#if cv.stages.length > 0}
+        {#if certain.length > 0}
           <ul>
-            {#each cv.stages as { role, employer, begun, ended }, index (index)}
+            {#each certain as { role, employer, begun, ended }, index (index)}
               <ListItem title={role?.text ?? s.noRole} detail={employer?.text ?? ''}>
                 <span class="soft number">{period(begun, ended)}</span>
               </ListItem>

@@ -6,19 +6,21 @@
   import type { Career, Profile } from '../api/types.ts';
   import { profileText } from '../strings/profile.ts';
   import { t } from '../strings.ts';
+  import Badge from '../ui/Badge.svelte';
   import { announce } from './announce.svelte.ts';
   import Field from './Field.svelte';
   import Notice from './Notice.svelte';
 
   // Another text of the CV has another number.
-  let { version }: { version: number } = $props();
+  let { version, onconfirmed }: { version: number; onconfirmed: () => void } = $props();
 
   type Stage = Career['stages'][number];
-  type Row = Stage & { key: number };
+  type Row = Stage & { key: number; uncertain?: Profile['cv']['stages'][number]['uncertain'] };
   const PARTS = ['role', 'employer', 'begun', 'ended'] as const;
 
   let rows = $state<Row[]>([]);
   let skills = $state<string[]>([]);
+  let unread = $state<string[]>([]);
   let confirmed = $state(false);
   let ready = $state(false);
   let busy = $state(false);
@@ -42,8 +44,9 @@
     }
   }
   function show({ cv }: Profile): void {
-    rows = cv.stages.map(({ kind, role, employer, begun, ended }) => ({
+    rows = cv.stages.map(({ kind, role, employer, begun, ended, uncertain }) => ({
       key: next++,
+      uncertain,
       kind,
       role: role?.text ?? '',
       employer: employer?.text ?? '',
@@ -51,6 +54,7 @@
       ended: ended ?? '',
     }));
     skills = cv.skills.map((skill) => skill.name);
+    unread = cv.unread.map((line) => line.text);
     confirmed = cv.confirmed;
     errors = {};
     open = null;
@@ -72,6 +76,7 @@
     try {
       show(await api.tellCareer({ stages, skills: [...skills] }));
       announce(profileText.career.confirmed);
+      onconfirmed();
     } catch (error) {
       await refuse(error);
     } finally {
@@ -101,6 +106,7 @@
   }
   async function close(key: number): Promise<void> {
     open = null;
+    for (const row of rows) if (row.key === key) row.uncertain = [];
     await tick();
     list?.querySelector<HTMLElement>(`[data-row="${key}"] button`)?.focus();
   }
@@ -137,6 +143,7 @@
   <p class="small soft" role="status">
     {#if !ready}{trouble ? '' : t.loading}
     {:else if confirmed}<span aria-hidden="true">✓</span> {profileText.career.confirmed}
+    {:else if rows.some((row) => row.uncertain?.length)}{profileText.career.uncertain}
     {:else if rows.length + skills.length === 0}{profileText.career.empty}
     {:else}{profileText.career.about}{/if}
   </p>
@@ -182,6 +189,10 @@
             <div class="told">
               <span><strong>{row.role || '–'}</strong>{#if row.employer}, {row.employer}{/if}</span>
               <span class="small soft number">{span(row)}</span>
+              {#if row.uncertain?.length}
+                {@const parts = row.uncertain.map((one) => profileText.career.doubts[row.kind][one])}
+                <span class="doubt"><Badge tone="warn">{profileText.career.check(parts)}</Badge></span>
+              {/if}
             </div>
             <div class="row">
               <button
@@ -201,6 +212,11 @@
         </li>
       {/each}
     </ul>
+    {#if unread.length > 0}
+      <Notice kind="warn">
+        {#each unread as line, at (at)}<p>{profileText.career.unread(line)}</p>{/each}
+      </Notice>
+    {/if}
     {#if skills.length > 0}
       <div class="chips" role="group" aria-label={profileText.facts.skills}>
         {#each skills as skill, at (skill)}
@@ -232,6 +248,7 @@
     flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
+    gap: var(--s2);
     padding-block: var(--s2);
     border-block-end: 1px solid var(--line);
   }
@@ -240,6 +257,10 @@
     display: grid;
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  .doubt > :global(.badge) {
+    margin-block-start: var(--s1);
+    white-space: normal;
   }
   .fields {
     flex: 1;

@@ -15,6 +15,7 @@
   // Released links open the CV with `?about`.
   let open = $derived(queryParam('about') !== null);
   let isUnsaved = $derived(cv.state === 'failed' || cv.state === 'conflict');
+  let needsCheck = $derived(!isUnsaved && cv.history === 'uncertain');
 
   onMount(() => {
     void cv.load();
@@ -34,9 +35,11 @@
 <svelte:window ononline={() => cv.save()} />
 
 <button type="button" aria-haspopup="dialog" onclick={() => (open = true)}>
-  <span class="badge" class:bad={isUnsaved}>
+  <span class="badge" class:bad={isUnsaved} class:warn={needsCheck}>
     {#if isUnsaved}
       <TriangleAlert />{s.notSaved}
+    {:else if needsCheck}
+      <TriangleAlert />{s.check}
     {:else if cv.loaded && cv.text.trim() === ''}
       <Plus />{s.add}
     {:else}
@@ -61,7 +64,7 @@
   .badge {
     padding-block: 0.1875rem;
   }
-  button:hover .badge:not(.bad) {
+  button:hover .badge:not(.bad, .warn) {
     background: var(--chosen);
     color: var(--ink);
   }

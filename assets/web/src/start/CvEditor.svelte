@@ -20,6 +20,22 @@
   let reading = $state('');
   let imported = $state.raw<{ name: string; previous: string } | null>(null);
   let problem = $state('');
+  let showsHistory = $state(false);
+  // A history to check comes before the text, but nothing moves while the person types.
+  let isHistoryFirst = $state(false);
+  let hasTyped = false;
+
+  $effect(() => {
+    if (cv.history === 'clear' || reading) return;
+    showsHistory = true;
+    if (!hasTyped) isHistoryFirst = true;
+  });
+
+  function type(text: string): void {
+    hasTyped = true;
+    isHistoryFirst &&= text.trim() !== '';
+    cv.edit(text);
+  }
 
   async function attempt(action: () => Promise<void>): Promise<void> {
     problem = '';
@@ -32,6 +48,7 @@
 
   async function upload(file: File): Promise<void> {
     const previous = cv.text;
+    hasTyped = false;
     [reading, imported] = [file.name, null];
     await attempt(async () => {
       await cv.upload(file);
@@ -57,6 +74,15 @@
   }
 </script>
 
+{#snippet history()}
+  {#if cv.text.trim() !== ''}
+    <Disclosure title={profileText.career.title} bind:open={showsHistory}>
+      <Career version={cv.version} onconfirmed={() => (cv.history = 'clear')} />
+      {#if cv.history !== 'uncertain'}<p><a href="/facts">{s.facts}</a></p>{/if}
+    </Disclosure>
+  {/if}
+{/snippet}
+
 {#if cv.loaded}
   <p class="soft">{s.about}</p>
   <DropZone label={s.upload} about={s.formats} accept={ACCEPTED} busy={!!reading} onfile={upload} />
@@ -76,13 +102,14 @@
       </div>
     </Notice>
   {/if}
+  {#if isHistoryFirst}{@render history()}{/if}
   <div class="stack tight">
     <TextField
       name="cv_text"
       label={s.text}
       rows={12}
       readonly={!!reading}
-      bind:value={() => cv.text, (text) => cv.edit(text)}
+      bind:value={() => cv.text, type}
     />
     <div class="row apart below">
       <p class="small soft" role="status">{s.states[cv.state]}</p>
@@ -94,12 +121,7 @@
   {#if cv.problem && !problem}
     <Notice kind="bad" text={cv.problem}><Button onclick={() => cv.save()}>{t.retry}</Button></Notice>
   {/if}
-  {#if cv.text.trim() !== ''}
-    <Disclosure title={profileText.career.title}>
-      <Career version={cv.version} />
-      <p><a href="/facts">{s.facts}</a></p>
-    </Disclosure>
-  {/if}
+  {#if !isHistoryFirst}{@render history()}{/if}
 {:else if cv.problem}
   <Notice kind="bad" text={cv.problem}><Button onclick={() => cv.load()}>{t.retry}</Button></Notice>
 {:else}

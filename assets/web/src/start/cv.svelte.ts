@@ -19,6 +19,8 @@ export class OwnCv {
   problem = $state('');
   // Counts the texts that the server has confirmed.
   version = $state(0);
+  // Whether the career history needs its owner's check; unknown if it could not be loaded.
+  history = $state<'clear' | 'uncertain' | 'unknown'>('clear');
   private readonly drafts: Drafts;
   private base = '';
   private unsaved = false;
@@ -77,11 +79,25 @@ export class OwnCv {
     await this.save();
     await startApi.removeCv();
     this.show('');
+    this.history = 'clear';
   }
 
   // Discards the edit in favour of the server's text.
   async useStored(): Promise<void> {
     this.show((await api.context()).cv_text);
+    await this.review();
+  }
+
+  private async review(): Promise<void> {
+    const { version } = this;
+    let history: OwnCv['history'] = 'clear';
+    try {
+      if (this.base !== '' && (await api.profile()).cv.needs_check) history = 'uncertain';
+    } catch {
+      // The editor then opens the history, which loads it again and shows the error.
+      history = 'unknown';
+    }
+    if (version === this.version) this.history = history;
   }
 
   private show(stored: string): void {
@@ -108,6 +124,7 @@ export class OwnCv {
       return false;
     }
     this.version += 1;
+    void this.review();
     if (this.text !== text) {
       this.drafts.write(BASE, this.base);
       // The pause after the newer edit ends with another save.

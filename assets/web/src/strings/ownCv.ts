@@ -3,6 +3,7 @@
 export const ownCvText = {
   title: 'Your CV',
   add: 'Add your CV',
+  check: 'Check your CV',
   notSaved: 'CV not saved',
   about: 'Questions for a job also ask about your CV. Only you can see it.',
   upload: 'Drop a file here, or choose one',

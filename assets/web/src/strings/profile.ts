@@ -2,12 +2,21 @@
 
 const many = (n: number, one: string, more: string): string => `${n} ${n === 1 ? one : more}`;
 
+const list = new Intl.ListFormat('en');
+
 export const profileText = {
   career: {
     title: 'Career history from your CV',
     about: 'Your answers are checked against this history. Correct any mistakes.',
     confirmed: 'You confirmed this history. It applies until your CV changes.',
     empty: 'No jobs were found in your CV. You can add them here.',
+    uncertain: 'The marked entries may have been misread. They are not used until you confirm.',
+    check: (parts: string[]): string => `Check ${list.format(parts)}`,
+    doubts: {
+      work: { role: 'title', employer: 'employer', dates: 'dates', kind: 'that this is a job' },
+      study: { role: 'degree', employer: 'school', dates: 'dates', kind: 'that this is education' },
+    },
+    unread: (line: string): string => `Is a job missing? None was found for “${line}”.`,
     right: 'Confirm',
     add: 'Add a job',
     correct: 'Edit',
@@ -45,6 +54,8 @@ export const profileText = {
       'difference in your next answer, it is marked as explained.',
     cv: 'Your CV',
     noCv: 'You have not added a CV, or no details could be extracted from it.',
+    uncertain: 'Parts of your career history may have been misread, and are left out here.',
+    check: 'Check career history',
     toCv: 'Add a CV',
     years: (years: string, employed: boolean): string =>
       `About ${years} years of experience${employed ? ' before your current role' : ''}.`,
