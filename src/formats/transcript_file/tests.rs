@@ -196,3 +196,10 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn twelve_hour_times_without_seconds_count_from_the_first_turn() {
+    let lines = parse("[12:59 PM] Ada: Why?\n[1:01 PM] Bo: It was late.", &[]).unwrap();
+    let turns: Vec<_> = lines.iter().map(|line| (line.speaker.as_str(), line.from_ms)).collect();
+    assert_eq!(turns, [("Ada", 0), ("Bo", 120_000)]);
+}

@@ -88,6 +88,10 @@ fn bare(text: &str) -> Option<(Time, &str)> {
         timestamp(digits).filter(|_| has_hours || digits.rfind(':') != Some(digits.len() - 2))?;
     let rest = &text[digits.len()..];
     let after_half = ["AM", "PM"].iter().find_map(|half| rest.trim_start().strip_prefix(half));
+    // `[9:05 AM]` has no seconds. Without the brackets, it is more likely a title or speech.
+    if let Some(rest) = after_half.filter(|after| !has_hours && after.starts_with(']')) {
+        return Some((Time { ms: ms * 60, has_hours: true, in_brackets: false }, rest));
+    }
     let rest = after_half
         .filter(|after| has_hours && !after.starts_with(char::is_alphanumeric))
         .unwrap_or(rest);
