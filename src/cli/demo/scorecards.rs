@@ -16,16 +16,18 @@ const EVIDENCE: [&str; 5] = [
 ];
 
 /// Summaries against a candidate, and for them.
-const SUMMARIES: [[&str; 3]; 2] = [
+const SUMMARIES: [[&str; 4]; 2] = [
     [
         "Friendly, but the examples stayed vague.",
         "Needed a lot of prompting to get to a result.",
         "Not yet ready to work without close support.",
+        "Spoke for the team, and little of their own part.",
     ],
     [
         "Clear and concrete, and open about a mistake.",
         "Asked good questions before proposing anything.",
-        "Calm under pressure. I would like to work with them.",
+        "Calm under pressure, and easy to follow.",
+        "Weighed the options, and measured the result.",
     ],
 ];
 
@@ -57,7 +59,7 @@ pub(super) async fn advance(
             json!({"competency": id, "rating": rating, "evidence": EVIDENCE[rating - 1]})
         };
         let ratings: Value = assessed.iter().enumerate().map(rate).collect();
-        let summary = SUMMARIES[usize::from(level > 2)][(seed + seat) % 3];
+        let summary = SUMMARIES[usize::from(level > 2)][(2 * seed + seat) % 4];
         let card =
             json!({"ratings": ratings, "recommendation": recommendation, "summary": summary});
         rater.put(&at("scorecards/me"), &card).await?;
