@@ -71,6 +71,7 @@ step_install() {
   local commands=()
   if wanted lint; then commands+=(shellcheck:shellcheck); fi
   if wanted rust gates; then commands+=(ip:iproute2 setpriv:util-linux mount:mount); fi
+  if wanted rust; then commands+=(pebble:pebble); fi
   if wanted handbook; then commands+=(curl:curl); fi
   if wanted browser gates; then
     commands+=(certutil:libnss3-tools openssl:openssl nginx:nginx-light caddy:caddy)
@@ -83,6 +84,10 @@ step_install() {
   fi
   install_commands "${commands[@]}"
   if wanted browser gates; then
+    # Only some distributions have it. Without it, the browser tests take longer.
+    if apt-cache show chromium-headless-shell >/dev/null 2>&1; then
+      install_commands chromium-headless-shell:chromium-headless-shell
+    fi
     install_npm tests/browser
     install_pip target/smtp tests/browser/requirements.txt
   fi
@@ -145,7 +150,9 @@ step_browser() {
 
 step_schema() { python3 tests/schema/run.py "$binary" target/venv/bin/schemathesis 2; }
 
-step_handbook() { GREENROOM_BIN=$binary node tests/handbook/run.mjs; }
+step_handbook() {
+  node --test tests/handbook/references.test.mjs && GREENROOM_BIN=$binary node tests/handbook/run.mjs
+}
 
 step_packages() { bash tests/packages/run.sh; }
 
@@ -220,5 +227,5 @@ side_by_side "clippy" "web eval advisories"
 # The Rust tests use every core and the browser speaks in real time, so each runs alone. The gates
 # mostly wait for their soak.
 in_order rust browser
-side_by_side "gates" "schema handbook packages"
+side_by_side "gates handbook" "schema packages"
 finish

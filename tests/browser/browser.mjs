@@ -1,7 +1,7 @@
 // A real headless Chromium that tells of every request to elsewhere and every breach of the content
 // policy.
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterEach } from 'node:test';
@@ -52,15 +52,23 @@ export async function screenshot(page, name, fullPage) {
   if (process.env.SCREENSHOTS) await page.screenshot({ path: join(SHOTS, `${name}.png`), fullPage });
 }
 
+// The headless shell has the same engine and no window around it, so it needs half the CPU time.
+function executable(full) {
+  const browser = process.env.CHROMIUM_BIN ?? '/usr/bin/chromium';
+  const shell = `${browser}-headless-shell`;
+  return full || !existsSync(shell) ? browser : shell;
+}
+
 export class Browser {
   // `flags` and `env` are for a browser that trusts or finds what others do not.
-  static async open(origin, { flags = [], env = {} } = {}) {
+  // `full` asks for the whole browser, with its devices, certificate store and PDF viewer.
+  static async open(origin, { flags = [], env = {}, full = flags.length > 0 } = {}) {
     mkdirSync(SHOTS, { recursive: true });
     const browser = new Browser();
     browser.origin = origin;
     browser.trouble = [];
     const options = {
-      executablePath: process.env.CHROMIUM_BIN ?? '/usr/bin/chromium',
+      executablePath: executable(full),
       args: [...FLAGS, ...flags],
       env: { ...process.env, ...env },
     };

@@ -13,7 +13,7 @@ let browser;
 before(async () => {
   server = new Server();
   await server.start();
-  browser = await Browser.open(server.url);
+  browser = await Browser.open(server.url, { full: true });
 });
 
 after(async () => {

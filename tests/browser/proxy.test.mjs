@@ -154,7 +154,7 @@ async function behind(proxy, block, settings) {
   ends.push(() => server.remove());
   await server.start();
   await proxy(block.replaceAll('127.0.0.1:8080', new URL(server.url).host), port);
-  const browser = await Browser.open(origin, { flags: FLAGS });
+  const browser = await Browser.open(origin, { flags: FLAGS, full: false });
   ends.push(() => browser.close());
   const page = await browser.person();
   await page.goto(`${origin}/signin`);
