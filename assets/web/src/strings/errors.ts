@@ -68,7 +68,7 @@ const NOT_RATER =
   'viewed the other scorecards.';
 const TOKENS =
   'The account is disabled or has too many API tokens. Enable it, or revoke a token first.';
-const NOT_STARTED = 'The interview has not started. Wait for the lead interviewer to start it.';
+const NOT_STARTED = 'The interview has not started. Wait for an interviewer to start it.';
 const NOT_OPEN = 'This question is no longer open. Reload the page to see the current one.';
 
 // By code, then by request: `METHOD /path` with `*` for one segment, or `SOCKET frame-type`.
@@ -110,8 +110,8 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /interviews/*/shares':
       'Only your own practice reports can be shared. For a live interview, use Print summary on ' +
       'the position page.',
-    'SOCKET start': 'Only the lead interviewer can start the interview. Ask them to start it.',
-    'SOCKET finish': 'Only the lead interviewer can finish the interview. Ask them to finish it.',
+    'SOCKET start': 'Only an interviewer can start the interview. Ask the lead interviewer.',
+    'SOCKET finish': 'Only an interviewer can end the interview. Ask the lead interviewer.',
     'SOCKET answer':
       'Your answer was not stored. If you declined transcription, give consent first, or answer ' +
       'aloud.',
