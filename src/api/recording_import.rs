@@ -9,7 +9,10 @@ use std::sync::Arc;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_domain::command::{Command, ImportedLine, RecruitingCommand, TranscriptImport};
+use greenroom_domain::command::{
+    Command, CommandOutcome, Envelope, ImportedLine, RecruitingCommand, TranscriptFileCommand,
+    TranscriptImport,
+};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
@@ -18,14 +21,19 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;
+use greenroom_inference::speech::GAP_TEXT;
 use greenroom_services::app::SharedApp;
 use greenroom_services::app::recording_imports::{ImportKey, ImportPhase, RecordingImport};
 use greenroom_services::transcription::recording_import;
+use greenroom_store::query;
 use serde::{Deserialize, Serialize};
 pub(crate) use upload::{StartRecordingBody, add_part, start};
 use utoipa::ToSchema;
 
 use crate::interview_context::{interview_id, room_for};
+
+const INTERRUPTED: &str = "the import of your recording was not finished, because the server \
+    restarted or the recording expired; upload it again";
 
 /// The progress of a recording's import.
 #[derive(Default, Serialize, ToSchema)]
@@ -38,7 +46,11 @@ pub(crate) struct RecordingResponse {
     /// The number of speakers that was assumed for `lines`.
     speakers: usize,
     speakers_max: usize,
-    /// Why it failed, and what to do.
+    /// The indices of the `lines` with speech that could not be transcribed.
+    untranscribed: Vec<usize>,
+    /// With the state `none`: an import was lost before it was finished, and must be repeated.
+    interrupted: bool,
+    /// Why it failed or was lost, and what to do.
     #[schema(required)]
     detail: Option<String>,
 }
@@ -96,7 +108,21 @@ pub(crate) async fn show(
         }
         app.recording_imports.remove(key, &import);
     }
-    Ok(Json(RecordingResponse { speakers_max, ..RecordingResponse::default() }))
+    let interrupted = must_repeat(&app, key).await?;
+    let detail = interrupted.then(|| INTERRUPTED.to_owned());
+    Ok(Json(RecordingResponse { speakers_max, interrupted, detail, ..Default::default() }))
+}
+
+/// Whether the caller began an import that they have not ended, and may still import.
+async fn must_repeat(app: &SharedApp, key: ImportKey) -> Result<bool, ApiError> {
+    Ok(is_unfinished(app, key).await? && recording_import::check(app, key, &[]).await?.is_ok())
+}
+
+async fn is_unfinished(app: &SharedApp, (interview, person): ImportKey) -> Result<bool, ApiError> {
+    let read = move |db: &query::Connection| {
+        query::transcript_import::is_unfinished(db, interview, person)
+    };
+    Ok(app.replica.read(read).await?)
 }
 
 pub(crate) async fn discard(
@@ -104,8 +130,20 @@ pub(crate) async fn discard(
     caller: Caller,
     Path(id): Path<String>,
 ) -> Result<NoContent, ApiError> {
-    let (key, import) = find(&app, &caller, &id).await?;
-    app.recording_imports.remove(key, &import);
+    let key @ (interview, person) = key_of(&app, &caller, &id).await?;
+    let import = app.recording_imports.get(key);
+    if let Some(import) = &import {
+        app.recording_imports.remove(key, import);
+    } else if !must_repeat(&app, key).await? {
+        return Err(no_recording().into());
+    }
+    if is_unfinished(&app, key).await? {
+        let command = TranscriptFileCommand::DiscardRecording { interview }.into();
+        let envelope = Envelope { by: Some(person), ..Envelope::own(app.replica.now(), command) };
+        if let CommandOutcome::Refused { refusal } = app.replica.propose(envelope).await? {
+            return Err(refusal.into());
+        }
+    }
     Ok(NoContent::default())
 }
 
@@ -182,15 +220,19 @@ async fn find(
     id: &str,
 ) -> Result<(ImportKey, Arc<RecordingImport>), ApiError> {
     let key = key_of(app, caller, id).await?;
+    Ok((key, app.recording_imports.get(key).ok_or_else(no_recording)?))
+}
+
+fn no_recording() -> Refusal {
     let detail = "you have no recording in this interview, or it has expired; upload it again";
-    let import = app.recording_imports.get(key);
-    Ok((key, import.ok_or_else(|| Refusal::new(RefusalCode::NotFound, detail))?))
+    Refusal::new(RefusalCode::NotFound, detail)
 }
 
 fn response(import: &RecordingImport, speakers: Option<usize>) -> RecordingResponse {
     let speakers_max = limit::RECORDING_SPEAKERS_MAX;
     let speakers = speakers.unwrap_or(import.speakers.len().clamp(2, speakers_max));
-    let (mut lines, mut detail) = (Vec::new(), None);
+    let mut lines: Vec<RecordingLine> = Vec::new();
+    let mut detail = None;
     let phase = import.phase.borrow().clone();
     let (state, progress) = match phase {
         ImportPhase::Uploading { received } => {
@@ -214,7 +256,17 @@ fn response(import: &RecordingImport, speakers: Option<usize>) -> RecordingRespo
             (RecordingState::Ready, 1.0)
         }
     };
-    RecordingResponse { state, progress, lines, speakers, speakers_max, detail }
+    let untranscribed = (0..lines.len()).filter(|n| lines[*n].text.contains(GAP_TEXT)).collect();
+    RecordingResponse {
+        state,
+        progress,
+        lines,
+        speakers,
+        speakers_max,
+        untranscribed,
+        interrupted: false,
+        detail,
+    }
 }
 
 fn milliseconds(seconds: f64) -> u64 {

@@ -1,5 +1,7 @@
 //! Imports the transcript of an interview that was held in Teams, Zoom or Meet.
 
+pub(crate) mod removal;
+
 use std::collections::BTreeMap;
 
 use axum::Json;
@@ -11,7 +13,9 @@ use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::transcript::{EXPORT_AGAIN, TranscriptFile};
-use greenroom_formats::transcript_file::{TranscriptLine, one_line};
+use greenroom_formats::transcript_file::{
+    SkipReason, Transcript, TranscriptLine, UNKNOWN_SPEAKER, one_line,
+};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::{TranscriptForm, WriteRequest};
@@ -41,6 +45,21 @@ pub(crate) struct TranscriptImportResponse {
 pub(crate) struct TranscriptPreviewResponse {
     /// In the order in which they first speak.
     speakers: Vec<TranscriptSpeaker>,
+    /// The number of words under each label.
+    words: BTreeMap<String, usize>,
+    /// The label of the turns that name no speaker, if there are any.
+    #[schema(required)]
+    unknown_speaker: Option<String>,
+    /// All text that is not imported, in the file's order.
+    skipped: Vec<SkippedTranscriptText>,
+}
+
+/// A part of a transcript file that is not speech.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct SkippedTranscriptText {
+    text: String,
+    reason: SkipReason,
+    words: usize,
 }
 
 /// A speaker's label in a transcript file.
@@ -61,8 +80,24 @@ pub(crate) async fn preview(
     write: WriteRequest<TranscriptForm>,
 ) -> Result<Json<TranscriptPreviewResponse>, ApiError> {
     room_for(&app, interview_id(&id)?, write.caller.person()?, RoomPermission::Note).await?;
-    let lines = lines_of(&write.body.file, Vec::new()).await?;
-    Ok(Json(TranscriptPreviewResponse { speakers: speakers_of(&lines)? }))
+    let Transcript { lines, skipped } = parse(&write.body.file, Vec::new()).await?;
+    let speakers = speakers_of(&lines)?;
+    let mut words: BTreeMap<String, usize> = BTreeMap::new();
+    for line in lines {
+        *words.entry(line.speaker).or_default() += word_count(&line.text);
+    }
+    let unknown_speaker = words.contains_key(UNKNOWN_SPEAKER).then(|| UNKNOWN_SPEAKER.to_owned());
+    let skipped = skipped.into_iter().map(|part| SkippedTranscriptText {
+        words: word_count(&part.text),
+        text: part.text,
+        reason: part.reason,
+    });
+    let skipped = skipped.collect();
+    Ok(Json(TranscriptPreviewResponse { speakers, words, unknown_speaker, skipped }))
+}
+
+fn word_count(text: &str) -> usize {
+    text.split_whitespace().count()
 }
 
 pub(crate) async fn import(
@@ -73,8 +108,8 @@ pub(crate) async fn import(
     let interview = interview_id(&id)?;
     room_for(&app, interview, write.caller.person()?, RoomPermission::Note).await?;
     let people = speaker_map(&write.body.speakers)?;
-    let lines = lines_of(&write.body.file, people.keys().cloned().collect()).await?;
-    let lines = attributed(&lines, &people)?;
+    let transcript = parse(&write.body.file, people.keys().cloned().collect()).await?;
+    let lines = attributed(&transcript.lines, &people)?;
     let response = TranscriptImportResponse { lines: lines.len() };
     let source = import_source(&Sha256::digest(&write.body.file));
     let import = TranscriptImport { interview, source, lines };
@@ -96,7 +131,7 @@ fn speaker_map(json: &[u8]) -> Result<SpeakerMap, Refusal> {
 }
 
 /// Parses a file of any supported type.
-async fn lines_of(file: &[u8], speakers: Vec<String>) -> Result<Vec<TranscriptLine>, ApiError> {
+async fn parse(file: &[u8], speakers: Vec<String>) -> Result<Transcript, ApiError> {
     Ok(uploads::run_json(&TranscriptFile { speakers }, file).await??)
 }
 

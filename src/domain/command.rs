@@ -19,7 +19,7 @@ mod variants;
 
 pub use application::ApplicationCommand;
 pub use kit_precondition::KitPrecondition;
-pub use transcript_import::{ImportedLine, TranscriptImport};
+pub use transcript_import::{ImportedLine, TranscriptFileCommand, TranscriptImport};
 pub use variants::Command;
 pub use {access::AccessCommand, envelope::*, hiring::*, outcome::*, payloads::*};
 pub use {candidate_profile::*, outbox::*, pipeline::*, recruiting::*, schedule::*};

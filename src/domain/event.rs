@@ -1,6 +1,7 @@
 //! Events: the ordered, permanent history of a room.
 //!
-//! **Invariant:** `seq` starts at 1 and has no gaps, and a written event never changes.
+//! **Invariant:** `seq` starts at 1 and has no gaps. Only an erasure or the removal of an import
+//! changes a written event.
 //!
 //! **Invariant:** the JSON of every kind is both a wire and a storage format, pinned by
 //! `tests/golden/events.json`.
@@ -130,6 +131,12 @@ pub enum EventKind {
     /// A member ran the pad's code in their browser.
     #[serde(rename = "code.ran")]
     CodeRan(CodeRun),
+    /// An imported transcript was removed. Its lines and their corrections become this kind too.
+    #[serde(rename = "transcript.removed")]
+    ImportRemoved {
+        /// The `spoken.listen` of the earlier lines that are gone.
+        listen: String,
+    },
 }
 
 impl EventKind {
@@ -150,6 +157,7 @@ impl EventKind {
             EventKind::Reset {} => "interview.reset",
             EventKind::Chat { .. } => "chat.message",
             EventKind::CodeRan(_) => "code.ran",
+            EventKind::ImportRemoved { .. } => "transcript.removed",
         }
     }
 }

@@ -261,6 +261,7 @@ pub fn fold(room: &mut Room, event: &Event) {
         }
         EventKind::Said { .. }
         | EventKind::Corrected { .. }
+        | EventKind::ImportRemoved { .. }
         | EventKind::Chat { .. }
         | EventKind::CodeRan(_) => {}
         EventKind::Answered { answer_id, question_id, .. } => {

@@ -10,7 +10,8 @@ import { Server } from './server.mjs';
 
 const LOGIN = { email: 'admin@example.org', password: PASSWORD };
 const VTT =
-  'WEBVTT\n\n00:01.000 --> 00:04.000\n<v Okafor, Sam>What did you do?</v>\n\n' +
+  'WEBVTT\n\nNOTE Exported from the meeting\n\n00:00.000 --> 00:01.000\nCan you hear me?\n\n' +
+  '00:01.000 --> 00:04.000\n<v Okafor, Sam>What did you do?</v>\n\n' +
   '00:06.000 --> 00:09.000\n<v iPhone>I led the night shift.</v>\n';
 
 // A mock transcription server. It holds its response until the test releases it.
@@ -74,14 +75,18 @@ test('speakers are mapped to members, and their lines appear beside the scorecar
   await openImport();
   const file = { name: 'meeting.vtt', mimeType: 'text/vtt', buffer: Buffer.from(VTT) };
   await page.getByLabel('Transcript or recording', { exact: true }).setInputFiles(file);
-  await page.getByText('2 speakers found.').waitFor();
+  await page.getByText('3 speakers found.').waitFor();
   await button(page, 'Import').click();
-  // The other label matches a member's name.
-  await page.locator('select:focus[name="speaker1"][aria-invalid]').waitFor();
+  // Only the label that matches a member's name is filled in.
+  await page.locator('select:focus[name="speaker0"][aria-invalid]').waitFor();
   await page.getByLabel('iPhone').selectOption({ label: 'Renée Roy (candidate)' });
+  await page.getByLabel('Unknown speaker').selectOption('Leave these lines out');
+  await page.getByText(/^9 of \d+ words will be imported. You left out 4 words/).waitFor();
+  await page.getByText(/words skipped$/).click();
+  await page.getByText('Exported from the meeting').waitFor();
   await see(browser, page, 'transcript-import', { dark: true });
   await button(page, 'Import').click();
-  await page.getByText('2 lines imported.', { exact: true }).waitFor();
+  await page.getByText('2 lines imported.', { exact: true }).first().waitFor();
   await page.locator('.log').getByText('I led the night').first().waitFor();
 });
 
@@ -93,12 +98,23 @@ test('a recording shows its progress, survives a reload, and its speakers are co
       .setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   const dialog = page.getByRole('dialog');
   await openImport();
-  await choose('call.opus', recording('voice.opus'));
-  await dialog.getByText('This recording is encoded with Opus').waitFor();
+  await choose('call.mkv', recording('ac3.mkv'));
+  await dialog.getByText('This recording is encoded with AC-3').waitFor();
   // An MP4 file may end in a box of padding, which makes this one longer than two parts.
   const padding = Buffer.alloc(900_000);
   padding.writeUInt32BE(padding.length);
   padding.write('free', 4);
+  await choose('meeting.mp4', Buffer.concat([recording('voice.mp4'), padding]));
+  await dialog.getByRole('progressbar', { name: /^Transcribing/ }).waitFor();
+
+  // A restart loses the recording. The open page says so, and so does a new one.
+  await server.kill();
+  await server.start();
+  await dialog.getByText('the server restarted').waitFor();
+  await page.reload();
+  await page.getByText('the server restarted').waitFor();
+  await see(browser, page, 'recording-lost');
+  await button(page, 'Upload again').click();
   await choose('meeting.mp4', Buffer.concat([recording('voice.mp4'), padding]));
   await dialog.getByRole('progressbar', { name: /^Transcribing/ }).waitFor();
 
@@ -122,7 +138,7 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await button(dialog, 'Keep my choices').click();
   assert.equal(await dialog.getByLabel('Number of voices').inputValue(), '2');
   await button(page, 'Import').click();
-  await page.getByText('2 lines imported.', { exact: true }).waitFor();
+  await page.getByText('2 lines imported.', { exact: true }).first().waitFor();
   const line = page.locator('.log .entry').filter({ hasText: 'Ready?' });
   await line.getByRole('button', { name: /^Quote.*Renée Roy/ }).click();
   await line.getByRole('button', { name: /^Quoted/ }).waitFor();
@@ -134,5 +150,15 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await button(dialog, 'Reset and use 1 voice').click();
   await dialog.getByText('1 speaker found.').waitFor();
   await button(dialog, 'Discard recording').click();
-  await page.getByText('The recording was discarded.').waitFor();
+  await page.getByText('The recording was discarded.').first().waitFor();
+});
+
+test('a wrong import is removed, and the other one stays', async () => {
+  await button(page, 'More actions').click();
+  await button(page, 'Remove an imported transcript').click();
+  await page.getByRole('radio', { name: /What did you do/ }).check();
+  await see(browser, page, 'import-removal');
+  await button(page, 'Remove import').click();
+  await page.locator('.log').getByText('I led the night').first().waitFor({ state: 'detached' });
+  assert.equal(await page.locator('.log .entry').filter({ hasText: 'Ready?' }).count(), 1);
 });

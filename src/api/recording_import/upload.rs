@@ -6,11 +6,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::command::TranscriptFileCommand;
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::permission::RoomPermission;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
-use greenroom_domain::schema_version::{RECRUITING, too_low};
+use greenroom_domain::schema_version::{CERTIFICATES, RECRUITING, too_low};
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{Upload, WriteRequest};
 use greenroom_runtime::pool::Requester;
@@ -68,7 +69,12 @@ pub(crate) async fn start(
         let detail = "too many recordings are waiting; import or discard one, and try again";
         Refusal::new(RefusalCode::RateLimited, detail)
     })?;
-    tokio::spawn(recording_import::run(app, key, import.clone(), Requester::current()));
+    tokio::spawn(recording_import::run(app.clone(), key, import.clone(), Requester::current()));
+    if version >= CERTIFICATES {
+        let begin = TranscriptFileCommand::BeginRecording { interview };
+        let noted = write.prepare(&app, begin.into()).await;
+        noted.inspect_err(|_| app.recording_imports.remove(key, &import))?;
+    }
     Ok(Json(response(&import, None)))
 }
 

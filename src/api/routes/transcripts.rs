@@ -28,10 +28,22 @@ pub(super) fn table() -> Vec<Route> {
             "/api/v1/interviews/{id}/transcript/preview",
             Person,
             transcript_import::preview,
-            "List the speakers of a transcript file",
+            "List the speakers and the skipped text of a transcript file",
         )
         .takes_file(TranscriptForm::FILE_BYTES_MAX)
         .unkeyed("it writes nothing"),
+        get(
+            "/api/v1/interviews/{id}/transcript/imports",
+            Person,
+            transcript_import::removal::list,
+            "List the imported transcripts and recordings",
+        ),
+        delete(
+            "/api/v1/interviews/{id}/transcript/imports/{import}",
+            Person,
+            transcript_import::removal::remove,
+            "Remove an imported transcript or recording",
+        ),
         put(RECORDING, Person, recording_import::start, "Start the upload of a recording")
             .takes("StartRecordingBody"),
         put(

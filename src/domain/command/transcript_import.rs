@@ -1,4 +1,4 @@
-//! The command that imports the transcript of an interview that was held elsewhere.
+//! The commands that import the transcript of an interview that was held elsewhere, or remove it.
 
 use serde::{Deserialize, Serialize};
 
@@ -26,4 +26,27 @@ pub struct ImportedLine {
     pub from_ms: u64,
     /// The end.
     pub to_ms: u64,
+}
+
+/// A step before or after a [`TranscriptImport`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum TranscriptFileCommand {
+    /// Removes the lines of an import, and their corrections.
+    Remove {
+        /// The interview.
+        interview: InterviewId,
+        /// The event of the import's first line.
+        first_seq: u64,
+    },
+    /// Notes that the caller is importing a recording, so that any node can report its loss.
+    BeginRecording {
+        /// The interview.
+        interview: InterviewId,
+    },
+    /// Deletes that note. An import deletes it too.
+    DiscardRecording {
+        /// The interview.
+        interview: InterviewId,
+    },
 }

@@ -157,6 +157,10 @@ impl RoomLoop {
     fn broadcast(&mut self, event: &StoredEvent) {
         let started_at = std::time::Instant::now();
         let frame: Arc<str> = event.json("\"type\":\"event\",").into();
+        if &*event.kind == "transcript.removed" {
+            // The buffer may have the removed lines.
+            self.ring = EventRing::default();
+        }
         self.ring.push(event.seq, frame.clone());
         for id in self.roster.broadcast(event.seq, &frame) {
             if let Some(connection) = self.roster.get(id) {

@@ -33,7 +33,8 @@ const JOINED: &str = "SELECT id FROM interview WHERE owner = ?1
           AND json_extract(data, '$.person_id') = ?1";
 
 /// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const INTERVIEW_TABLES: [&str; 33] = [
+const INTERVIEW_TABLES: [&str; 34] = [
+    "unfinished_recording",
     "email_log",
     "interview_scheduler",
     "pad",
@@ -72,6 +73,7 @@ const INTERVIEW_TABLES: [&str; 33] = [
 /// Tables with rows of exactly one person, and the column that names them.
 const PERSON_TABLES: &[(&str, &str)] = &[
     ("notebook", "person"),
+    ("unfinished_recording", "person"),
     ("application_event", "person"),
     ("position_team", "person"),
     ("fairness_cutoff", "person"),

@@ -226,6 +226,7 @@ fn write_change(db: &Connection, room: &Room, event: &Event) -> ApplyResult<()> 
         | EventKind::CodeRan(_)
         | EventKind::Said { .. }
         | EventKind::Corrected { .. }
+        | EventKind::ImportRemoved { .. }
         | EventKind::Finished {}
         | EventKind::Cancelled {}
         | EventKind::ReportReady {} => {}

@@ -8,7 +8,7 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::{self, Room};
 use rusqlite::Connection;
 
-use super::{Applied, ApplyResult, RoomCache, rooms};
+use super::{Applied, ApplyResult, RoomCache, rooms, transcript_files};
 use crate::{audit, query};
 
 /// Writes the events. The interview may not have started here, or may be over, and keeps its state.
@@ -41,6 +41,7 @@ pub(super) fn apply(
         events.push(event);
     }
     rooms::write_room(db, &room)?;
+    transcript_files::clear_unfinished(db, interview, envelope.by)?;
     audit::record(db, envelope, "interview.transcript", &interview.to_string())?;
     Ok(Applied { outcome: Some(CommandOutcome::Done), events: Some((interview, events)) })
 }

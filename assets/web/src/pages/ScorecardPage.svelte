@@ -1,9 +1,10 @@
 <!-- The reader's scorecard of an interview, with their notes, and on request its transcript. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { ApiError, saying } from '../api/client.ts';
+  import { ApiError, get, saying } from '../api/client.ts';
   import { hiring, type InterviewKit } from '../api/hiring.ts';
   import { api } from '../api/routes.ts';
+  import type { Schemas } from '../api/schemas.ts';
   import type { Interview } from '../api/types.ts';
   import { register } from '../commands.svelte.ts';
   import { nameIn, readRecord } from '../debrief/record.ts';
@@ -30,6 +31,7 @@
   import { transcripts } from '../strings/transcripts.ts';
   import { t } from '../strings.ts';
   import ImportTranscript from '../transcripts/ImportTranscript.svelte';
+  import RemoveImport from '../transcripts/RemoveImport.svelte';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
   import Button from '../ui/Button.svelte';
   import Loaded from '../ui/Loaded.svelte';
@@ -43,6 +45,11 @@
   const sheet = new Sheet(id, me);
   const notebook = new Notebook(id);
   const record = new Resource(() => readRecord(id));
+  const imports = new Resource(() =>
+    get<Schemas['ImportedTranscriptListResponse']>(
+      `/interviews/${encodeURIComponent(id)}/transcript/imports`,
+    ),
+  );
 
   let interview = $state.raw<Interview | null>(null);
   let kit = $state.raw<InterviewKit | null>(null);
@@ -50,7 +57,7 @@
   let problem = $state('');
   let isMissing = $state(false);
   let showsRecord = $state(false);
-  let dialog = $state<'submit' | 'held' | null>(null);
+  let dialog = $state<'submit' | 'held' | 'remove' | null>(null);
   let declining = $state(false);
   let form = $state<{ addPrivateNote(): void }>();
   let importer = $state<{ begin(): void }>();
@@ -69,10 +76,12 @@
     if (isDue) return s.submitMarksHeld;
     return isUnstarted && startsAt ? s.submitEarly(dateTime(startsAt)) : '';
   });
+  let mayHaveImports = $derived(Boolean(imports.value?.items.length || imports.problem));
   const print = (): void => window.print();
   let actions = $derived<Action[]>([
     ...(sheet.writable ? [{ label: s.addPrivateNote, run: () => form?.addPrivateNote() }] : []),
     ...(importer ? [{ label: transcripts.open, run: () => importer?.begin() }] : []),
+    ...(mayHaveImports ? [{ label: transcripts.remove.open, run: openRemoval }] : []),
     ...(isUnstarted ? [{ label: rating.toRoom, href: `/rooms/${id}` }] : []),
     { label: s.print, run: print },
     ...(sheet.writable ? [{ label: rating.cannot, run: () => (declining = true) }] : []),
@@ -108,9 +117,18 @@
     left = new LeftNotes(id, browserShelf(), me, interview.questions);
     if (left.items.length > 0) showsRecord = true;
   }
-  async function imported(): Promise<void> {
-    await Promise.all([read(), record.load()]);
+  async function showTranscript(): Promise<void> {
+    await Promise.all([read(), record.load(), imports.load()]);
     showsRecord = true;
+  }
+  async function openRemoval(): Promise<void> {
+    await imports.load();
+    if (imports.problem) toast.fail(imports.problem);
+    else if (mayHaveImports) dialog = 'remove';
+    else {
+      toast.show(transcripts.remove.gone);
+      await record.load();
+    }
   }
   async function submit(): Promise<void> {
     // Submitting shows the notes to colleagues, so they go first.
@@ -140,9 +158,6 @@
   <PageHead title={interview ? rating.titleOf(candidates || interview.title) : rating.title}>
     {#if interview && !problem}
       {#if candidates}<span class="soft position">{interview.title}</span>{/if}
-      {#if interview.state !== 'cancelled'}
-        <ImportTranscript bind:this={importer} {interview} onimported={imported} />
-      {/if}
       {#if interview.state === 'live'}<Button href="/rooms/{id}">{rating.toRoom}</Button>{/if}
       {#if isDue}<Button onclick={() => (dialog = 'held')}>{heldText.mark}</Button>{/if}
       <Button aria-expanded={showsRecord} onclick={() => (showsRecord = !showsRecord)}>
@@ -151,6 +166,9 @@
       <ActionMenu name={s.more} {actions} />
     {/if}
   </PageHead>
+  {#if interview && !problem && interview.state !== 'cancelled'}
+    <ImportTranscript bind:this={importer} {interview} onimported={showTranscript} />
+  {/if}
   {#if problem}
     <Notice kind="bad" text={problem}>
       {#if isMissing}<Button href="/">{t.missing.home}</Button>
@@ -189,6 +207,13 @@
 <Decline {sheet} bind:open={declining} />
 {#if dialog === 'submit'}
   <SubmitCard {remark} {submit} onclose={() => (dialog = null)} />
+{:else if dialog === 'remove' && interview && imports.value}
+  <RemoveImport
+    {interview}
+    imports={imports.value.items}
+    onremoved={showTranscript}
+    onclose={() => (dialog = null)}
+  />
 {:else if dialog === 'held'}
   <MarkHeld interview={id} onheld={read} onclose={() => (dialog = null)} />
 {/if}

@@ -175,6 +175,8 @@ export function fold(view: RoomView, event: RoomEvent | Pending): RoomView | nul
       return said(next, event, event.data);
     case 'transcript.corrected':
       return corrected(next, event.data);
+    case 'transcript.removed':
+      return { ...next, lines: view.lines.filter((l) => l.spoken?.listen !== event.data.listen) };
     case 'answer.analysed':
       return answered(next, event, event.data);
     case 'interview.finished':

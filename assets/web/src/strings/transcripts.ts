@@ -1,10 +1,17 @@
-// The text of the dialog that imports a transcript or a recording.
-const lines = (count: number): string => (count === 1 ? '1 line' : `${count} lines`);
+// The text of the dialogs that import a transcript or a recording, and remove it again.
+import { whole } from '../formats.ts';
+
+const lines = (count: number): string => (count === 1 ? '1 line' : `${whole(count)} lines`);
+const words = (count: number): string => (count === 1 ? '1 word' : `${whole(count)} words`);
+
+// A position in a recording.
+function time(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+}
 
 // The first words of a long text.
 const start = (text: string): string => text.replace(/^(.{120}\S{0,20}).+/su, '$1…');
-
-const LOST = 'The server no longer has this recording. Choose the file again.';
 
 export const transcripts = {
   open: 'Import a transcript or recording',
@@ -13,13 +20,12 @@ export const transcripts = {
     'to be transcribed. The text is stored, the file is not.',
   file: 'Transcript or recording',
   fileAbout:
-    'A transcript as WebVTT (.vtt), SRT or Word (.docx), or up to two hours of MP3, M4A, MP4, ' +
-    'FLAC, Ogg or WAV. A transcript is faster and has the speakers’ names.',
-  fileNeeded: 'Choose a file.',
+    'VTT, SRT, Word or text, or up to two hours of audio or video. A transcript is faster and ' +
+    'has the speakers’ names.',
+  change: 'Change file',
   reading: 'Reading the file…',
   uploading: 'Uploading. Keep this page open.',
   transcribing: 'Transcribing. You can leave this page and come back within a day.',
-  percent: (share: number): string => `${Math.floor(100 * share)}%`,
   waiting: 'The recording is transcribed. Check who is who.',
   discard: 'Discard recording',
   notDiscarded: (cause: string): string => `The recording was not discarded. ${cause}`,
@@ -41,11 +47,29 @@ export const transcripts = {
     `Lines ${from} to ${to} of ${count}`,
   earlier: 'Earlier lines',
   later: 'Later lines',
-  unread: 'The file was not read.',
-  found: (count: number): string =>
-    `${count === 1 ? '1 speaker' : `${count} speakers`} found. Check who is who: an import ` +
-    'cannot be undone.',
-  sample: (count: number, text: string): string => `${lines(count)}, such as: “${start(text)}”`,
+  found: (count: number): string => `${count === 1 ? '1 speaker' : `${count} speakers`} found.`,
+  words,
+  time,
+  toImport: (count: number, all: number): string =>
+    `${count === all ? '' : `${whole(count)} of `}${words(all)} will be imported.`,
+  undecided: (count: number): string =>
+    `${words(count)} still need${count === 1 ? 's' : ''} a person.`,
+  leftOut: (count: number): string => `You left out ${words(count)}.`,
+  skipped: (count: number): string => `${words(count)} skipped`,
+  skipReasons: {
+    preamble: 'Before the first speaker',
+    notice: 'Notices from the meeting program',
+    summary: 'Summary and action items',
+    comment: 'Comments and formatting',
+    repeated: 'Repeated captions, imported once',
+  },
+  gaps: (count: number): string =>
+    `${count === 1 ? '1 passage' : `${whole(count)} passages`} could not be transcribed`,
+  gapsAbout: 'The transcript says “[inaudible]” at these times. Listen to them in your recording.',
+  span: (fromMs: number, toMs: number): string => `${time(fromMs)}–${time(toMs)}`,
+  unknownAbout: 'The file does not say who spoke, and it may be more than one person.',
+  sample: (count: number, text: string): string =>
+    `${lines(count)}${count === 1 ? '' : ', such as'}: “${start(text)}”`,
   choose: 'Choose a person',
   personNeeded: 'Choose a person, or leave these lines out.',
   leaveOut: 'Leave these lines out',
@@ -61,14 +85,38 @@ export const transcripts = {
       'Only this interview’s interviewers can import a transcript, and only if no participant ' +
       'has declined transcription. Write notes instead.',
     'conflict.state':
-      'This file was already imported, or the server’s upgrade has not been finalised yet.',
+      'This file was already imported, or the server’s upgrade has not been finalised yet. To ' +
+      'change its speakers, first remove the import under “More actions”.',
     'room.closed': 'This interview was cancelled. Create another one for the transcript.',
     'input.unsupported_type': 'This is not a transcript. Choose a .vtt, .srt or .docx file.',
     'input.too_large': 'This transcript is too long. Import only the part with the interview.',
   } as Record<string, string>,
-  recordingLost: LOST,
+  remove: {
+    open: 'Remove an imported transcript',
+    title: (count: number): string => (count > 1 ? 'Remove which import?' : 'Remove this import?'),
+    about:
+      'Its lines and their corrections are deleted for everyone. Anything quoted in a scorecard ' +
+      'stays there. You can then import this file or another one.',
+    sample: (text: string): string => `“${start(text)}”`,
+    detail: (count: number, who: string, when: string): string =>
+      `${lines(count)} · imported by ${who}, ${when}`,
+    action: 'Remove import',
+    done: 'The import was removed.',
+    gone: 'This import was not found. A colleague may have removed it.',
+    held: 'This interview is under a legal hold. Ask an admin to release it first.',
+    upgrade: 'Imports can be removed once an admin has finalised the server’s upgrade.',
+  },
+  again: 'Upload again',
+  dismiss: 'Discard',
+  recordingLost:
+    'Your recording must be uploaded again: the server restarted, or the import expired.',
+  recordingGone:
+    'The server no longer has this recording. If its lines are missing, upload it again.',
+  uploadUnfinished:
+    'Your recording was not fully uploaded. Unless another tab is still sending it, ' +
+    'upload it again.',
   recordingRefused: {
-    not_found: LOST,
+    not_found: 'The server no longer has this recording, so it was not imported. Upload it again.',
     'conflict.state':
       'This file was already imported, its upload was interrupted, or the server’s upgrade has ' +
       'not been finalised yet.',

@@ -1,7 +1,8 @@
 <!-- For interviewers: a dialog that imports the transcript or recording of an interview held
-     elsewhere, with a step that maps its speakers to members. `begin` opens it. -->
+     elsewhere, with a step that maps its speakers to members. `begin` opens it. While it is closed,
+     a notice shows a recording that is not imported yet. -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import { ApiError, post, saying } from '../api/client.ts';
   import type { Schemas } from '../api/schemas.ts';
   import type { Interview } from '../api/types.ts';
@@ -13,6 +14,12 @@
   import { markHeld } from '../schedule/held.ts';
   import { transcripts as s } from '../strings/transcripts.ts';
   import { t } from '../strings.ts';
+  import Button from '../ui/Button.svelte';
+  import Checkbox from '../ui/Checkbox.svelte';
+  import DropZone from '../ui/DropZone.svelte';
+  import ProgressBar from '../ui/ProgressBar.svelte';
+  import { toast } from '../ui/toast.svelte.ts';
+  import NotImported from './NotImported.svelte';
   import { isRecording, RecordingImport } from './recording.svelte.ts';
   import RecordingLines from './RecordingLines.svelte';
   import { suggest } from './speakers.ts';
@@ -24,6 +31,8 @@
   let { interview, onimported }: Props = $props();
 
   const LEAVE_OUT = 'none';
+  const ACCEPT =
+    '.vtt,.srt,.docx,.txt,.mp3,.m4a,.mp4,.flac,.wav,.opus,.ogg,.webm,.mkv,.mka,audio/*,video/*';
   const uid = $props.id();
   const form = new Form();
   let open = $state(false);
@@ -34,7 +43,11 @@
   let reading = $state(false);
   let fileError = $state('');
   let finish = $state(true);
-  let result = $state('');
+  // Set unless the file is a recording.
+  let contents = $state.raw<Schemas['TranscriptPreviewResponse']>();
+  // Whether a recording was begun and has failed or was lost.
+  let mustRepeat = $state(false);
+  let element = $state<HTMLElement>();
   // The lines' speakers as the server found them, to detect corrections.
   let detected = $state.raw<number[]>([]);
   // The number of voices that was chosen and awaits confirmation.
@@ -55,6 +68,19 @@
     lines.some(({ speaker }, n) => speaker !== detected[n]) ||
       speakers.some(({ person }) => person),
   );
+  let gaps = $derived((status?.untranscribed ?? []).flatMap((n) => lines[n] ?? []));
+  let account = $derived.by(() => {
+    if (!contents) return '';
+    const { words, skipped } = contents;
+    const count = (wanted: (person: string) => boolean): number =>
+      speakers.reduce((sum, one) => sum + (wanted(one.person) ? (words[one.label] ?? 0) : 0), 0);
+    const all = count(() => true) + skipped.reduce((sum, part) => sum + part.words, 0);
+    const undecided = count((person) => person === '');
+    const leftOut = count((person) => person === LEAVE_OUT);
+    const imported = count((person) => nameOf.has(person));
+    const rest = [undecided > 0 && s.undecided(undecided), leftOut > 0 && s.leftOut(leftOut)];
+    return [s.toImport(imported, all), ...rest].filter(Boolean).join(' ');
+  });
 
   onMount(() => {
     void transcribe(recording.resume());
@@ -63,8 +89,9 @@
 
   export function begin(): void {
     // A recording is still there when the dialog is opened again.
-    if (!status) [file, speakers, lines, fileError] = [undefined, [], [], ''];
-    [form.errors, form.problem, result, regrouping, open] = [{}, null, '', null, true];
+    if (!status) [file, speakers, lines, reading] = [undefined, [], [], false];
+    if (!mustRepeat) fileError = '';
+    [form.errors, form.problem, regrouping, open] = [{}, null, null, true];
   }
   function explained(error: unknown, ofRecording: boolean): string | undefined {
     if (!(error instanceof ApiError)) return undefined;
@@ -72,7 +99,9 @@
   }
   async function choose(chosen: File | undefined): Promise<void> {
     [file, speakers, lines, fileError, reading] = [chosen, [], [], '', chosen !== undefined];
-    form.errors = {};
+    [form.errors, form.problem, contents, mustRepeat] = [{}, null, undefined, false];
+    // The control that had the focus is replaced.
+    void tick().then(() => element?.focus());
     const hadRecording = status !== undefined;
     recording.stop();
     try {
@@ -93,7 +122,11 @@
         body,
       );
       if (file !== chosen) return;
-      speakers = found.speakers.map((one) => ({ ...one, person: suggest(one.label, people) }));
+      contents = found;
+      speakers = found.speakers.map((one) => ({
+        ...one,
+        person: one.label === found.unknown_speaker ? '' : suggest(one.label, people),
+      }));
     } catch (error) {
       if (file === chosen) fileError = explained(error, false) ?? saying(error);
     }
@@ -111,11 +144,17 @@
         const sample = own.reduce((a, b) => (b.length > a.length ? b : a), '');
         return { label: s.speaker(n), lines: own.length, sample, person: '' };
       });
+      mustRepeat = done.state === 'failed';
+      if (done.state === 'ready') recording.watch().catch(fail);
     } catch (error) {
-      if (file !== chosen) return;
-      recording.stop();
-      [speakers, lines, fileError] = [[], [], explained(error, true) ?? saying(error)];
+      if (file === chosen) fail(error);
     }
+  }
+  function fail(error: unknown): void {
+    // A file that is refused before its upload leaves nothing unfinished.
+    mustRepeat = status !== undefined || file === undefined;
+    recording.stop();
+    [speakers, lines, fileError] = [[], [], explained(error, true) ?? saying(error)];
   }
   function sentence(detail: string): string {
     return `${detail.charAt(0).toUpperCase()}${detail.slice(1).replaceAll('`', '')}.`;
@@ -125,10 +164,13 @@
     try {
       await recording.discard();
     } catch (error) {
-      form.problem = { text: s.notDiscarded(saying(error)) };
+      const text = s.notDiscarded(saying(error));
+      if (open) form.problem = { text };
+      else toast.fail(text);
       return;
     }
-    [file, speakers, lines, reading, open, result] = [undefined, [], [], false, false, s.discarded];
+    [file, speakers, lines, reading, open, mustRepeat] = [undefined, [], [], false, false, false];
+    toast.show(s.discarded);
   }
   function chooseVoices(count: number): void {
     regrouping = count === status?.speakers ? null : count;
@@ -151,9 +193,6 @@
     document.querySelector<HTMLElement>(`#transcript-${uid} [name="voices"]`)?.focus();
   }
   function checks(): Checks {
-    if (speakers.length === 0) {
-      return { file: fileError || work || (reading ? s.reading : s.fileNeeded) };
-    }
     if (speakers.every(({ person }) => person === LEAVE_OUT)) return { speaker0: s.nothingLeft };
     return Object.fromEntries(
       speakers.map(({ person }, n) => [`speaker${n}`, person ? undefined : s.personNeeded]),
@@ -176,62 +215,61 @@
   }
   async function send(): Promise<void> {
     const count = await store().catch((error: unknown) => {
+      if (status && error instanceof ApiError && error.status === 404) return fail(error);
       const text = explained(error, lines.length > 0);
       throw text ? new Error(text) : error;
     });
+    if (count === undefined) return;
     let text = s.done(count);
     if (mayFinish && finish) {
       await markHeld(interview.id).catch(() => (text += ` ${s.notFinished}`));
     }
-    [open, result] = [false, text];
+    [open, mustRepeat] = [false, false];
+    toast.show(text);
     onimported?.();
   }
 </script>
 
-<span class="small" role="status">
-  {#if !open}{result || work || (lines.length > 0 ? s.waiting : status?.detail && fileError)}{/if}
-</span>
-{#if status}<button class="button" type="button" onclick={begin}>{s.review}</button>{/if}
+{#if !open && (status || mustRepeat)}
+  <div class="no-print">
+    <Notice kind={mustRepeat ? 'warn' : 'info'}>
+      <div class="line">
+        <p>{mustRepeat ? fileError : work || s.waiting}</p>
+        <div class="row">
+          <Button onclick={begin}>{mustRepeat ? s.again : s.review}</Button>
+          {#if mustRepeat}<Button variant="quiet" onclick={discard}>{s.dismiss}</Button>{/if}
+        </div>
+      </div>
+    </Notice>
+  </div>
+{/if}
 
 <Modal bind:open title={s.open}>
-  <p>{s.about}</p>
   <form
+    bind:this={element}
     id="transcript-{uid}"
     class="stack"
+    tabindex="-1"
     novalidate
     onsubmit={(event) => form.submit(event, checks(), send)}
   >
-    <!-- After a reload, the file that is waiting cannot be shown in the field. -->
-    {#if file || lines.length === 0}
-      <Field
-        name="file"
-        label={s.file}
-        about={s.fileAbout}
-        error={fileError || (speakers.length === 0 ? form.errors['file'] : undefined)}
-      >
-        {#snippet children(wiring)}
-          <input
-            {...wiring}
-            class="input"
-            type="file"
-            accept=".vtt,.srt,.docx,.txt,.m4a,.mkv,audio/*,video/*"
-            aria-busy={reading}
-            onchange={(event) => choose(event.currentTarget.files?.[0])}
-          />
-        {/snippet}
-      </Field>
-    {/if}
-    <p role="status">
-      {#if work}{work}
-      {:else if reading}{s.reading}
-      {:else if speakers.length > 0}{s.found(speakers.length)}
-      {:else if fileError}{s.unread}{/if}
-    </p>
-    {#if status && work}
-      <div class="progress">
-        <progress value={status.progress} aria-label={work}></progress>
-        <span aria-hidden="true">{s.percent(status.progress)}</span>
+    {#if speakers.length === 0 && !work && !reading}
+      {#if fileError}<Notice kind={mustRepeat && !status ? 'warn' : 'bad'} text={fileError} />
+      {:else}<p>{s.about}</p>{/if}
+      <DropZone label={s.file} about={s.fileAbout} accept={ACCEPT} onfile={choose} />
+    {:else}
+      <div class="line">
+        <p role="status">
+          {#if file}<strong><bdi>{file.name}</bdi></strong>{/if}
+          {#if speakers.length > 0}<span class="soft">{s.found(speakers.length)}</span>{/if}
+        </p>
+        {#if contents}<Button onclick={() => choose(undefined)}>{s.change}</Button>{/if}
       </div>
+    {/if}
+    {#if status && work}
+      <ProgressBar label={work} share={status.progress} />
+    {:else if reading}
+      <ProgressBar label={s.reading} />
     {:else if status && lines.length > 0}
       <Field name="voices" label={s.speakerCount} about={s.speakerCountAbout}>
         {#snippet children(wiring)}
@@ -254,10 +292,11 @@
       {/if}
     {/if}
     {#each speakers as speaker, n (speaker.label)}
+      {@const sample = s.sample(speaker.lines, speaker.sample)}
       <Field
         name="speaker{n}"
         label={speaker.label}
-        about={s.sample(speaker.lines, speaker.sample)}
+        about={speaker.label === contents?.unknown_speaker ? `${s.unknownAbout} ${sample}` : sample}
         error={form.errors[`speaker${n}`]}
       >
         {#snippet children(wiring)}
@@ -271,43 +310,48 @@
         {/snippet}
       </Field>
     {/each}
-    {#if lines.length > 0}
-      <RecordingLines
-        bind:lines
-        names={speakers.map(({ label, person }) => nameOf.get(person) ?? label)}
-      />
-    {/if}
-    {#if mayFinish && speakers.length > 0}
-      <label class="finish"><input type="checkbox" bind:checked={finish} /> {s.finish}</label>
+    {#if speakers.length > 0}
+      {#if mayFinish}<Checkbox label={s.finish} bind:checked={finish} />{/if}
+      {#if account}<p role="status">{account}</p>{/if}
+      <div>
+        <NotImported skipped={contents?.skipped ?? []} {gaps} />
+        {#if lines.length > 0}
+          <RecordingLines
+            bind:lines
+            names={speakers.map(({ label, person }) => nameOf.get(person) ?? label)}
+          />
+        {/if}
+      </div>
     {/if}
   </form>
   <!-- Beside the buttons, because the form may be longer than the window. -->
-  <FormTrouble {form} />
+  {#if form.problem}<FormTrouble {form} />{/if}
   {#snippet acts()}
-    {#if status}
-      <button class="button" type="button" onclick={discard}>{s.discard}</button>
-    {:else}
-      <button class="button" type="button" onclick={() => (open = false)}>{t.cancel}</button>
+    {#if status}<Button onclick={discard}>{s.discard}</Button>
+    {:else}<Button onclick={() => (open = false)}>{t.cancel}</Button>{/if}
+    {#if speakers.length > 0}
+      <Button variant="primary" submit form="transcript-{uid}" busy={form.busy}>
+        {form.busy ? s.importing : s.submit}
+      </Button>
     {/if}
-    <button class="button primary" type="submit" form="transcript-{uid}" aria-disabled={form.busy}
-      >{form.busy ? s.importing : s.submit}</button
-    >
   {/snippet}
 </Modal>
 
 <style>
   form {
+    outline: none;
     overflow-wrap: anywhere;
   }
-  progress {
-    flex: 1;
-    accent-color: var(--accent);
-  }
-  .progress,
-  .finish {
+  .line {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: var(--s2);
-    min-height: 2.75rem;
+    gap: var(--s2) var(--s4);
+    width: 100%;
+  }
+  .line p {
+    display: grid;
+    flex: 1 1 9rem;
+    max-width: none;
   }
 </style>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Schemas } from '../api/schemas.ts';
   import { transcripts as s } from '../strings/transcripts.ts';
+  import Disclosure from '../ui/Disclosure.svelte';
 
   interface Props {
     lines: Schemas['RecordingLine'][];
@@ -15,18 +16,13 @@
   let list = $state<HTMLElement>();
   let shown = $derived(lines.slice(first, first + PAGE));
 
-  function time(ms: number): string {
-    const seconds = Math.floor(ms / 1000);
-    return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-  }
   function turn(by: number): void {
     first += by * PAGE;
     list?.focus();
   }
 </script>
 
-<details>
-  <summary>{s.checkLines}</summary>
+<Disclosure title={s.checkLines}>
   <p class="small soft" tabindex="-1" bind:this={list}>
     {s.linesShown(first + 1, first + shown.length, lines.length)}
   </p>
@@ -34,7 +30,7 @@
     {#each shown as line, n (first + n)}
       <li>
         <label>
-          <span><span class="soft">{time(line.from_ms)}</span> {line.text}</span>
+          <span><span class="soft">{s.time(line.from_ms)}</span> {line.text}</span>
           <select class="input" bind:value={line.speaker}>
             {#each names as name, speaker (speaker)}<option value={speaker}>{name}</option>{/each}
           </select>
@@ -50,13 +46,9 @@
       <button class="button" type="button" onclick={() => turn(1)}>{s.later}</button>
     {/if}
   </div>
-</details>
+</Disclosure>
 
 <style>
-  summary {
-    min-height: var(--target);
-    align-content: center;
-  }
   ol {
     margin: 0;
     padding: 0;

@@ -10,11 +10,12 @@ const PART_BYTES_MIN = 256 << 10;
 const PART_BYTES_MAX = 8 << 20;
 const QUICK_PART_MS = 2_000;
 const POLL_MS = 1_000;
+const WATCH_MS = 20_000;
 // Failed requests in a row: enough for a short outage or the rate limit's window.
 const RETRIES = 20;
 const RETRY_MS = 3_000;
 
-const RECORDING = /\.(mp3|m4a|m4v|mp4|mov|aac|flac|ogg|oga|opus|wav|mkv|webm|wma|amr|3gp)$/i;
+const RECORDING = /\.(mp3|m4a|m4v|mp4|mov|aac|flac|ogg|oga|opus|wav|mkv|mka|weba|webm|wma|amr|3gp)$/i;
 
 export function isRecording(file: File): boolean {
   return RECORDING.test(file.name) || /^(audio|video)\//.test(file.type);
@@ -56,8 +57,22 @@ export class RecordingImport {
   async resume(): Promise<Status | undefined> {
     const run = ++this.run;
     const status = await get<Status>(this.path()).catch(() => undefined);
-    const isWaiting = status && status.state !== 'none' && status.state !== 'uploading';
-    return isWaiting ? this.follow(run, status) : undefined;
+    if (!status || run !== this.run) return undefined;
+    if (status.state === 'uploading') throw new Error(s.uploadUnfinished);
+    return status.state !== 'none' || status.interrupted ? this.follow(run, status) : undefined;
+  }
+
+  // Rejects if the server loses a transcript that waits for review. Resolves when it is stopped.
+  async watch(): Promise<void> {
+    const run = this.run;
+    await sleep(WATCH_MS);
+    while (run === this.run) {
+      const status = await this.poll(run).catch((error: unknown) => {
+        if (run === this.run) throw error;
+      });
+      if (status?.state === 'none') await this.follow(run, status);
+      await sleep(WATCH_MS);
+    }
   }
 
   // The transcript with another number of speakers.
@@ -84,25 +99,33 @@ export class RecordingImport {
 
   private async follow(run: number, first: Status): Promise<Status | undefined> {
     for (let status = first; run === this.run; ) {
-      if (status.state === 'none') throw new Error(s.recordingLost);
+      if (status.state === 'none') {
+        throw new Error(status.interrupted ? s.recordingLost : s.recordingGone);
+      }
       this.status = status;
       if (status.state !== 'transcribing') return status;
       await sleep(POLL_MS);
-      if (run === this.run) status = await this.retried(run, () => get<Status>(this.path()));
+      if (run === this.run) status = await this.poll(run);
     }
     return undefined;
+  }
+
+  // Outlasts an outage of any length, because only the server knows what became of the recording.
+  private poll(run: number): Promise<Status> {
+    return this.retried(run, () => get<Status>(this.path()), Infinity);
   }
 
   private async retried(
     run: number,
     request: (isRetry: boolean) => Promise<Status>,
+    retries = RETRIES,
   ): Promise<Status> {
     for (let failures = 0; ; failures += 1) {
       try {
         return await request(failures > 0);
       } catch (error) {
         const passes = error instanceof ApiError && [0, 429, 502, 503, 504].includes(error.status);
-        if (!passes || failures >= RETRIES) throw error;
+        if (!passes || failures >= retries) throw error;
         await sleep(RETRY_MS);
         if (run !== this.run) throw error;
       }
