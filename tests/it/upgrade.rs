@@ -147,7 +147,7 @@ fn stored_version(db: &Connection) -> u32 {
 /// `BLESS_DATA=1` writes the newest directory by upgrading and using an earlier version's data.
 fn bless(version: u32) {
     // Beyond schema version 11, the full history would be too large for the repository.
-    let mut node = node_of(if version <= 11 { version - 1 } else { 9 });
+    let mut node = node_of(if version <= 11 { version - 1 } else { 8 });
     node.restart();
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(async {
