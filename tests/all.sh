@@ -25,8 +25,9 @@ cd "$(dirname "$0")/.."
 . tests/install.sh
 
 export CARGO_TERM_COLOR=never CI="${CI:-}" PYTHONDONTWRITEBYTECODE=1
-# CI builds once and attaches no debugger, so incremental state and debug info only cost time.
-if [ -n "$CI" ]; then export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=false; fi
+# No debugger is attached, and CI builds only once, so these would only cost time.
+export CARGO_PROFILE_DEV_DEBUG=${CARGO_PROFILE_DEV_DEBUG:-false}
+if [ -n "$CI" ]; then export CARGO_INCREMENTAL=0; fi
 # The tests start their own nodes; settings of this shell must not reach them.
 for name in $(compgen -e | grep '^GREENROOM_' || true); do unset "$name"; done
 
