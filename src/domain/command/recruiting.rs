@@ -42,6 +42,8 @@ pub enum RecruitingCommand {
     Task(TaskCommand),
     /// Stale saves and reopened positions.
     Revision(RevisionCommand),
+    /// Removed transcripts and unfinished recordings.
+    TranscriptFile(super::TranscriptFileCommand),
 }
 
 impl RecruitingCommand {
@@ -59,7 +61,7 @@ impl RecruitingCommand {
             Self::Task(step) => step.is_personal(),
             Self::Revision(step) => step.is_personal(),
             Self::Kit(_) => false,
-            Self::Transcript(_) => false,
+            Self::Transcript(_) | Self::TranscriptFile(_) => false,
         }
     }
 
@@ -73,6 +75,7 @@ impl RecruitingCommand {
             // The change that it guards decides.
             Self::Kit(_) | Self::Revision(_) => true,
             Self::Transcript(_)
+            | Self::TranscriptFile(_)
             | Self::Intake(_)
             | Self::Availability(_)
             | Self::Booking(_)
@@ -104,4 +107,5 @@ into_command! {
     Mail(MailCommand),
     Task(TaskCommand),
     Revision(RevisionCommand),
+    TranscriptFile(super::TranscriptFileCommand),
 }
