@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use super::exit::CliError;
-use super::model_source::{ModelSource, refusal};
+use super::model_source::{ModelSource, refusal, run_install};
 use super::{GlobalOptions, output, speech};
 
 /// Subcommands of `greenroom model`.
@@ -100,8 +100,11 @@ async fn install(
         ));
     };
     let installer = ModelInstaller::new(&settings.data_dir);
-    let installed = source.install(context.ca.clone(), move |origin, open| {
-        installer.install(ModelKind::Content, origin, open).map_err(|error| match error {
+    let origin = source.announce();
+    let kind = ModelKind::Content;
+    let installed = run_install(kind, &settings.data_dir, context.ca.clone(), move |fetcher| {
+        let installed = installer.install(kind, &origin, |file| fetcher.open(&origin, file));
+        installed.map_err(|error| match error {
             InstallError::Transfer(why) => refusal(why),
             InstallError::Model(why) => {
                 CliError::refused("the model was not installed").why(why.to_string())

@@ -1,16 +1,16 @@
 //! Locates and reads a model's published files on Hugging Face, at a URL or in a folder.
 
+mod errors;
+
 use std::cell::RefCell;
-use std::fs::File;
-use std::io::{self, Read};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
 
-use greenroom_config::models::{HUB, ModelOrigin, RecommendedModel, WEIGHTS, hub};
-use greenroom_inference::models::{ChunkReader, ModelInstallError, parse_sha256};
-use tokio::runtime::Handle;
+pub(super) use errors::refusal;
+use greenroom_config::models::{HUB, ModelKind, ModelOrigin, RecommendedModel, WEIGHTS, hub};
+use greenroom_inference::models::{ModelInstaller, SHARD_INDEX, parse_sha256};
+use greenroom_services::models::fetcher::{FetchOptions, FetchProgress, ModelFetcher};
 
-use crate::client::fetch;
 use crate::exit::CliError;
 use crate::output;
 
@@ -22,8 +22,12 @@ pub(super) struct ModelSource {
     about: Option<String>,
 }
 
-/// Opens one of a model's files by name.
-pub(super) type OpenModelFile<'a> = &'a mut dyn FnMut(&'static str) -> io::Result<Box<dyn Read>>;
+/// Prints each file's URL once, and the progress of the weights.
+#[derive(Default)]
+struct ProgressPrinter {
+    announced: BTreeSet<String>,
+    weights: Option<DownloadProgress>,
+}
 
 /// Reports download progress periodically.
 struct DownloadProgress {
@@ -31,9 +35,6 @@ struct DownloadProgress {
     done: u64,
     reported: u64,
 }
-
-/// The last error of a transfer. It names the URL and the next step, which an `io::Error` cannot.
-pub(super) type TransferFailure = Rc<RefCell<Option<CliError>>>;
 
 /// The reporting interval when the file's length is unknown.
 const STEP_BYTES: u64 = 50_000_000;
@@ -61,7 +62,9 @@ impl ModelSource {
                 about: None,
             })
         };
-        let is_part = |file: &str| recommended.files.iter().any(|(name, _)| *name == file);
+        let is_part = |file: &str| {
+            file == SHARD_INDEX || recommended.files.iter().any(|(name, _)| *name == file)
+        };
         if let Ok(path) = Path::new(text).canonicalize() {
             let folder = match path.is_dir() {
                 true => path,
@@ -94,74 +97,66 @@ impl ModelSource {
         in_folder(repository.rsplit('/').next()?, folder)
     }
 
-    /// Runs an installation on a blocking thread, with progress on stderr.
-    pub(super) async fn install<T: Send + 'static>(
-        self,
-        trusted: Option<PathBuf>,
-        install: impl FnOnce(&ModelOrigin, OpenModelFile) -> Result<T, CliError> + Send + 'static,
-    ) -> Result<T, CliError> {
+    /// Prints the size and licence, and returns where the files are.
+    pub(super) fn announce(self) -> ModelOrigin {
         if let Some(about) = &self.about {
             output::note(about);
         }
-        let work = move || {
-            let failure = TransferFailure::default();
-            let mut open = |file| {
-                let opened = self.open(file, trusted.as_deref(), &failure);
-                opened.map_err(|error| fail(&failure, error))
-            };
-            install(&self.origin, &mut open).map_err(|error| failure.take().unwrap_or(error))
-        };
-        let done = tokio::task::spawn_blocking(work).await;
-        done.map_err(|error| CliError::fault("the model was not installed").why(error.to_string()))?
-    }
-
-    fn open(
-        &self,
-        name: &str,
-        trusted: Option<&Path>,
-        failure: &TransferFailure,
-    ) -> Result<Box<dyn Read>, CliError> {
-        let location = format!("{}/{name}", self.origin.from);
-        if !location.contains("://") {
-            let file = File::open(&location).map_err(|error| {
-                CliError::refused(format!("cannot read {location}"))
-                    .why(error.to_string())
-                    .next("pass a folder with config.json, tokenizer.json and model.safetensors")
-            })?;
-            return Ok(Box::new(file));
-        }
-        let file = Handle::current().block_on(fetch::open(&location, trusted))?;
-        Ok(Box::new(download(file, &location, name == WEIGHTS, failure.clone())))
+        self.origin
     }
 }
 
-/// Reads a download from a blocking thread, with progress on stderr if `is_large`.
-pub(super) fn download(
-    mut file: fetch::RemoteFile,
-    url: &str,
-    is_large: bool,
-    failure: TransferFailure,
-) -> impl Read + use<> {
-    let size = file.bytes.map_or_else(|| "of unknown size".to_owned(), output::size);
-    output::note(&format!("fetching {url} ({size})"));
-    let mut progress = is_large.then(|| DownloadProgress::new(file.bytes));
-    ChunkReader::new(move || {
-        let chunk = Handle::current().block_on(file.piece());
-        let Some(chunk) = chunk.map_err(|error| fail(&failure, error))? else {
-            return Ok(None);
+/// Runs an installation on a blocking thread, with progress on stderr.
+pub(super) async fn run_install<T: Send + 'static>(
+    kind: ModelKind,
+    data_dir: &Path,
+    ca_file: Option<PathBuf>,
+    install: impl FnOnce(&ModelFetcher<'_>) -> Result<T, CliError> + Send + 'static,
+) -> Result<T, CliError> {
+    let folder = ModelInstaller::new(data_dir).folder(kind);
+    let work = move || {
+        let printer = RefCell::new(ProgressPrinter::default());
+        let options = FetchOptions {
+            folder,
+            ca_file: ca_file.as_deref(),
+            // The fetcher and the installers limit the size of each kind of file.
+            bytes_max: u64::MAX,
+            node: None,
+            on_progress: &|progress| printer.borrow_mut().print(progress),
+            on_retry: |error| output::note(&format!("  {error}; retrying")),
         };
-        if let Some(line) = progress.as_mut().and_then(|p| p.add(chunk.len() as u64)) {
-            output::note(&line);
+        ModelFetcher::run(options, install)
+            .map_err(|(error, cause)| cause.map_or(error, |cause| errors::explain(kind, cause)))
+    };
+    let done = tokio::task::spawn_blocking(work).await;
+    done.map_err(|error| CliError::fault("the model was not installed").why(error.to_string()))?
+}
+
+impl ProgressPrinter {
+    fn print(&mut self, progress: FetchProgress<'_>) {
+        match progress {
+            FetchProgress::Started { url, bytes, kept } => {
+                let mut progress = DownloadProgress { bytes, done: 0, reported: 0 };
+                progress.add(kept);
+                self.weights = (!url.ends_with(".json")).then_some(progress);
+                if self.announced.insert(url.to_owned()) {
+                    let size = bytes.map_or_else(|| "of unknown size".to_owned(), output::size);
+                    output::note(&format!("fetching {url} ({size})"));
+                    if kept > 0 {
+                        output::note(&format!("  resuming after {}", output::size(kept)));
+                    }
+                }
+            }
+            FetchProgress::Received(bytes) => {
+                if let Some(line) = self.weights.as_mut().and_then(|weights| weights.add(bytes)) {
+                    output::note(&line);
+                }
+            }
         }
-        Ok(Some(chunk))
-    })
+    }
 }
 
 impl DownloadProgress {
-    fn new(bytes: Option<u64>) -> DownloadProgress {
-        DownloadProgress { bytes, done: 0, reported: 0 }
-    }
-
     fn add(&mut self, bytes: u64) -> Option<String> {
         self.done += bytes;
         let step = self.bytes.map_or(STEP_BYTES, |all| all.div_ceil(10).max(1));
@@ -174,23 +169,6 @@ impl DownloadProgress {
             None => format!("  {}", output::size(self.done)),
         })
     }
-}
-
-/// The error and exit code for a failed installation.
-pub(super) fn refusal(why: ModelInstallError) -> CliError {
-    let what = "the model was not installed, and nothing else has changed";
-    let error = match why {
-        ModelInstallError::BadSum(_) => CliError::usage(what),
-        ModelInstallError::BrokeOff(_) | ModelInstallError::Busy => CliError::unavailable(what),
-        _ => CliError::refused(what),
-    };
-    error.why(why.to_string())
-}
-
-fn fail(failure: &TransferFailure, error: CliError) -> io::Error {
-    let plain = io::Error::other(error.to_string());
-    failure.replace(Some(error));
-    plain
 }
 
 /// Whether the text has the form `OWNER/NAME`. Mistyped paths such as `./x/y` or

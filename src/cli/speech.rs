@@ -1,7 +1,5 @@
 //! `greenroom speech`: installs and tests the speech-to-text model. It needs no running node.
 
-mod download;
-
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -9,9 +7,10 @@ use std::time::Instant;
 
 use greenroom_api::speech::{about, transcript};
 use greenroom_clients::transcription;
-use greenroom_config::models::SPEECH;
+use greenroom_config::models::{ModelKind, SPEECH};
 use greenroom_config::settings::Settings;
 use greenroom_formats::tables::encoding;
+use greenroom_inference::models::ModelInstallError;
 use greenroom_inference::models::speech::{self, InstalledSpeechModel};
 use greenroom_inference::scheduler::TranscriptionScheduler;
 use greenroom_inference::speech::audio::AudioError;
@@ -25,7 +24,7 @@ use indicatif::{ProgressBar, ProgressFinish};
 use serde_json::json;
 
 use super::exit::CliError;
-use super::model_source::{ModelSource, refusal};
+use super::model_source::{ModelSource, refusal, run_install};
 use super::{GlobalOptions, output, serve};
 
 /// Subcommands of `greenroom speech`.
@@ -48,7 +47,7 @@ pub enum SpeechCommand {
     },
     /// Transcribe a recording and print the result as JSON
     Read {
-        /// A WAV, MP3, M4A, MP4, FLAC or Ogg file
+        /// A WAV, MP3, M4A, MP4, MOV, MKV, WebM, FLAC or Ogg file
         file: PathBuf,
         /// Use this model instead of the installed one or the server in `speech.url`
         #[arg(long, value_name = "FILE")]
@@ -63,8 +62,7 @@ pub enum SpeechCommand {
 }
 
 /// The command that installs a model suitable for most users.
-const INSTALL: &str = "greenroom speech install \
-    https://huggingface.co/ggerganov/whisper.cpp/resolve/main/ggml-base.en.bin";
+const INSTALL: &str = "greenroom model install speech";
 
 /// The largest file of terms.
 const TERMS_BYTES_MAX: u64 = 1 << 20;
@@ -102,19 +100,23 @@ pub(super) async fn install(
 ) -> Result<(), CliError> {
     DataDir::check(&settings.data_dir)?;
     let folder = speech::folder(&settings.data_dir);
-    let installed = if let Some(source) = ModelSource::parse(source, &SPEECH, sha256)? {
-        let install = source.install(context.ca.clone(), move |origin, open| {
-            speech::install_published(&folder, origin, open).map_err(refusal)
-        });
-        install.await?
-    } else if source.contains("://") {
-        download::install(source, context.ca.as_deref(), &folder, sha256).await?
-    } else {
-        let file = File::open(source).map_err(|error| {
-            CliError::refused(format!("cannot read {source}")).why(error.to_string())
-        })?;
-        speech::install(&folder, file, sha256, source).map_err(refusal)?
-    };
+    let origin = ModelSource::parse(source, &SPEECH, sha256)?.map(ModelSource::announce);
+    let source = source.to_owned();
+    let sha256 = sha256.map(str::to_owned);
+    let kind = ModelKind::Speech;
+    let installed = run_install(kind, &settings.data_dir, context.ca.clone(), move |fetcher| {
+        let installed = match &origin {
+            Some(origin) => {
+                speech::install_published(&folder, origin, |file| fetcher.open(origin, file))
+            }
+            None => fetcher
+                .open_file(&source, sha256.as_deref())
+                .map_err(ModelInstallError::BrokeOff)
+                .and_then(|file| speech::install(&folder, file, sha256.as_deref(), &source)),
+        };
+        installed.map_err(refusal)
+    });
+    let installed = installed.await?;
     let data_dir = settings.data_dir.display();
     output::note(&if DataDir::is_in_use(&settings.data_dir) {
         "The running node uses it from the next sentence on.".to_owned()
@@ -284,7 +286,6 @@ fn remarks(settings: &Settings, installed: &InstalledSpeechModel) -> Vec<&'stati
 #[cfg(test)]
 mod tests {
     use greenroom_domain::time::Time;
-    use greenroom_inference::models::ModelInstallError;
 
     use super::*;
     use crate::exit::ExitKind;

@@ -1,6 +1,7 @@
 //! Connects the model installer to the cluster, which copies models between nodes.
 
 pub mod download;
+pub mod fetcher;
 
 use std::fs::File;
 use std::io;

@@ -20,7 +20,7 @@ use crate::serve;
 /// The timeout of each test: just below that of the whole run.
 const TEST_TIME: Duration = Duration::from_secs(8);
 
-const INSTALL: &str = "greenroom speech install FILE|URL; the handbook lists suitable models";
+const INSTALL: &str = "greenroom model install speech";
 
 /// Runs the tests of the Integrations page, except those that deliver an email or an event.
 pub(super) async fn run_checks(installation: &Installation, results: &CheckResults) {

@@ -1,17 +1,19 @@
 //! Streams a file from a URL that an operator or admin named. Model hubs redirect to their storage
-//! hosts, so a download follows redirects. It sends no credentials.
+//! hosts, so a download follows redirects. It sends no credentials. After a temporary failure it
+//! resumes with a `Range` request to the original URL, because a redirect's target expires.
 //!
 //! **Invariant:** a redirect never leads from `https` to `http`.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use bytes::Bytes;
 use greenroom_domain::limit;
-use http::{HeaderValue, Request, StatusCode, Uri, header};
+use greenroom_inference::models::parse_sha256;
+use http::{HeaderMap, HeaderValue, Request, StatusCode, Uri, header};
 use reqwest::Url;
 
-use super::{HttpResponse, TrustRoots, proxy};
+use super::{HttpError, HttpResponse, TrustRoots, proxy, retry_after};
 
 /// A hub needs one or two; more than this is a loop.
 const REDIRECTS_MAX: usize = 5;
@@ -25,13 +27,51 @@ const HEADERS_TIMEOUT: Duration = Duration::from_secs(40);
 /// Between two chunks. The whole transfer has no time limit, because files are large.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(limit::BACKUP_STALL_SECONDS);
 
+/// The pauses before consecutive retries. Any new data starts the sequence again.
+const RETRY_PAUSES_MS: [u64; 4] = [100, 500, 1_000, 3_000];
+
+/// Retries of one download, so that a server that sends a few bytes each time cannot hold it.
+const RETRIES_MAX: usize = 100;
+
+/// A server that asks for a longer pause is reported as unavailable.
+const RETRY_AFTER_MAX: Duration = Duration::from_secs(30);
+
 /// A download in progress. Dropping it cancels the transfer.
 pub struct Download {
+    source: DownloadSource,
     response: HttpResponse,
-    length: Option<u64>,
-    received: u64,
+    file: FileMetadata,
+    /// The offset of the next byte to return.
+    position: u64,
+    /// The offset of the response's next byte. It is lower if the server ignored the range.
+    response_position: u64,
     bytes_max: u64,
-    progress: Box<dyn FnMut(u64, Option<u64>) + Send>,
+}
+
+/// Sends the requests of one download, and counts its retries.
+struct DownloadSource {
+    url: Url,
+    ca_file: Option<PathBuf>,
+    on_retry: fn(&DownloadError),
+    retries: usize,
+    consecutive_retries: usize,
+    retry_after: Option<Duration>,
+    /// A host that never responded is not retried, so that an offline machine fails at once.
+    has_responded: bool,
+}
+
+/// What the headers say about the whole file.
+struct FileMetadata {
+    length: Option<u64>,
+    validator: Option<String>,
+    sha256: Option<String>,
+}
+
+/// A successful response, whose body begins at `offset` of the file.
+struct FileResponse {
+    response: HttpResponse,
+    offset: u64,
+    file: FileMetadata,
 }
 
 /// Why a download failed.
@@ -50,32 +90,69 @@ pub enum DownloadError {
     TooManyRedirects,
     #[error("the server responded with status {0}")]
     Status(u16),
+    #[error("the model is gated")]
+    Gated,
+    #[error("the model has no such revision")]
+    NoSuchRevision,
+    #[error("the model has no such file")]
+    NoSuchFile,
+    #[error("the file changed on the server during the download")]
+    Changed,
     #[error("the file is larger than {0} bytes")]
     TooLarge(u64),
     #[error("the download was interrupted: {0}")]
     Interrupted(String),
 }
 
+impl DownloadError {
+    /// Whether the same request may succeed later.
+    pub fn is_temporary(&self) -> bool {
+        use DownloadError::{Interrupted, Status, Unreachable};
+        matches!(self, Unreachable { .. } | Interrupted(_) | Status(408 | 429 | 500..))
+    }
+}
+
 impl Download {
-    /// Requests the file and waits for its headers. `ca_file` replaces the machine's certificate
-    /// authorities. `progress` gets the bytes received and the declared length after each chunk.
+    /// Requests the file from the byte at `position`, and waits for its headers. `ca_file` replaces
+    /// the machine's certificate authorities. `on_retry` gets each failure that is retried.
     pub async fn open(
         url: &str,
         ca_file: Option<&Path>,
+        position: u64,
         bytes_max: u64,
-        progress: impl FnMut(u64, Option<u64>) + Send + 'static,
+        on_retry: fn(&DownloadError),
     ) -> Result<Download, DownloadError> {
-        let response = follow(url, ca_file).await?;
-        let length = response.content_length();
-        if length.is_some_and(|length| length > bytes_max) {
+        // `Url` alone would repair text such as `https:/host`, and so guess the host.
+        let parsed = url.parse::<Uri>().ok().and_then(|_| Url::parse(url).ok());
+        let mut source = DownloadSource {
+            url: check(parsed).map_err(DownloadError::InvalidUrl)?,
+            ca_file: ca_file.map(Path::to_owned),
+            on_retry,
+            retries: 0,
+            consecutive_retries: 0,
+            retry_after: None,
+            has_responded: false,
+        };
+        let FileResponse { response, offset, file } = source.request(position).await?;
+        if file.length.is_some_and(|length| length > bytes_max) {
             return Err(DownloadError::TooLarge(bytes_max));
         }
-        Ok(Download { response, length, received: 0, bytes_max, progress: Box::new(progress) })
+        Ok(Download { source, response, file, position, response_position: offset, bytes_max })
     }
 
-    /// The file's length, if the server declared it.
+    /// The whole file's length, if the server declared it.
     pub fn length(&self) -> Option<u64> {
-        self.length
+        self.file.length
+    }
+
+    /// The file's `ETag`, or else its modification time.
+    pub fn validator(&self) -> Option<&str> {
+        self.file.validator.as_deref()
+    }
+
+    /// The SHA-256 that a model hub published for the file. The caller verifies it.
+    pub fn sha256(&self) -> Option<&str> {
+        self.file.sha256.as_deref()
     }
 
     /// Whether the server sent a web page, which usually means that the URL is wrong.
@@ -87,52 +164,158 @@ impl Download {
 
     /// The next chunk, or `None` once the whole file has arrived.
     pub async fn chunk(&mut self) -> Result<Option<Bytes>, DownloadError> {
-        let chunk = self.response.chunk(IDLE_TIMEOUT).await;
-        let chunk = chunk.map_err(|error| DownloadError::Interrupted(error.to_string()))?;
-        if let Some(chunk) = &chunk {
-            self.received += chunk.len() as u64;
-            if self.received > self.bytes_max {
-                return Err(DownloadError::TooLarge(self.bytes_max));
+        loop {
+            let is_whole = self.file.length.is_none_or(|length| self.position >= length);
+            match self.response.chunk(IDLE_TIMEOUT).await {
+                Ok(Some(chunk)) => {
+                    let repeated = self.position - self.response_position;
+                    self.response_position += chunk.len() as u64;
+                    if self.response_position > self.bytes_max {
+                        return Err(DownloadError::TooLarge(self.bytes_max));
+                    }
+                    if self.response_position > self.position {
+                        self.position = self.response_position;
+                        self.source.consecutive_retries = 0;
+                        return Ok(Some(chunk.slice(repeated as usize..)));
+                    }
+                }
+                Ok(None) if is_whole => return Ok(None),
+                Ok(None) => self.resume("the response ended early".to_owned()).await?,
+                Err(error) => self.resume(error.to_string()).await?,
             }
-            (self.progress)(self.received, self.length);
         }
-        Ok(chunk)
+    }
+
+    async fn resume(&mut self, why: String) -> Result<(), DownloadError> {
+        self.source.pause(DownloadError::Interrupted(why)).await?;
+        let FileResponse { response, offset, file } = self.source.request(self.position).await?;
+        if self.file.differs_from(&file) {
+            return Err(DownloadError::Changed);
+        }
+        self.response = response;
+        self.response_position = offset;
+        Ok(())
     }
 }
 
-/// Follows redirects to a response with status 200.
-async fn follow(url: &str, ca_file: Option<&Path>) -> Result<HttpResponse, DownloadError> {
-    // `Url` alone would repair text such as `https:/host`, and so guess the host.
-    let parsed = url.parse::<Uri>().ok().and_then(|_| Url::parse(url).ok());
-    let mut url = check(parsed).map_err(DownloadError::InvalidUrl)?;
-    for _ in 0..=REDIRECTS_MAX {
-        let response = get(&url, ca_file).await;
-        let response =
-            response.map_err(|why| DownloadError::Unreachable { host: host(&url), why })?;
-        match response.status() {
-            StatusCode::OK => return Ok(response),
-            status if status.is_redirection() => {
-                url = redirect(&url, response.headers().get(header::LOCATION))?;
+impl DownloadSource {
+    /// Returns a response that begins at or before `position`.
+    async fn request(&mut self, position: u64) -> Result<FileResponse, DownloadError> {
+        let mut from = position;
+        loop {
+            match self.follow(from).await {
+                Ok(response) => return Ok(response),
+                // The caller may have the whole file. Its last byte comes with the headers.
+                Err(DownloadError::Status(416)) if from == position && from > 0 => from -= 1,
+                Err(DownloadError::Status(416)) => return Err(DownloadError::Changed),
+                Err(error) => self.pause(error).await?,
             }
-            status => return Err(DownloadError::Status(status.as_u16())),
         }
     }
-    Err(DownloadError::TooManyRedirects)
+
+    /// Waits for the next attempt, or returns the error if there is none.
+    async fn pause(&mut self, error: DownloadError) -> Result<(), DownloadError> {
+        let requested = self.retry_after.take().unwrap_or_default();
+        let may_retry = error.is_temporary()
+            && self.has_responded
+            && self.retries < RETRIES_MAX
+            && requested <= RETRY_AFTER_MAX;
+        let Some(pause) = RETRY_PAUSES_MS.get(self.consecutive_retries).filter(|_| may_retry)
+        else {
+            return Err(error);
+        };
+        self.retries += 1;
+        self.consecutive_retries += 1;
+        (self.on_retry)(&error);
+        tokio::time::sleep(Duration::from_millis(*pause).max(requested)).await;
+        Ok(())
+    }
+
+    /// Follows redirects to a successful response.
+    async fn follow(&mut self, from: u64) -> Result<FileResponse, DownloadError> {
+        let mut url = self.url.clone();
+        let mut sha256 = None;
+        for _ in 0..=REDIRECTS_MAX {
+            let response = self.get(&url, from).await;
+            let response =
+                response.map_err(|why| DownloadError::Unreachable { host: host(&url), why })?;
+            let headers = response.headers();
+            sha256 = sha256.or_else(|| published_sha256(headers));
+            let (offset, length) = match response.status() {
+                StatusCode::OK => (0, response.content_length()),
+                StatusCode::PARTIAL_CONTENT => {
+                    let range = content_range(headers).filter(|(offset, _)| *offset <= from);
+                    range.ok_or(DownloadError::Changed)?
+                }
+                status if status.is_redirection() => {
+                    url = redirect(&url, headers.get(header::LOCATION))?;
+                    continue;
+                }
+                status => {
+                    self.retry_after = retry_after(headers, jiff::Timestamp::now());
+                    return Err(refusal(status, headers));
+                }
+            };
+            let validator = text(headers, "etag").or(text(headers, "last-modified"));
+            let file = FileMetadata { length, validator: validator.map(str::to_owned), sha256 };
+            return Ok(FileResponse { response, offset, file });
+        }
+        Err(DownloadError::TooManyRedirects)
+    }
+
+    async fn get(&mut self, url: &Url, from: u64) -> Result<HttpResponse, String> {
+        let trust = match self.ca_file.as_deref().filter(|_| url.scheme() == "https") {
+            Some(path) => TrustRoots::bundle(path).map_err(|why| {
+                format!("cannot read certificates from {}: {why}", path.display())
+            })?,
+            None => TrustRoots::MACHINE,
+        };
+        let mut request = Request::get(url.as_str());
+        if from > 0 {
+            request = request.header(header::RANGE, format!("bytes={from}-"));
+        }
+        let request = request.body(Bytes::new()).map_err(|error| error.to_string())?;
+        let sending = proxy::send(&request, &trust, CONNECT_TIMEOUT);
+        let response = tokio::time::timeout(HEADERS_TIMEOUT, sending).await;
+        let response = response.map_err(|_| "it does not answer")?;
+        self.has_responded |= !matches!(response, Err(HttpError::Connect(_)));
+        response.map_err(|error| error.to_string())
+    }
 }
 
-async fn get(url: &Url, ca_file: Option<&Path>) -> Result<HttpResponse, String> {
-    let trust = match ca_file.filter(|_| url.scheme() == "https") {
-        Some(path) => TrustRoots::bundle(path)
-            .map_err(|why| format!("cannot read certificates from {}: {why}", path.display()))?,
-        None => TrustRoots::MACHINE,
-    };
-    let request = Request::get(url.as_str()).body(Bytes::new());
-    let request = request.map_err(|error| error.to_string())?;
-    match tokio::time::timeout(HEADERS_TIMEOUT, proxy::send(&request, &trust, CONNECT_TIMEOUT))
-        .await
-    {
-        Ok(response) => response.map_err(|error| error.to_string()),
-        Err(_) => Err("it does not answer".to_owned()),
+impl FileMetadata {
+    /// A checksum decides alone, because two storage hosts may give one file different `ETag`s.
+    fn differs_from(&self, other: &FileMetadata) -> bool {
+        let checksums = self.sha256.as_ref().zip(other.sha256.as_ref());
+        let versions = checksums.or(self.validator.as_ref().zip(other.validator.as_ref()));
+        versions.is_some_and(|(old, new)| old != new)
+            || self.length.zip(other.length).is_some_and(|(old, new)| old != new)
+    }
+}
+
+fn text<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    headers.get(name)?.to_str().ok()
+}
+
+/// The first byte and the file's length in `Content-Range: bytes 5-9/10`.
+fn content_range(headers: &HeaderMap) -> Option<(u64, Option<u64>)> {
+    let (range, length) =
+        text(headers, "content-range")?.strip_prefix("bytes ")?.split_once('/')?;
+    Some((range.split_once('-')?.0.parse().ok()?, length.parse().ok()))
+}
+
+/// Hugging Face sends a large file's SHA-256 with its redirect. For a small one it is a Git id.
+fn published_sha256(headers: &HeaderMap) -> Option<String> {
+    parse_sha256(text(headers, "x-linked-etag")?.trim_matches('"')).ok()
+}
+
+/// Hugging Face names the cause in a header, because one status has several.
+fn refusal(status: StatusCode, headers: &HeaderMap) -> DownloadError {
+    match text(headers, "x-error-code") {
+        Some("GatedRepo") => DownloadError::Gated,
+        Some("RevisionNotFound") => DownloadError::NoSuchRevision,
+        Some("EntryNotFound") => DownloadError::NoSuchFile,
+        _ => DownloadError::Status(status.as_u16()),
     }
 }
 
@@ -183,13 +366,11 @@ mod tests {
         url
     }
 
-    /// Downloads at most five bytes, and returns the last progress report.
+    /// Downloads at most five bytes, and returns the received and declared lengths.
     async fn download(response: &'static str) -> Result<(u64, Option<u64>), DownloadError> {
-        let (report, reports) = std::sync::mpsc::channel();
-        let progress = move |received, length| report.send((received, length)).unwrap();
-        let mut download = Download::open(&serve(response).await, None, 5, progress).await?;
+        let mut download = Download::open(&serve(response).await, None, 0, 5, |_| ()).await?;
         while download.chunk().await?.is_some() {}
-        Ok(reports.try_iter().last().unwrap())
+        Ok((download.position, download.length()))
     }
 
     #[tokio::test]

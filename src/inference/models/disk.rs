@@ -13,7 +13,7 @@ use super::error::{MODEL_BYTES_MAX, ModelInstallError, SPARED_BYTES};
 
 /// Bytes written between syncs. More would delay the next fsync of the journal, which is on the
 /// same disk.
-const UNWRITTEN_BYTES: usize = 2 << 20;
+pub(super) const UNWRITTEN_BYTES: usize = 2 << 20;
 
 /// The manifest, which names the installed model.
 pub(super) const MANIFEST: &str = "model.json";
@@ -31,14 +31,19 @@ pub fn parse_sha256(text: &str) -> Result<String, ModelInstallError> {
 /// Creates the folder and takes the installation lock, which lasts while the returned file is open.
 pub(super) fn lock_file(folder: &Path) -> Result<File, ModelInstallError> {
     let failed = |error| ModelInstallError::Disk { path: folder.to_owned(), error };
-    DirBuilder::new().recursive(true).mode(0o700).create(folder).map_err(failed)?;
-    chown_to_parent(folder, &folder.join("..")).map_err(failed)?;
+    create_folder(folder).map_err(failed)?;
     let lock = create(&folder.join("lock"), folder).map_err(failed)?;
     match lock.try_lock() {
         Ok(()) => Ok(lock),
         Err(TryLockError::WouldBlock) => Err(ModelInstallError::Busy),
         Err(TryLockError::Error(error)) => Err(failed(error)),
     }
+}
+
+/// Creates a folder that only the node's user can read.
+pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
+    chown_to_parent(folder, &folder.join(".."))
 }
 
 /// Creates a file that only the node's user can read.
@@ -93,6 +98,12 @@ pub(super) fn receive(
     file.sync_all().map_err(failed)?;
     let sum = hash.finalize().iter().map(|byte| format!("{byte:02x}")).collect();
     Ok((bytes, sum))
+}
+
+/// Whether this many bytes fit into a folder and leave enough for a running node.
+pub fn has_space(folder: &Path, bytes: u64) -> bool {
+    let existing = folder.ancestors().find(|path| path.exists()).unwrap_or(folder);
+    free_bytes(existing).saturating_sub(SPARED_BYTES) >= bytes
 }
 
 /// Free disk space. If unknown, it counts as unlimited until a write fails.

@@ -8,8 +8,8 @@ use greenroom_domain::limit;
 use crate::entailment::ModelError;
 use crate::speech::whisper::ModelFileError;
 
-/// Whisper's largest model is 3.1 GB.
-pub(super) const MODEL_BYTES_MAX: u64 = 4 << 30;
+/// The size limit of a model's weights. Whisper's largest are 3.1 GB as 16-bit numbers.
+pub const MODEL_BYTES_MAX: u64 = 4 << 30;
 
 /// Disk space to leave free. At half of this a node refuses writes.
 pub(super) const SPARED_BYTES: u64 = 2 * limit::DISK_FREE_BYTES_MIN;
@@ -36,7 +36,7 @@ pub enum ModelInstallError {
     Unreadable(#[from] ModelFileError),
     /// The file exceeds the size limit.
     #[error(
-        "the file exceeds {} GiB, which is larger than any model; check that it is the right file",
+        "the file exceeds the limit of {} GiB; install a smaller model, or one with 16-bit weights",
         MODEL_BYTES_MAX >> 30
     )]
     TooLarge,

@@ -97,7 +97,8 @@ impl ModelInstaller {
         Ok(())
     }
 
-    fn folder(&self, kind: ModelKind) -> PathBuf {
+    /// The folder for one kind of model.
+    pub fn folder(&self, kind: ModelKind) -> PathBuf {
         match kind {
             ModelKind::Content => content::folder(&self.data_dir),
             ModelKind::Speech => speech::folder(&self.data_dir),

@@ -9,9 +9,13 @@ mod download_reader;
 mod error;
 mod installer;
 mod lock;
+mod partial_download;
+mod shards;
 pub mod speech;
 
-pub use disk::parse_sha256;
+pub use disk::{has_space, parse_sha256};
 pub use download_reader::ChunkReader;
-pub use error::{InstallError, ModelInstallError};
+pub use error::{InstallError, MODEL_BYTES_MAX, ModelInstallError};
 pub use installer::ModelInstaller;
+pub use partial_download::PartialDownload;
+pub use shards::{MergedShards, SHARD_INDEX, ShardIndex};

@@ -10,12 +10,12 @@ use std::ops::Range;
 use std::os::unix::fs::FileExt;
 use std::path::Path;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::vector::half;
 
 /// The index of a safetensors file.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct SafetensorsHeader {
     tensors: BTreeMap<String, TensorEntry>,
     /// Where the data begins in the file.
@@ -39,7 +39,7 @@ pub(crate) struct TensorLocation {
     pub(crate) bytes: Range<u64>,
 }
 
-#[derive(Debug, Deserialize)]
+#[derive(Debug, Deserialize, Serialize)]
 struct TensorEntry {
     dtype: String,
     shape: Vec<usize>,
@@ -80,8 +80,31 @@ impl SafetensorsHeader {
 
     /// The size that the whole file must have at least.
     pub(crate) fn file_bytes(&self) -> u64 {
-        let data = self.tensors.values().map(|entry| entry.data_offsets[1]).max();
-        self.data_start.saturating_add(data.unwrap_or(0))
+        self.data_start.saturating_add(self.data_bytes())
+    }
+
+    /// The size of the data after the index.
+    pub(crate) fn data_bytes(&self) -> u64 {
+        self.tensors.values().map(|entry| entry.data_offsets[1]).max().unwrap_or(0)
+    }
+
+    /// Adds the tensors of another file, whose data will follow this one's.
+    pub(crate) fn append(&mut self, other: SafetensorsHeader) -> Result<(), String> {
+        let shift = self.data_bytes();
+        for (name, mut entry) in other.tensors {
+            if self.tensors.contains_key(&name) {
+                return Err(format!("{name} is also in another shard"));
+            }
+            entry.data_offsets = entry.data_offsets.map(|offset| offset.saturating_add(shift));
+            self.tensors.insert(name, entry);
+        }
+        Ok(())
+    }
+
+    /// The index with its length, as a file begins.
+    pub(crate) fn to_bytes(&self) -> io::Result<Vec<u8>> {
+        let json = serde_json::to_vec(&self.tensors)?;
+        Ok([&(json.len() as u64).to_le_bytes()[..], &json].concat())
     }
 
     /// Checks that a tensor exists with this shape and a supported type.

@@ -1,22 +1,12 @@
 //! Downloads a recommended model in the background, and explains failures to an admin.
 
-use std::cell::RefCell;
-use std::io;
-
-use greenroom_clients::http::{Download, DownloadError};
+use greenroom_clients::http::DownloadError;
 use greenroom_cluster::Transfer;
 use greenroom_config::models::{ModelKind, hub};
-use greenroom_inference::models::{ChunkReader, InstallError, ModelInstallError, ModelInstaller};
-use tokio::runtime::Handle;
+use greenroom_inference::models::{InstallError, ModelInstallError, ModelInstaller};
 
+use super::fetcher::{FetchError, FetchOptions, FetchProgress, ModelFetcher};
 use crate::app::{App, SharedApp};
-
-/// Runs the steps of a download from the installer's thread.
-struct Downloader<'a> {
-    app: &'a App,
-    /// The installer sees only an `io::Error`, which does not say what to do next.
-    failure: RefCell<Option<DownloadError>>,
-}
 
 /// Starts the download. Its progress and any failure are recorded in the transfer.
 pub fn start(app: SharedApp, kind: ModelKind, transfer: Transfer) {
@@ -35,36 +25,26 @@ pub fn start(app: SharedApp, kind: ModelKind, transfer: Transfer) {
 fn install(app: &App, kind: ModelKind, transfer: &Transfer) -> Result<(), String> {
     let recommended = kind.recommended();
     let origin = recommended.origin(&hub());
-    let downloader = &Downloader { app, failure: RefCell::default() };
-    let installed = ModelInstaller::new(app.directory.root()).install(kind, &origin, |file| {
-        let url = format!("{}/{file}", origin.from);
-        let mut download =
-            downloader.wait(Download::open(&url, None, recommended.bytes, |_, _| ()))?;
-        Ok(ChunkReader::new(move || {
-            let chunk = downloader.wait(download.chunk())?;
-            transfer.advance(chunk.as_ref().map_or(0, |chunk| chunk.len() as u64));
-            Ok(chunk)
-        }))
+    let installer = ModelInstaller::new(app.directory.root());
+    let options = FetchOptions {
+        folder: installer.folder(kind),
+        ca_file: None,
+        bytes_max: recommended.bytes,
+        node: Some(app),
+        on_progress: &|progress| match progress {
+            FetchProgress::Started { kept, .. } => transfer.advance(kept),
+            FetchProgress::Received(bytes) => transfer.advance(bytes),
+        },
+        on_retry: |error| tracing::warn!(%error, "retrying a model download"),
+    };
+    let installed = ModelFetcher::run(options, |fetcher| {
+        installer.install(kind, &origin, |file| fetcher.open(&origin, file))
     });
-    installed.map(drop).map_err(|error| explain(kind, downloader.failure.take(), &error))
-}
-
-impl Downloader<'_> {
-    fn wait<T>(&self, step: impl Future<Output = Result<T, DownloadError>>) -> io::Result<T> {
-        let done = Handle::current().block_on(async {
-            tokio::select! {
-                biased;
-                () = self.app.stopping() => {
-                    Err(DownloadError::Interrupted("the node is stopping".to_owned()))
-                }
-                done = step => done,
-            }
-        });
-        done.map_err(|error| {
-            self.failure.replace(Some(error.clone()));
-            io::Error::other(error)
-        })
-    }
+    installed.map(drop).map_err(|(error, cause)| match cause {
+        Some(FetchError::Download { error: cause, .. }) => explain(kind, Some(cause), &error),
+        Some(FetchError::Install(cause)) => explain(kind, None, &cause.into()),
+        _ => explain(kind, None, &error),
+    })
 }
 
 /// The cause of a failed installation, with the next step.
@@ -76,12 +56,11 @@ fn explain(kind: ModelKind, download: Option<DownloadError>, error: &InstallErro
          one node"
     );
     match (download, error) {
-        (Some(why @ (DownloadError::Interrupted(_) | DownloadError::Status(429 | 500..))), _) => {
-            format!("{why}; try again")
-        }
-        (Some(why @ DownloadError::Unreachable { .. }), _) => {
-            format!("{why}; check the server's internet access and try again, or {by_hand}")
-        }
+        (Some(why @ DownloadError::Unreachable { .. }), _) => format!(
+            "{why}; check the server's internet access to huggingface.co and *.hf.co and try \
+             again, or {by_hand}"
+        ),
+        (Some(why), _) if why.is_temporary() => format!("{why}; try again to resume it"),
         (Some(why), _) => format!("{why}; check HF_ENDPOINT if a mirror is set, or {by_hand}"),
         (None, InstallError::Transfer(Busy | Disk { .. } | NoRoom(_))) => error.to_string(),
         // The pinned files are a valid model, so any other error means that they were not served.

@@ -43,7 +43,7 @@ impl Hub {
 
     /// Runs `greenroom model` against this hub; returns stdout, and stderr on one line.
     #[track_caller]
-    fn model(&self, data_dir: &Path, args: &[&str], code: i32) -> (String, String) {
+    pub(super) fn model(&self, data_dir: &Path, args: &[&str], code: i32) -> (String, String) {
         let mut command = greenroom();
         command.env("HF_ENDPOINT", &self.url).arg("--data-dir").arg(data_dir.join("data"));
         let output = run(command.arg("model").args(args), b"");
@@ -53,12 +53,12 @@ impl Hub {
         (String::from_utf8(output.stdout).unwrap(), error)
     }
 
-    fn list(&self, data_dir: &Path) -> Value {
+    pub(super) fn list(&self, data_dir: &Path) -> Value {
         serde_json::from_str(&self.model(data_dir, &["list", "--json"], 0).0).unwrap()
     }
 }
 
-fn sha256(bytes: &[u8]) -> String {
+pub(super) fn sha256(bytes: &[u8]) -> String {
     Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod tiny;
 
 mod corrections;
+mod downloads;
 mod feedback;
 mod full_practice;
 mod install;

@@ -1,6 +1,6 @@
 //! Installing a model from the admin's page, and its copies on the other nodes.
 
-use std::io::Write;
+use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
 use std::path::PathBuf;
 
@@ -96,6 +96,14 @@ async fn a_download_shows_its_progress_and_is_not_started_twice() {
     );
 
     drop(stream);
+    // Four retries bring no new data.
+    for stream in hub.incoming().take(4) {
+        let mut stream = stream.unwrap();
+        let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+        let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+        assert!(head.iter().any(|line| line == "range: bytes=5-"), "{head:?}");
+        stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n{").unwrap();
+    }
     let failed = reported(admin, SPEECH, |nodes| nodes[0]["error"].is_string()).await;
     assert!(text(&failed[0]["error"]).contains("was interrupted"), "{failed:?}");
 
