@@ -8,6 +8,7 @@ mod circuit_breaker;
 mod dialect;
 mod error;
 mod reply;
+mod schema;
 
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -22,13 +23,13 @@ use greenroom_runtime::pool::{Pool, Requester};
 use greenroom_runtime::telemetry::metrics::{Metrics, ModelResult};
 use http::HeaderValue;
 use reply::LlmReply;
-use serde_json::Value;
+pub use schema::ReplySchema;
 
 use super::http::{OutboundError, OutboundFailure, TrustRoots};
 use super::model_server::{Deadline, ModelRequest, ModelServer, is_temporary};
 
 /// Requests for one prompt: enough for a refusal of every optional parameter, and a longer reply.
-const REQUESTS_MAX: usize = 12;
+const REQUESTS_MAX: usize = 13;
 
 /// The wait that is suggested to a user if a busy server names none.
 const BUSY_WAIT: Duration = Duration::from_secs(9);
@@ -96,7 +97,7 @@ pub struct LlmPrompt {
     /// The timeout.
     pub timeout: Duration,
     /// The JSON Schema for structured output; `None` for prose.
-    pub schema: Option<Value>,
+    pub schema: Option<ReplySchema>,
 }
 
 impl LlmClient {
@@ -227,7 +228,14 @@ impl LlmClient {
             if let Err(failure) = &response
                 && is_refusal(failure)
             {
+                let had_schema = task.schema.is_some();
                 if requests < REQUESTS_MAX && dialect.adapt(&failure.body, &mut task) {
+                    let why = failure.describe(&[&self.key, &task.material]);
+                    if had_schema && task.schema.is_none() {
+                        tracing::warn!(why, "retrying an LLM request without its JSON schema");
+                    } else {
+                        tracing::info!(why, "retrying an LLM request with other parameters");
+                    }
                     continue;
                 }
                 // The changes did not help, so they are forgotten.
@@ -259,7 +267,7 @@ impl LlmClient {
         ModelRequest {
             url: self.url.clone(),
             media_type: "application/json".to_owned(),
-            body: dialect.request(&self.model, task).to_string().into(),
+            body: dialect.request(&self.model, task).into(),
             authorization: self.authorization.clone(),
             bytes_max: self.bytes_max,
         }

@@ -7,13 +7,13 @@
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
-use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
 use greenroom_domain::job_ad::{JobQuestion, Origin};
 use greenroom_domain::kit::KitQuestion;
 use greenroom_insight::Engine;
 use greenroom_insight::coach::rephrasing_check::{is_plain, place_of};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
 const PROMPT: &str = "You write one job interview question for a person who is practising. The \
     user message is a JSON object with a \"job_title\" and one \"line\" from the \"source\", a job \
@@ -121,21 +121,14 @@ async fn draft_some(
     drafts
 }
 
-fn schema() -> Value {
-    let text = json!({"type": "string", "maxLength": TEXT_CHARS_MAX});
-    let point = json!({
-        "type": "object", "required": ["point", "follow_up"], "additionalProperties": false,
-        "properties": {"point": text, "follow_up": text},
-    });
-    json!({
-        "type": "object", "required": ["quote", "question", "points"],
-        "additionalProperties": false,
-        "properties": {
-            "quote": {"type": "string"},
-            "question": text,
-            "points": {"type": "array", "minItems": 3, "maxItems": 4, "items": point},
-        },
-    })
+/// The question comes before its rubric, so that the rubric is about the question.
+fn schema() -> ReplySchema {
+    let text = || ReplySchema::text(TEXT_CHARS_MAX);
+    ReplySchema::Object(vec![
+        ("quote", ReplySchema::Text(None)),
+        ("question", text()),
+        ("points", ReplySchema::objects(3..=4, vec![("point", text()), ("follow_up", text())])),
+    ])
 }
 
 /// The draft as a question, if it quotes its line, is about it, and is fit to be asked.

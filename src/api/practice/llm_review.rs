@@ -7,7 +7,7 @@ use std::collections::HashSet;
 
 use axum::Json;
 use axum::extract::{Path, Query, State};
-use greenroom_clients::llm::{LlmClient, LlmPrompt, object_in};
+use greenroom_clients::llm::{LlmClient, LlmPrompt, ReplySchema, object_in};
 use greenroom_domain::analysis::{AnsweredLabel, Hint};
 use greenroom_domain::command::Command;
 use greenroom_domain::id::AnswerId;
@@ -193,24 +193,17 @@ fn repeats_an_example(raw: &RawReview, question: &str) -> bool {
 }
 
 /// The JSON schema of the LLM's response.
-fn schema(hints: &[Hint]) -> Value {
-    let text = |max: usize| json!({"type": "string", "maxLength": max});
-    let object = |fields: Value| {
-        let names: Vec<&String> =
-            fields.as_object().into_iter().flat_map(|all| all.keys()).collect();
-        json!({"type": "object", "properties": fields, "required": names,
-            "additionalProperties": false})
-    };
-    let list = |max: usize, of: Value| json!({"type": "array", "maxItems": max, "items": of});
-    let quote = text(limit::READING_PHRASE_CHARS_MAX);
-    let part = json!({"asked": text(80), "said": quote, "told": {"type": "boolean"}});
-    let codes: Vec<&str> = hints.iter().map(|hint| &*hint.code).collect();
-    let code = if codes.is_empty() { text(40) } else { json!({"enum": codes}) };
-    object(json!({
-        "parts": list(limit::READING_PHRASES_MAX + 1, object(part)),
-        "strong": list(2, object(json!({"quote": quote, "why": text(100)}))),
-        "wrong_hints": list(codes.len(), object(json!({"code": code, "quote": quote}))),
-    }))
+fn schema(hints: &[Hint]) -> ReplySchema {
+    let text = ReplySchema::text;
+    let quote = || text(limit::READING_PHRASE_CHARS_MAX);
+    let part = vec![("asked", text(80)), ("said", quote()), ("told", ReplySchema::Boolean)];
+    let code = ReplySchema::choice(hints.iter().map(|hint| &*hint.code));
+    let wrong_hint = vec![("code", code), ("quote", quote())];
+    ReplySchema::Object(vec![
+        ("parts", ReplySchema::objects(0..=limit::READING_PHRASES_MAX + 1, part)),
+        ("strong", ReplySchema::objects(0..=2, vec![("quote", quote()), ("why", text(100))])),
+        ("wrong_hints", ReplySchema::objects(0..=hints.len(), wrong_hint)),
+    ])
 }
 
 fn validate_review(raw: RawReview, model: &str, answer: &str) -> LlmReview {

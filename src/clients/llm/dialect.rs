@@ -3,9 +3,10 @@
 //! Reasoning is turned off where possible, because a user is waiting. Ollama and OpenAI read
 //! `reasoning_effort` for that; vLLM and llama.cpp read `chat_template_kwargs`.
 
+use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::LlmPrompt;
+use super::{LlmPrompt, ReplySchema};
 
 /// The efforts to request, lowest first. OpenAI's models accept different ones.
 const EFFORTS: [&str; 3] = ["none", "minimal", "low"];
@@ -28,6 +29,21 @@ pub(super) struct Dialect {
     reasoning_tokens: u32,
 }
 
+/// A request body. The schema is kept out of the `Value`, which would sort its properties.
+#[derive(Serialize)]
+struct ChatRequest<'a> {
+    #[serde(flatten)]
+    parameters: Value,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    response_format: Option<ResponseFormat<'a>>,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "type", content = "json_schema", rename_all = "snake_case")]
+enum ResponseFormat<'a> {
+    JsonSchema { name: &'static str, strict: bool, schema: &'a ReplySchema },
+}
+
 impl Default for Dialect {
     fn default() -> Dialect {
         Dialect {
@@ -43,7 +59,7 @@ impl Default for Dialect {
 
 impl Dialect {
     /// The body of a chat completion request.
-    pub(super) fn request(&self, model: &str, prompt: &LlmPrompt) -> Value {
+    pub(super) fn request(&self, model: &str, prompt: &LlmPrompt) -> Vec<u8> {
         let message = |role, content: &str| json!({"role": role, "content": content});
         let messages = if self.system_role {
             vec![message("system", prompt.text), message("user", &prompt.material)]
@@ -61,11 +77,10 @@ impl Dialect {
         if self.template_kwargs {
             body["chat_template_kwargs"] = json!({"enable_thinking": false});
         }
-        if let Some(schema) = &prompt.schema {
-            let format = json!({"name": "reply", "strict": true, "schema": schema});
-            body["response_format"] = json!({"type": "json_schema", "json_schema": format});
-        }
-        body
+        let format = |schema| ResponseFormat::JsonSchema { name: "reply", strict: true, schema };
+        let response_format = prompt.schema.as_ref().map(format);
+        serde_json::to_vec(&ChatRequest { parameters: body, response_format })
+            .expect("invariant: the parameters are an object, and all keys are strings")
     }
 
     /// Raises the output limit for reasoning. Returns false if it was raised before.
@@ -98,6 +113,10 @@ impl Dialect {
             self.limit_name = "max_completion_tokens";
         } else if names(&["temperature"]) {
             self.temperature = false;
+        } else if names(&["maxlength", "minitems", "maxitems"])
+            && prompt.schema.as_mut().is_some_and(|schema| schema.remove_limits() > 0)
+        {
+            return true;
         } else if names(&["response_format", "json_schema"]) {
             return prompt.schema.take().is_some();
         } else if names(&["system role", "support 'system'"]) {

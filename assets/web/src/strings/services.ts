@@ -21,7 +21,7 @@ const kinds: Record<ServiceKind, KindText> = {
   },
   llm: {
     title: 'Language model',
-    off: 'Practices have no example answers.',
+    off: 'Practices use built-in follow-up questions, and cannot rewrite answers.',
     guide: '/help/llm',
   },
   transcription: {

@@ -39,6 +39,7 @@ async fn a_question_needs_a_real_quote_and_templates_fill_in_for_the_rest() {
     assert_eq!(question["looks_for"][0], "I would recount the shelf.");
     let sent: Value =
         serde_json::from_str(&text(&model.last().1["messages"][1]["content"])).unwrap();
+    assert_eq!(model.schema_properties(), "quote question points point follow_up");
     assert!(column(&tailored["questions"], "quote").contains(&text(&sent["line"])), "{sent}");
 
     for invalid in [

@@ -21,7 +21,7 @@ pub(super) enum Behaviour {
 }
 
 /// The last requests: head and body of each.
-type Requests = Arc<Mutex<Vec<(String, Value)>>>;
+type Requests = Arc<Mutex<Vec<(String, String)>>>;
 
 pub(super) struct Model {
     pub(super) url: String,
@@ -101,7 +101,33 @@ impl Model {
 
     /// The last request.
     pub(super) fn last(&self) -> (String, Value) {
-        self.requests.lock().unwrap().last().expect("it was asked").clone()
+        let (head, body) = self.requests.lock().unwrap().last().expect("it was asked").clone();
+        (head, serde_json::from_str(&body).unwrap())
+    }
+
+    /// The properties of the last request's schema in the order sent. The schema must be strict.
+    pub(super) fn schema_properties(&self) -> String {
+        assert_strict(&self.last().1["response_format"]["json_schema"]["schema"]);
+        let body = self.requests.lock().unwrap().last().unwrap().1.clone();
+        let schema = body.split_once(r#""properties":"#).unwrap().1;
+        let keys =
+            schema.match_indices(r#"":{"#).filter_map(|(at, _)| schema[..at].rsplit('"').next());
+        keys.filter(|key| !["items", "properties"].contains(key)).collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// The rules of OpenAI's strict mode.
+fn assert_strict(schema: &Value) {
+    match schema["type"].as_str().expect("every value has a type") {
+        "array" => assert_strict(&schema["items"]),
+        "object" => {
+            assert_eq!(schema["additionalProperties"], false);
+            for (name, property) in schema["properties"].as_object().unwrap() {
+                assert!(schema["required"].as_array().unwrap().contains(&json!(name)), "{name}");
+                assert_strict(property);
+            }
+        }
+        _ => assert_ne!(schema["enum"], json!([])),
     }
 }
 
@@ -140,7 +166,7 @@ where
             break (head.to_owned(), body.to_owned());
         }
     };
-    requests.lock().unwrap().push((head, serde_json::from_str(&body).unwrap()));
+    requests.lock().unwrap().push((head, body));
     match behaviour {
         Behaviour::Say(status, headers, body) => {
             let length = body.len();

@@ -49,6 +49,8 @@ async fn llm_review_is_verified_stored_and_changes_no_score() {
     let (_, request) = model.last();
     assert!(!request.to_string().contains(&person.id), "the model learns no id of ours");
     assert_eq!(request["response_format"]["type"], "json_schema");
+    let order = "parts asked said told strong quote why wrong_hints code quote";
+    assert_eq!(model.schema_properties(), order);
 
     // The review runs once, is stored beside the answer, and changes no events.
     model.stop().await;
@@ -94,6 +96,13 @@ async fn llm_review_is_opt_in_and_its_failures_are_harmless() {
     assert_eq!((&read["reading"], &read["reason"]), (&json!(null), &json!("status")));
     assert_eq!(model.request_count(), before + 2);
     assert_eq!(model.last().1["response_format"], json!(null));
+    let is_logged = async || org.node.stderr().contains("without its JSON schema").then_some(());
+    crate::deadline::until("the warning", is_logged).await;
+
+    // If it rejects a length limit, the schema is first sent without those.
+    model.set_behaviour(Behaviour::Say(400, "", "json_schema: maxLength is refused".to_owned()));
+    person.api.post(&path, json!({})).await.ok(200);
+    assert_eq!(model.request_count(), before + 5);
 }
 
 #[tokio::test]

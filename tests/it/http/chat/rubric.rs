@@ -49,6 +49,7 @@ async fn only_claims_with_real_quotes_count_and_an_answer_cannot_grade_itself() 
     assert_eq!(checked(api, hostile).await["score"].as_f64(), Some(0.0));
     let sent: Value =
         serde_json::from_str(&text(&model.last().1["messages"][1]["content"])).unwrap();
+    assert_eq!(model.schema_properties(), "points quote status problems quote problem");
     assert_eq!(sent["answer"], hostile);
     model.respond_with(&covering(["a hard day"; 4], json!([])));
     assert_eq!(checked(api, hostile).await["score"].as_f64(), Some(0.0));
