@@ -62,7 +62,11 @@ root=$work/root
 # The handbook with what its pages lead to.
 handbook=(docs/handbook docs/reference docs/settings.md docs/evaluation.md docs/performance.md)
 level=$(find migrations/state -name '*.sql' ! -name '*.down.sql' | wc -l)
-package_version=${version/-/\~}
+# A `~` sorts a pre-release before its release. File names keep the `-`, because GitHub renames
+# files with a `~`, which would then not match SHA256SUMS.
+package_version=${version//-/\~}
+deb_file=greenroom_${version}_$deb_arch.deb
+rpm_file=greenroom-$version-1.$arch.rpm
 deb_effort=(-Zxz) rpm_effort=w19 gzip_effort=-9
 if [ "$quick" ]; then deb_effort=(-Zgzip -z1) rpm_effort=w1 gzip_effort=-1; fi
 
@@ -150,14 +154,14 @@ Description: Interview rooms with live, explainable intelligence
 END
   (cd "$tree" && find usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
   settle "$tree"
-  dpkg-deb --root-owner-group "${deb_effort[@]}" --build "$tree" "$out/greenroom_${package_version}_$deb_arch.deb"
+  dpkg-deb --root-owner-group "${deb_effort[@]}" --build "$tree" "$out/$deb_file"
 }
 
 rpm() {
   fill packaging/rpm/greenroom.spec >"$work/greenroom.spec"
   settle "$root"
   rpmbuild --quiet -bb --target "$arch" --define "_topdir $work/rpm" --define "_rpmdir $out" \
-    --define "_rpmfilename %{name}-%{version}-%{release}.%{arch}.rpm" --define "laid_out $root" \
+    --define "_rpmfilename $rpm_file" --define "laid_out $root" \
     --define "told_version $package_version" --define "_binary_payload $rpm_effort.zstdio" \
     "$work/greenroom.spec"
 }
@@ -183,7 +187,7 @@ add_content_model() {
 bundle() {
   local name=greenroom-$version-$arch-airgap
   install -d "$work/$name/speech"
-  cp "$out/greenroom_${package_version}_$deb_arch.deb" "$out/greenroom-$package_version-1.$arch.rpm" \
+  cp "$out/$deb_file" "$out/$rpm_file" \
     "$out/greenroom-$version-$arch.tar.gz" "$work/NOTICES.txt" "$work/sbom.cdx.json" LICENSE "$work/$name/"
   if [ -n "$model" ]; then cp "$model" "$work/$name/speech/"; else
     echo "No --model was given, so the bundle has no speech model." >&2

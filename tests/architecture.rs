@@ -149,3 +149,18 @@ fn every_kit_has_what_the_domain_needs() {
         demand(kits::check_code(&path, &tree::read(&path), &kit));
     }
 }
+
+#[test]
+fn every_fuzz_target_is_declared_and_runs_nightly() {
+    let script = "tests/fuzz/targets.sh";
+    let output = std::process::Command::new("bash").arg(script).output().unwrap();
+    let mut listed: Vec<String> = serde_json::from_slice(&output.stdout).unwrap();
+    let manifest: toml::Table = tree::read("tests/fuzz/Cargo.toml").parse().unwrap();
+    let binaries = manifest["bin"].as_array().unwrap();
+    let mut declared: Vec<&str> = binaries.iter().filter_map(|bin| bin["name"].as_str()).collect();
+    listed.sort_unstable();
+    declared.sort_unstable();
+    assert_eq!(listed, declared);
+    let workflow = tree::read(".github/workflows/nightly.yml");
+    assert!(workflow.contains(script) && workflow.contains("fromJSON(needs.fuzz-targets."));
+}

@@ -6,7 +6,6 @@
 #        supply.sh --must     fails there: the nightly run has a network
 set -euo pipefail
 cd "$(dirname "$0")/.."
-rules=.cargo/deny.toml
 
 without() {
   echo "skipped: known vulnerabilities in dependencies, because $1"
@@ -17,7 +16,9 @@ without() {
 must=no
 [ "${1:-}" = --must ] && must=yes
 command -v cargo-deny >/dev/null 2>&1 || without "cargo-deny is not installed (cargo install --locked cargo-deny)"
-cargo deny --config "$rules" --offline check licenses bans sources
-# A machine without a way out gets no answer here, and one with a slow way out waits two minutes at most.
-timeout 120 cargo deny --config "$rules" fetch db >/dev/null 2>&1 || without "the database cannot be fetched from here"
-cargo deny --config "$rules" --offline check advisories
+# cargo-deny finds .cargo/deny.toml by itself; its releases differ in where `--config` goes. It needs
+# the crates of every platform, which a build does not download.
+cargo fetch --locked || without "the crates cannot be fetched from here"
+cargo deny --offline check licenses bans sources
+timeout 120 cargo deny fetch db || without "the database cannot be fetched from here"
+cargo deny --offline check advisories

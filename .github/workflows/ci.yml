@@ -18,7 +18,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     # Enough for a build from nothing and all tests; a test that hangs does not hold a runner.
-    timeout-minutes: 60
+    timeout-minutes: 90
     env:
       CARGO_TERM_COLOR: always
     steps:

@@ -1,5 +1,5 @@
-# Thousands of seeds of the simulated cluster; each night others. A failing seed is in the log with the command that replays it.
-# The database of advisories, which a contributor's machine may not reach, and some minutes of each fuzzer.
+# Checks that are too slow for a pull request, or need the advisory database. The simulation uses new
+# seeds each night, and logs the command that replays a failing one.
 name: nightly
 
 on:
@@ -108,18 +108,34 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
 
-      - name: Known faults of dependencies
+      - name: Known vulnerabilities in dependencies
         run: |
           cargo install --locked cargo-deny
           bash tests/supply.sh --must
 
+  fuzz-targets:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+
+      - id: list
+        run: |
+          names=$(bash tests/fuzz/targets.sh)
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+
   fuzz:
+    needs: fuzz-targets
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        target: [calendar, email_template, frame, token, form, document, job_ad, settings, sound, model, table, transcript, offer, toml]
+        target: ${{ fromJSON(needs.fuzz-targets.outputs.names) }}
     env:
       GREENROOM_UI: skip
     steps:
@@ -130,7 +146,10 @@ jobs:
       - name: Rust nightly, for the coverage that the fuzzer steers by
         run: |
           rustup toolchain install nightly --profile minimal
-          cargo install --locked cargo-fuzz
+          cargo +nightly install --locked cargo-fuzz
+
+      - name: Use the dependency versions that are shipped
+        run: cp Cargo.lock tests/fuzz/
 
       - name: Ten minutes
         run: >

@@ -69,7 +69,7 @@ jobs:
       # The sum is the one in docs/handbook/speech.md.
       - name: Speech model
         run: |
-          curl --fail --silent --show-error --location --output ggml-base.en.bin \
+          curl --fail --silent --show-error --location --retry 3 --output ggml-base.en.bin \
             https://huggingface.co/ggerganov/whisper.cpp/resolve/main/ggml-base.en.bin
           echo "a03779c86df3323075f5e796cb2ce5029f00ec8869eee3fdfb897afe36c6d002  ggml-base.en.bin" | sha256sum --check
 
@@ -119,4 +119,6 @@ jobs:
           done
           packaging/sign.sh packages
           { bash packaging/notes.sh "${TAG#v}"; printf '\n\nThe sums are signed by\n```\n'; cat packages/signers; echo '```'; } >notes.md
-          gh release create "$TAG" --draft --verify-tag --title "Greenroom ${TAG#v}" --notes-file notes.md packages/*
+          flags=(--draft)
+          if [[ $TAG == *-* ]]; then flags+=(--prerelease); fi
+          gh release create "$TAG" "${flags[@]}" --verify-tag --title "Greenroom ${TAG#v}" --notes-file notes.md packages/*

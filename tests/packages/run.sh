@@ -61,9 +61,10 @@ until_it() {
 packages_are_made() {
   ssh-keygen -q -t ed25519 -N "" -f "$work/key"
   packaging/build.sh "${options[@]}" --binary "$binary" --out "$work/out" --key "$work/key"
-  packaging/build.sh "${options[@]}" --binary "$binary" --out "$work/next" --only deb --version 99.0.0
+  packaging/build.sh "${options[@]}" --binary "$binary" --out "$work/next" --only deb --version 99.0.0-rc.1
+  [ "$(dpkg-deb --field "$work"/next/greenroom_99.0.0-rc.1_*.deb Version)" = "99.0.0~rc.1" ]
   deb=$(echo "$work"/out/*.deb)
-  [ "$(dpkg-deb --field "$deb" Version)" = "$version" ]
+  [ "$(dpkg-deb --field "$deb" Version)" = "${version//-/\~}" ]
 }
 
 the_bundle_proves_where_it_is_from() {
