@@ -114,7 +114,13 @@ pub(super) async fn run(replica: Replica) {
 
 /// Makes the first pending change, and returns whether there was one.
 async fn reconcile(replica: &Replica) -> bool {
-    let Ok(nodes) = replica.read(query::node::active).await else { return false };
+    let nodes = match replica.read(query::node::active).await {
+        Ok(nodes) => nodes,
+        Err(fault) => {
+            tracing::error!(%fault, "cannot read the nodes, so membership changes must wait");
+            return false;
+        }
+    };
     if let Some(command) = nodes.iter().find_map(|node| address_update(replica, node)) {
         let proposed = replica.propose(Envelope::own(replica.now(), command)).await;
         return proposed.is_ok();

@@ -96,7 +96,7 @@ impl PeerAddresses {
         if let Some(about) = self.reported_info(node) {
             return Some(about.address);
         }
-        if let Ok(Some(known)) = self.state.read(|db| query::node::by_id(db, node))
+        if let Some(Some(known)) = logged(self.state.read(|db| query::node::by_id(db, node)))
             && !known.cluster.is_empty()
         {
             return Some(known.cluster);
@@ -106,7 +106,7 @@ impl PeerAddresses {
 
     /// All known nodes except removed ones. May read the disk.
     pub(super) fn known_nodes(&self) -> Vec<u64> {
-        let known = self.state.read(query::node::active).unwrap_or_default();
+        let known = logged(self.state.read(query::node::active)).unwrap_or_default();
         if known.is_empty() {
             return self.lock().seeds.keys().copied().collect();
         }
@@ -118,8 +118,8 @@ impl PeerAddresses {
     pub(super) async fn has_left(&self, node: u64) -> bool {
         let state = self.state.clone();
         let check = move || {
-            state.read(|db| query::node::by_id(db, node)).ok()??.retired_at?;
-            let membership: Membership = decode(&state.applied().ok()?.1?).ok()?;
+            logged(state.read(|db| query::node::by_id(db, node)))??.retired_at?;
+            let membership: Membership = logged(decode(&logged(state.applied())?.1?))?;
             Some(membership.get_node(&node).is_none())
         };
         tokio::task::spawn_blocking(check).await.ok().flatten().unwrap_or(false)
@@ -128,4 +128,9 @@ impl PeerAddresses {
     fn lock(&self) -> MutexGuard<'_, KnownPeers> {
         self.peers.lock().unwrap_or_else(PoisonError::into_inner)
     }
+}
+
+/// Logs a failed read. The caller continues with what it knows from elsewhere.
+fn logged<T>(read: Result<T, impl std::fmt::Display>) -> Option<T> {
+    read.inspect_err(|error| tracing::error!(%error, "cannot read the cluster's nodes")).ok()
 }

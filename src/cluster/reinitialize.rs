@@ -64,10 +64,10 @@ pub fn remains(directory: &DataDir) -> Result<RecoverableData, Fault> {
     };
     let last_log_id = applied.max(last).ok_or_else(nothing_to_recover)?;
     let unapplied = last_log_id.index + 1 - applied.map_or(0, |log_id| log_id.index + 1);
-    let nodes = state.read(query::node::active).unwrap_or_default();
+    let nodes = state.read(query::node::active)?;
     let was = NodeIdentity::load(directory)?.map(|identity| identity.node);
     let newest = state.read(query::cluster::newest_time)?;
-    let highest = state.read(query::node::highest).unwrap_or(0).max(was.unwrap_or(0));
+    let highest = state.read(query::node::highest)?.max(was.unwrap_or(0));
     Ok(RecoverableData {
         node: highest + 1,
         index: last_log_id.index,

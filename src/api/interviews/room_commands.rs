@@ -265,9 +265,13 @@ pub(crate) async fn notes(
 ) -> Result<Json<Page<NoteResponse>>, ApiError> {
     let interview = interview_id(&id)?;
     let person = caller.person()?;
-    if room_for(&app, interview, person, RoomPermission::Note).await.is_err() {
+    match room_for(&app, interview, person, RoomPermission::Note).await {
+        Ok(_) => {}
         // Notes contain opinions, so managers and admins can read them only with the scorecards.
-        card_access(&app, interview, person, CardPermission::Read).await?;
+        Err(ApiError::Refused(_)) => {
+            card_access(&app, interview, person, CardPermission::Read).await?;
+        }
+        Err(error) => return Err(error),
     }
     let notes = app.replica.read(move |db| query::interview::notes(db, interview)).await?;
     let items = notes

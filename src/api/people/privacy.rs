@@ -118,8 +118,10 @@ async fn erase(
         for interview in app.replica.read(read).await? {
             for act in [RoomCommand::Cancel {}, RoomCommand::Finish {}] {
                 let act = Command::Act { interview, act: Box::new(act) };
-                if write.prepare_as(app, person, act).await.is_ok() {
-                    break;
+                match write.prepare_as(app, person, act).await {
+                    Ok(()) => break,
+                    Err(ApiError::Refused(_)) => {}
+                    Err(error) => return Err(error),
                 }
             }
         }
