@@ -112,7 +112,7 @@ fn download_failure(url: &str, error: DownloadError) -> CliError {
         DownloadError::Unreachable { host, why } => {
             CliError::unavailable(format!("{host} cannot be reached")).why(why).next(
                 "check that the firewall allows this host (Hugging Face needs huggingface.co and \
-                 *.hf.co) and try again, or download the model on another machine and pass its path",
+                 *.hf.co) and try again, or download the model elsewhere and pass its path",
             )
         }
         DownloadError::InsecureRedirect { host } => {
