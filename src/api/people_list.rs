@@ -6,7 +6,7 @@ use axum::response::IntoResponse;
 use greenroom_domain::refusal::Refusal;
 use greenroom_formats::documents::uploads;
 use greenroom_formats::documents::uploads::list::ListFile;
-use greenroom_formats::tables::people::{ColumnField, ListOptions, PeopleList};
+use greenroom_formats::tables::people::{ColumnField, ListOptions, ListPreview};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
@@ -27,12 +27,14 @@ pub(crate) struct PeopleListBody {
     pub(crate) sheet: Option<String>,
     /// The encoding of a text file, such as `windows-1250`.
     pub(crate) encoding: Option<String>,
+    /// Whether to skip the hidden rows of a sheet. By default they are read, with a warning.
+    pub(crate) skip_hidden: Option<bool>,
 }
 
 /// Shows how a list would be imported. Nothing is stored.
 pub(crate) async fn preview(
     write: WriteRequest<JsonOrFile<PeopleListBody>>,
-) -> Result<Reply<PeopleList>, ApiError> {
+) -> Result<Reply<ListPreview>, ApiError> {
     let JsonOrFile { fields, file } = &write.body;
     // The parser's JSON is passed on as it is: decoded, it would take many times the memory.
     let json = parse(fields.clone(), file.as_ref(), None).await?;
@@ -46,7 +48,7 @@ pub(crate) async fn parse(
     file: Option<&Upload>,
     import: Option<Vec<(String, String)>>,
 ) -> Result<Bytes, ApiError> {
-    let PeopleListBody { csv, columns, header, sheet, encoding } = body;
+    let PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden } = body;
     let bytes = match (file, &csv) {
         (Some(_), Some(_)) => {
             return Err(Refusal::field("csv", "must be omitted with a file").into());
@@ -55,5 +57,6 @@ pub(crate) async fn parse(
         (None, text) => text.as_deref().unwrap_or_default().as_bytes(),
     };
     let options = ListOptions { columns, header, sheet, encoding };
-    Ok(uploads::run(&ListFile { options, is_file: file.is_some(), import }, bytes).await??)
+    let parser = ListFile { options, skip_hidden, is_file: file.is_some(), import };
+    Ok(uploads::run(&parser, bytes).await??)
 }

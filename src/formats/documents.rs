@@ -48,6 +48,9 @@ type ExtractResult = Result<ExtractedText, String>;
 /// The child's argument for a spreadsheet.
 const SPREADSHEET: &str = "spreadsheet";
 
+/// The same for one whose numbers are read as they are displayed.
+const DISPLAYED_SPREADSHEET: &str = "displayed-spreadsheet";
+
 /// The fewest letters that count as text; less is a heading above a picture.
 const LETTERS_MIN: usize = 20;
 
@@ -118,6 +121,12 @@ pub async fn extract_sheets(bytes: &[u8]) -> Result<Result<Vec<Sheet>, Refusal>,
     parse_in_child(SPREADSHEET, bytes, "copy the rows that you need into a new file").await
 }
 
+/// Like [`extract_sheets`], with numbers as they are displayed instead of as they are stored.
+pub async fn extract_displayed_sheets(bytes: &[u8]) -> Result<Result<Vec<Sheet>, Refusal>, Fault> {
+    parse_in_child(DISPLAYED_SPREADSHEET, bytes, "copy the rows that you need into a new file")
+        .await
+}
+
 async fn parse_in_child<T: DeserializeOwned>(
     kind: &'static str,
     bytes: &[u8],
@@ -147,6 +156,7 @@ fn parse(kind: &str, bytes: &[u8]) -> std::io::Result<Vec<u8>> {
         "odt" => serde_json::to_vec(&text_of(DocumentKind::Odt, bytes))?,
         "rtf" => serde_json::to_vec(&text_of(DocumentKind::Rtf, bytes))?,
         SPREADSHEET => serde_json::to_vec(&sheets_of(bytes))?,
+        DISPLAYED_SPREADSHEET => serde_json::to_vec(&displayed_sheets_of(bytes))?,
         _ => uploads::parse(kind, bytes)?,
     })
 }
@@ -158,6 +168,15 @@ fn parse(kind: &str, bytes: &[u8]) -> std::io::Result<Vec<u8>> {
 /// A message for the user, if the file cannot be parsed.
 pub fn sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
     spreadsheet::read(bytes)
+}
+
+/// Like [`sheets_of`], with numbers as they are displayed instead of as they are stored.
+///
+/// # Errors
+///
+/// A message for the user, if the file cannot be parsed.
+pub fn displayed_sheets_of(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
+    spreadsheet::read_displayed(bytes).map(|workbook| workbook.sheets)
 }
 
 /// Parses a file without any resource limit. Only the child and the fuzzer may call it.

@@ -91,6 +91,25 @@ test('an export is previewed, remapped and imported, and its bad row is correcte
   await dialog.getByText('2 candidates added.').waitFor();
   const names = (await api(`/positions/${id}`)).people.map((one) => one.display_name).sort();
   assert.deepEqual(names, ['Li Wei', 'Omar Said', 'Renée Müller', 'Søren Åberg', 'Tove Lund']);
+
+  const referrals = new URL('./referrals.xlsx', import.meta.url).pathname;
+  await dialog.getByLabel('Or import a file').setInputFiles(referrals);
+  const question = dialog.getByRole('group', { name: 'Which column has the candidates’ names?' });
+  await question.waitFor();
+  await page.route('**/lists/read', (route) => route.abort());
+  await question.getByLabel(/Referral name.*Mira Tolland/).check();
+  await button(dialog, 'Try again').waitFor();
+  await page.unroute('**/lists/read');
+  await button(dialog, 'Try again').click();
+  await dialog.getByRole('cell', { name: 'mira@mail.example', exact: true }).waitFor();
+  await dialog.getByLabel('Include 1 row that is hidden in the sheet').uncheck();
+  await dialog.getByText('2 rows are ready to import. 1 row will be skipped.').waitFor();
+  await see(browser, page, 'import-question', { dark: true });
+  await button(dialog, 'Import 2 candidates').click();
+  await dialog.getByText('1 row could not be imported').waitFor();
+  // Sent again unchanged, the row still does not get the referrer's address.
+  await button(dialog, 'Add').click();
+  await dialog.getByText('0 rows are ready to import. 1 row will be skipped.').waitFor();
 });
 
 test('an imported kit is edited in two browsers, and both edits are kept', async () => {

@@ -342,3 +342,17 @@ async fn unassignable_email_address_is_counted() {
         "{summary:#}"
     );
 }
+
+#[tokio::test]
+async fn spreadsheet_ids_match_as_stored_or_as_displayed() {
+    let org = Org::start().await;
+    let owned = |id| session(id, Some(id), 1_739_785_200.0);
+    let stores = stores(&json!({"42": owned("42"), "0043": owned("0043")}).to_string());
+    let table = "tests/fuzz/corpus/spreadsheet/good-padded-ids.xlsx";
+    let table = Path::new(env!("CARGO_MANIFEST_DIR")).join(table);
+    counts(import(&org.node, stores.path()).arg("--people").arg(&table));
+    let people = people(&org).await;
+    for email in ["stored@example.org", "displayed@example.org"] {
+        assert!(people.iter().any(|person| person["email"] == email), "{email}");
+    }
+}

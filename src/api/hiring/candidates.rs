@@ -64,6 +64,8 @@ pub(crate) struct CandidatesBody {
     sheet: Option<String>,
     /// The encoding of a text file, such as `windows-1250`. Detected by default.
     encoding: Option<String>,
+    /// Whether to skip the hidden rows of a sheet. By default they are read, with a warning.
+    skip_hidden: Option<bool>,
 }
 
 /// One candidate.
@@ -161,13 +163,14 @@ pub(crate) async fn add(
 async fn parse_list(
     body: &JsonOrFile<CandidatesBody>,
 ) -> Result<(CandidateList, Option<PoolPermit>), ApiError> {
-    let CandidatesBody { candidates, csv, columns, header, sheet, encoding } = body.fields.clone();
+    let CandidatesBody { candidates, csv, columns, header, sheet, encoding, skip_hidden } =
+        body.fields.clone();
     let more = candidates.into_iter().map(|item| (item.email, item.name.unwrap_or_default()));
     if csv.is_none() && body.file.is_none() {
         return Ok((CandidateList::of(PeopleList::default(), more.collect(), "csv")?, None));
     }
     let slot = import_slot(&IMPORTS, QUEUE_TIMEOUT).await?;
-    let text = PeopleListBody { csv, columns, header, sheet, encoding };
+    let text = PeopleListBody { csv, columns, header, sheet, encoding, skip_hidden };
     let json = people_list::parse(text, body.file.as_ref(), Some(more.collect())).await?;
     Ok((uploads::decode(json).await?, Some(slot)))
 }

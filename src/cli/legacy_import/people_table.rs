@@ -3,9 +3,12 @@
 use std::collections::HashMap;
 use std::path::Path;
 
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
 use greenroom_formats::documents;
-use greenroom_formats::tables::people::{self, ListedPerson};
+use greenroom_formats::tables::Sheet;
+use greenroom_formats::tables::people::{self, ListedPerson, PeopleList};
+use greenroom_runtime::Fault;
 
 use super::json_stream;
 use crate::exit::CliError;
@@ -21,11 +24,13 @@ pub(super) async fn read(
             .next("write one line per person: user id, email address, name")
     };
     let bytes = std::fs::read(path).map_err(|error| json_stream::unreadable(path, &error))?;
+    // The stores may know the number 42 in the format 0000 as "42" or as "0042".
+    let mut displayed_ids = HashMap::new();
     let list = if documents::is_spreadsheet(&bytes) {
-        let sheets = documents::extract_sheets(&bytes).await;
-        let sheets = sheets.map_err(|fault| wrong(fault.to_string()))?;
-        let sheets = sheets.map_err(|refusal| wrong(refusal.detail))?;
-        people::with_ids(|options| people::from_sheets(&sheets, options))
+        let displayed = documents::extract_displayed_sheets(&bytes).await;
+        let rows = from_workbook(displayed).map_err(wrong)?.rows;
+        displayed_ids.extend(rows.into_iter().filter_map(|row| Some((row.line, row.id?))));
+        from_workbook(documents::extract_sheets(&bytes).await)
     } else {
         people::with_ids(|options| people::from_bytes(&bytes, options))
     };
@@ -41,6 +46,9 @@ pub(super) async fn read(
         let email = people::deliverable(&email);
         let email = email.map_err(|why| wrong(format!("line {line}: {why}")))?;
         let name = Some(name).filter(|name| !name.is_empty());
+        if let Some(alias) = displayed_ids.remove(&line) {
+            addresses.entry(alias).or_insert_with(|| (email.clone(), name.clone()));
+        }
         if let Some((earlier, _)) = addresses.insert(id.clone(), (email.clone(), name))
             && earlier != email
         {
@@ -48,4 +56,9 @@ pub(super) async fn read(
         }
     }
     Ok(addresses)
+}
+
+fn from_workbook(parsed: Result<Result<Vec<Sheet>, Refusal>, Fault>) -> Result<PeopleList, String> {
+    let sheets = parsed.map_err(|fault| fault.to_string())?.map_err(|refusal| refusal.detail)?;
+    people::with_ids(|options| people::from_sheets(&sheets, options))
 }

@@ -3,14 +3,20 @@
 //! calamine builds a dense grid, in which two distant cells take gigabytes. XLSX is therefore read
 //! cell by cell, and the extent of an ODS file is measured first.
 
-use std::collections::BTreeMap;
+mod appearance;
+mod numbers;
+mod ods;
+mod xls;
+mod xlsx;
+
+use std::collections::{BTreeMap, HashMap};
 use std::io::{Cursor, Read};
 
+use appearance::Appearance;
 use calamine::{Data, Ods, Reader, SheetType, SheetVisible, Xls, XlsError, XlsOptions, Xlsx};
-use quick_xml::events::{BytesStart, Event};
+use numbers::CellFormat;
 use zip::ZipArchive;
 
-use super::docx::attribute;
 use crate::tables::{CELLS_MAX, COLUMNS_MAX, FILE_BYTES_MAX, Row, Sheet};
 
 /// The signature of Office files before 2007, and of password-protected ones.
@@ -26,15 +32,26 @@ const DAMAGED: &str = "this spreadsheet is damaged or incomplete; save it again 
 const LOCKED: &str = "this spreadsheet is password-protected; save it without a password";
 const OTHER: &str = "this is not a spreadsheet; save the table as XLSX, ODS or CSV";
 
-/// The visible sheets that have cells.
+/// The visible sheets that have cells, with numbers as they are stored.
 pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
-    let mut workbook = Workbook::default();
+    read_into(Workbook::default(), bytes).map(|workbook| workbook.sheets)
+}
+
+/// A workbook as its user sees it, with numbers as they are displayed.
+pub(super) fn read_displayed(bytes: &[u8]) -> Result<Workbook, String> {
+    read_into(Workbook { is_displayed: true, ..Workbook::default() }, bytes)
+}
+
+fn read_into(mut workbook: Workbook, bytes: &[u8]) -> Result<Workbook, String> {
     if bytes.starts_with(COMPOUND_FILE) {
         let mut options = XlsOptions::default();
         options.max_cells = CELLS_MAX;
         let is_locked = || contains_utf16(bytes, "EncryptedPackage");
         match Xls::new_with_options(Cursor::new(bytes), options) {
-            Ok(file) => workbook.read_ranges(file)?,
+            Ok(file) => {
+                let is_1904 = file.has_1904_epoch();
+                workbook.read_ranges(file, || xls::scan(bytes, is_1904))?;
+            }
             Err(XlsError::CellLimitExceeded { .. }) => return Err(too_many_cells()),
             Err(error) if matches!(error, XlsError::Password) || is_locked() => {
                 return Err(LOCKED.to_owned());
@@ -43,9 +60,10 @@ pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
             Err(_) => return Err(OTHER.to_owned()),
         }
     } else if let Some(content) = inspect(bytes)? {
-        check_extent(&content)?;
+        let appearances = ods::scan(&content)?;
+        drop(content);
         match Ods::new(Cursor::new(bytes)) {
-            Ok(file) => workbook.read_ranges(file)?,
+            Ok(file) => workbook.read_ranges(file, || Some(appearances))?,
             Err(calamine::OdsError::Password) => return Err(LOCKED.to_owned()),
             Err(calamine::OdsError::InvalidMime(_)) => return Err(OTHER.to_owned()),
             Err(_) => return Err(DAMAGED.to_owned()),
@@ -56,7 +74,7 @@ pub(super) fn read(bytes: &[u8]) -> Result<Vec<Sheet>, String> {
     if workbook.sheets.is_empty() {
         Err("this spreadsheet is empty; check that it is the right file".to_owned())
     } else {
-        Ok(workbook.sheets)
+        Ok(workbook)
     }
 }
 
@@ -100,46 +118,18 @@ fn inspect(bytes: &[u8]) -> Result<Option<Vec<u8>>, String> {
     Ok(Some(content))
 }
 
-/// Refuses ODS content whose repeated rows and cells would expand beyond the limits.
-fn check_extent(content: &[u8]) -> Result<(), String> {
-    let repeats = |element: &BytesStart<'_>, name: &str| -> usize {
-        attribute(element, name).and_then(|count| count.parse().ok()).unwrap_or(1)
-    };
-    let mut reader = quick_xml::Reader::from_reader(content);
-    let (mut rows, mut columns, mut height, mut width, mut cells) = (0_usize, 0_usize, 0, 0, 0);
-    // Malformed XML is calamine's to report.
-    while let Ok(event) = reader.read_event() {
-        let element = match event {
-            Event::Start(element) | Event::Empty(element) => element,
-            Event::Eof => break,
-            _ => continue,
-        };
-        match element.local_name().as_ref() {
-            "table" => (cells, rows, height, width) = (cells + height * width, 0, 0, 0),
-            "table-row" => {
-                rows = rows.saturating_add(repeats(&element, "number-rows-repeated"));
-                columns = 0;
-            }
-            "table-cell" | "covered-table-cell" => {
-                columns = columns.saturating_add(repeats(&element, "number-columns-repeated"));
-                let has = |name| attribute(&element, name).is_some();
-                if has("value-type") || has("value") || has("formula") {
-                    (height, width) = (rows, width.max(columns));
-                }
-            }
-            _ => {}
-        }
-        if height.saturating_mul(width).saturating_add(cells) > CELLS_MAX {
-            return Err(too_many_cells());
-        }
-    }
-    Ok(())
-}
-
 /// Collects cells within the limits.
 #[derive(Default)]
-struct Workbook {
-    sheets: Vec<Sheet>,
+pub(super) struct Workbook {
+    /// The visible sheets that have cells.
+    pub(super) sheets: Vec<Sheet>,
+    /// The numbers of each sheet's hidden rows, in ascending order.
+    pub(super) hidden_rows: HashMap<String, Vec<usize>>,
+    /// The names of the sheets that were not read because they are hidden.
+    pub(super) hidden_sheets: Vec<String>,
+    /// Whether the values could be read, but not how they are displayed.
+    pub(super) lacks_appearance: bool,
+    is_displayed: bool,
     /// The rows of the sheet that is being read, by index.
     open: BTreeMap<usize, Vec<String>>,
     rows: usize,
@@ -153,34 +143,49 @@ impl Workbook {
             calamine::XlsxError::FileNotFound(_) => OTHER,
             _ => DAMAGED,
         })?;
-        for name in visible(file.sheets_metadata()) {
+        let is_1904 = file.has_1904_epoch();
+        let mut formats = HashMap::new();
+        for (name, appearance) in self.visible(file.sheets_metadata(), || xlsx::scan(bytes)) {
             let mut cells = match file.worksheet_cells_reader(&name) {
                 Err(calamine::XlsxError::NotAWorksheet(_)) => continue,
                 cells => cells.map_err(|_| DAMAGED)?,
             };
-            while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
+            while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(|_| DAMAGED)? {
                 let (row, column) = cell.get_position();
-                self.put(row as usize, column as usize, &cell.get_value().clone().into())?;
+                let value = Data::from(cell.get_value().clone());
+                let style = cells.styles().get(style).filter(|_| self.is_displayed);
+                let displayed = style.and_then(|style| {
+                    let format = style.number_format.as_ref()?;
+                    let id = format.format_id?;
+                    let parse = || CellFormat::new(id, &format.format_code, is_1904);
+                    formats.entry(id).or_insert_with(parse).as_ref()?.display(&value)
+                });
+                let text = numbers::text_of(&value, displayed.as_deref());
+                self.put(row as usize, column as usize, text)?;
             }
-            self.close(name);
+            self.close(name, &appearance);
         }
         Ok(())
     }
 
-    fn read_ranges<'a>(&mut self, mut file: impl Reader<Cursor<&'a [u8]>>) -> Result<(), String> {
-        for name in visible(file.sheets_metadata()) {
+    fn read_ranges<'a>(
+        &mut self,
+        mut file: impl Reader<Cursor<&'a [u8]>>,
+        scan: impl FnOnce() -> Option<Vec<Appearance>>,
+    ) -> Result<(), String> {
+        for (name, appearance) in self.visible(file.sheets_metadata(), scan) {
             let range = file.worksheet_range(&name).map_err(|_| DAMAGED)?;
             let (top, left) = range.start().unwrap_or_default();
             for (row, column, value) in range.used_cells() {
-                self.put(top as usize + row, left as usize + column, value)?;
+                let position = (top as usize + row, left as usize + column);
+                self.put(position.0, position.1, appearance.text_of(position, value))?;
             }
-            self.close(name);
+            self.close(name, &appearance);
         }
         Ok(())
     }
 
-    fn put(&mut self, row: usize, column: usize, value: &Data) -> Result<(), String> {
-        let text = text_of(value);
+    fn put(&mut self, row: usize, column: usize, text: String) -> Result<(), String> {
         if text.trim().is_empty() {
             return Ok(());
         }
@@ -207,35 +212,35 @@ impl Workbook {
         }
     }
 
-    fn close(&mut self, name: String) {
+    fn close(&mut self, name: String, appearance: &Appearance) {
+        let hidden = self.open.keys().filter(|index| appearance.is_hidden(**index));
+        self.hidden_rows.insert(name.clone(), hidden.map(|index| index + 1).collect());
         let row = |(index, cells)| Row { number: index + 1, line: index + 1, cells };
         let rows: Vec<Row> = std::mem::take(&mut self.open).into_iter().map(row).collect();
         if !rows.is_empty() {
             self.sheets.push(Sheet { name, rows });
         }
     }
-}
 
-fn visible(sheets: &[calamine::Sheet]) -> Vec<String> {
-    let is_shown = |sheet: &&calamine::Sheet| {
-        sheet.visible == SheetVisible::Visible && sheet.typ == SheetType::WorkSheet
-    };
-    sheets.iter().filter(is_shown).map(|sheet| sheet.name.clone()).collect()
-}
-
-/// A value as text. Dates are in ISO 8601 form, and numbers have no exponent.
-fn text_of(value: &Data) -> String {
-    match value {
-        Data::DateTime(time) if time.is_duration() || time.as_f64() < 1.0 => {
-            let seconds = (time.as_f64() * 86_400.0).round() as i64;
-            format!("{:02}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
-        }
-        Data::DateTime(time) => match time.to_ymd_hms_milli() {
-            (year, month, day, 0, 0, 0, _) => format!("{year}-{month:02}-{day:02}"),
-            (year, month, day, hour, minute, second, _) => {
-                format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}")
+    /// The name and the appearance of each visible sheet.
+    fn visible(
+        &mut self,
+        sheets: &[calamine::Sheet],
+        scan: impl FnOnce() -> Option<Vec<Appearance>>,
+    ) -> Vec<(String, Appearance)> {
+        let scanned =
+            self.is_displayed.then(scan).flatten().filter(|all| all.len() == sheets.len());
+        self.lacks_appearance = scanned.is_none();
+        let appearances = scanned.into_iter().flatten();
+        let all = sheets.iter().zip(appearances.chain(std::iter::repeat_with(Appearance::default)));
+        let mut visible = Vec::new();
+        for (sheet, appearance) in all.filter(|(sheet, _)| sheet.typ == SheetType::WorkSheet) {
+            match sheet.visible {
+                SheetVisible::Visible => visible.push((sheet.name.clone(), appearance)),
+                SheetVisible::Hidden => self.hidden_sheets.push(sheet.name.clone()),
+                SheetVisible::VeryHidden => {}
             }
-        },
-        other => other.to_string(),
+        }
+        visible
     }
 }

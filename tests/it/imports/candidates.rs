@@ -1,5 +1,8 @@
 //! Lists of candidates as files. `tables::tests` has the many layouts of text.
 
+mod columns;
+mod spreadsheets;
+
 use serde_json::{Value, json};
 
 use super::form;

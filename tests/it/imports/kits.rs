@@ -5,7 +5,7 @@ use hyper::Method;
 use serde_json::{Value, json};
 
 use super::form;
-use super::workbooks::{rows, xlsx};
+use super::workbooks::{formatted_xlsx, rows};
 use crate::api::{Api, Reply};
 use crate::org::shared;
 
@@ -14,12 +14,15 @@ const READ: &str = "/api/v1/kits/read";
 #[tokio::test]
 async fn a_kit_is_read_from_a_workbook_or_from_legacy_text() {
     let author = shared().await.person("interviewer").await.api;
-    let sheet = rows("Night porter\n|\nQuestion|Competency|Owner\nWhy nights, of all?|Care|Ida");
-    let book = xlsx(&[("Cover", rows("Draft")), ("Kit", sheet)]);
+    let sheet =
+        rows("Night porter\n|\nQuestion|Competency|Owner|Minutes\nWhy nights, of all?|Care|Ida|7");
+    let sheet = sheet.replace("<c><v>", "<c s=\"1\"><v>");
+    let book = formatted_xlsx(&[("Cover", rows("Draft")), ("Kit", sheet)], "0.0 \"Min.\"");
     let read = form(&author, READ, ("kit.xlsx", &book), Value::Null).send().await.ok(200);
     let kit = &read["kit"];
     let found = json!([kit["title"], kit["questions"][0]["text"], read["sheets"]]);
     assert_eq!(found, json!(["Night porter", "Why nights, of all?", ["Kit", "Cover"]]));
+    assert_eq!(kit["questions"][0]["minutes"], 7);
     let fields: Value =
         read["warnings"].as_array().unwrap().iter().map(|one| one["field"].clone()).collect();
     assert_eq!(fields, json!(["row 1", "row 3, column “Owner”", "the file"]));

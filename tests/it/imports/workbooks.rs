@@ -26,6 +26,11 @@ pub(super) fn rows(text: &str) -> String {
 
 /// A workbook from the names and the row XML of its sheets.
 pub(super) fn xlsx(sheets: &[(&str, String)]) -> Vec<u8> {
+    formatted_xlsx(sheets, "General")
+}
+
+/// The same, where cells with `s="1"` have the number format `code`.
+pub(super) fn formatted_xlsx(sheets: &[(&str, String)], code: &str) -> Vec<u8> {
     let kinds = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let link = |id: &str, kind: &str, target: &str| {
         format!("<Relationship Id=\"{id}\" Type=\"{kinds}/{kind}\" Target=\"{target}\"/>")
@@ -37,6 +42,12 @@ pub(super) fn xlsx(sheets: &[(&str, String)]) -> Vec<u8> {
         let sheet = format!("<worksheet><sheetData>{rows}</sheetData></worksheet>");
         parts.push((format!("xl/worksheets/{n}.xml"), sheet));
     }
+    let code = code.replace('"', "&quot;").replace('<', "&lt;");
+    let styles = format!(
+        "<styleSheet><numFmts><numFmt numFmtId=\"164\" formatCode=\"{code}\"/></numFmts>\
+         <cellXfs><xf numFmtId=\"0\"/><xf numFmtId=\"164\"/></cellXfs></styleSheet>"
+    );
+    parts.push(("xl/styles.xml".to_owned(), styles));
     let workbook = format!("<workbook xmlns:r=\"{kinds}\"><sheets>{list}</sheets></workbook>");
     let root = link("r", "officeDocument", "xl/workbook.xml");
     parts.push(("xl/workbook.xml".to_owned(), workbook));

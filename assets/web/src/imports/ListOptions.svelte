@@ -3,7 +3,10 @@
   import { untrack } from 'svelte';
   import Field from '../parts/Field.svelte';
   import { imports as s } from '../strings/imports.ts';
+  import Checkbox from '../ui/Checkbox.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import type { ColumnField, PeopleList } from './api.ts';
+  import ColumnQuestion from './ColumnQuestion.svelte';
   import type { ListImport } from './list.svelte.ts';
 
   interface Props {
@@ -14,11 +17,11 @@
   let { list, preview, profiles }: Props = $props();
   const NAMES: ColumnField[] = ['name', 'first_name', 'middle_name', 'last_name', 'email'];
 
-  let open = $state(untrack(() => preview.warnings.length + preview.questions.length > 0));
+  let open = $state(untrack(() => list.doubts.length > 0));
   let choices = $derived<ColumnField[]>(
     profiles ? [...NAMES, 'phone', 'source', 'other', 'ignore'] : [...NAMES, 'ignore'],
   );
-  let fields = $derived(list.options.columns ?? preview.columns.map(({ field }) => field));
+  let fields = $derived(list.fields);
   let encodings = $derived(
     preview.encoding ? { [preview.encoding]: preview.encoding, ...s.encodings } : {},
   );
@@ -70,9 +73,23 @@
     {/snippet}
   </Field>
 {/if}
+{#if preview.column_choice}
+  <ColumnQuestion
+    choice={preview.column_choice}
+    {fields}
+    forCandidates={profiles}
+    onchange={(columns) => list.reread({ ...list.options, columns })}
+  />
+{/if}
+{#if preview.hidden_rows}
+  <Checkbox
+    label={s.includeHidden(preview.hidden_rows.lines.length)}
+    checked={!list.options.skip_hidden}
+    onchange={(checked) => list.reread({ ...list.options, skip_hidden: !checked })}
+  />
+{/if}
 {#if preview.columns.length > 0}
-  <details bind:open>
-    <summary>{s.columns}</summary>
+  <Disclosure title={s.columns} bind:open>
     <div class="columns">
       {#each preview.columns as { heading, example }, n (n)}
         {#if example !== null}
@@ -103,19 +120,15 @@
         {/snippet}
       </Field>
     </div>
-  </details>
+  </Disclosure>
 {/if}
 
 <style>
-  summary {
-    padding-block: var(--s2);
-  }
   .columns {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 12rem), 1fr));
     gap: var(--s3) var(--s4);
     align-items: end;
-    padding-block-start: var(--s2);
     overflow-wrap: anywhere;
   }
 </style>

@@ -5,6 +5,7 @@
   import Notice from '../parts/Notice.svelte';
   import Wide from '../parts/Wide.svelte';
   import { imports as s } from '../strings/imports.ts';
+  import Button from '../ui/Button.svelte';
   import type { PeopleList } from './api.ts';
   import { isImportable, type ListImport } from './list.svelte.ts';
   import ListOptions from './ListOptions.svelte';
@@ -22,11 +23,13 @@
   let title = $state<HTMLElement>();
   let showsAll = $state(false);
   let ready = $derived(preview.rows.filter(isImportable));
-  let rejected = $derived(preview.rows.filter((row) => !isImportable(row)));
+  let rejected = $derived(
+    preview.rows.filter((row) => !isImportable(row) && !list.leftOut.includes(row.line)),
+  );
+  let total = $derived(ready.length + rejected.length);
   let rows = $derived(
     showsAll ? [...rejected, ...ready] : [...rejected.slice(0, FIRST), ...ready.slice(0, FIRST)],
   );
-  let doubts = $derived([...preview.questions.map(({ detail }) => detail), ...preview.warnings]);
   let details = $derived(
     (['phone', 'source'] as const).filter((key) => profiles && ready.some((row) => row[key])),
   );
@@ -43,8 +46,11 @@
       <p class="small soft">{s.titles(preview.titles.map(({ text }) => text))}</p>
     {/if}
   </div>
-  {#if list.error}<Notice kind="bad" text={list.error} />{/if}
-  {#each doubts as doubt, n (n)}<Notice kind="warn" text={asSentence(doubt)} />{/each}
+  {#if list.error}
+    <Notice kind="bad" text={list.error} />
+    <div><Button onclick={() => list.reread(list.options)}>{s.retry}</Button></div>
+  {/if}
+  {#each list.doubts as doubt, n (n)}<Notice kind="warn" text={asSentence(doubt)} />{/each}
   <ListOptions {list} {preview} {profiles} />
   <Wide label={s.rows}>
     <table class="small">
@@ -80,10 +86,10 @@
       </tbody>
     </table>
   </Wide>
-  {#if showsAll || rows.length < preview.rows.length}
+  {#if showsAll || rows.length < total}
     <div>
       <button class="button quiet flush" type="button" onclick={() => (showsAll = !showsAll)}>
-        {showsAll ? s.showFewer : s.showAll(preview.rows.length)}
+        {showsAll ? s.showFewer : s.showAll(total)}
       </button>
     </div>
   {/if}

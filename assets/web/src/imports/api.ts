@@ -5,6 +5,7 @@ import type { Schemas } from '../api/schemas.ts';
 export type PeopleList = Schemas['PeopleList'];
 export type ListedPerson = Schemas['ListedPerson'];
 export type ColumnField = Schemas['ColumnField'];
+export type ColumnChoice = Schemas['ColumnChoice'];
 export type ListOptions = Omit<Schemas['PeopleListBody'], 'csv'>;
 export type Added = Schemas['AddCandidatesResponse'];
 

@@ -1,6 +1,12 @@
 // The state of importing a list of people: its text or file, the preview, and the rejected rows.
 import { saying } from '../api/client.ts';
-import { type ListedPerson, type ListOptions, type PeopleList, readList } from './api.ts';
+import {
+  type ColumnField,
+  type ListedPerson,
+  type ListOptions,
+  type PeopleList,
+  readList,
+} from './api.ts';
 
 export class ListImport {
   text = $state('');
@@ -22,6 +28,25 @@ export class ListImport {
 
   get source(): File | string {
     return this.file ?? this.text;
+  }
+
+  // What each column is read as, including a change that is still being read.
+  get fields(): ColumnField[] {
+    return this.options.columns ?? this.preview?.columns.map(({ field }) => field) ?? [];
+  }
+
+  // The hidden rows that the user chose to leave out. They need no correction.
+  get leftOut(): number[] {
+    return (this.options.skip_hidden && this.preview?.hidden_rows?.lines) || [];
+  }
+
+  // The warnings that no control of the preview asks about.
+  get doubts(): string[] {
+    if (!this.preview) return [];
+    const { questions, warnings, column_choice, hidden_rows } = this.preview;
+    const asked = [column_choice?.detail, hidden_rows?.detail];
+    const all = [...questions.map(({ detail }) => detail), ...warnings];
+    return all.filter((doubt) => !asked.includes(doubt));
   }
 
   // The list to import now, or null if the user has to review it first.
@@ -71,8 +96,12 @@ export class ListImport {
   }
 
   // Leaves the rows that were not imported in the text field, below their header.
-  finish(list: PeopleList, rest: ListedPerson[]): void {
-    const { columns } = this.options;
+  finish(list: PeopleList, unimported: ListedPerson[]): void {
+    const { leftOut } = this;
+    const rest = unimported.filter((row) => !leftOut.includes(row.line));
+    // Without the other rows, a recruiter's address could be taken for the person's own.
+    const hasOtherAddress = rest.some((row) => row.other.some(([, text]) => text?.includes('@')));
+    const columns = hasOtherAddress && this.fields.length > 0 ? this.fields : this.options.columns;
     this.back();
     this.rejected = rest.filter((row) => row.problem !== null);
     const lines = [...(list.header ? [list.header] : []), ...rest].map((row) => row.text);

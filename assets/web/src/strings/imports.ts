@@ -39,6 +39,19 @@ export const imports = {
     'EUC-KR': 'Korean',
     'UTF-8': 'Unicode (UTF-8)',
   },
+  whichColumn: {
+    candidates: {
+      name: 'Which column has the candidates’ names?',
+      email: 'Which column has the candidates’ email addresses?',
+    },
+    people: {
+      name: 'Which column has the names of the people to add?',
+      email: 'Which column has their email addresses?',
+    },
+  },
+  examples: (texts: string[]): string => texts.map((text) => short(text, 40)).join(' · '),
+  includeHidden: (n: number): string =>
+    `Include ${many(n, 'row that is', 'rows that are')} hidden in the sheet`,
   columns: 'Match columns',
   example: (text: string): string => short(text, 28),
   header: 'Header row',
@@ -65,6 +78,7 @@ export const imports = {
   excerpt: (text: string): string => short(text, 120),
   showAll: (n: number): string => `Show all ${many(n, 'row', 'rows')}`,
   showFewer: 'Show fewer rows',
+  retry: 'Try again',
   back: 'Back',
   importCandidates: (n: number): string => `Import ${many(n, 'candidate', 'candidates')}`,
   nothingReady: 'No row can be imported. Choose the email column, or go back and correct the list.',

@@ -1,4 +1,4 @@
-//! Reads a list of people from text or a workbook. The result is a [`PeopleList`] for a preview, or
+//! Reads a list of people from text or a workbook. The result is a [`ListPreview`], or
 //! a [`CandidateList`] for an import.
 
 use greenroom_domain::candidate_profile::{self, ImportedProfile};
@@ -9,14 +9,17 @@ use serde::{Deserialize, Serialize};
 use serde_json::value::{RawValue, to_raw_value};
 
 use super::{UploadParser, json, unreadable, utf8};
-use crate::documents;
-use crate::tables::people::{ListOptions, ListReader, ListedPerson, PeopleList};
+use crate::documents::{self, spreadsheet};
+use crate::tables::people::{ListOptions, ListPreview, ListReader, ListedPerson, PeopleList};
+use crate::tables::quoted_list;
 
 /// A list of people as a file or as pasted text.
 #[derive(Serialize, Deserialize)]
 pub struct ListFile {
     /// The sheet and the columns to read.
     pub options: ListOptions,
+    /// Whether to skip a sheet's hidden rows. `None` reads them with a warning.
+    pub skip_hidden: Option<bool>,
     /// False for pasted text.
     pub is_file: bool,
     /// For an import, the addresses and names that follow the list. `None` asks for a preview.
@@ -56,21 +59,44 @@ impl UploadParser for ListFile {
 
     fn parse(self, file: &[u8]) -> Result<Vec<u8>, Refusal> {
         let reader = ListReader { options: &self.options, people_max: CANDIDATES_PER_UPLOAD_MAX };
-        let mut list = if !self.is_file {
+        let mut preview = if !self.is_file {
             reader.text(utf8(file)?).map_err(|why| Refusal::field("csv", why))?
         } else if documents::is_spreadsheet(file) {
-            documents::sheets_of(file).and_then(|all| reader.sheets(&all)).map_err(unreadable)?
+            read_workbook(reader, file, self.skip_hidden).map_err(unreadable)?
         } else {
             reader.bytes(file).map_err(unreadable)?
         };
         let field = if self.is_file { "file" } else { "csv" };
         let Some(more) = self.import else {
-            check_count(field, list.rows.len())?;
-            list.reject_duplicates();
-            return Ok(json(&list));
+            check_count(field, preview.list.rows.len())?;
+            preview.list.reject_duplicates();
+            return Ok(json(&preview));
         };
-        Ok(json(&CandidateList::of(list, more, field)?))
+        Ok(json(&CandidateList::of(preview.list, more, field)?))
     }
+}
+
+fn read_workbook(
+    reader: ListReader<'_>,
+    file: &[u8],
+    skip_hidden: Option<bool>,
+) -> Result<ListPreview, String> {
+    let workbook = spreadsheet::read_displayed(file)?;
+    let mut preview = reader.sheets(&workbook.sheets)?;
+    let list = &mut preview.list;
+    if workbook.lacks_appearance {
+        let doubt = "this file’s formatting could not be read";
+        list.warnings.push(format!("{doubt}; check for hidden rows and missing leading zeros"));
+    }
+    // Templates hide their lookup tables, so a hidden sheet matters only if nobody was found.
+    if !workbook.hidden_sheets.is_empty() && list.rows.iter().all(|row| row.problem.is_some()) {
+        let names = quoted_list(workbook.hidden_sheets.iter().map(String::as_str));
+        list.warnings.push(format!("hidden sheets are not read; to import {names}, unhide it"));
+    }
+    if let Some(lines) = list.sheet.as_ref().and_then(|name| workbook.hidden_rows.get(name)) {
+        preview.mark_hidden(lines, skip_hidden);
+    }
+    Ok(preview)
 }
 
 impl CandidateList {

@@ -2,8 +2,9 @@
 //! several people.
 
 use super::addresses::{Mailbox, has_address, has_brackets, is_bare_address, mailboxes};
-use super::columns::{self, is_phone};
+use super::columns;
 use super::person::{self, ListedPerson};
+use super::values::is_phone;
 use crate::tables::delimited::{self, SEPARATORS};
 use crate::tables::{COLUMNS_MAX, Row};
 
@@ -26,7 +27,7 @@ pub(super) fn read(line: usize, text: &str) -> (Vec<ListedPerson>, Option<String
     let mapping = columns::map(None, rows);
     let labels: Vec<String> = (0..row.width()).map(|n| columns::label(None, n)).collect();
     let person = person::from_row(&row, &mapping.fields, &labels);
-    let warning = mapping.warning.map(|_| {
+    let warning = mapping.warnings.first().map(|_| {
         format!("line {line} has more than a name and an address; check the name “{}”", person.name)
     });
     (vec![ListedPerson { text: text.trim().to_owned(), ..person }], warning)

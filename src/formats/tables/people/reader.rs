@@ -1,12 +1,16 @@
 //! Turns text, a text file or a workbook into a list of people.
 
+use std::collections::HashMap;
+
 use greenroom_domain::text_validation::wrong;
 
 use super::columns::{self, row_has_address};
-use super::headings::ColumnField;
+use super::headings::{ColumnField, is_editor, is_third_party};
 use super::list::{ListColumn, ListLine, ListOptions, PeopleList};
 use super::person::{self, ListedPerson};
-use super::{addresses, lines};
+use super::preview::{ColumnChoice, ListChoices, ListPreview};
+use super::values::{are_unrelated, is_full_name, resembles, spells};
+use super::{addresses, header, lines};
 use crate::tables::{
     COLUMNS_MAX, FILE_BYTES_MAX, Row, Sheet, delimited, encoding, quoted_list, sheet_named,
 };
@@ -37,7 +41,7 @@ pub(crate) struct ListReader<'a> {
 
 impl ListReader<'_> {
     /// Reads a text file.
-    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<PeopleList, String> {
+    pub(crate) fn bytes(self, bytes: &[u8]) -> Result<ListPreview, String> {
         let options = self.options;
         let decoded = match &options.encoding {
             Some(name) => encoding::decode_as(bytes, name)?,
@@ -45,7 +49,7 @@ impl ListReader<'_> {
                 encoding::decode(bytes).map_err(|why| format!("{why}; use CSV, XLSX or ODS"))?
             }
         };
-        let mut list = self.text(&decoded.text)?;
+        let ListPreview { mut list, choices } = self.text(&decoded.text)?;
         if decoded.is_guessed || options.encoding.is_some() {
             list.encoding = Some(decoded.encoding.to_owned());
         }
@@ -54,11 +58,11 @@ impl ListReader<'_> {
             let detail = format!("the file could be {used} or {alternative}; choose its encoding");
             list.questions.push(wrong("encoding", detail));
         }
-        Ok(list)
+        Ok(ListPreview { list, choices })
     }
 
     /// Reads pasted or decoded text.
-    pub(crate) fn text(self, text: &str) -> Result<PeopleList, String> {
+    pub(crate) fn text(self, text: &str) -> Result<ListPreview, String> {
         let options = self.options;
         let text = text.trim_start_matches('\u{feff}');
         let start = text.chars().filter(|c| !c.is_whitespace()).take(20).collect::<String>();
@@ -86,12 +90,12 @@ impl ListReader<'_> {
     }
 
     /// Reads the sheet that has addresses.
-    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<PeopleList, String> {
+    pub(crate) fn sheets(self, sheets: &[Sheet]) -> Result<ListPreview, String> {
         let options = self.options;
         let has_people = |sheet: &&Sheet| sheet.rows.iter().any(row_has_address);
         let mut lists: Vec<&Sheet> = sheets.iter().filter(has_people).collect();
         // A cover sheet may have a contact address, but no header.
-        let has_header = |sheet: &&Sheet| columns::find_header(&sheet.rows).is_some();
+        let has_header = |sheet: &&Sheet| header::find(&sheet.rows).is_some();
         if lists.iter().any(has_header) {
             let addresses =
                 |sheet: &Sheet| sheet.rows.iter().filter(|r| row_has_address(r)).count();
@@ -101,7 +105,8 @@ impl ListReader<'_> {
             Some(name) => sheet_named(sheets, name)?,
             None => lists.first().copied().or(sheets.first()).ok_or("the workbook is empty")?,
         };
-        let mut list = if sheet.rows.iter().all(|row| row.filled().count() == 1) {
+        let is_one_column = sheet.rows.iter().all(|row| row.filled().count() == 1);
+        let ListPreview { mut list, choices } = if is_one_column {
             self.text(&delimited::text_of(&sheet.rows, single_cell))?
         } else {
             self.read(sheet.rows.clone(), sheet.rows.iter().map(tabbed))?
@@ -113,7 +118,7 @@ impl ListReader<'_> {
             list.questions
                 .push(wrong("sheet", format!("{names} have addresses; choose one sheet")));
         }
-        Ok(list)
+        Ok(ListPreview { list, choices })
     }
 
     /// Reads `rows` as a table, or `lines` one by one if they form none.
@@ -121,7 +126,7 @@ impl ListReader<'_> {
         self,
         mut rows: Vec<Row>,
         lines: impl Iterator<Item = (usize, String)>,
-    ) -> Result<PeopleList, String> {
+    ) -> Result<ListPreview, String> {
         let options = self.options;
         // Rules such as `-----` count as blank.
         let is_content = |text: &str| text.contains(|c: char| c.is_alphanumeric() || c == '@');
@@ -133,15 +138,16 @@ impl ListReader<'_> {
         let is_bulleted = |row: &Row| lines::without_bullet(row.cell(0)) != row.cell(0);
         let is_table = columns::is_regular(&rows) && !rows.iter().any(is_bulleted);
         let mut list = PeopleList::default();
+        let mut choices = ListChoices::default();
         if header.is_some() || is_table || options.columns.is_some() {
-            list.read_table(&rows, header, self)?;
+            choices.column_choice = list.read_table(&rows, header, self)?;
         } else {
             for (line, text) in lines::unfolded(lines).filter(|(_, text)| is_content(text)) {
                 list.read_line(line, &text, self)?;
             }
         }
         list.warn_of_damage();
-        Ok(list)
+        Ok(ListPreview { list, choices })
     }
 
     fn check_count(self, people: usize) -> Result<(), String> {
@@ -164,7 +170,7 @@ fn tabbed(row: &Row) -> (usize, String) {
 /// Rates a separator by the header that it yields, or else by the addresses that it isolates.
 fn rating(rows: &[Row], options: &ListOptions) -> (usize, usize, usize) {
     let header = header_index(rows, options);
-    let fields = columns::find_header(rows).map_or(0, |(_, fields)| fields);
+    let fields = header::find(rows).map_or(0, |(_, fields)| fields);
     let isolates = |row: &&Row| row.cells.len() > 1 && row.filled().any(addresses::is_bare_address);
     (fields, header.map_or(0, |at| rows[at].cells.len()), rows.iter().filter(isolates).count())
 }
@@ -172,7 +178,7 @@ fn rating(rows: &[Row], options: &ListOptions) -> (usize, usize, usize) {
 fn header_index(rows: &[Row], options: &ListOptions) -> Option<usize> {
     match options.header {
         Some(line) => rows.iter().position(|row| row.line == line),
-        None => columns::find_header(rows).map(|(index, _)| index),
+        None => header::find(rows).map(|(index, _)| index),
     }
 }
 
@@ -198,13 +204,16 @@ impl PeopleList {
         rows: &[Row],
         header: Option<usize>,
         reader: ListReader<'_>,
-    ) -> Result<(), String> {
+    ) -> Result<Option<ColumnChoice>, String> {
         let options = reader.options;
         if let Some(row) = rows.iter().find(|row| row.width() > COLUMNS_MAX) {
             return Err(format!("line {} has more than {COLUMNS_MAX} columns", row.line));
         }
-        let (above, body) = header.map_or((&[][..], rows), |at| (&rows[..at], &rows[at + 1..]));
-        let header = header.map(|at| &rows[at]);
+        let (header, span) = header.map(|index| header::read(rows, index)).unzip();
+        let header = header.as_ref();
+        let span = span.unwrap_or_default();
+        let above = &rows[..span.start];
+        let body = &rows[span.end..];
         let as_line = |row: &Row| ListLine { line: row.line, text: delimited::row_text(row) };
         self.header = header.map(as_line);
         for row in above {
@@ -215,13 +224,21 @@ impl PeopleList {
                 self.titles.push(as_line(row));
             }
         }
-        let fields = self.map_columns(header, body, options);
+        let (fields, choice) = self.map_columns(header, body, options);
         let labels: Vec<String> = self.columns.iter().map(|one| one.heading.clone()).collect();
         // Below a plain "Name, Email", people also type lines in other layouts.
-        let is_plain =
-            header.is_some_and(|header| header.width() <= 2) && options.columns.is_none();
+        let is_plain = header.is_some_and(|header| header.width() <= 2)
+            && options.columns.is_none()
+            && !labels.iter().any(|label| is_third_party(label));
         let mut bytes = 0;
-        for row in body.iter().filter(|row| header.is_none_or(|header| header.cells != row.cells)) {
+        let is_other = |n: &usize| {
+            fields[*n] == ColumnField::Other
+                && is_third_party(&labels[*n])
+                && !is_editor(&labels[*n])
+        };
+        let third_parties: Vec<usize> = (0..fields.len()).filter(is_other).collect();
+        let is_header = |row: &Row| rows[span.clone()].iter().any(|one| one.cells == row.cells);
+        for row in body.iter().filter(|row| !is_header(row)) {
             let person = person::from_row(row, &fields, &labels);
             // Each value is stored with its heading, and all of them in one log entry.
             bytes +=
@@ -236,12 +253,20 @@ impl PeopleList {
                 self.rows.push(person.rejected(
                     "the row has more cells than there are headings; put quotes around the name",
                 ));
+            } else if let Some(n) = third_parties.iter().find(|n| borrows(&person, row.cell(**n))) {
+                let problem = format!("the address matches “{}”", labels[*n]);
+                self.rows.push(
+                    person.rejected(problem + "; enter the person’s own, or clear that cell"),
+                );
             } else {
                 self.rows.push(person);
             }
             reader.check_count(self.rows.len())?;
         }
-        Ok(())
+        if header.is_some() {
+            self.warn_of_shared_address();
+        }
+        Ok(choice)
     }
 
     fn map_columns(
@@ -249,14 +274,15 @@ impl PeopleList {
         header: Option<&Row>,
         body: &[Row],
         options: &ListOptions,
-    ) -> Vec<ColumnField> {
+    ) -> (Vec<ColumnField>, Option<ColumnChoice>) {
         let mut mapping = columns::map(header, body);
         if let Some(given) = &options.columns {
             let fields = given.iter().copied().chain(std::iter::repeat(ColumnField::Other));
             let fields = fields.take(mapping.fields.len()).collect();
-            mapping = columns::Mapping { fields, ..columns::Mapping::default() };
+            mapping =
+                columns::Mapping { fields, choice: mapping.choice, ..columns::Mapping::default() };
         }
-        self.warnings.extend(mapping.warning);
+        self.warnings.extend(mapping.warnings);
         self.questions.extend(mapping.question.map(|question| wrong("columns", question)));
         let column = |(n, field): (usize, &ColumnField)| {
             let example = body.iter().map(|row| row.cell(n)).find(|cell| !cell.is_empty());
@@ -264,7 +290,22 @@ impl PeopleList {
             ListColumn { heading, field: *field, example: example.map(str::to_owned) }
         };
         self.columns = mapping.fields.iter().enumerate().map(column).collect();
-        mapping.fields
+        (mapping.fields, mapping.choice)
+    }
+
+    /// Warns of the first address that different people have, such as their agency's.
+    fn warn_of_shared_address(&mut self) {
+        let mut owners = HashMap::new();
+        for person in self.rows.iter().filter(|row| row.problem.is_none()) {
+            let ListedPerson { name, email, .. } = *owners.entry(&person.email).or_insert(person);
+            let other = &person.name;
+            let are_two = name != other && is_full_name(name) && is_full_name(other);
+            if are_two && are_unrelated(name, other) && !resembles(email, name) {
+                let doubt = format!("{name} and {other} both have the address {email}");
+                self.warnings.push(format!("{doubt}; check whose it is"));
+                return;
+            }
+        }
     }
 
     /// Warns of the first name that an earlier program damaged, and the first incomplete address.
@@ -285,6 +326,16 @@ impl PeopleList {
         });
         self.warnings.extend(name.into_iter().chain(address));
     }
+}
+
+/// Whether a person was entered with the address of a third party in the same row.
+fn borrows(person: &ListedPerson, third_party: &str) -> bool {
+    let is_same =
+        person.email.eq_ignore_ascii_case(third_party) || spells(&person.email, third_party);
+    is_same
+        && person.problem.is_none()
+        && !person.name.is_empty()
+        && !resembles(&person.email, &person.name)
 }
 
 /// Whether an unquoted separator may have split a name. Before the address, that moves the address

@@ -1,0 +1,76 @@
+<!-- Asks which of several columns to use, and shows the first values of each. -->
+<script lang="ts">
+  import { imports as s } from '../strings/imports.ts';
+  import type { ColumnChoice, ColumnField } from './api.ts';
+
+  interface Props {
+    choice: ColumnChoice;
+    fields: ColumnField[];
+    // False for a list of staff.
+    forCandidates: boolean;
+    onchange: (columns: ColumnField[]) => void;
+  }
+  let { choice, fields, forCandidates, onchange }: Props = $props();
+  const uid = $props.id();
+  const IDENTITY: ColumnField[] = ['name', 'first_name', 'middle_name', 'last_name', 'email'];
+
+  const identity = (columns: ColumnField[]): string =>
+    columns.map((field) => (IDENTITY.includes(field) ? field : '')).join();
+
+  // A column that the user left out stays out, unless the answer needs it.
+  function answer(columns: ColumnField[]): void {
+    const isLeftOut = (field: ColumnField, n: number): boolean =>
+      fields[n] === 'ignore' && !IDENTITY.includes(field);
+    onchange(columns.map((field, n) => (isLeftOut(field, n) ? 'ignore' : field)));
+  }
+</script>
+
+<fieldset>
+  <legend>
+    {s.whichColumn[forCandidates ? 'candidates' : 'people'][choice.field === 'email' ? 'email' : 'name']}
+  </legend>
+  <div>
+    {#each choice.options as { heading, examples, columns }, n (n)}
+      <label class="choice">
+        <input
+          type="radio"
+          name={uid}
+          checked={identity(columns) === identity(fields)}
+          onchange={() => answer(columns)}
+        />
+        <span>{heading} <span class="small soft">{s.examples(examples)}</span></span>
+      </label>
+    {/each}
+  </div>
+</fieldset>
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  legend {
+    padding: 0 0 var(--s2);
+    font-weight: 600;
+  }
+  div {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 16rem), 1fr));
+    gap: var(--s2);
+  }
+  label {
+    padding: var(--s2) var(--s3);
+    border: 1px solid var(--line);
+    border-radius: var(--round);
+    overflow-wrap: anywhere;
+  }
+  label:has(:checked) {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  span {
+    display: block;
+  }
+</style>

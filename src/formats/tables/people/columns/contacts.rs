@@ -1,0 +1,173 @@
+//! Chooses the columns that have a person's own email address and phone number.
+//!
+//! **Invariant:** an empty cell is never filled from a column that seems to be another person's.
+
+use std::cmp::Reverse;
+use std::collections::HashMap;
+
+use super::table::{COMPARED_COLUMNS_MAX, Table, is_majority};
+use crate::tables::Row;
+use crate::tables::people::addresses::has_address;
+use crate::tables::people::headings::ColumnField::{self, Email, LastName, Phone};
+use crate::tables::people::headings::{Rank, is_own_variant};
+use crate::tables::people::values::{are_unrelated, is_name, resembles};
+
+/// A table in which the name is chosen.
+pub(super) struct Contacts<'a> {
+    table: &'a Table<'a>,
+    /// The columns of the listed person's name.
+    own: Vec<usize>,
+    /// The columns with other people's names.
+    others: Vec<usize>,
+}
+
+/// A column with addresses.
+#[derive(Clone, Copy)]
+pub(super) struct EmailColumn {
+    pub(super) index: usize,
+    /// `None` unless the heading says "email".
+    pub(super) rank: Option<Rank>,
+    /// Most of its addresses resemble the listed names.
+    pub(super) matches_names: bool,
+    pub(super) owner: Owner,
+}
+
+/// Whose addresses a column has.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Owner {
+    /// The listed people's, as far as the table shows.
+    Listed,
+    /// Different people have the same address in it.
+    Shared,
+    /// A recruiter's, for example.
+    ThirdParty,
+}
+
+impl<'a> Contacts<'a> {
+    /// `fields` has the chosen name, and `names` all columns that could have been chosen.
+    pub(super) fn new(table: &'a Table<'a>, fields: &[ColumnField], names: &[usize]) -> Self {
+        let own = table.columns().filter(|n| fields[*n] <= LastName && !table.is_empty(*n));
+        let own: Vec<usize> = own.take(COMPARED_COLUMNS_MAX).collect();
+        let is_other = |&column: &usize| {
+            table.is_third_party[column] && table.mostly(column, is_name)
+                || names.contains(&column) && own.iter().all(|n| table.differ(column, *n))
+        };
+        let others = table.columns().filter(|n| !own.is_empty() && is_other(n));
+        Contacts { table, others: others.take(COMPARED_COLUMNS_MAX).collect(), own }
+    }
+
+    pub(super) fn has_names(&self) -> bool {
+        !self.own.is_empty()
+    }
+
+    fn name(&self, row: &Row) -> String {
+        self.own.iter().map(|column| row.cell(*column)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The columns with addresses, the most likely one first.
+    pub(super) fn emails(&self) -> Vec<EmailColumn> {
+        let table = self.table;
+        let headed = table.headed(Email).into_iter().filter(|n| table.values(*n).any(has_address));
+        let rest = table.columns().filter(|column| table.field(*column) != Some(Email));
+        let all = headed.chain(rest.filter(|column| table.mostly(*column, has_address)));
+        let mut found: Vec<_> = all.take(COMPARED_COLUMNS_MAX).map(|n| self.assess(n)).collect();
+        found.sort_by_key(|one| {
+            let is_explicit = one.rank == Some(Rank::Explicit);
+            let is_doubtful = one.owner == Owner::Shared && !is_explicit;
+            let evidence = Reverse((one.rank, one.matches_names));
+            (one.owner == Owner::ThirdParty, is_doubtful, evidence)
+        });
+        found
+    }
+
+    fn assess(&self, index: usize) -> EmailColumn {
+        let table = self.table;
+        let rank = table.rank(index).filter(|_| table.field(index) == Some(Email));
+        let rows = || table.sample(index).filter(|row| has_address(row.cell(index)));
+        let matches_names = self.has_names()
+            && is_majority(rows().map(|row| resembles(row.cell(index), &self.name(row))));
+        let mut first_names = HashMap::new();
+        let is_reused = |row: &&Row| {
+            let name = self.name(row);
+            let first = first_names.insert(row.cell(index).to_lowercase(), name.clone());
+            first.is_some_and(|first| are_unrelated(&first, &name))
+        };
+        let is_shared = 3 * rows().filter(is_reused).count() >= rows().count();
+        let is_sibling = |n: &usize| table.rank(*n) == rank || table.have_same_heading(index, *n);
+        let siblings: Vec<usize> = table.headed(Email).into_iter().filter(is_sibling).collect();
+        let matches_other = self.others.iter().any(|name| table.relate(index, *name, resembles));
+        // A relative's address resembles the name too, so the heading and the position come first.
+        let is_placed = self.is_beside_other(index, &siblings) && (matches_other || !matches_names);
+        let owner = if table.is_third_party[index] || is_placed {
+            Owner::ThirdParty
+        } else if matches_names {
+            Owner::Listed
+        } else if matches_other && rank != Some(Rank::Explicit) {
+            Owner::ThirdParty
+        } else if is_shared {
+            Owner::Shared
+        } else {
+            Owner::Listed
+        };
+        EmailColumn { index, rank, matches_names, owner }
+    }
+
+    /// Whether one of several like columns goes with another person's name, as the last one in
+    /// "Name, Email, Referrer, Email" does.
+    fn is_beside_other(&self, column: usize, siblings: &[usize]) -> bool {
+        let names = || self.own.iter().chain(&self.others);
+        let name_follows = siblings.first() < names().min();
+        let is_other = |column: &usize| {
+            let before = names().filter(|name| *name < column).max();
+            let after = names().filter(|name| *name > column).min();
+            let name = if name_follows { after.or(before) } else { before };
+            name.is_some_and(|name| self.others.contains(name))
+        };
+        is_other(&column) && !siblings.iter().all(is_other) || self.is_named_like_other(column)
+    }
+
+    /// Whether a heading starts like that of another person's name: "Friend's phone".
+    fn is_named_like_other(&self, column: usize) -> bool {
+        let prefix = |n: usize| self.table.heading(n).rsplit_once(' ').map(|(start, _)| start);
+        let is_like = |name: &usize| prefix(column).is_some() && prefix(*name) == prefix(column);
+        self.others.iter().any(is_like) && !self.own.iter().any(is_like)
+    }
+
+    /// Whether any row has different addresses in two columns.
+    pub(super) fn conflict(&self, one: usize, other: usize) -> bool {
+        let mut pairs = self.table.rows.iter().map(|row| (row.cell(one), row.cell(other)));
+        pairs.any(|(a, b)| has_address(a) && has_address(b) && !a.eq_ignore_ascii_case(b))
+    }
+
+    /// Whether `other` may supply the address of a row that has none in `main`.
+    pub(super) fn is_fallback(&self, main: &EmailColumn, other: &EmailColumn) -> bool {
+        if other.owner != Owner::Listed || other.rank <= Some(Rank::Loose) {
+            return false;
+        }
+        let conflict = self.conflict(main.index, other.index);
+        let is_variant = is_own_variant(self.table.heading(other.index));
+        let is_own = other.matches_names
+            || other.rank == main.rank && (is_variant || !conflict)
+            || self.table.relate(main.index, other.index, str::eq_ignore_ascii_case);
+        // A row takes its first address from the left.
+        is_own && (other.index > main.index || !conflict)
+    }
+
+    /// The columns with the listed people's phone numbers.
+    pub(super) fn phones(&self) -> Vec<usize> {
+        let table = self.table;
+        let mut all = table.headed(Phone);
+        all.truncate(COMPARED_COLUMNS_MAX);
+        all.retain(|column| !self.is_named_like_other(*column));
+        let best = all.iter().filter(|n| !table.is_empty(**n)).filter_map(|n| table.rank(*n)).max();
+        let least = match best {
+            Some(Rank::Explicit) if !self.others.is_empty() => best,
+            _ => best.min(Some(Rank::Variant)),
+        };
+        let is_own = |&column: &usize| {
+            let same = all.iter().copied().filter(|n| table.have_same_heading(column, *n));
+            table.rank(column) >= least && !self.is_beside_other(column, &same.collect::<Vec<_>>())
+        };
+        all.iter().copied().filter(is_own).collect()
+    }
+}

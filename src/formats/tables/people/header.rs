@@ -1,0 +1,121 @@
+//! Finds a table's header, and joins the headings of one that has two rows.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::columns::row_has_address;
+use super::headings::ColumnField::{self, Email, LastName, Name, Other, Phone};
+use super::headings::{Rank, field_of, is_qualifier, is_role, is_third_party};
+use crate::tables::{COLUMNS_MAX, HEADER_ROWS_MAX, Row};
+
+/// The index of the header row, and the number of fields that it names.
+pub(super) fn find(rows: &[Row]) -> Option<(usize, usize)> {
+    let first_data = rows.iter().position(row_has_address).unwrap_or(rows.len());
+    let data_cells = rows.get(first_data).map_or(1, |row| row.filled().count());
+    let rated = rows.iter().enumerate().take(HEADER_ROWS_MAX).filter_map(|(index, row)| {
+        let fields = fields(row, Rank::Loose);
+        let is_exact = || !self::fields(row, Rank::Variant).is_empty();
+        let is_header = if index < first_data {
+            // One word above wider rows is a title.
+            (fields.len() > 1 || is_exact()) && (row.filled().count() > 1 || data_cells == 1)
+        } else {
+            // The lines above a report's header may have its author's address.
+            fields.len() > 1 && fields.contains(&Email) && is_exact() && !row_has_address(row)
+        };
+        is_header.then_some((index, fields.len()))
+    });
+    rated.min_by_key(|(index, count)| (Reverse(*count), index.abs_diff(first_data)))
+}
+
+/// The headings of the header at `index`, and the rows that they take up.
+pub(super) fn read(rows: &[Row], index: usize) -> (Row, Range<usize>) {
+    let header = &rows[index];
+    let join_at = |top: usize, fits: fn(&Row, &Row) -> bool| {
+        let [upper, lower] = rows.get(top..top + 2)? else { return None };
+        let has_data = row_has_address(upper) || row_has_address(lower);
+        if has_data || upper.number + 1 != lower.number || !fits(upper, lower) {
+            return None;
+        }
+        let joined = Row { cells: join(upper, lower), ..*header };
+        // A title such as "Recruiter report" must not claim the only names or addresses.
+        let identity = |row| {
+            let fields = fields(row, Rank::Loose);
+            [fields.contains(&Email), fields.iter().any(|field| *field <= LastName)]
+        };
+        let keeps_all =
+            identity(&joined).into_iter().zip(identity(header)).all(|(now, was)| now || !was);
+        let has_two_people = is_repeated(lower, Name) || is_repeated(lower, Email);
+        (keeps_all || has_two_people).then_some((joined, top..top + 2))
+    };
+    join_at(index, has_subheadings)
+        .or_else(|| join_at(index.checked_sub(1)?, has_groups))
+        .unwrap_or_else(|| (header.clone(), index..index + 1))
+}
+
+fn fields(row: &Row, least: Rank) -> BTreeSet<ColumnField> {
+    let known = row.filled().take(COLUMNS_MAX).filter_map(field_of);
+    known.filter(|(field, rank)| *field != Other && *rank >= least).map(|known| known.0).collect()
+}
+
+fn is_repeated(row: &Row, field: ColumnField) -> bool {
+    row.filled().filter(|cell| field_of(cell) == Some((field, Rank::Plain))).count() > 1
+}
+
+fn is_personal(heading: &str) -> bool {
+    field_of(heading).is_some_and(|(field, _)| field <= Phone)
+}
+
+/// Whether the row below a header divides its headings, as "First" and "Last" divide "Name".
+fn has_subheadings(upper: &Row, lower: &Row) -> bool {
+    let is_heading = |cell: &&str| {
+        is_qualifier(cell)
+            || is_role(cell) && !cell.contains(' ')
+            || field_of(cell).is_some_and(|(_, rank)| rank > Rank::Loose)
+    };
+    let has_gap = (0..upper.width().max(lower.width())).any(|n| upper.cell(n).is_empty());
+    has_gap && upper.cells != lower.cells && lower.filled().filter(is_heading).count() > 1
+}
+
+/// Whether the row above a header groups or completes its headings, and so is no title.
+fn has_groups(upper: &Row, lower: &Row) -> bool {
+    let has_two_people = is_repeated(lower, Name) || is_repeated(lower, Email);
+    let is_group = |column: usize| {
+        let group = upper.cell(column);
+        let spans = upper.cell(column + 1).is_empty() && is_personal(lower.cell(column));
+        lower.cell(column).is_empty() && field_of(group).is_some()
+            || is_third_party(group) && spans && (column > 0 || upper.filled().count() > 1)
+            || has_two_people && column > 0 && !group.is_empty()
+    };
+    let has_labelled_value = upper.cell(0).ends_with(':') && !upper.cell(1).is_empty();
+    upper.cells != lower.cells && !has_labelled_value && (0..upper.width()).any(is_group)
+}
+
+/// Puts the group before each heading that needs it: "Recruiter: Email". A merged cell has its text
+/// in its first column, so a group lasts until the next one, or until a heading repeats.
+fn join(upper: &Row, lower: &Row) -> Vec<String> {
+    let mut start = 0;
+    let heading = |column: usize| {
+        let own = lower.cell(column);
+        let is_gap = |n: usize| lower.cell(n) == own || lower.cell(n).is_empty();
+        if !upper.cell(column).is_empty() || (start..column).any(is_gap) {
+            start = column;
+        }
+        let group = upper.cell(start);
+        let is_needed = if is_role(own) {
+            is_personal(group) && !is_role(group)
+        } else if is_personal(own) {
+            is_third_party(group) || lower.filled().filter(|cell| *cell == own).count() > 1
+        } else {
+            is_qualifier(own)
+        };
+        if own.is_empty() {
+            upper.cell(column).to_owned()
+        } else if is_needed && !group.is_empty() && group != own {
+            format!("{}: {own}", group.trim_end_matches(':'))
+        } else {
+            own.to_owned()
+        }
+    };
+    (0..upper.cells.len().max(lower.cells.len()).min(COLUMNS_MAX)).map(heading).collect()
+}
