@@ -14,6 +14,8 @@
   const uid = $props.id();
   const IDENTITY: ColumnField[] = ['name', 'first_name', 'middle_name', 'last_name', 'email'];
 
+  let topic = $derived<'email' | 'name'>(choice.field === 'email' ? 'email' : 'name');
+
   const identity = (columns: ColumnField[]): string =>
     columns.map((field) => (IDENTITY.includes(field) ? field : '')).join();
 
@@ -27,7 +29,7 @@
 
 <fieldset>
   <legend>
-    {s.whichColumn[forCandidates ? 'candidates' : 'people'][choice.field === 'email' ? 'email' : 'name']}
+    {s.whichColumn[forCandidates ? 'candidates' : 'people'][topic]}
   </legend>
   <div>
     {#each choice.options as { heading, examples, columns }, n (n)}

@@ -78,7 +78,7 @@
                   <span aria-hidden="true">▲</span>
                   {s.skipped(asSentence(row.problem))}
                 </span>
-                <span class="soft">{s.excerpt(row.text)}</span>
+                <span class="soft">{s.excerpt(row.name && !row.email ? row.name : row.text)}</span>
               </td>
             {/if}
           </tr>
@@ -121,7 +121,7 @@
     overflow-wrap: anywhere;
   }
   /* On a phone, the reason is readable without scrolling the table. */
-  .other span {
+  .other > span {
     display: block;
     max-width: calc(100vw - 9rem);
   }

@@ -49,7 +49,7 @@ export const imports = {
       email: 'Which column has their email addresses?',
     },
   },
-  examples: (texts: string[]): string => texts.map((text) => short(text, 40)).join(' · '),
+  examples: (texts: string[]): string => texts.map((text) => short(text, 28)).join(' · '),
   includeHidden: (n: number): string =>
     `Include ${many(n, 'row that is', 'rows that are')} hidden in the sheet`,
   columns: 'Match columns',
