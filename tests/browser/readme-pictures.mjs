@@ -1,4 +1,4 @@
-// Takes the README's pictures from `greenroom demo`, after installing both models (660 MB).
+// Takes the README's pictures from `greenroom demo`, after installing both models (670 MB).
 // It is not part of `npm test`.
 //
 //   GREENROOM_BIN=../../target/release/greenroom node readme-pictures.mjs
