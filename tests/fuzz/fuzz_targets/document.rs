@@ -8,7 +8,7 @@
 
 use std::panic::{catch_unwind, set_hook};
 
-use greenroom_domain::{limit};
+use greenroom_domain::limit;
 use greenroom_formats::documents::{DocumentKind, text_of};
 use libfuzzer_sys::fuzz_target;
 

@@ -7,7 +7,7 @@
 
 use bytes::Bytes;
 use futures_util::FutureExt;
-use greenroom_api::practice::{cv};
+use greenroom_api::practice::cv;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_insight::{Engine};
+use greenroom_insight::Engine;
 use greenroom_insight::coach::job_questions::{QUESTIONS_MAX, Sources, choose};
 use libfuzzer_sys::fuzz_target;
 

@@ -4,10 +4,10 @@
 
 #![no_main]
 
-use greenroom_config::models::{ModelOrigin};
-use greenroom_inference::entailment::{EntailmentModel};
-use greenroom_inference::models::{content};
-use greenroom_inference::models::speech::{install_published};
+use greenroom_config::models::ModelOrigin;
+use greenroom_inference::entailment::EntailmentModel;
+use greenroom_inference::models::content;
+use greenroom_inference::models::speech::install_published;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {

@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_media::negotiation::{answer_for_fuzzing};
+use greenroom_media::negotiation::answer_for_fuzzing;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {

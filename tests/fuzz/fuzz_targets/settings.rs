@@ -2,7 +2,7 @@
 
 #![no_main]
 
-use greenroom_config::settings::{Settings};
+use greenroom_config::settings::Settings;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {

@@ -3,7 +3,7 @@
 #![no_main]
 
 use greenroom_formats::kits::file::{self, KitFormat};
-use greenroom_formats::tables::{encoding};
+use greenroom_formats::tables::encoding;
 use greenroom_formats::tables::people::{self, ListOptions};
 use libfuzzer_sys::fuzz_target;
 

@@ -2,8 +2,8 @@
 
 #![no_main]
 
-use greenroom_insight::calibration::{Calibration};
 use greenroom_formats::kits::file::{self, KitFormat};
+use greenroom_insight::calibration::Calibration;
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
