@@ -197,7 +197,8 @@ fn report(tally: &ImportTally, args: &ImportArgs) -> Result<(), CliError> {
     output::text(&tally.table())?;
     if tally.quarantined > 0 && !args.dry_run {
         output::note(
-            "Rows without an owner are quarantined until an admin assigns them under System status.",
+            "Rows without an owner are quarantined until an admin assigns them under \
+             System status.",
         );
     }
     if tally.people() > 0 {

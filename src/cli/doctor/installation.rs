@@ -108,7 +108,7 @@ impl NodeDiagnostics {
         let Some(worst) = found.next() else { return CheckResult::ok(well) };
         let (mut what, mut fix) = (text(&worst["what"]), text(&worst["fix"]));
         if let more @ 1.. = found.count() {
-            what += &format!(" ({more} more on the Operation page)");
+            what += &format!(" ({more} more under System status)");
         }
         if let Some(command) = worst["command"].as_str() {
             fix += &format!(" Run: {command}");
@@ -156,7 +156,7 @@ mod tests {
         let node = of(overview);
         let all = node.warns("well", |_| true);
         assert_eq!(all.status, CheckStatus::Fail);
-        assert_eq!(all.what, "Full. (1 more on the Operation page)");
+        assert_eq!(all.what, "Full. (1 more under System status)");
         let one = node.warns("well", |id| id == "upgrade.waits");
         let fix = "Finish. Run: greenroom upgrade finalize";
         assert_eq!((one.status, one.fix.as_deref()), (CheckStatus::Warn, Some(fix)));

@@ -85,8 +85,9 @@ const HEADINGS: [(ColumnField, &str); 9] = [
     (ColumnField::Id, "id userid uid useruid uuid sub user"),
     (
         ColumnField::Other,
-        "company organisation organization employer job jobtitle jobname businessname title position role \
-         department team city location country status stage note notes comment comments tags \
+        "company organisation organization employer job jobtitle jobname businessname title \
+         position role department team city location country status stage note notes comment \
+         comments tags \
          recruiter owner manager hiringmanager referrer referredby firma stelle ort entreprise \
          poste ville empresa puesto",
     ),

@@ -138,7 +138,9 @@ proptest! {
         role in prop::sample::select(vec!["Recruiter", "Hiring manager", "Referred by", "Agentur"]),
         (has_two_rows, is_email_first, has_title) in any::<(bool, bool, bool)>(),
         has_address in any::<[bool; 2]>(),
-        others in prop::array::uniform4(prop::sample::select(vec![["A", "a"], ["B", "b"], [""; 2]])),
+        others in prop::array::uniform4(
+            prop::sample::select(vec![["A", "a"], ["B", "b"], [""; 2]]),
+        ),
     ) {
         let line = |pairs: [[&str; 2]; 3], swap: bool| {
             let pair = |n: &usize| [swap, !swap].map(|at| pairs[*n][usize::from(at)]).join(",");
