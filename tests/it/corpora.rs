@@ -64,6 +64,14 @@ fn settings_parse_completely_or_are_rejected_with_a_line_number() {
     }
 }
 
+#[test]
+fn transcripts_are_read_and_notes_are_refused() {
+    for (name, bytes) in corpus("transcript") {
+        let read = greenroom_formats::transcript_file::read(&String::from_utf8_lossy(&bytes), &[]);
+        assert_outcome_matches_name(&name, read.is_ok());
+    }
+}
+
 fn is_kit_or_calibration(bytes: &[u8]) -> bool {
     let text = String::from_utf8_lossy(bytes);
     file::draft(KitFormat::Toml, &text).1.is_empty() || Calibration::parse(&text).is_ok()
