@@ -5,7 +5,7 @@ mod stages;
 use std::io::Cursor;
 
 use calamine::{Data, Reader, Xlsx};
-use greenroom_domain::schema_version::RECRUITING;
+use greenroom_domain::schema_version::{BOOKING, RECRUITING};
 use greenroom_store::schema::NEWEST;
 use serde_json::{Value, json};
 
@@ -253,13 +253,15 @@ async fn the_pipeline_is_the_same_before_and_after_its_schema_version() {
         ]
     };
     let indexed = seen().await;
-    // Older versions cannot read this status, so the undo has to remove it.
+    // Versions before `BOOKING` cannot read this status, so only that undo removes it.
     set_status(&max, &job, &[&ben], json!("hired")).await;
+    let hired = seen().await;
 
     let admin = &org.admin.api;
-    for _ in RECRUITING..=NEWEST {
+    for undone in (RECRUITING..=NEWEST).rev() {
         admin.post("/api/v1/admin/upgrade/undo", json!({"accept_loss": true})).await.ok(200);
-        assert_eq!(seen().await, indexed);
+        let expected = if undone > BOOKING { &hired } else { &indexed };
+        assert_eq!(&seen().await, expected, "after the undo of version {undone}");
     }
     let status = json!({"people": [ada], "status": "rejected"});
     let described = json!({"title": "Porter", "description": "Nights"});
