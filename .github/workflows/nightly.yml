@@ -151,6 +151,10 @@ jobs:
       - name: Use the dependency versions that are shipped
         run: cp Cargo.lock tests/fuzz/
 
+      - name: Also start from compressed recordings
+        if: matrix.target == 'sound'
+        run: cp tests/speech/recordings/* tests/fuzz/corpus/sound/
+
       - name: Ten minutes
         run: >
           cargo +nightly fuzz run --fuzz-dir tests/fuzz --dev -s none ${{ matrix.target }} --

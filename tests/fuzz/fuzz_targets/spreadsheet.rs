@@ -5,21 +5,15 @@
 
 #![no_main]
 
-use std::panic::{catch_unwind, set_hook, take_hook};
+#[path = "../panics.rs"]
+mod panics;
+
+use std::panic::catch_unwind;
 
 use greenroom_formats::documents::displayed_sheets_of;
 use libfuzzer_sys::fuzz_target;
 
-fn ignore_calamine_panics() {
-    let abort = take_hook();
-    set_hook(Box::new(move |panic| {
-        if !panic.location().is_some_and(|at| at.file().contains("/calamine-")) {
-            abort(panic);
-        }
-    }));
-}
-
-fuzz_target!(init: ignore_calamine_panics(), |bytes: &[u8]| {
+fuzz_target!(init: panics::unwind_in("calamine"), |bytes: &[u8]| {
     let Ok(read) = catch_unwind(|| displayed_sheets_of(bytes)) else { return };
     match read {
         Ok(sheets) => {
