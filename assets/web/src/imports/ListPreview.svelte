@@ -58,7 +58,7 @@
         <tr>
           <th scope="col">{s.line}</th>
           <th scope="col">{s.fields.name}</th>
-          <th scope="col">{s.fields.email}</th>
+          <th scope="col" class="email">{s.fields.email}</th>
           {#each details as key (key)}<th scope="col">{s.fields[key]}</th>{/each}
           {#if hasOther}<th scope="col">{s.other}</th>{/if}
         </tr>
@@ -68,8 +68,11 @@
           <tr>
             <td class="number">{row.line}</td>
             {#if row.problem === null}
-              <td class="value">{row.name || s.noName}</td>
-              <td class="value">{row.email}</td>
+              <td class="value name">
+                {row.name || s.noName}
+                <span class="soft below">{row.email}</span>
+              </td>
+              <td class="value email">{row.email}</td>
               {#each details as key (key)}<td class="value">{row[key] ?? ''}</td>{/each}
               {#if hasOther}<td class="soft other">{s.otherValues(row.other)}</td>{/if}
             {:else}
@@ -128,5 +131,22 @@
   .problem {
     color: var(--bad);
     font-weight: 530;
+  }
+  .below {
+    display: none;
+  }
+  /* On a phone, the name and the address are visible together. */
+  @media (max-width: 40rem) {
+    .email {
+      display: none;
+    }
+    .name {
+      min-width: calc(100vw - 10rem);
+      white-space: normal;
+      overflow-wrap: anywhere;
+    }
+    .below {
+      display: block;
+    }
   }
 </style>
