@@ -197,6 +197,50 @@ test('an uncertain career history asks for a check until it is confirmed', async
   await open('/practise');
 });
 
+test('career corrections survive Back, and a stale tab does not replace them', async () => {
+  const context = await call('GET', '/me/context');
+  const cv_text = 'WORK EXPERIENCE\n2017 - 2021\nACCOUNTS CLERK KETTLE FOODS\nPaid invoices.';
+  await call('PUT', '/me/context', { ...context, cv_text });
+  const storedRole = async () => (await call('GET', '/me/profile')).cv.stages[0].role.text;
+  await open('/facts');
+  const stale = await page.context().newPage();
+  await stale.goto(page.url());
+  await stale.getByRole('link', { name: 'Check career history' }).click();
+  await stale.getByText('Check title and employer').waitFor();
+
+  await link('Check career history').click();
+  await tile('Remove ACCOUNTS').click();
+  await button('Discard changes').click();
+  await tile('Edit ACCOUNTS').click();
+  await page.getByLabel('Title', { exact: true }).fill('Bookkeeper');
+  await page.goBack();
+  await page.reload();
+  await link('Check career history').click();
+  await tile('Edit Bookkeeper').waitFor();
+  await button('Confirm').click();
+  await page.getByText('Check your CV').waitFor({ state: 'detached' });
+
+  await stale.getByRole('button', { name: 'Confirm', exact: true }).click();
+  await stale.getByText('There is a newer history').first().waitFor();
+  assert.equal(await storedRole(), 'Bookkeeper');
+  await browser.look(stale, 'career-conflict');
+  await stale.getByRole('button', { name: 'Confirm this version' }).click();
+  await stale.getByText('Check your CV').waitFor({ state: 'detached' });
+  assert.equal(await storedRole(), 'ACCOUNTS CLERK');
+  await stale.close();
+
+  await tile('Remove Bookkeeper').click();
+  await button('Confirm').click();
+  await button('Load the newer version').click();
+  await tile('Edit ACCOUNTS').click();
+  await page.getByLabel('Title', { exact: true }).fill('Cashier');
+  await button('Remove CV').click();
+  await page.getByText('Your CV was removed').first().waitFor();
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /KETTLE/);
+  await call('PUT', '/me/context', context);
+  await open('/practise');
+});
+
 test('a pasted ad becomes a practice about the ticked requirements', async () => {
   const box = page.getByRole('textbox', { name: 'Job ad' });
   const line = (name) => page.getByRole('checkbox', { name });

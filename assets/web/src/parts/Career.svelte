@@ -4,6 +4,16 @@
   import { ApiError, saying } from '../api/client.ts';
   import { api } from '../api/routes.ts';
   import type { Career, Profile } from '../api/types.ts';
+  import {
+    type CareerDraft,
+    type CareerRow as Row,
+    type History,
+    historyOf,
+    isSameHistory,
+    readCareerDraft,
+    writeCareerDraft,
+  } from '../start/careerDraft.ts';
+  import { ownDrafts } from '../start/drafts.ts';
   import { profileText } from '../strings/profile.ts';
   import { t } from '../strings.ts';
   import Badge from '../ui/Badge.svelte';
@@ -15,7 +25,6 @@
   let { version, onconfirmed }: { version: number; onconfirmed: () => void } = $props();
 
   type Stage = Career['stages'][number];
-  type Row = Stage & { key: number; uncertain?: Profile['cv']['stages'][number]['uncertain'] };
   const PARTS = ['role', 'employer', 'begun', 'ended'] as const;
 
   let rows = $state<Row[]>([]);
@@ -29,36 +38,44 @@
   let errors = $state<Record<string, string>>({});
   let list = $state<HTMLElement>();
   let next = 0;
+  const drafts = ownDrafts();
+  let base = $state.raw<History>({ rows: [], skills: [] });
+  let stored = $state.raw<Profile>();
+  let isEdited = $derived(!isSameHistory({ rows, skills }, base));
+  let isStale = $derived(stored !== undefined && !isSameHistory(historyOf(stored), base));
 
   $effect(() => {
     void read(version);
+  });
+  $effect(() => {
+    if (ready) writeCareerDraft(drafts, isEdited ? { edited: { rows, skills }, base } : null);
   });
 
   async function read(of: number): Promise<void> {
     trouble = '';
     try {
       const profile = await api.profile();
-      if (of === version) show(profile);
+      if (of === version) show(profile, readCareerDraft(drafts));
     } catch (error) {
       trouble = saying(error);
     }
   }
-  function show({ cv }: Profile): void {
-    rows = cv.stages.map(({ kind, role, employer, begun, ended, uncertain }) => ({
-      key: next++,
-      uncertain,
-      kind,
-      role: role?.text ?? '',
-      employer: employer?.text ?? '',
-      begun: begun ?? '',
-      ended: ended ?? '',
-    }));
-    skills = cv.skills.map((skill) => skill.name);
-    unread = cv.unread.map((line) => line.text);
-    confirmed = cv.confirmed;
+  function show(profile: Profile, draft: CareerDraft | null = null): void {
+    stored = profile;
+    base = draft?.base ?? historyOf(profile);
+    ({ rows, skills } = draft?.edited ?? historyOf(profile));
+    next = Math.max(-1, ...rows.map((row) => row.key)) + 1;
+    unread = profile.cv.unread.map((line) => line.text);
+    confirmed = profile.cv.confirmed && !draft;
     errors = {};
     open = null;
     ready = true;
+  }
+  function discard(): void {
+    if (stored) show(stored);
+    if (confirmed) onconfirmed();
+    trouble = '';
+    list?.querySelector<HTMLElement>('.add')?.focus();
   }
   async function confirm(): Promise<void> {
     if (busy) return;
@@ -74,6 +91,10 @@
       ended: said(row.ended),
     }));
     try {
+      // A newer history is replaced only after the warning about it was shown.
+      const known = stored ? historyOf(stored) : base;
+      stored = await api.profile();
+      if (isStale && !isSameHistory(historyOf(stored), known)) return;
       show(await api.tellCareer({ stages, skills: [...skills] }));
       announce(profileText.career.confirmed);
       onconfirmed();
@@ -143,6 +164,7 @@
   <p class="small soft" role="status">
     {#if !ready}{trouble ? '' : t.loading}
     {:else if confirmed}<span aria-hidden="true">✓</span> {profileText.career.confirmed}
+    {:else if isEdited}{profileText.career.edited}
     {:else if rows.some((row) => row.uncertain?.length)}{profileText.career.uncertain}
     {:else if rows.length + skills.length === 0}{profileText.career.empty}
     {:else}{profileText.career.about}{/if}
@@ -231,10 +253,22 @@
         {/each}
       </div>
     {/if}
+    {#if isStale}<Notice kind="warn" text={profileText.career.stale} />{/if}
     <div class="row">
       {#if !confirmed}
-        <button class="button primary" type="button" aria-disabled={busy} onclick={confirm}>
-          {profileText.career.right}
+        <button
+          class="button"
+          class:primary={!isStale}
+          type="button"
+          aria-disabled={busy}
+          onclick={confirm}
+        >
+          {isStale ? profileText.career.keepMine : profileText.career.right}
+        </button>
+      {/if}
+      {#if isEdited || isStale}
+        <button class="button" class:primary={isStale} type="button" onclick={discard}>
+          {isStale ? profileText.career.useNewer : profileText.career.discard}
         </button>
       {/if}
       <button class="button add" type="button" onclick={add}>{profileText.career.add}</button>

@@ -12,7 +12,9 @@
   import ProgressBar from '../ui/ProgressBar.svelte';
   import TextField from '../ui/TextField.svelte';
   import { toast } from '../ui/toast.svelte.ts';
+  import { readCareerDraft } from './careerDraft.ts';
   import type { OwnCv } from './cv.svelte.ts';
+  import { ownDrafts } from './drafts.ts';
 
   let { cv, onremoved }: { cv: OwnCv; onremoved: () => void } = $props();
   const ACCEPTED = '.pdf,.docx,.odt,.rtf,.txt,.md,.markdown';
@@ -20,9 +22,10 @@
   let reading = $state('');
   let imported = $state.raw<{ name: string; previous: string } | null>(null);
   let problem = $state('');
-  let showsHistory = $state(false);
+  const hasCorrections = readCareerDraft(ownDrafts()) !== null;
+  let showsHistory = $state(hasCorrections);
   // A history to check comes before the text, but nothing moves while the person types.
-  let isHistoryFirst = $state(false);
+  let isHistoryFirst = $state(hasCorrections);
   let hasTyped = false;
 
   $effect(() => {

@@ -4,6 +4,7 @@ import { saying } from '../api/client.ts';
 import { api } from '../api/routes.ts';
 import { startApi } from '../api/start.ts';
 import type { Drafts } from '../room/outbox.ts';
+import { writeCareerDraft } from './careerDraft.ts';
 
 const PAUSE_MS = 800;
 // The drafts: an edit, and the server's text that it started from.
@@ -79,6 +80,7 @@ export class OwnCv {
     await this.save();
     await startApi.removeCv();
     this.show('');
+    writeCareerDraft(this.drafts, null);
     this.history = 'clear';
   }
 
