@@ -127,7 +127,10 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await dialog.getByLabel('Speaker 2', { exact: true }).selectOption('Renée Roy (candidate)');
   await dialog.getByText('Check the speaker of each line').click();
   await dialog.getByRole('combobox', { name: /^0:00 Ready/ }).selectOption('Renée Roy');
-  // Neither another number of voices nor a discard that fails loses these choices.
+  // A reload, another number of voices or a discard that fails does not lose these choices.
+  await page.reload();
+  await button(page, 'Review').click();
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /Ready/);
   await dialog.getByLabel('Number of voices').selectOption('1');
   await dialog.getByText('resets the people and corrections').waitFor();
   await page.route('**/recording', (route) => route.fulfill({ status: 500 }));
@@ -137,11 +140,20 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await see(browser, page, 'recording-import', { dark: true });
   await button(dialog, 'Keep my choices').click();
   assert.equal(await dialog.getByLabel('Number of voices').inputValue(), '2');
+  const stale = await page.context().newPage();
+  await stale.goto(page.url());
+  await button(stale, 'Review').click();
+  // Otherwise its next poll would race with the click below.
+  await stale.route('**/recording', () => {});
   await button(page, 'Import').click();
   await page.getByText('2 lines imported.', { exact: true }).first().waitFor();
   const line = page.locator('.log .entry').filter({ hasText: 'Ready?' });
   await line.getByRole('button', { name: /^Quote.*Renée Roy/ }).click();
   await line.getByRole('button', { name: /^Quoted/ }).waitFor();
+  await button(stale, 'Import').click();
+  await stale.getByText('imported in another tab').waitFor();
+  await stale.locator('.log .entry').filter({ hasText: 'Ready?' }).waitFor();
+  await stale.close();
 
   await openImport();
   await choose('again.mp4', recording('voice.mp4'));
@@ -149,11 +161,16 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await dialog.getByLabel('Number of voices').selectOption('1');
   await button(dialog, 'Reset and use 1 voice').click();
   await dialog.getByText('1 speaker found.').waitFor();
+  await page.reload();
+  await button(page, 'Review').click();
+  assert.equal(await dialog.getByLabel('Number of voices').inputValue(), '1');
   await button(dialog, 'Discard recording').click();
   await page.getByText('The recording was discarded.').first().waitFor();
 });
 
 test('a wrong import is removed, and the other one stays', async () => {
+  await button(page, 'Transcript').click();
+  await page.locator('.log').getByText('I led the night').first().waitFor();
   await button(page, 'More actions').click();
   await button(page, 'Remove an imported transcript').click();
   await page.getByRole('radio', { name: /What did you do/ }).check();

@@ -13,6 +13,10 @@ function time(ms: number): string {
 // The first words of a long text.
 const start = (text: string): string => text.replace(/^(.{120}\S{0,20}).+/su, '$1…');
 
+const recordingGone =
+  'The server no longer has this recording. It may have been imported in another tab. ' +
+  'If its lines are not in the transcript, upload it again.';
+
 export const transcripts = {
   open: 'Import a transcript or recording',
   about:
@@ -110,13 +114,12 @@ export const transcripts = {
   dismiss: 'Discard',
   recordingLost:
     'Your recording must be uploaded again: the server restarted, or the import expired.',
-  recordingGone:
-    'The server no longer has this recording. If its lines are missing, upload it again.',
+  recordingGone,
   uploadUnfinished:
     'Your recording was not fully uploaded. Unless another tab is still sending it, ' +
     'upload it again.',
   recordingRefused: {
-    not_found: 'The server no longer has this recording, so it was not imported. Upload it again.',
+    not_found: recordingGone,
     'conflict.state':
       'This file was already imported, its upload was interrupted, or the server’s upgrade has ' +
       'not been finalised yet.',

@@ -19,6 +19,7 @@
   import DropZone from '../ui/DropZone.svelte';
   import ProgressBar from '../ui/ProgressBar.svelte';
   import { toast } from '../ui/toast.svelte.ts';
+  import { choicesFor, forgetChoices, readChoices, writeChoices } from './choices.ts';
   import NotImported from './NotImported.svelte';
   import { isRecording, RecordingImport } from './recording.svelte.ts';
   import RecordingLines from './RecordingLines.svelte';
@@ -50,6 +51,8 @@
   let element = $state<HTMLElement>();
   // The lines' speakers as the server found them, to detect corrections.
   let detected = $state.raw<number[]>([]);
+  // The number of voices that the lines are sorted by.
+  let voices = 0;
   // The number of voices that was chosen and awaits confirmation.
   let regrouping = $state<number | null>(null);
 
@@ -83,8 +86,12 @@
   });
 
   onMount(() => {
-    void transcribe(recording.resume());
+    void resume();
     return () => recording.stop();
+  });
+  $effect(() => {
+    if (lines.length === 0) return;
+    writeChoices(interview.id, { voices, lines, people: speakers.map(({ person }) => person) });
   });
 
   export function begin(): void {
@@ -108,7 +115,7 @@
       if (hadRecording) await recording.discard();
     } catch (error) {
       [file, reading, form.problem] = [undefined, false, { text: s.notDiscarded(saying(error)) }];
-      return transcribe(recording.resume());
+      return resume();
     }
     if (chosen) await (isRecording(chosen) ? transcribe(recording.upload(chosen)) : preview(chosen));
     if (file === chosen) reading = false;
@@ -131,6 +138,15 @@
       if (file === chosen) fileError = explained(error, false) ?? saying(error);
     }
   }
+  function resume(): Promise<void> {
+    return transcribe(recording.resume(readChoices(interview.id)?.voices));
+  }
+  function restoreChoices(done: Schemas['RecordingResponse']): void {
+    voices = done.speakers;
+    const stored = choicesFor(interview.id, done);
+    for (const [n, line] of lines.entries()) line.speaker = stored?.lines[n]?.speaker ?? line.speaker;
+    for (const [n, speaker] of speakers.entries()) speaker.person = stored?.people[n] ?? '';
+  }
   async function transcribe(step: ReturnType<RecordingImport['resume']>): Promise<void> {
     const chosen = file;
     try {
@@ -144,6 +160,7 @@
         const sample = own.reduce((a, b) => (b.length > a.length ? b : a), '');
         return { label: s.speaker(n), lines: own.length, sample, person: '' };
       });
+      restoreChoices(done);
       mustRepeat = done.state === 'failed';
       if (done.state === 'ready') recording.watch().catch(fail);
     } catch (error) {
@@ -151,6 +168,8 @@
     }
   }
   function fail(error: unknown): void {
+    // Another tab may have imported the lines that waited for review.
+    if (lines.length > 0) onimported?.();
     // A file that is refused before its upload leaves nothing unfinished.
     mustRepeat = status !== undefined || file === undefined;
     recording.stop();
@@ -170,6 +189,7 @@
       return;
     }
     [file, speakers, lines, reading, open, mustRepeat] = [undefined, [], [], false, false, false];
+    forgetChoices(interview.id);
     toast.show(s.discarded);
   }
   function chooseVoices(count: number): void {
@@ -205,6 +225,8 @@
       const body = { people: lines.map(({ speaker }) => chosen[speaker] ?? null) };
       await post(`${path}/recording/import`, body);
       recording.stop();
+      lines = [];
+      forgetChoices(interview.id);
       return body.people.filter(Boolean).length;
     }
     const body = new FormData();

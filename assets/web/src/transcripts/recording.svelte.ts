@@ -54,9 +54,10 @@ export class RecordingImport {
   }
 
   // Picks up a recording that was uploaded before this page was loaded.
-  async resume(): Promise<Status | undefined> {
+  async resume(speakers?: number): Promise<Status | undefined> {
     const run = ++this.run;
-    const status = await get<Status>(this.path()).catch(() => undefined);
+    const query = speakers ? `?speakers=${speakers}` : '';
+    const status = await get<Status>(this.path() + query).catch(() => undefined);
     if (!status || run !== this.run) return undefined;
     if (status.state === 'uploading') throw new Error(s.uploadUnfinished);
     return status.state !== 'none' || status.interrupted ? this.follow(run, status) : undefined;
