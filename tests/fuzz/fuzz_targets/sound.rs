@@ -5,7 +5,6 @@
 
 #![no_main]
 
-#[path = "../panics.rs"]
 mod panics;
 
 use std::panic::catch_unwind;
