@@ -118,6 +118,10 @@ test('a recording shows its progress, survives a reload, and its speakers are co
   await choose('meeting.mp4', Buffer.concat([recording('voice.mp4'), padding]));
   await dialog.getByRole('progressbar', { name: /^Transcribing/ }).waitFor();
 
+  await page.route('**/recording', (route) => route.fulfill({ status: 500 }));
+  await page.reload();
+  await page.getByText('Could not check for an unfinished recording').first().waitFor();
+  await page.unrouteAll();
   await page.reload();
   await page.getByText('Transcribing.').waitFor();
   release();

@@ -33,6 +33,8 @@ export const transcripts = {
   waiting: 'The recording is transcribed. Check who is who.',
   discard: 'Discard recording',
   notDiscarded: (cause: string): string => `The recording was not discarded. ${cause}`,
+  notChecked: (cause: string): string =>
+    `Could not check for an unfinished recording. ${cause} If you uploaded one, reload the page.`,
   discarded: 'The recording was discarded.',
   review: 'Review',
   regroupWarning:

@@ -1,7 +1,8 @@
 // Uploads a recording in parts and follows its transcription.
-import { ApiError, del, get, put } from '../api/client.ts';
+import { ApiError, del, get, put, saying } from '../api/client.ts';
 import type { Schemas } from '../api/schemas.ts';
 import { transcripts as s } from '../strings/transcripts.ts';
+import { toast } from '../ui/toast.svelte.ts';
 
 type Status = Schemas['RecordingResponse'];
 
@@ -57,7 +58,12 @@ export class RecordingImport {
   async resume(speakers?: number): Promise<Status | undefined> {
     const run = ++this.run;
     const query = speakers ? `?speakers=${speakers}` : '';
-    const status = await get<Status>(this.path() + query).catch(() => undefined);
+    const status = await get<Status>(this.path() + query).catch((error: unknown) => {
+      // Someone who may not import has no recording.
+      const isDenied = error instanceof ApiError && [403, 404].includes(error.status);
+      if (!isDenied && run === this.run) toast.fail(s.notChecked(saying(error)));
+      return undefined;
+    });
     if (!status || run !== this.run) return undefined;
     if (status.state === 'uploading') throw new Error(s.uploadUnfinished);
     return status.state !== 'none' || status.interrupted ? this.follow(run, status) : undefined;
