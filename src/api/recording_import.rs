@@ -140,7 +140,7 @@ pub(crate) async fn discard(
     if is_unfinished(&app, key).await? {
         let command = TranscriptFileCommand::DiscardRecording { interview }.into();
         let envelope = Envelope { by: Some(person), ..Envelope::own(app.replica.now(), command) };
-        if let CommandOutcome::Refused { refusal } = app.replica.propose(envelope).await? {
+        if let CommandOutcome::Refused { refusal } = app.replica.propose_command(envelope).await? {
             return Err(refusal.into());
         }
     }

@@ -336,9 +336,9 @@ async fn read(
                 connection.close(None, close::TOO_BIG);
                 return Disconnect::SentAway;
             }
-            Ok(Message::Text(text)) => limiter.receive(&text, now),
+            Ok(Message::Text(text)) => limiter.check_text(&text, now),
             Ok(Message::Binary(audio)) => {
-                match limiter.receive_binary(audio.len(), speech.is_open(), now) {
+                match limiter.check_binary(audio.len(), speech.is_open(), now) {
                     Some(refused) => refused,
                     None => {
                         app.metrics.frame(FrameDirection::In, "sound");
@@ -359,7 +359,7 @@ async fn read(
             FrameDecision::Pass(frame, kind) => {
                 app.metrics.frame(FrameDirection::In, kind);
                 if let Some(frame) = speech.take(frame).await {
-                    connection.send(frame).await;
+                    connection.send_frame(frame).await;
                 }
             }
             FrameDecision::Refuse(frame, code) => {

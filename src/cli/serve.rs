@@ -175,8 +175,8 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     let secrets =
         Secrets::of(&identity).map_err(|e| Fault::new("cannot read the cluster's keys", e))?;
     let setup_token = setup_token(&directory, &identity, &secrets)?;
-    let backups = Backups::open(replica.clone(), &directory, &settings, metrics.clone())?;
-    let (timeouts, limiter) = (AbandonTimeouts::of(&settings), limiter(&settings));
+    let backups = Backups::from_settings(replica.clone(), &directory, &settings, metrics.clone())?;
+    let (timeouts, limiter) = (AbandonTimeouts::from_settings(&settings), limiter(&settings));
     let scheme = scheme(&settings);
     let urls = urls(&settings, address);
     let front = {

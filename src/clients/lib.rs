@@ -2,6 +2,7 @@
 
 pub mod acme;
 pub mod calendar;
+mod compat;
 pub mod diagnosis;
 pub mod http;
 pub mod jwks;
@@ -10,5 +11,4 @@ mod model_server;
 pub mod notifications;
 pub mod oidc;
 pub mod otlp;
-mod released_methods;
 pub mod transcription;

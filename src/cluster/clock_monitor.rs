@@ -55,7 +55,7 @@ impl Replica {
         }
         let to = self.now();
         let rewind = Command::TurnBack(ClockRewind { to });
-        if self.propose(Envelope::own(to, rewind)).await? == CommandOutcome::Done {
+        if self.propose_command(Envelope::own(to, rewind)).await? == CommandOutcome::Done {
             tracing::warn!(
                 %from,
                 %to,

@@ -45,10 +45,10 @@ mod write_quota;
 mod schema_version;
 mod version_negotiation;
 
+pub mod compat;
 mod model_store;
 mod model_sync;
 mod model_transfer_rpc;
-mod released_methods;
 
 pub use clock::ClockAnomaly;
 pub use connect::PeerStream;

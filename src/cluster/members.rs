@@ -147,7 +147,7 @@ impl Replica {
         let (kept, node) = (certificate.clone(), self.node());
         let command =
             Command::KeepAuthority { certificate: kept, key: key.clone(), node, public_key };
-        match self.propose(Envelope::own(self.now(), command)).await {
+        match self.propose_command(Envelope::own(self.now(), command)).await {
             Ok(CommandOutcome::Done) => Ok(query::node::StoredCa { certificate, key }),
             Ok(other) => Err(Fault::plain(format!("cannot store the cluster's CA: {other:?}"))),
             Err(unavailable) => Err(Fault::new("cannot store the cluster's CA", unavailable)),

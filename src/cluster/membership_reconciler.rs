@@ -122,7 +122,7 @@ async fn reconcile(replica: &Replica) -> bool {
         }
     };
     if let Some(command) = nodes.iter().find_map(|node| address_update(replica, node)) {
-        let proposed = replica.propose(Envelope::own(replica.now(), command)).await;
+        let proposed = replica.propose_command(Envelope::own(replica.now(), command)).await;
         return proposed.is_ok();
     }
     let metrics = replica.inner.raft.metrics().borrow_watched().clone();
@@ -242,7 +242,7 @@ mod tests {
         let node = replica.node();
         let (certificate, key, public_key) = (String::new(), String::new(), String::new());
         let known = Command::KeepAuthority { certificate, key, node, public_key };
-        let known = replica.propose(Envelope::own(replica.now(), known)).await.unwrap();
+        let known = replica.propose_command(Envelope::own(replica.now(), known)).await.unwrap();
         assert_eq!(known, CommandOutcome::Done);
 
         let raft = &replica.inner.raft;

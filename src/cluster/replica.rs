@@ -222,14 +222,14 @@ impl Replica {
     }
 
     /// Registers the callback for applied commands. Later registrations are ignored.
-    pub fn on_applied(&self, callback: OnApplied) {
+    pub fn set_on_applied(&self, callback: OnApplied) {
         if self.inner.on_applied.set(callback).is_err() {
             tracing::error!("a second listener for applied commands was ignored");
         }
     }
 
     /// Proposes a command and waits until it is durable on a majority and applied here.
-    pub async fn propose(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
+    pub async fn propose_command(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
         let requester = Requester { vital: envelope.command.is_vital(), ..Requester::current() };
         let permit = self.inner.proposal_pool.take(requester, 1);
         let _permit = permit.map_err(|_| Unavailable::Busy)?;

@@ -149,7 +149,7 @@ impl Replica {
         }
         self.wait_for_leadership().await?;
         let raise = Envelope::own(self.now(), Command::RaiseLevel { to: NEWEST });
-        match self.propose(raise).await {
+        match self.propose_command(raise).await {
             Ok(CommandOutcome::Done) => {
                 tracing::info!(from = level, to = NEWEST, "upgraded the schema")
             }
@@ -367,13 +367,14 @@ pub(super) mod tests {
         let (token, expires_at) = (uuid::Uuid::from_u128(7), Time(9));
         let invite = || Envelope::own(replica.now(), Command::InviteNode { token, expires_at });
         let before = last_index(&replica);
-        let Ok(CommandOutcome::Refused { refusal }) = replica.propose(invite()).await else {
+        let Ok(CommandOutcome::Refused { refusal }) = replica.propose_command(invite()).await
+        else {
             panic!("it was taken");
         };
         assert!(refusal.detail.contains("upgrade finalize"), "{refusal}");
         assert_eq!(last_index(&replica), before);
         replica.upgrade_schema_if_alone().await.unwrap();
-        let invited = replica.propose(invite()).await.unwrap();
+        let invited = replica.propose_command(invite()).await.unwrap();
         assert!(matches!(invited, CommandOutcome::Invited { .. }), "{invited:?}");
         replica.shutdown().await;
     }

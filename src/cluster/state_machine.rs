@@ -184,7 +184,7 @@ impl<R: RaftRuntime> MachineAdapter<R> {
             };
             entries.push(StoreEntry { log_id, what: payload });
         }
-        let results = self.state.apply(&entries)?;
+        let results = self.state.apply_entries(&entries)?;
         let mut newest = Time(self.clock.load(Ordering::Relaxed));
         for (entry, applied) in entries.iter().zip(&results) {
             if let StatePayload::Command(envelope) = &entry.what {

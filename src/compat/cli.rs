@@ -7,8 +7,9 @@ pub mod exit {
     pub use greenroom_cli::exit::{CliError, CliError as Error, ExitKind as Exit, ExitKind};
 }
 pub mod serve {
+    pub use crate::compat::adapters::check;
     pub use greenroom_cli::serve::{
-        ActivatedSockets, ActivatedSockets as Passed, RunningNode as Running, RunningNode, check,
+        ActivatedSockets, ActivatedSockets as Passed, RunningNode as Running, RunningNode,
     };
 
     pub use crate::compat::entry_points::{serve as run, start};

@@ -1,10 +1,11 @@
 //! The released paths of `greenroom::cluster`.
 
+pub use greenroom_cluster::compat::OnApplied;
 pub use greenroom_cluster::{
     ClockAnomaly, ClockAnomaly as Oddity, ClusterOverview, ClusterOverview as Overview,
     InboundPeer as Guest, InboundPeer, LeaderLocation, LeaderLocation as Seat,
     MemberBuild as Capability, MemberBuild, NodeAdmission as Admission, NodeAdmission,
-    NodeBuild as Build, NodeBuild, NodeRole, NodeRole as Role, NodeView, OnApplied,
+    NodeBuild as Build, NodeBuild, NodeRole, NodeRole as Role, NodeView,
     PeerHttpHandler as OnGuest, PeerHttpHandler, PeerStream, PeerStream as Way, RaftStatus,
     RaftStatus as Status, Replica, ReplicaOptions, StopReason as Ended, StopReason, Unavailable,
     UndoPreview as Undo, UndoPreview, UpgradeObstacle as Obstacle, UpgradeObstacle,

@@ -13,9 +13,8 @@ pub mod definitions {
     pub use greenroom_config::definitions::{SETTINGS, Setting, SettingType, SettingType as Takes};
 }
 pub mod help_and_template {
-    pub use greenroom_config::help_and_template::{
-        help, reference_markdown, show, show_json, template,
-    };
+    pub use crate::compat::adapters::{show, show_json};
+    pub use greenroom_config::help_and_template::{help, reference_markdown, template};
 }
 pub mod identity_providers {
     pub use greenroom_config::identity_providers::{
@@ -54,9 +53,10 @@ pub mod reminders {
     pub use greenroom_config::reminders::Reminders;
 }
 pub mod settings {
+    pub use greenroom_config::compat::Settings;
     pub use greenroom_config::settings::{
         ConfigError, ConfigProblem, ConfigProblem as Problem, Environment, SettingFlags as Flags,
-        SettingFlags, SettingSource as Origin, SettingSource, Settings, SpeechSettings as Speech,
+        SettingFlags, SettingSource as Origin, SettingSource, SpeechSettings as Speech,
         SpeechSettings,
     };
 }

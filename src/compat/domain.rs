@@ -39,16 +39,18 @@ pub mod career {
 }
 pub mod command {
     pub use greenroom_domain::command::{
-        AccessCommand, AuditedAction, AuditedAction as Witnessed, Batch, CandidateCommand,
+        AccessCommand, AuditedAction, AuditedAction as Witnessed, CandidateCommand,
         CandidateCommand as Visit, CareerUpdate, CareerUpdate as Told, ClockRewind,
-        ClockRewind as TurnBack, Command, CommandOutcome, CommandOutcome as Outcome, ContentCheck,
-        DecisionEmail, Delivery, ENVELOPE_VERSION, Envelope, ExternalSubject,
-        ExternalSubject as Outsider, HiringCommand as Hire, HiringCommand, IdempotencyKey,
-        IdempotencyKey as Once, ImportedLine, ImportedProfile, KeyRotation,
+        ClockRewind as TurnBack, ContentCheck, DecisionEmail, Delivery, ENVELOPE_VERSION,
+        ExternalSubject, ExternalSubject as Outsider, HiringCommand as Hire, HiringCommand,
+        IdempotencyKey, IdempotencyKey as Once, ImportedLine, ImportedProfile, KeyRotation,
         KeyRotation as Rotation, KeyStep, KitPrecondition, NewPerson, OutboxCommand,
-        PipelineCommand, ProfileCommand, RecruitingCommand, RotatedKeys as Locks, RotatedKeys,
-        ScheduleCommand, ScorecardCommand as Rate, ScorecardCommand, SecondFactor as Factor,
-        SecondFactor, TranscriptImport,
+        PipelineCommand, ProfileCommand, RotatedKeys as Locks, RotatedKeys, ScheduleCommand,
+        ScorecardCommand as Rate, ScorecardCommand, SecondFactor as Factor, SecondFactor,
+        TranscriptImport,
+    };
+    pub use greenroom_domain::compat::{
+        Batch, Command, CommandOutcome, CommandOutcome as Outcome, Envelope, RecruitingCommand,
     };
 }
 pub mod content_check {
@@ -61,9 +63,8 @@ pub mod csv {
 }
 pub mod error_excerpt {}
 pub mod event {
-    pub use greenroom_domain::event::{
-        AudioSpan, AudioSpan as Spoken, Event, EventKind, EventKind as Happening,
-    };
+    pub use greenroom_domain::compat::{Event, EventKind, EventKind as Happening};
+    pub use greenroom_domain::event::{AudioSpan, AudioSpan as Spoken};
 }
 pub mod file {
     pub use greenroom_domain::file::NewFile;
@@ -257,17 +258,21 @@ pub mod refusal {
     pub use greenroom_domain::refusal::{FieldError, Refusal, RefusalCode as Code, RefusalCode};
 }
 pub mod room {
-    pub use greenroom_domain::room::{Room, RoomCommand as Act, RoomCommand, fold, follow_up_id};
-    pub use greenroom_domain::room_rules::{decide, declined};
+    pub use crate::compat::adapters::decide;
+    pub use crate::compat::adapters::fold;
+    pub use greenroom_domain::compat::{RoomCommand as Act, RoomCommand};
+    pub use greenroom_domain::room::{Room, follow_up_id};
+    pub use greenroom_domain::room_rules::declined;
 }
 pub mod room_rules {
-    pub use greenroom_domain::room_rules::{acting_as, decide, declined};
+    pub use crate::compat::adapters::{acting_as, decide};
+    pub use greenroom_domain::room_rules::declined;
 }
 pub mod schema_version {
+    pub use crate::compat::adapters::needed_by;
     pub use greenroom_domain::schema_version::{
         ACCESS, BATCHES, CALIBRATIONS, CAREERS, DOORS, HIRING, JOB_ADS, KEYS, KINDS, LOCKS,
-        OPERATIONS, RECRUITING, RUBRICS, SPEECH, SUCCESSORS, TRUST, TURNS, needed_by, storable,
-        too_low,
+        OPERATIONS, RECRUITING, RUBRICS, SPEECH, SUCCESSORS, TRUST, TURNS, storable, too_low,
     };
 }
 pub mod scorecard {

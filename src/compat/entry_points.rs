@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use greenroom_cli::Cli;
 use greenroom_cli::exit::{CliError, ExitKind};
 use greenroom_cli::serve::{self, ActivatedSockets, RunningNode};
-use greenroom_config::settings::Settings;
+use greenroom_config::compat::Settings;
 use greenroom_http::router::Routes;
 use greenroom_services::app::SharedApp;
 
@@ -26,13 +26,13 @@ pub async fn run(cli: Cli) -> ExitKind {
 /// Runs a node until a signal or fault stops it, using any sockets passed by systemd.
 pub async fn serve(settings: Settings, passed: ActivatedSockets) -> Result<(), CliError> {
     embedded::register();
-    serve::run(settings, passed).await
+    serve::run((&settings).into(), passed).await
 }
 
 /// Starts a node in this process.
 pub async fn start(settings: Settings) -> Result<RunningNode, CliError> {
     embedded::register();
-    serve::start(settings).await
+    serve::start((&settings).into()).await
 }
 
 /// Builds the router for the API and the web app.

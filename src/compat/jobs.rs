@@ -21,7 +21,8 @@ pub mod erasure_cleanup {
     pub use greenroom_services::jobs::erasure_cleanup::run;
 }
 pub mod key_rotation {
-    pub use greenroom_services::jobs::key_rotation::{command, run};
+    pub use crate::compat::adapters::command;
+    pub use greenroom_services::jobs::key_rotation::run;
 }
 pub mod metrics_history {
     pub use greenroom_services::jobs::metrics_history::run;

@@ -1,8 +1,12 @@
 //! The Rust paths of the releases, each mapped to today's item. Never remove one, and add none:
-//! `tests/it/releases/paths.rs` imports them all.
+//! `tests/released_api.rs` uses them all.
+//!
+//! Commands, events, frames and settings are exported as frozen copies, from the `compat` module of
+//! their crate. The product's own types are not exported, so they can grow.
 
 #![allow(missing_docs, reason = "the items are documented where they are defined")]
 
+mod adapters;
 mod entry_points;
 mod people_csv;
 

@@ -12,9 +12,9 @@ pub mod attempts {
 }
 pub mod build_command {
     pub use greenroom_room::build_command::{
-        AnswerAnalyser as Analyst, AnswerAnalyser, Draft, PrepareError, PrepareError as Unfit,
-        room_command, simple,
+        AnswerAnalyser as Analyst, AnswerAnalyser, PrepareError, PrepareError as Unfit,
     };
+    pub use greenroom_room::compat::{Draft, room_command, simple};
 }
 pub mod calibrations {
     pub use greenroom_room::calibrations::{CalibrationChange, Calibrations, effective_mode};
@@ -25,9 +25,9 @@ pub mod disconnect {
     };
 }
 pub mod frame_rate_limit {
+    pub use greenroom_room::compat::{FrameDecision, FrameDecision as Received};
     pub use greenroom_room::frame_rate_limit::{
-        FrameDecision, FrameDecision as Received, FrameLimiter, FrameLimiter as Gate,
-        PersonFrameRate, PersonFrameRate as SharedRate,
+        FrameLimiter, FrameLimiter as Gate, PersonFrameRate, PersonFrameRate as SharedRate,
     };
 }
 pub mod hub {
@@ -37,12 +37,12 @@ pub mod hub {
     };
 }
 pub mod protocol {
+    pub use greenroom_room::compat::{ClientFrame, ClientRequest, ClientRequest as Wish, read};
     pub use greenroom_room::protocol::{
-        BadFrame, ClientFrame, ClientRequest, ClientRequest as Wish, CloseReason as Bye,
-        CloseReason, HeardFrame as Heard, HeardFrame, HelloFrame as Hello, HelloFrame,
-        ListenRequest as Listen, ListenRequest, SUBPROTOCOL, WelcomeFrame as Welcome, WelcomeFrame,
-        ack, bye, check_duration, check_words, close, heard, hearing, hello, hint, hushed, partial,
-        pong, read, refused, signal, welcome,
+        BadFrame, CloseReason as Bye, CloseReason, HeardFrame as Heard, HeardFrame,
+        HelloFrame as Hello, HelloFrame, ListenRequest as Listen, ListenRequest, SUBPROTOCOL,
+        WelcomeFrame as Welcome, WelcomeFrame, ack, bye, check_duration, check_words, close, heard,
+        hearing, hello, hint, hushed, partial, pong, refused, signal, welcome,
     };
 
     pub use self::tunnel_frames as peer;
@@ -59,10 +59,10 @@ pub mod rubrics {
     pub use greenroom_room::rubrics::Rubrics;
 }
 pub mod send_queue {
+    pub use greenroom_room::compat::{FrameTopic, FrameTopic as Subject};
     pub use greenroom_room::send_queue::{
-        EnqueueError, EnqueueError as NotTaken, FrameTopic, FrameTopic as Subject,
-        OutgoingFrame as Outgoing, OutgoingFrame, SendQueue as Outbox, SendQueue, SendQueueReader,
-        SendQueueReader as WayOut, outbox,
+        EnqueueError, EnqueueError as NotTaken, OutgoingFrame as Outgoing, OutgoingFrame,
+        SendQueue as Outbox, SendQueue, SendQueueReader, SendQueueReader as WayOut, outbox,
     };
 }
 pub mod speech_channel {

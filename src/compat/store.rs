@@ -162,7 +162,8 @@ pub mod query {
         };
     }
     pub mod idempotency {
-        pub use greenroom_store::query::idempotency::{count, count_of, find};
+        pub use crate::compat::adapters::find;
+        pub use greenroom_store::query::idempotency::{count, count_of};
     }
     pub mod interview {
         pub use greenroom_store::query::interview::{
@@ -244,9 +245,8 @@ pub mod query {
         };
     }
     pub mod quota_checks {
-        pub use greenroom_store::query::quota_checks::{
-            of_batch, of_organisation, of_panel, of_position,
-        };
+        pub use crate::compat::adapters::{of_batch, of_panel};
+        pub use greenroom_store::query::quota_checks::{of_organisation, of_position};
     }
     pub mod report {
         pub use greenroom_store::query::report::{body, of_practices};
@@ -313,10 +313,12 @@ pub mod snapshot {
     };
 }
 pub mod state {
+    pub use crate::compat::adapters::time_after;
+    pub use greenroom_store::compat::{
+        Applied, StateEntry as Entry, StateEntry, StatePayload as Payload, StatePayload,
+    };
     pub use greenroom_store::state::{
-        Applied, RaftMarkers as Markers, RaftMarkers, StateDb as State, StateDb,
-        StateEntry as Entry, StateEntry, StatePayload as Payload, StatePayload, open_or_recover,
-        time_after,
+        RaftMarkers as Markers, RaftMarkers, StateDb as State, StateDb, open_or_recover,
     };
 }
 pub mod state_checksum {

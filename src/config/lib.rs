@@ -31,3 +31,5 @@ pub mod install_defaults;
 pub mod load;
 
 pub mod models;
+
+pub mod compat;

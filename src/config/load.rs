@@ -20,6 +20,10 @@ const OLD_NAMES: [&str; 4] = [
 ];
 
 impl Settings {
+    pub(crate) fn defaults() -> Settings {
+        SettingsLayers::defaults().settings
+    }
+
     /// Loads the settings from this file text alone.
     ///
     /// # Errors
@@ -78,13 +82,7 @@ fn layered(
     env: impl Iterator<Item = (String, String)>,
     file: Option<(&str, &str)>,
 ) -> Result<Settings, ConfigError> {
-    let mut layers = SettingsLayers { settings: Settings::blank(), problems: Vec::new() };
-    for setting in SETTINGS {
-        layers.settings.origins.insert(setting.key, SettingSource::Default);
-        if let Some(value) = setting.default_value() {
-            layers.set(setting, &value, SettingSource::Default);
-        }
-    }
+    let mut layers = SettingsLayers::defaults();
     if let Some((path, text)) = file {
         let (entries, problems) = file::parse(path, text);
         layers.problems.extend(problems);
@@ -116,6 +114,17 @@ struct SettingsLayers {
 }
 
 impl SettingsLayers {
+    fn defaults() -> SettingsLayers {
+        let mut layers = SettingsLayers { settings: Settings::blank(), problems: Vec::new() };
+        for setting in SETTINGS {
+            layers.settings.origins.insert(setting.key, SettingSource::Default);
+            if let Some(value) = setting.default_value() {
+                layers.set(setting, &value, SettingSource::Default);
+            }
+        }
+        layers
+    }
+
     /// An invalid value is an error even if it is overridden, because it would fail once the
     /// override is removed.
     fn set(&mut self, setting: &'static Setting, value: &SettingValue, origin: SettingSource) {

@@ -58,5 +58,5 @@ pub mod command;
 pub mod legacy_import;
 pub mod schema_version;
 
-mod released_methods;
+pub mod compat;
 pub mod toml_depth;

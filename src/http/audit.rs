@@ -47,7 +47,7 @@ pub async fn record_audit(
         once: None,
         command: Command::Witness { what, subject },
     };
-    match app.replica.propose(envelope).await? {
+    match app.replica.propose_command(envelope).await? {
         // Older schema versions cannot store this entry. The request still succeeds.
         CommandOutcome::Refused { refusal } => {
             tracing::warn!(%refusal, action = what.as_str(), "cannot write an audit log entry");

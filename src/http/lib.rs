@@ -16,5 +16,5 @@ pub mod download;
 pub mod error;
 pub mod websocket;
 
-mod released_methods;
+mod compat;
 pub mod write;

@@ -72,7 +72,7 @@ impl ListenerConfig {
     }
 
     /// The configuration for a listener that serves `routes` on this port.
-    pub fn new(
+    pub fn from_settings(
         settings: &Settings,
         port: u16,
         tls: Option<ServerTls>,

@@ -87,7 +87,7 @@ pub struct LocalCaInputs<'a> {
 
 impl ServerTls {
     /// Loads or issues the first certificate; `None` if the listener uses plain HTTP.
-    pub fn open(
+    pub fn from_settings(
         settings: &Settings,
         inputs: &LocalCaInputs<'_>,
         metrics: Arc<Metrics>,
@@ -123,8 +123,8 @@ impl ServerTls {
         Ok(Some(ServerTls { acceptor: TlsAcceptor::from(Arc::new(config)), resolver }))
     }
 
-    /// Checks the settings and files that [`ServerTls::open`] needs.
-    pub fn check(settings: &Settings) -> Result<(), String> {
+    /// Checks the settings and files that [`ServerTls::from_settings`] needs.
+    pub fn check_settings(settings: &Settings) -> Result<(), String> {
         let CertSetting::Files { certificate, key } = choose(settings)? else { return Ok(()) };
         let provider = rustls::crypto::aws_lc_rs::default_provider();
         CertSource::Files { certificate, key }.read(&provider).map(drop)

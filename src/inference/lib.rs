@@ -1,8 +1,8 @@
 //! The local neural models: speech recognition, the content model, and their installation.
 
+mod compat;
 pub mod entailment;
 pub mod models;
-mod released_methods;
 pub mod scheduler;
 pub mod speech;
 mod tensor;

@@ -18,13 +18,13 @@
 pub mod calibration;
 pub mod calibration_drift;
 pub mod coach;
+mod compat;
 mod consistency;
 mod content;
 pub mod cv;
 mod engine;
 pub mod golden_set;
 pub mod interviewer;
-mod released_methods;
 pub mod reports;
 mod score_command_io;
 pub mod scoring;

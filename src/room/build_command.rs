@@ -49,7 +49,7 @@ pub enum PrepareError {
 }
 
 /// Turns a client's request into a room command with new ids. An answer still has to go through
-/// [`AnswerAnalyser::analyse`].
+/// [`AnswerAnalyser::add_analysis`].
 pub fn room_command(request: ClientRequest) -> RoomCommand {
     match request {
         ClientRequest::Start => RoomCommand::Start {},
@@ -85,7 +85,7 @@ type AnalysedAnswer = (String, Option<Vec<TimedWord>>, Option<Milli>, Analysis);
 impl AnswerAnalyser {
     /// Adds the analysis to an answer, and returns any other command unchanged. An answer without
     /// text gets the transcript since the question.
-    pub async fn analyse(
+    pub async fn add_analysis(
         &self,
         room: &Room,
         by: PersonId,
@@ -254,38 +254,4 @@ fn unmeasure_fillers(analysis: &mut Analysis) {
 
 fn non_empty(text: String) -> Option<String> {
     (!text.trim().is_empty()).then_some(text)
-}
-
-/// An answer before its analysis. It is here for [`AnswerAnalyser::answer`].
-#[allow(missing_docs, reason = "the fields of `ClientRequest::Answer`")]
-#[derive(Debug)]
-pub struct Draft {
-    pub question_id: QuestionId,
-    pub text: Option<String>,
-    pub words: Option<Vec<TimedWord>>,
-    pub duration_s: Option<Milli>,
-}
-
-/// The command for a request, unless that is an answer. Only released programs call it.
-pub fn simple(request: ClientRequest) -> Result<RoomCommand, Draft> {
-    match request {
-        ClientRequest::Answer { question_id, text, words, duration_s } => {
-            Err(Draft { question_id, text, words, duration_s })
-        }
-        request => Ok(room_command(request)),
-    }
-}
-
-impl AnswerAnalyser {
-    /// Analyses an answer. Only released programs call it.
-    pub async fn answer(
-        &self,
-        room: &Room,
-        by: PersonId,
-        draft: Draft,
-    ) -> Result<RoomCommand, PrepareError> {
-        let Draft { question_id, text, words, duration_s } = draft;
-        let request = ClientRequest::Answer { question_id, text, words, duration_s };
-        self.analyse(room, by, room_command(request)).await
-    }
 }

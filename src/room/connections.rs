@@ -134,7 +134,7 @@ impl Roster {
     ) {
         for (id, connection) in &self.connections {
             if filter(*id, connection) {
-                connection.outbox.ephemeral(subject, frame.clone());
+                connection.outbox.send_ephemeral(subject, frame.clone());
             }
         }
     }

@@ -59,7 +59,7 @@ impl FrameLimiter {
     }
 
     /// Checks and parses a text frame.
-    pub fn receive(&mut self, text: &str, now: Instant) -> FrameDecision {
+    pub fn check_text(&mut self, text: &str, now: Instant) -> FrameDecision {
         let (verdict, rate) = match self.own.take(now) {
             BucketResult::Pass => self.person.take(now),
             verdict => (verdict, self.own.per_second),
@@ -90,7 +90,7 @@ impl FrameLimiter {
 
     /// Checks a binary frame. `None` means valid audio for an open stream; audio is limited by its
     /// duration, not by frame count.
-    pub fn receive_binary(
+    pub fn check_binary(
         &mut self,
         bytes: usize,
         has_audio_stream: bool,
@@ -197,13 +197,13 @@ mod tests {
         let start = Instant::now();
         let mut limiter =
             new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
-        assert_eq!(code(limiter.receive("[]", start)), (Some(RefusalCode::FrameBad), None));
-        assert_eq!(code(limiter.receive("{}", start)), (Some(RefusalCode::FrameBad), None));
+        assert_eq!(code(limiter.check_text("[]", start)), (Some(RefusalCode::FrameBad), None));
+        assert_eq!(code(limiter.check_text("{}", start)), (Some(RefusalCode::FrameBad), None));
         let later = start + Duration::from_secs(61);
-        assert_eq!(code(limiter.receive("x", later)), (Some(RefusalCode::FrameBad), None));
-        let unasked = limiter.receive_binary(2, false, later).unwrap();
+        assert_eq!(code(limiter.check_text("x", later)), (Some(RefusalCode::FrameBad), None));
+        let unasked = limiter.check_binary(2, false, later).unwrap();
         assert_eq!(code(unasked), (Some(RefusalCode::FrameBad), None));
-        assert_eq!(code(limiter.receive("1", later)), (Some(RefusalCode::FrameBad), Some(4400)));
+        assert_eq!(code(limiter.check_text("1", later)), (Some(RefusalCode::FrameBad), Some(4400)));
     }
 
     #[test]
@@ -213,13 +213,17 @@ mod tests {
         {
             let mut limiter =
                 new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
-            assert_eq!(limiter.receive_binary(bytes, true, now).is_none(), passes, "{bytes}");
-            assert!(limiter.receive_binary(bytes, false, now).is_some(), "{bytes}");
+            assert_eq!(limiter.check_binary(bytes, true, now).is_none(), passes, "{bytes}");
+            assert!(limiter.check_binary(bytes, false, now).is_some(), "{bytes}");
         }
         let mut limiter = new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, now), now);
         let many = 10 * limit::FRAMES_PER_SECOND;
-        assert!((0..many).all(|_| limiter.receive_binary(640, true, now).is_none()));
-        assert_eq!(code(limiter.receive(PING, now)), (None, None), "no frame of text was counted");
+        assert!((0..many).all(|_| limiter.check_binary(640, true, now).is_none()));
+        assert_eq!(
+            code(limiter.check_text(PING, now)),
+            (None, None),
+            "no frame of text was counted"
+        );
     }
 
     #[test]
@@ -228,12 +232,12 @@ mod tests {
         let mut limiter =
             new_limiter(&PersonFrameRate::new(limit::FRAMES_PER_SECOND, start), start);
         for _ in 0..limit::BURST_SECONDS * limit::FRAMES_PER_SECOND {
-            assert_eq!(code(limiter.receive(PING, start)), (None, None));
+            assert_eq!(code(limiter.check_text(PING, start)), (None, None));
         }
-        assert_eq!(code(limiter.receive(PING, start)), (Some(RefusalCode::RateLimited), None));
+        assert_eq!(code(limiter.check_text(PING, start)), (Some(RefusalCode::RateLimited), None));
         let mut closed = None;
         for ms in (0..7_000).step_by(5) {
-            let (_, close) = code(limiter.receive(PING, start + Duration::from_millis(ms)));
+            let (_, close) = code(limiter.check_text(PING, start + Duration::from_millis(ms)));
             closed = closed.or(close.map(|close| (ms, close)));
         }
         let (ms, close) = closed.unwrap();
@@ -254,14 +258,14 @@ mod tests {
         for ms in (0..10_000).step_by(20) {
             let now = start + Duration::from_millis(ms);
             for limiter in &mut limiters {
-                match code(limiter.receive(PING, now)) {
+                match code(limiter.check_text(PING, now)) {
                     (None, None) => passed += 1,
                     (Some(RefusalCode::RateLimited), None) => {}
                     (Some(RefusalCode::RateLimited), Some(4429)) => closed += 1,
                     other => panic!("{other:?}"),
                 }
             }
-            assert_eq!(code(other_limiter.receive(PING, now)), (None, None));
+            assert_eq!(code(other_limiter.check_text(PING, now)), (None, None));
         }
         let rate = limit::PERSON_RATE_FACTOR * limit::FRAMES_PER_SECOND;
         assert!((rate * 2..=rate * 13).contains(&passed), "{passed}");

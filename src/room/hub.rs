@@ -68,7 +68,7 @@ impl Hub {
             }),
         };
         let rooms = Arc::downgrade(&hub.inner);
-        hub.replica().on_applied(Box::new(move |envelope, applied| {
+        hub.replica().set_on_applied(Box::new(move |envelope, applied| {
             if let Some(inner) = rooms.upgrade() {
                 Hub { inner }.applied(envelope, applied);
             }
@@ -191,7 +191,7 @@ fn send_input(inputs: mpsc::Sender<RoomInput>, input: RoomInput) {
 
 impl RoomConnection {
     /// Sends a frame to the room. Waits if the room is busy, which slows only this connection.
-    pub async fn send(&self, frame: ClientFrame) {
+    pub async fn send_frame(&self, frame: ClientFrame) {
         let _ = self.room.send(RoomInput::Frame(self.connection, frame)).await;
     }
 

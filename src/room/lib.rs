@@ -22,9 +22,9 @@ mod registry;
 mod task;
 mod task_messages;
 
+pub mod compat;
 pub mod disconnect;
 pub mod frame_rate_limit;
 pub mod hub;
-mod released_methods;
 pub mod send_queue;
 pub mod speech_channel;

@@ -131,7 +131,7 @@ impl SendQueue {
     }
 
     /// Queues a frame that may be dropped.
-    pub fn ephemeral(&self, topic: FrameTopic, frame: Arc<str>) {
+    pub fn send_ephemeral(&self, topic: FrameTopic, frame: Arc<str>) {
         let mut queue = self.0.lock();
         if queue.closed || frame.len() > limit::OUTBOX_EPHEMERAL_BYTES_MAX {
             return;

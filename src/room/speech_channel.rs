@@ -53,7 +53,7 @@ impl SpeechHandle {
     }
 
     /// Sends a frame to the room on behalf of the connection.
-    pub async fn send(&self, frame: ClientFrame) {
+    pub async fn send_frame(&self, frame: ClientFrame) {
         let _ = self.room.send(RoomInput::Frame(self.connection, frame)).await;
     }
 
@@ -63,8 +63,8 @@ impl SpeechHandle {
     }
 
     /// Sends the speaker an ephemeral frame.
-    pub fn send_ephemeral(&self, subject: FrameTopic, frame: String) {
-        self.outbox.ephemeral(subject, frame.into());
+    pub fn reply_ephemeral(&self, subject: FrameTopic, frame: String) {
+        self.outbox.send_ephemeral(subject, frame.into());
     }
 
     /// Tells the client to reconnect; it resumes after its last durable passage.

@@ -1,9 +1,9 @@
 //! What every part of a node needs: logs and metrics, fair limits, child processes and faults.
 
 pub mod child_process;
+mod compat;
 mod fault;
 pub mod pool;
-mod released_methods;
 pub mod telemetry;
 
 pub use fault::Fault;

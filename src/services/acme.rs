@@ -86,7 +86,7 @@ impl Acme {
         const TRIES_MAX: usize = 30;
         for _ in 0..TRIES_MAX {
             let command = Command::Acme(Box::new(step.clone()));
-            match self.replica.propose(Envelope::own(self.replica.now(), command)).await {
+            match self.replica.propose_command(Envelope::own(self.replica.now(), command)).await {
                 Ok(CommandOutcome::Refused { refusal }) => return Err(AcmeError::other(refusal)),
                 Ok(_) => return Ok(()),
                 Err(Unavailable::Busy) => tokio::time::sleep(POLL_INTERVAL).await,

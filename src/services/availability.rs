@@ -143,7 +143,7 @@ async fn update(app: &SharedApp, person: PersonId) -> Result<(), Fault> {
             AvailabilityCommand::RecordCalendarFailure { person, previous_check, problem }
         }
     };
-    match app.replica.propose(Envelope::own(app.replica.now(), step.into())).await {
+    match app.replica.propose_command(Envelope::own(app.replica.now(), step.into())).await {
         Ok(CommandOutcome::Refused { refusal }) => Err(Fault::plain(refusal.detail)),
         Ok(_) => Ok(()),
         Err(unavailable) => Err(Fault::plain(unavailable.to_string())),

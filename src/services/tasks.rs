@@ -29,7 +29,7 @@ pub(crate) async fn report(app: &App) -> Result<(), Fault> {
         return Ok(());
     }
     let envelope = Envelope::own(app.replica.now(), TaskCommand::Notify { emails }.into());
-    if let Err(unavailable) = app.replica.propose(envelope).await {
+    if let Err(unavailable) = app.replica.propose_command(envelope).await {
         tracing::warn!(%unavailable, "cannot queue the emails about urgent tasks yet");
     }
     Ok(())

@@ -20,8 +20,8 @@ pub mod disk_space;
 pub mod snapshot;
 pub mod state;
 
+pub mod compat;
 pub mod crash_recovery;
-mod released_methods;
 
 pub use greenroom_runtime::Fault;
 pub use snapshot::pin::pin;

@@ -186,7 +186,9 @@ mod tests {
     fn at(index: u8) -> (TempDir, StateDb) {
         let dir = tempfile::tempdir().unwrap();
         let state = StateDb::open(&dir.path().join("state.db")).unwrap();
-        state.apply(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }]).unwrap();
+        state
+            .apply_entries(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }])
+            .unwrap();
         (dir, state)
     }
 
@@ -202,7 +204,7 @@ mod tests {
             [NAME, CHECKSUM_FILE, UNFINISHED].map(|name| folder.join(name));
         build(&state, folder).unwrap();
         let old = (fs::read(&name).unwrap(), fs::read_to_string(&sha256).unwrap());
-        state.apply(&[StateEntry { log_id: vec![2], what: StatePayload::Blank }]).unwrap();
+        state.apply_entries(&[StateEntry { log_id: vec![2], what: StatePayload::Blank }]).unwrap();
         build(&state, folder).unwrap();
         let new = (fs::read(&name).unwrap(), fs::read_to_string(&sha256).unwrap());
         assert_ne!(old.1, new.1);
@@ -224,7 +226,9 @@ mod tests {
             }
             assert_eq!(snapshot_log_id(folder), Some(vec![expected]));
             // The next snapshot is still built.
-            state.apply(&[StateEntry { log_id: vec![3], what: StatePayload::Blank }]).unwrap();
+            state
+                .apply_entries(&[StateEntry { log_id: vec![3], what: StatePayload::Blank }])
+                .unwrap();
             build(&state, folder).unwrap();
             assert_eq!(snapshot_log_id(folder), Some(vec![3]));
         }

@@ -132,7 +132,7 @@ impl StateDb {
     }
 
     /// Applies a batch in one transaction: all of it or nothing.
-    pub fn apply(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
+    pub fn apply_entries(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
         let applied = self.apply_all(entries);
         let commands = entries.iter().filter_map(|entry| match entry.what {
             StatePayload::Command(envelope) => Some(&envelope.command),
@@ -410,9 +410,9 @@ mod tests {
         let entry =
             |envelope| StateEntry { log_id: vec![1], what: StatePayload::Command(envelope) };
         // Within one batch, and from one to the next.
-        state.apply(&[entry(&envelopes[0]), entry(&envelopes[1])]).unwrap();
-        state.apply(&[entry(&envelopes[2])]).unwrap();
-        state.apply(&[entry(&envelopes[3])]).unwrap();
+        state.apply_entries(&[entry(&envelopes[0]), entry(&envelopes[1])]).unwrap();
+        state.apply_entries(&[entry(&envelopes[2])]).unwrap();
+        state.apply_entries(&[entry(&envelopes[3])]).unwrap();
         let times: Vec<i64> = state
             .read(|db| {
                 let mut rows = db.prepare("SELECT created_at FROM person ORDER BY id")?;

@@ -145,7 +145,7 @@ async fn bare(replica: Replica, person: PersonId) -> SocketAddr {
             once: None,
             command: Command::SetContext { person, context: Box::new(context) },
         };
-        replica.propose(envelope).await.unwrap();
+        replica.propose_command(envelope).await.unwrap();
         read(&replica, person).await
     };
     let router = Router::new().route(CONTEXT, get(show).put(set)).with_state(replica);

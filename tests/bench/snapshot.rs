@@ -102,7 +102,7 @@ fn fill(state: &StateDb, megabytes: usize) -> PersonId {
         let set = Envelope::own(Time(1), context(person, CV_BYTES, n as u64));
         let entry =
             |envelope| StateEntry { log_id: vec![0], what: StatePayload::Command(envelope) };
-        state.apply(&[entry(&add), entry(&set)]).unwrap();
+        state.apply_entries(&[entry(&add), entry(&set)]).unwrap();
         if state.is_checkpoint_due() {
             state.checkpoint().unwrap();
         }
@@ -152,7 +152,9 @@ impl Writer<'_> {
         self.journal.append(vec![(self.index, payload)], done);
         receiver.recv().unwrap().unwrap();
         let log_id = self.index.to_string().into_bytes();
-        self.state.apply(&[StateEntry { log_id, what: StatePayload::Command(&envelope) }]).unwrap();
+        self.state
+            .apply_entries(&[StateEntry { log_id, what: StatePayload::Command(&envelope) }])
+            .unwrap();
         self.index += 1;
     }
 }

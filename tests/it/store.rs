@@ -29,7 +29,7 @@ fn apply(
                 what: StatePayload::Command(&journal[n]),
             })
             .collect();
-        let applied = state.apply(&entries).unwrap();
+        let applied = state.apply_entries(&entries).unwrap();
         outcomes.extend(applied.into_iter().map(|applied| applied.outcome.unwrap()));
         done = end;
     }
@@ -95,7 +95,7 @@ impl Copy {
         for (n, payload) in (from..).zip(self.journal.as_ref().unwrap().read(from..).unwrap()) {
             let envelope: Envelope = serde_json::from_slice(&payload).unwrap();
             let (log_id, what) = (n.to_string().into_bytes(), StatePayload::Command(&envelope));
-            self.state().apply(&[StateEntry { log_id, what }]).unwrap();
+            self.state().apply_entries(&[StateEntry { log_id, what }]).unwrap();
         }
     }
 

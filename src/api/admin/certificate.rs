@@ -62,7 +62,7 @@ pub(crate) async fn retry(
     let before = acme.status().await?;
     if before.may_retry {
         let command = Command::Acme(Box::new(AcmeCommand::Retry));
-        app.replica.propose(Envelope::own(app.replica.now(), command)).await?;
+        app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     } else if let Some(problem) = before.problem {
         return Err(Refusal::conflict(format!("{} {}", problem.what, problem.fix)).into());
     }

@@ -221,7 +221,7 @@ async fn admit(app: &SharedApp, body: &JoinBody) -> Result<Created<JoinResponse>
         http: String::new(),
     };
     let envelope = Envelope::own(app.replica.now(), command);
-    let node = match app.replica.propose(envelope).await? {
+    let node = match app.replica.propose_command(envelope).await? {
         CommandOutcome::Admitted { node } => node,
         CommandOutcome::Refused { refusal } => return Err(refusal.into()),
         other => return Err(unexpected(&other)),

@@ -211,7 +211,8 @@ pub(crate) async fn callback(
         Err(ApiError::Refused(refusal)) => return Ok(failed("refused", &refusal.detail)),
         Err(error) => return Err(error),
     };
-    match app.replica.propose(flow.open_session(&app, new_session(&app, person.id))).await? {
+    match app.replica.propose_command(flow.open_session(&app, new_session(&app, person.id))).await?
+    {
         CommandOutcome::SignedIn { session, .. } => {
             app.sign_in_problems.set_failure(&client.provider.name, None);
             let mut response = see_other("/");

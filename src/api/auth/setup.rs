@@ -126,7 +126,7 @@ async fn choose_calibration(app: &SharedApp) -> Result<(), ApiError> {
     }
     let version = Engine::built_in().calibration().id().version.clone();
     let command = Command::ActivateCalibration { version };
-    app.replica.propose(Envelope::own(app.replica.now(), command)).await?;
+    app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     Ok(())
 }
 

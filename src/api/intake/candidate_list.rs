@@ -97,7 +97,8 @@ async fn complete_index(app: &SharedApp) -> Result<(), ApiError> {
             return Err(Refusal::conflict(detail).about("search_index").into());
         }
         let command = IntakeCommand::ContinueIndexing {}.into();
-        let outcome = app.replica.propose(Envelope::own(app.replica.now(), command)).await?;
+        let outcome =
+            app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
         if let CommandOutcome::Refused { refusal } = outcome {
             return Err(refusal.into());
         }

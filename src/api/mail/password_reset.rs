@@ -102,7 +102,7 @@ async fn queue_email(app: &App, email: Email) -> Result<(), Fault> {
     };
     let Some(person) = app.replica.read(read).await? else { return Ok(()) };
     let envelope = Envelope::own(app.replica.now(), MailCommand::ForgotPassword { person }.into());
-    match app.replica.propose(envelope).await {
+    match app.replica.propose_command(envelope).await {
         Ok(CommandOutcome::Refused { refusal }) => Err(Fault::plain(refusal.detail)),
         Ok(_) => Ok(()),
         Err(unavailable) => Err(Fault::plain(unavailable.to_string())),

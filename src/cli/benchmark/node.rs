@@ -292,7 +292,7 @@ impl BenchSpeaker {
 }
 
 async fn propose(replica: &Replica, envelope: Envelope) -> Result<(), CliError> {
-    match replica.propose(envelope).await {
+    match replica.propose_command(envelope).await {
         Ok(CommandOutcome::Refused { refusal }) => {
             Err(CliError::fault("the node refused a write").why(refusal.to_string()))
         }

@@ -167,7 +167,7 @@ async fn rotate_keys(replica: &Replica) -> Result<(), CliError> {
 }
 
 async fn do_or_fail(replica: &Replica, command: Command) -> Result<(), CliError> {
-    match replica.propose(Envelope::own(replica.now(), command)).await {
+    match replica.propose_command(Envelope::own(replica.now(), command)).await {
         Ok(CommandOutcome::Done) => Ok(()),
         Ok(other) => Err(Fault::plain(format!("cannot initialise the cluster: {other:?}")).into()),
         Err(unavailable) => Err(Fault::new("cannot initialise the cluster", unavailable).into()),

@@ -87,7 +87,7 @@ impl PublicListeners {
         metrics: Arc<Metrics>,
         plain: Option<std::net::TcpListener>,
     ) -> Result<PublicListeners, CliError> {
-        let tls = ServerTls::open(settings, site, metrics)
+        let tls = ServerTls::from_settings(settings, site, metrics)
             .map_err(|why| CliError::usage("cannot set up TLS").why(why))?;
         let hangup = match tls {
             Some(_) => Some(super::on_signal(SignalKind::hangup())?),
@@ -112,8 +112,13 @@ impl PublicListeners {
         stop: &watch::Receiver<bool>,
     ) -> Vec<JoinHandle<()>> {
         let port = self.address.port();
-        let mut config =
-            ListenerConfig::new(settings, port, self.tls.clone(), self.connection_limiter, routes);
+        let mut config = ListenerConfig::from_settings(
+            settings,
+            port,
+            self.tls.clone(),
+            self.connection_limiter,
+            routes,
+        );
         if let (Some(tls), Some(acme)) = (&self.tls, app.acme.get()) {
             tls.use_acme(acme.clone());
             config.plain = with_challenges(config.plain, app);

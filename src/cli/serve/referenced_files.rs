@@ -29,8 +29,8 @@ pub(super) struct ConfiguredServices {
 impl ConfiguredServices {
     /// Loads everything, and reports all errors at once.
     pub(super) fn open(settings: &Settings) -> Result<ConfiguredServices, CliError> {
-        let tls =
-            ServerTls::check(settings).map_err(|why| CliError::usage("cannot set up TLS").why(why));
+        let tls = ServerTls::check_settings(settings)
+            .map_err(|why| CliError::usage("cannot set up TLS").why(why));
         let tls = super::acme::issuer(settings).and(tls);
         let backups = settings.backup_dir.as_deref().map_or(Ok(()), |folder| {
             check_folder(folder).map_err(|error| {

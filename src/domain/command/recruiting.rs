@@ -95,6 +95,8 @@ macro_rules! into_command {
     )*};
 }
 
+pub(crate) use into_command;
+
 into_command! {
     Profile(ProfileCommand),
     Pipeline(PipelineCommand),

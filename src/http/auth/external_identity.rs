@@ -171,7 +171,7 @@ async fn provision(app: &SharedApp, identity: &ClaimedIdentity) -> Result<Person
         own_address: user.own_address,
     });
     let command = Command::Welcome { outsider: external_subject, person };
-    match app.replica.propose(Envelope::own(app.replica.now(), command)).await? {
+    match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await? {
         CommandOutcome::Person { person } if !person.disabled => Ok(*person),
         CommandOutcome::Refused { refusal } => Err(refusal.into()),
         _ => Err(disabled().into()),
@@ -188,7 +188,7 @@ async fn repair_email(app: &SharedApp, person: PersonId, email: &Email) -> Resul
     }
     let (email, display_name) = (Some(email.clone()), None);
     let command = Command::ChangePerson { person, display_name, email, role: None, disabled: None };
-    let outcome = app.replica.propose(Envelope::own(app.replica.now(), command)).await?;
+    let outcome = app.replica.propose_command(Envelope::own(app.replica.now(), command)).await?;
     Ok(matches!(outcome, CommandOutcome::Person { .. }))
 }
 

@@ -91,7 +91,7 @@ impl<'a> Writer<'a> {
         if envelope.command.is_personal() {
             self.caller.in_person()?;
         }
-        match app.replica.propose(envelope).await? {
+        match app.replica.propose_command(envelope).await? {
             CommandOutcome::Refused { refusal } => Err(refusal.into()),
             outcome => Ok(outcome),
         }

@@ -23,18 +23,18 @@ fn drain(reader: &mut SendQueueReader) -> Vec<String> {
 fn newer_partial_replaces_the_older_one_for_a_slow_reader() {
     let (outbox, mut reader) = outbox();
     let (one, two) = (PersonId(uuid::Uuid::from_u128(1)), PersonId(uuid::Uuid::from_u128(2)));
-    outbox.ephemeral(FrameTopic::Partial(two), frame("two, early"));
-    outbox.ephemeral(FrameTopic::Partial(two), frame("two, a moment later"));
+    outbox.send_ephemeral(FrameTopic::Partial(two), frame("two, early"));
+    outbox.send_ephemeral(FrameTopic::Partial(two), frame("two, a moment later"));
     assert_eq!(drain(&mut reader).len(), 2, "who keeps up gets both");
     for n in 1..limit::OUTBOX_BEHIND_FRAMES {
         outbox.event(frame(&n.to_string())).unwrap();
     }
-    outbox.ephemeral(FrameTopic::Partial(one), frame("one a"));
+    outbox.send_ephemeral(FrameTopic::Partial(one), frame("one a"));
     outbox.event(frame("event")).unwrap();
-    outbox.ephemeral(FrameTopic::Partial(two), frame("two"));
-    outbox.ephemeral(FrameTopic::Single, frame("signal 1"));
-    outbox.ephemeral(FrameTopic::Partial(one), frame("one b"));
-    outbox.ephemeral(FrameTopic::Single, frame("signal 2"));
+    outbox.send_ephemeral(FrameTopic::Partial(two), frame("two"));
+    outbox.send_ephemeral(FrameTopic::Single, frame("signal 1"));
+    outbox.send_ephemeral(FrameTopic::Partial(one), frame("one b"));
+    outbox.send_ephemeral(FrameTopic::Single, frame("signal 2"));
     let drained = drain(&mut reader).split_off(limit::OUTBOX_BEHIND_FRAMES - 1);
     assert_eq!(drained, ["event", "two", "signal 1", "one b", "signal 2"]);
 }
@@ -102,7 +102,8 @@ proptest! {
                 1 => if outbox.event(frame(&text)).is_ok() { accepted.push(n) },
                 2 => if outbox.send_reply(frame(&text)).is_ok() { accepted.push(n) },
                 kind => {
-                    outbox.ephemeral(FrameTopic::Partial(person(u128::from(kind))), frame(&text));
+                    let topic = FrameTopic::Partial(person(u128::from(kind)));
+                    outbox.send_ephemeral(topic, frame(&text));
                     ephemeral.push(n);
                 }
             }

@@ -51,7 +51,7 @@ impl RoomLoop {
                 break;
             }
             room::fold(&mut self.room, event);
-            match StoredEvent::of(event) {
+            match StoredEvent::from_event(event) {
                 Ok(stored) => self.broadcast(&stored),
                 Err(fault) => tracing::error!(%fault, "an event cannot be written as JSON"),
             }

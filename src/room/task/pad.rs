@@ -87,7 +87,7 @@ impl RoomLoop {
             ..Envelope::own(replica.now(), command)
         };
         self.pad.proposal = Some(Box::pin(async move {
-            EditOutcome { from, id, version, result: replica.propose(envelope).await }
+            EditOutcome { from, id, version, result: replica.propose_command(envelope).await }
         }));
     }
 

@@ -90,7 +90,7 @@ impl RoomLoop {
     fn prepare(&mut self, waiting: QueuedRequest, answer: RoomCommand) {
         let (analyser, room, by) = (self.registry.analyst().clone(), self.room.clone(), waiting.by);
         self.prepare_unless_replayed(waiting, async move {
-            match analyser.analyse(&room, by, answer).await {
+            match analyser.add_analysis(&room, by, answer).await {
                 Ok(act) => PreparedRequest::Act(act),
                 Err(error) => PreparedRequest::Unfit(error),
             }
@@ -169,7 +169,8 @@ impl RoomLoop {
         self.may_be_overtaken = schema_version::needed_by(&envelope.command) > schema::FIRST;
         let QueuedRequest { from, by, id, .. } = waiting;
         let proposed = PendingProposal { from, by, id, at, note };
-        self.proposing.push(Box::pin(async move { (proposed, replica.propose(envelope).await) }));
+        self.proposing
+            .push(Box::pin(async move { (proposed, replica.propose_command(envelope).await) }));
     }
 
     pub(super) fn confirm(

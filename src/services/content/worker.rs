@@ -95,7 +95,7 @@ async fn check_and_store(
     };
     let step = ContentCheck::Done { answer: next.answer, analysis: Box::new(analysis) };
     let envelope = Envelope::own(app.replica.now(), Command::CheckContent(Box::new(step)));
-    match app.replica.propose(envelope).await {
+    match app.replica.propose_command(envelope).await {
         Ok(CommandOutcome::Refused { refusal }) => Err(Fault::plain(refusal.to_string())),
         Ok(_) => Ok(()),
         Err(unavailable) => Err(Fault::plain(unavailable.to_string())),

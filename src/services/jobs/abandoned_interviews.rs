@@ -27,7 +27,7 @@ pub struct AbandonTimeouts {
 
 impl AbandonTimeouts {
     /// Reads them from the settings.
-    pub fn of(settings: &Settings) -> AbandonTimeouts {
+    pub fn from_settings(settings: &Settings) -> AbandonTimeouts {
         AbandonTimeouts {
             quiet: Duration::from_secs(settings.rooms_quiet_seconds),
             wait: Duration::from_secs(settings.rooms_wait_seconds),
@@ -69,7 +69,7 @@ async fn end_all(replica: &Replica, timeouts: AbandonTimeouts) -> Result<(), Fau
     for abandoned in replica.read(read).await? {
         let interview = abandoned.interview;
         let envelope = Envelope::own(replica.now(), end_command(abandoned));
-        match replica.propose(envelope).await {
+        match replica.propose_command(envelope).await {
             Ok(CommandOutcome::Refused { refusal })
                 if !matches!(
                     refusal.code,

@@ -100,7 +100,7 @@ const HOUR_MS: i64 = 60 * 60 * 1_000;
 
 impl Backups {
     /// The backups of the node on this directory.
-    pub fn open(
+    pub fn from_settings(
         replica: Replica,
         directory: &DataDir,
         settings: &Settings,

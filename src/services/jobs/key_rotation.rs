@@ -97,7 +97,7 @@ async fn rotate_if_due(replica: &Replica) -> Result<(), String> {
         }
     };
     let command = built.map_err(|error| error.to_string())?;
-    match replica.propose(Envelope::own(now, command)).await {
+    match replica.propose_command(Envelope::own(now, command)).await {
         Ok(CommandOutcome::Refused { refusal }) => Err(refusal.to_string()),
         Ok(_) => {
             tracing::info!("{done}");

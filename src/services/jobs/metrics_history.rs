@@ -54,7 +54,7 @@ pub async fn run(replica: Replica, metrics: Arc<Metrics>, data_dir: PathBuf) {
             };
             let command = Command::KeepMinute(Box::new(minute));
             // Older schema versions refuse the command.
-            if let Err(why) = replica.propose(Envelope::own(replica.now(), command)).await {
+            if let Err(why) = replica.propose_command(Envelope::own(replica.now(), command)).await {
                 tracing::debug!(%why, "a minute of metrics history is missing");
             }
         }

@@ -148,7 +148,7 @@ async fn try_to_make(
     let built: Result<_, Fault> = builder.desk.compute_from(None, read, work).await?;
     let Some(command) = built? else { return Ok(Ok(())) };
     let envelope = Envelope::own(replica.now(), command);
-    match replica.propose(envelope).await {
+    match replica.propose_command(envelope).await {
         Ok(CommandOutcome::Refused { refusal }) if refusal.code != RefusalCode::ConflictState => {
             Err(Fault::plain(format!("the report was refused: {refusal}")))
         }

@@ -54,7 +54,7 @@ pub async fn expire(replica: &Replica) -> Result<usize, Fault> {
         positions.truncate(1);
         let expired = privacy::ExpiredData { receipt: fresh(), interviews, contexts, positions };
         let command = Command::Expire(expired);
-        match replica.propose(Envelope::own(now, command)).await {
+        match replica.propose_command(Envelope::own(now, command)).await {
             Ok(CommandOutcome::Erased { receipt, counts, .. }) => {
                 tracing::info!(%receipt, ?counts, "deleted data past its retention period");
                 batches += 1;

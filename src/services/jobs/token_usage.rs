@@ -69,7 +69,7 @@ pub async fn run(replica: Replica, usage: Arc<TokenUsage>) {
 }
 
 async fn write(replica: &Replica, command: Command) {
-    match replica.propose(Envelope::own(replica.now(), command)).await {
+    match replica.propose_command(Envelope::own(replica.now(), command)).await {
         // Older schema versions refuse the command.
         Ok(CommandOutcome::Refused { .. }) | Ok(_) => {}
         Err(unavailable) => tracing::debug!(%unavailable, "cannot record token usage"),

@@ -17,7 +17,7 @@ pub(super) async fn complete(app: &App) -> Result<(), Fault> {
         for by in by.into_iter().chain([lead]) {
             let command = Command::Act { interview, act: Box::new(RoomCommand::Cancel {}) };
             let envelope = Envelope { by: Some(by), ..Envelope::own(app.replica.now(), command) };
-            match app.replica.propose(envelope).await {
+            match app.replica.propose_command(envelope).await {
                 Ok(CommandOutcome::Refused { .. }) => {}
                 Ok(_) => break,
                 Err(unavailable) => {

@@ -158,7 +158,7 @@ async fn record_result(app: &App, queued: &StoredDelivery, problem: Option<Deliv
     loop {
         let sent = HiringCommand::Sent { delivery: queued.id, error: error.clone(), again_at };
         let command = Command::Hire(Box::new(sent));
-        match app.replica.propose(Envelope::own(app.replica.now(), command)).await {
+        match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await {
             Ok(CommandOutcome::Done) => return,
             Ok(outcome) => tracing::warn!(?outcome, "cannot record a delivery result yet"),
             Err(unavailable) => {

@@ -91,7 +91,7 @@ async fn remind(app: &App, settings: Reminders) -> Result<(), Fault> {
 /// Proposes a command that the next poll repeats if it fails.
 async fn propose(app: &App, step: ScheduleCommand) {
     let envelope = Envelope::own(app.replica.now(), step.into());
-    if let Err(unavailable) = app.replica.propose(envelope).await {
+    if let Err(unavailable) = app.replica.propose_command(envelope).await {
         tracing::warn!(%unavailable, "cannot queue emails yet");
     }
 }

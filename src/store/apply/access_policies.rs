@@ -135,7 +135,7 @@ mod tests {
         fn apply(&self, command: Command) -> CommandOutcome {
             let envelope = Envelope::own(Time(1), command);
             let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-            self.state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+            self.state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
         }
 
         fn sign_in(&self, subject: &str, id: u128, role: Role, issued_at: i64) -> Person {

@@ -107,7 +107,10 @@ mod tests {
         let on_day = |day: i64, command| {
             let envelope = Envelope::own(Time(day * 86_400_000), command);
             state
-                .apply(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) }])
+                .apply_entries(&[StateEntry {
+                    log_id: vec![1],
+                    what: StatePayload::Command(&envelope),
+                }])
                 .unwrap();
         };
         on_day(0, Command::RaiseLevel { to: NEWEST });

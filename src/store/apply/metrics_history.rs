@@ -36,7 +36,7 @@ mod tests {
         };
         let envelope = Envelope::own(at, command);
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-        state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+        state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
     }
 
     fn minute(n: i64, requests: u64) -> Command {

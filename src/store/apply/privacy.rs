@@ -266,7 +266,7 @@ mod tests {
     fn apply_at(state: &StateDb, at: i64, command: Command) -> CommandOutcome {
         let envelope = Envelope::own(Time(at), command);
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-        state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+        state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
     }
 
     /// A state with a practice that ended at once, one that ended a day later, and one that runs.

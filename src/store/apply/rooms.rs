@@ -417,7 +417,7 @@ mod tests {
         let entry =
             |envelope| StateEntry { log_id: vec![1], what: StatePayload::Command(envelope) };
         let batch: Vec<_> = envelopes.iter().map(entry).collect();
-        let done = state.apply(&batch).unwrap().into_iter().filter_map(|done| done.outcome);
+        let done = state.apply_entries(&batch).unwrap().into_iter().filter_map(|done| done.outcome);
         done.map(|outcome| match outcome {
             CommandOutcome::Acted { seq, .. } => seq,
             CommandOutcome::Refused { .. } => Some(99),
@@ -459,7 +459,7 @@ mod tests {
         let raise = Command::RaiseLevel { to: crate::schema::NEWEST };
         let raise = Envelope::own(Time(1), raise);
         state
-            .apply(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&raise) }])
+            .apply_entries(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&raise) }])
             .unwrap();
         let commands = [
             say_with_audio("a", 0, 900),

@@ -89,7 +89,7 @@ mod tests {
         let entries = envelopes
             .iter()
             .map(|envelope| StateEntry { log_id: vec![1], what: StatePayload::Command(envelope) });
-        let applied = state.apply(&entries.collect::<Vec<_>>())?;
+        let applied = state.apply_entries(&entries.collect::<Vec<_>>())?;
         Ok(applied.into_iter().map(|applied| applied.outcome.unwrap()).collect())
     }
 
@@ -189,7 +189,7 @@ mod tests {
         let mut envelope = Envelope::own(Time(1), Command::RaiseLevel { to: 1 });
         envelope.v += 1;
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-        let fault = state.apply(&[entry]).err().unwrap();
+        let fault = state.apply_entries(&[entry]).err().unwrap();
         assert!(fault.to_string().contains("upgrade this node"), "{fault}");
     }
 }

@@ -17,7 +17,7 @@ use crate::state::{StateDb, StateEntry, StatePayload};
 fn apply_one(state: &StateDb, command: Command) -> CommandOutcome {
     let envelope = Envelope::own(Time(1), command);
     let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-    state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+    state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn add(state: &StateDb, n: u128, at: i64, key: &str, fingerprint: &str) -> Comma
     let command = Command::AddPerson { person: Box::new(person) };
     let envelope = Envelope { once, ..Envelope::own(Time(at), command) };
     let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-    state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+    state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
 }
 
 fn made(outcome: &CommandOutcome) -> u128 {

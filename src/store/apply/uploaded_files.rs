@@ -170,7 +170,7 @@ mod tests {
     fn apply(state: &StateDb, at: i64, command: Command) -> CommandOutcome {
         let envelope = Envelope::own(Time(at), command);
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-        state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+        state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
     }
 
     fn part(state: &StateDb, at: i64, (person, file): (u8, u8), number: u32) -> CommandOutcome {

@@ -33,7 +33,7 @@ pub struct StoredEvent {
 
 impl StoredEvent {
     /// Converts a new event to the form in which it would be read back.
-    pub fn of(event: &Event) -> Result<StoredEvent, Fault> {
+    pub fn from_event(event: &Event) -> Result<StoredEvent, Fault> {
         let (kind, data) = columns(&event.what)?;
         Ok(StoredEvent {
             seq: event.seq,

@@ -58,7 +58,9 @@ mod tests {
         let folder = dir.path().join("snapshots");
         std::fs::create_dir(&folder).unwrap();
         let build = |index: u8| {
-            state.apply(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }]).unwrap();
+            state
+                .apply_entries(&[StateEntry { log_id: vec![index], what: StatePayload::Blank }])
+                .unwrap();
             snapshot::build(&state, &folder).unwrap();
             snapshot::current(&folder).unwrap().unwrap()
         };

@@ -92,7 +92,10 @@ mod tests {
         let apply = |command| {
             let envelope = Envelope::own(Time(1), command);
             state
-                .apply(&[StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) }])
+                .apply_entries(&[StateEntry {
+                    log_id: vec![1],
+                    what: StatePayload::Command(&envelope),
+                }])
                 .unwrap();
         };
         let id = PersonId(uuid::Uuid::from_u128(1));

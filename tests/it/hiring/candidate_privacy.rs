@@ -148,7 +148,7 @@ fn an_import_fills_gaps_and_overwrites_nothing() {
     let apply = |command| {
         let envelope = Envelope::own(Time(1), command);
         let what = StatePayload::Command(&envelope);
-        state.apply(&[StateEntry { log_id: vec![1], what }]).unwrap();
+        state.apply_entries(&[StateEntry { log_id: vec![1], what }]).unwrap();
     };
     apply(Command::RaiseLevel { to: greenroom_domain::schema_version::RECRUITING });
     let person = PersonId(uuid::Uuid::from_u128(u128::MAX));

@@ -105,6 +105,6 @@ impl Sample {
         let positions = self.advanced.iter().map(|(position, _)| *position).collect();
         let command = ApplicationCommand::AdvanceFairnessCutoff { positions, to }.into();
         let envelope = Envelope { by: Some(viewer), ..Envelope::own(app.replica.now(), command) };
-        Ok(matches!(app.replica.propose(envelope).await, Ok(CommandOutcome::Done)))
+        Ok(matches!(app.replica.propose_command(envelope).await, Ok(CommandOutcome::Done)))
     }
 }

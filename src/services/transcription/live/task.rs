@@ -209,18 +209,18 @@ impl SpeechLoop {
     /// stored, and later commands wait behind it to keep their order.
     async fn forward_frame(&mut self, frame: ClientFrame) {
         let ClientFrame::Act { id, wish: request } = &frame else {
-            return self.room_handle.send(frame).await;
+            return self.room_handle.send_frame(frame).await;
         };
         let last = self.jobs.iter().rposition(|job| matches!(job, SpeechJob::Send(..)));
         if last.is_none() {
             if !matches!(request, ClientRequest::Answer { text: None, .. }) {
-                return self.room_handle.send(frame).await;
+                return self.room_handle.send_frame(frame).await;
             }
             let segments = self.audio_stream.as_mut().map(AudioStream::cut).unwrap_or_default();
             self.queue(segments);
             let is_transcribing = self.active.as_ref().is_some_and(|active| active.is_final);
             if self.jobs.is_empty() && !is_transcribing {
-                return self.room_handle.send(frame).await;
+                return self.room_handle.send_frame(frame).await;
             }
         }
         let id = id.clone();
@@ -248,7 +248,7 @@ impl SpeechLoop {
                         .await;
                 }
                 Some(SpeechJob::Over(range)) => self.finish_stream(&range).await,
-                Some(SpeechJob::Send(_, frame, _)) => self.room_handle.send(frame).await,
+                Some(SpeechJob::Send(_, frame, _)) => self.room_handle.send_frame(frame).await,
                 None => {
                     self.transcribe_interim().await;
                     break;
@@ -342,7 +342,7 @@ impl SpeechLoop {
         if is_final {
             self.room_handle.reply(frame).await
         } else {
-            self.room_handle.send_ephemeral(FrameTopic::Heard, frame)
+            self.room_handle.reply_ephemeral(FrameTopic::Heard, frame)
         }
     }
 }

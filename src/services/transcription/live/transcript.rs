@@ -209,7 +209,7 @@ async fn propose(
             once: None,
             command: command.clone(),
         };
-        match app.replica.propose(envelope).await {
+        match app.replica.propose_command(envelope).await {
             Ok(CommandOutcome::Refused { refusal })
                 if refusal.code == RefusalCode::IdempotencyMismatch =>
             {

@@ -29,7 +29,7 @@ fn open(dir: &Path) -> Store {
 fn apply_at(store: &Store, at: i64, command: Command) -> CommandOutcome {
     let envelope = Envelope::own(Time(at), command);
     let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-    store.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+    store.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
 }
 
 fn import(store: &Store, import: Import) -> CommandOutcome {

@@ -141,7 +141,7 @@ mod tests {
     fn apply_at(state: &StateDb, at: i64, command: Command) -> CommandOutcome {
         let envelope = Envelope { by: Some(id(1)), ..Envelope::own(Time(at), command) };
         let entry = StateEntry { log_id: vec![1], what: StatePayload::Command(&envelope) };
-        state.apply(&[entry]).unwrap().remove(0).outcome.unwrap()
+        state.apply_entries(&[entry]).unwrap().remove(0).outcome.unwrap()
     }
 
     fn add(state: &StateDb, n: u128, role: Role) {

@@ -99,7 +99,7 @@ impl SpeechLoop {
     fn send_status(&mut self, id: &str, now: SpeakerStatus) {
         if now != self.last_status {
             let frame = protocol::hearing(id, now.behind_s, now.advice);
-            self.room_handle.send_ephemeral(FrameTopic::Hearing, frame);
+            self.room_handle.reply_ephemeral(FrameTopic::Hearing, frame);
             self.last_status = now;
         }
     }

@@ -1,16 +1,29 @@
-//! The released names of methods. Rust allows them only in the crate of their type; all other
-//! released names are in the root crate's `compat`. Use the new names.
+//! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
+//! has the others. The product does not use them.
+
+#![allow(missing_docs, reason = "the current types are documented")]
+
+mod frames;
+mod requests;
+
+pub use frames::{ClientFrame, ClientRequest, FrameDecision, FrameTopic, read};
+pub use requests::{Draft, room_command, simple};
 
 use std::sync::Arc;
 use std::time::Instant;
 
 use crate::frame_rate_limit::FrameLimiter;
 use crate::hub::RoomConnection;
-use crate::send_queue::{EnqueueError, FrameTopic, SendQueue};
+use crate::send_queue::{EnqueueError, SendQueue};
 use crate::speech_channel::{InterimText, SpeechHandle};
 
 #[doc(hidden)]
 impl RoomConnection {
+    /// Now [`Self::send_frame`].
+    pub async fn send(&self, frame: ClientFrame) {
+        self.send_frame(frame.into()).await
+    }
+
     /// Now [`Self::frame_limiter`].
     pub fn gate(&self, now: Instant) -> FrameLimiter {
         self.frame_limiter(now)
@@ -24,6 +37,11 @@ impl RoomConnection {
 
 #[doc(hidden)]
 impl SendQueue {
+    /// Now [`Self::send_ephemeral`].
+    pub fn ephemeral(&self, topic: FrameTopic, frame: Arc<str>) {
+        self.send_ephemeral(topic.into(), frame)
+    }
+
     /// Now [`Self::handshake`].
     pub fn greet(&self, frame: Arc<str>) {
         self.handshake(frame)
@@ -42,12 +60,22 @@ impl SendQueue {
 
 #[doc(hidden)]
 impl SpeechHandle {
+    /// Now [`Self::send_frame`].
+    pub async fn send(&self, frame: ClientFrame) {
+        self.send_frame(frame.into()).await
+    }
+
+    /// Now [`Self::reply_ephemeral`].
+    pub fn send_ephemeral(&self, subject: FrameTopic, frame: String) {
+        self.reply_ephemeral(subject.into(), frame)
+    }
+
     /// Now [`Self::send_interim`].
     pub async fn murmur(&self, interim: InterimText) {
         self.send_interim(interim).await
     }
 
-    /// Now [`Self::send_ephemeral`].
+    /// Now [`Self::reply_ephemeral`].
     pub fn whisper(&self, subject: FrameTopic, frame: String) {
         self.send_ephemeral(subject, frame)
     }

@@ -1,7 +1,9 @@
-//! The released names of methods. Rust allows them only in the crate of their type; all other
-//! released names are in the root crate's `compat`. Use the new names.
+//! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
+//! has the others. The product does not use them.
 
+use greenroom_domain::compat::{CommandOutcome, Envelope};
 use greenroom_store::Fault;
+use greenroom_store::compat::Applied;
 use tokio::sync::watch;
 
 use crate::clock::ClockAnomaly;
@@ -11,8 +13,25 @@ use crate::peer_server::PeerHttpHandler;
 use crate::replica::Replica;
 use crate::schema_version::UpgradeStatus;
 
+/// A listener for applied commands. It is not told of commands that are newer than its types.
+pub type OnApplied = Box<dyn Fn(&Envelope, &Applied) + Send + Sync>;
+
 #[doc(hidden)]
 impl Replica {
+    /// Now [`Self::propose_command`].
+    pub async fn propose(&self, envelope: Envelope) -> Result<CommandOutcome, Unavailable> {
+        self.propose_command(envelope.into()).await.map(CommandOutcome::from_current)
+    }
+
+    /// Now [`Self::set_on_applied`].
+    pub fn on_applied(&self, callback: OnApplied) {
+        self.set_on_applied(Box::new(move |envelope, applied| {
+            if let Ok(envelope) = Envelope::try_from(envelope.clone()) {
+                callback(&envelope, &applied.into());
+            }
+        }));
+    }
+
     /// Now [`Self::clock_anomaly`].
     pub fn clock_oddity(&self) -> Option<ClockAnomaly> {
         self.clock_anomaly()

@@ -1,5 +1,5 @@
-//! The released names of methods. Rust allows them only in the crate of their type; all other
-//! released names are in the root crate's `compat`. Use the new names.
+//! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
+//! has the others. The product does not use them.
 
 use crate::work_budget::StopSignal;
 

@@ -1,0 +1,97 @@
+//! Adapters for released programs that Rust allows only in this crate. The root crate's `compat`
+//! has the others. The product does not use them.
+
+#![allow(missing_docs, reason = "the current types are documented")]
+
+use std::path::PathBuf;
+
+use greenroom_domain::command;
+use greenroom_domain::compat::{CommandOutcome, Envelope, Event, released_only};
+use greenroom_domain::id::InterviewId;
+
+use crate::Fault;
+use crate::data_dir::DataDir;
+use crate::query::event::StoredEvent;
+use crate::state::{self, StateDb};
+
+#[doc(hidden)]
+impl DataDir {
+    /// Now [`Self::pre_upgrade_copy`].
+    pub fn before_level(&self, version: u32) -> PathBuf {
+        self.pre_upgrade_copy(version)
+    }
+
+    /// Now [`Self::schema_version_hold`].
+    pub fn level_hold(&self) -> PathBuf {
+        self.schema_version_hold()
+    }
+}
+
+#[doc(hidden)]
+impl StateDb {
+    /// Now [`Self::apply_entries`].
+    pub fn apply(&self, entries: &[StateEntry<'_>]) -> Result<Vec<Applied>, Fault> {
+        let mut envelopes: Vec<Option<command::Envelope>> = vec![None; entries.len()];
+        let entries = entries.iter().zip(&mut envelopes).map(|(entry, converted)| {
+            let what = match &entry.what {
+                StatePayload::Blank => state::StatePayload::Blank,
+                StatePayload::Membership(bytes) => state::StatePayload::Membership(bytes.clone()),
+                StatePayload::Command(envelope) => {
+                    let envelope = command::Envelope::from(Envelope::clone(envelope));
+                    state::StatePayload::Command(Option::insert(converted, envelope))
+                }
+            };
+            state::StateEntry { log_id: entry.log_id.clone(), what }
+        });
+        Ok(self.apply_entries(&entries.collect::<Vec<_>>())?.iter().map(Into::into).collect())
+    }
+
+    /// Now [`Self::close_cleanly`].
+    pub fn rest(&self) -> Result<(), Fault> {
+        self.close_cleanly()
+    }
+}
+
+#[doc(hidden)]
+impl StoredEvent {
+    /// Now [`Self::from_event`].
+    pub fn of(event: &Event) -> Result<StoredEvent, Fault> {
+        Self::from_event(&event.clone().into())
+    }
+}
+
+pub struct StateEntry<'a> {
+    pub log_id: Vec<u8>,
+    pub what: StatePayload<'a>,
+}
+
+pub enum StatePayload<'a> {
+    Blank,
+    Membership(Vec<u8>),
+    Command(&'a Envelope),
+}
+
+#[derive(Debug, Default)]
+pub struct Applied {
+    pub outcome: Option<CommandOutcome>,
+    pub events: Option<(InterviewId, Vec<Event>)>,
+}
+
+impl From<&state::Applied> for Applied {
+    fn from(applied: &state::Applied) -> Self {
+        Self {
+            outcome: applied.outcome.clone().map(CommandOutcome::from_current),
+            events: applied.events.clone().map(|(room, events)| (room, released_only(events))),
+        }
+    }
+}
+
+impl From<&Applied> for state::Applied {
+    fn from(applied: &Applied) -> Self {
+        let all = |events: Vec<Event>| events.into_iter().map(Into::into).collect();
+        Self {
+            outcome: applied.outcome.clone().map(Into::into),
+            events: applied.events.clone().map(|(room, events)| (room, all(events))),
+        }
+    }
+}
