@@ -3,13 +3,16 @@
 //     node packaging/bill.mjs BINARY TARGET FOLDER
 //
 // cargo-cyclonedx and cargo-about describe the crates (packaging/tools.sh installs them). This adds
-// what they cannot see: the bundled C libraries and the npm packages in the web app.
+// what they cannot see: the bundled C libraries, the npm packages in the web app and the libraries
+// in those, Rust's standard library, and the crates' further licence files.
 import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { execFileSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { furtherNotices } from './crate-notices.mjs';
+import { linkedLibraries } from './linked.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 // C that a crate brings along: programs that look for known faults know it by these names.
@@ -30,7 +33,7 @@ const C_PARTS = [
     file: 'aws-lc/include/openssl/base.h',
     version: /define AWSLC_VERSION_NUMBER_STRING\s+"([^"]+)"/,
     name: 'aws-lc',
-    licence: { expression: 'ISC AND (Apache-2.0 OR ISC)' },
+    licence: { expression: 'ISC AND Apache-2.0 AND MIT AND BSD-3-Clause' },
     names: (version) => ({ purl: `pkg:github/aws/aws-lc@v${version}` }),
   },
 ];
@@ -56,9 +59,22 @@ async function pagePackages() {
   }
 }
 
-function cComponents(target) {
+function compiledCrates(target) {
   const args = ['metadata', '--locked', '--format-version', '1', '--filter-platform', target];
   const { packages } = JSON.parse(cargo(...args));
+  const tree = ['tree', '--locked', '--target', target, '--edges', 'normal', '--prefix', 'none'];
+  const compiled = new Set(cargo(...tree, '--color', 'never').match(/^\S+ v\S+/gm));
+  return packages.filter((crate) => compiled.has(`${crate.name} v${crate.version}`));
+}
+
+function standardLibrary() {
+  const version = execFileSync('rustc', ['--version'], { encoding: 'utf8' }).split(' ')[1];
+  const text = 'Copyright (c) The Rust Project Contributors. Used under the Apache License 2.0, above.';
+  const purl = `pkg:generic/rust-std@${version}`;
+  return { name: 'rust-std', version, identifier: 'Apache-2.0 OR MIT', text, purl };
+}
+
+function cComponents(packages) {
   return C_PARTS.map((part) => {
     const crate = packages.find((found) => found.name === part.crate);
     const text = readFileSync(join(dirname(crate.manifest_path), part.file), 'utf8');
@@ -70,7 +86,7 @@ function cComponents(target) {
   });
 }
 
-function crateSbom(target) {
+function crateSbom(target, crates) {
   const options = ['--format', 'json', '--spec-version', '1.5', '--no-build-deps'];
   cargo('cyclonedx', ...options, '--target', target, '--override-filename', 'sbom.cdx');
   // The tool writes beside every Cargo.toml, and names the root package by its path.
@@ -81,8 +97,7 @@ function crateSbom(target) {
     if (member.isDirectory()) rmSync(join(ROOT, 'src', member.name, 'sbom.cdx.json'), { force: true });
   }
   // It also lists optional dependencies that are not compiled.
-  const tree = ['tree', '--locked', '--target', target, '--edges', 'normal', '--prefix', 'none'];
-  const compiled = new Set(cargo(...tree).match(/^\S+ v\S+/gm));
+  const compiled = new Set(crates.map((crate) => `${crate.name} v${crate.version}`));
   for (const crate of sbom.components) {
     if (!compiled.has(`${crate.name} v${crate.version}`)) crate.scope = 'excluded';
   }
@@ -94,12 +109,15 @@ if (!folder) {
   console.error('usage: node packaging/bill.mjs BINARY TARGET FOLDER');
   process.exit(2);
 }
-const pages = await pagePackages();
-const sbom = crateSbom(target);
+// cargo-about runs offline and reads every platform's crates. A build downloads only its own.
+cargo('fetch', '--locked');
+const crates = compiledCrates(target);
+const pages = [...(await pagePackages()), ...linkedLibraries(), standardLibrary()];
+const sbom = crateSbom(target, crates);
 const digest = createHash('sha256').update(readFileSync(binary)).digest('hex');
 sbom.metadata.component.hashes = [{ alg: 'SHA-256', content: digest }];
 sbom.components.push(
-  ...cComponents(target),
+  ...cComponents(crates),
   ...pages.map(({ name, version, identifier, ...page }) => {
     const purl = page.purl ?? `pkg:npm/${name.replace('@', '%40')}@${version}`;
     const licenses = identifier ? [{ expression: identifier }] : [];
@@ -110,10 +128,12 @@ writeFileSync(join(folder, 'sbom.cdx.json'), JSON.stringify(sbom, null, 1) + '\n
 
 const about = ['generate', '--frozen', '--fail', '--config', 'packaging/about.toml'];
 const line = '='.repeat(78);
+const found = cargo('about', ...about, '--target', target, 'packaging/notices.hbs');
 const notices = [
-  cargo('about', ...about, '--target', target, 'packaging/notices.hbs'),
+  found,
+  ...furtherNotices(crates, found).map(({ title, text }) => `${line}\n${title}\n${line}\n\n${text}\n`),
   ...pages.map(
-    (page) => `${line}\n${page.name} ${page.version}${page.purl ? '' : ' (npm)'}\n${line}\n\n${page.text ?? page.identifier}\n`,
+    (page) => `${line}\n${[page.name, page.version].join(' ').trim()}${page.purl ? '' : ' (npm)'}\n${line}\n\n${page.text ?? page.identifier}\n`,
   ),
 ];
 writeFileSync(join(folder, 'NOTICES.txt'), notices.join('\n'));

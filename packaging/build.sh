@@ -42,6 +42,9 @@ export SOURCE_DATE_EPOCH
 # What a shell sets for Greenroom is not for the program that prints its own manual.
 for name in $(compgen -e | grep '^GREENROOM_' || true); do unset "$name"; done
 
+# Before the long build, and also with --no-sbom, so that the package tests notice an outdated list.
+node --input-type=module -e '(await import("./packaging/linked.mjs")).checkReviewed()'
+
 export PATH="$PWD/target/tools/bin:$PATH"
 if [ "$sbom" ] || [ -z "$binary" ]; then packaging/tools.sh; fi
 if [ -z "$binary" ]; then
@@ -195,6 +198,9 @@ bundle() {
   if [ -n "$content_model" ]; then add_content_model "$work/$name/content"; else
     echo "No --content-model was given, so the bundle has no content model." >&2
   fi
+  node --input-type=module -e 'import { notice } from "./packaging/linked.mjs";
+    console.log(notice("MIT", ["2022 OpenAI (Whisper)", "Microsoft Corporation (DeBERTa)"]))' \
+    >"$work/$name/NOTICES-models.txt"
   cp -r "${handbook[@]}" "$work/$name/"
   fill packaging/airgap.txt >"$work/$name/README.txt"
   packaging/sign.sh "$work/$name" "$key"

@@ -85,6 +85,10 @@ assert all(parts[name]["licenses"] for name in runtimes), "a runtime without a l
 notices = open("NOTICES.txt").read()
 assert f"tokio {parts['tokio']['version']}" in notices and "svelte" in notices
 assert all(f"{name} {parts[name]['version']}" in notices for name in runtimes)
+linked = ["emscripten", "musl", "libffi", "zstd", "expat", "mpdecimal"]
+assert all(parts[name]["licenses"] for name in linked), "a linked library without a licence"
+for holder in ["Emscripten authors", "Rich Felker", "Anthony Green", "Stefan Krah", "fiat-crypto", "Adobe"]:
+    assert holder in notices, f"the notices do not name {holder}"
 PY
 }
 
