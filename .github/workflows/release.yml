@@ -27,20 +27,36 @@ jobs:
           grep -qxF "version = \"${TAG#v}\"" Cargo.toml
           bash packaging/notes.sh "${TAG#v}"
 
-      - name: Rust stable
+      - name: The signing key is set
+        env:
+          HAS_KEY: ${{ secrets.RELEASE_KEY != '' }}
         run: |
-          rustup toolchain install stable --profile minimal --component clippy,rustfmt
-          rustup default stable
+          if [ "$HAS_KEY" != true ]; then
+            echo "The secret RELEASE_KEY is missing. Set it to a private SSH key without a passphrase." >&2
+            exit 1
+          fi
+
+      # The version in Cargo.toml, as in ci.yml, so that a new Clippy does not stop a release.
+      - name: Rust
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
+          rustup default "$version"
 
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-          cache: npm
-          cache-dependency-path: "**/package-lock.json"
 
       # With these tools the package tests also check the SBOM.
+      - name: Packaging tools
+        run: packaging/tools.sh
+
+      # As root, as in ci.yml.
       - name: All tests
-        run: packaging/tools.sh && bash .ci/run
+        run: |
+          trap 'sudo chown -R "$USER:" .' EXIT
+          sudo --set-home env "PATH=$PATH" "CARGO_HOME=$HOME/.cargo" "RUSTUP_HOME=$HOME/.rustup" \
+            CI=true bash .ci/run
 
   packages:
     needs: test
