@@ -38,9 +38,11 @@ struct Guard {
     line: Option<ChildStdin>,
 }
 
-/// A command for the binary, without any settings from the environment.
+/// A command for the binary, without any settings from the environment. `RELEASE_BINARY` names
+/// another build, to show that a test fails without its fix.
 pub(crate) fn greenroom() -> Command {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_greenroom"));
+    let other = std::env::var_os("RELEASE_BINARY").map(|path| std::fs::canonicalize(path).unwrap());
+    let mut command = Command::new(other.unwrap_or_else(|| env!("CARGO_BIN_EXE_greenroom").into()));
     for (name, _) in std::env::vars_os() {
         let ours = name.to_str().is_some_and(|name| name.starts_with("GREENROOM_"));
         if ours {
