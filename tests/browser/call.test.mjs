@@ -1,9 +1,8 @@
 // A call between an interviewer and a candidate on loopback. `call-network.mjs` and
 // `call-failover.mjs` have the cases that need a network or a cluster.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -57,6 +56,23 @@ async function say(page, interview, person, text) {
       ],
     ],
   );
+}
+
+// The id of the child process that forwards a node's calls.
+function callProcess(node) {
+  const read = (path) => {
+    try {
+      return readFileSync(`/proc/${path}`, 'utf8');
+    } catch {
+      // The thread or process has ended.
+      return '';
+    }
+  };
+  const found = readdirSync(`/proc/${node}/task`)
+    .flatMap((thread) => read(`${node}/task/${thread}/children`).match(/\d+/g) ?? [])
+    .find((child) => read(`${child}/cmdline`).includes('forward-calls'));
+  assert.ok(found, 'the node has a call process');
+  return Number(found);
 }
 
 test('one Join starts the call, interview and transcription, and a reload keeps them', async () => {
@@ -148,7 +164,7 @@ test('one Join starts the call, interview and transcription, and a reload keeps 
 
   // The node's only lasting child forwards the calls. The pages recover from its death unaided.
   await guest.evaluate(() => (window.lost = window.connection));
-  execFileSync('pkill', ['-KILL', '-P', String(server.child.pid), '-f', 'forward-calls']);
+  process.kill(callProcess(server.child.pid), 'SIGKILL');
   await until('a new connection', () => guest.evaluate(() => window.lost !== window.connection));
   await Promise.all([inPhase(host, 'connected'), inPhase(guest, 'connected')]);
   await Promise.all([sees(host, sam), sees(guest, ines), hears(host, 1), hears(guest, 1)]);

@@ -1,7 +1,7 @@
 // HTTPS with the authority that a site without one of its own gets from Greenroom: a browser that
 // has installed it signs in and sits in a room; one that has not is stopped before the page.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
@@ -60,14 +60,16 @@ async function browserAt({ made }) {
   return browser;
 }
 
-test('without the authority no page is shown', async () => {
+const skip = spawnSync('certutil').error ? 'certutil (libnss3-tools) is not installed' : false;
+
+test('without the authority no page is shown', { skip }, async () => {
   const page = await (await browserAt(home())).person();
   for (const address of [origin, server.url]) {
     await assert.rejects(page.goto(`${address}/signin`), /ERR_CERT_AUTHORITY_INVALID/);
   }
 });
 
-test('with it one signs in, and the cookies and the socket are safe', async () => {
+test('with it one signs in, and the cookies and the socket are safe', { skip }, async () => {
   const trusting = home();
   const authority = join(server.data, 'local-authority.pem');
   certutil(['-A', '-d', trusting.database, '-t', 'C,,', '-n', 'greenroom', '-i', authority]);
