@@ -1,104 +1,98 @@
 #!/usr/bin/env bash
-# Runs Greenroom's tests. Needs Rust and Node; installs the rest with apt-get, pip and npm.
+# Runs Greenroom's tests. Needs Linux, Rust, a C compiler, Node and Python, and installs the rest.
 #
-#   bash tests/all.sh              every step
-#   bash tests/all.sh lint rust    only these steps
+#   bash tests/all.sh              the default steps; needs no root, and installs into the checkout
+#   bash tests/all.sh --full       every step, as in CI; needs root or sudo, and fails without a tool
+#   bash tests/all.sh lint rust    only these steps, with or without --full
 #
+# The default steps, without the tests in tests/slow.txt:
 #   format      cargo fmt
-#   lint        ESLint, ruff, mypy and shellcheck (tests/lint.sh)
-#   clippy      Rust lints
+#   lint        ESLint, ruff, mypy and shellcheck (tests/lint.sh), and tests of the test scripts
+#   clippy      Rust lints; with --full also of the benchmarks
 #   web         types and unit tests of the web app, unit tests of the JavaScript test tools
-#   eval        determinism and exactness of the scoring engine (tests/eval)
-#   advisories  known vulnerabilities in dependencies, if cargo-deny and its database are available
 #   rust        Rust tests
-#   browser     the pages in Chromium, also behind nginx, Caddy and Apache
+#   browser     the pages in Chromium
+#   realtime    calls, speech and the code runner in Chromium
+# --full adds those tests, and:
+#   eval        determinism and exactness of the scoring engine (tests/eval)
+#   content     a few long answers with the real content model
 #   schema      requests generated from the OpenAPI document
 #   handbook    the commands in the handbook
-#   packages    install, upgrade, roll back and remove the packages; needs root or sudo
+#   packages    install, upgrade, roll back and remove the packages
 #   gates       accuracy, behaviour, stress, security cases, sizes and a soak (tests/gates)
 #
-# A failed step does not stop the others. The last lines list each step's result (ok, FAIL, skipped,
-# or partial if it skipped some checks) and every check that this machine could not run.
-# The output of each step is kept in target/steps.
+# A failed step does not stop the others. The last lines list what was left out, and each step's
+# result: ok, FAIL, skipped, or partial if it skipped some checks. The logs are in target/steps.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . tests/install.sh
+. tests/steps.sh
+. tests/browser/chromium.sh
 
-export CARGO_TERM_COLOR=never CI="${CI:-}" PYTHONDONTWRITEBYTECODE=1
-# No debugger is attached, and CI builds only once, so these would only cost time.
+# Debug info and incremental state slow down a first build.
 export CARGO_PROFILE_DEV_DEBUG=${CARGO_PROFILE_DEV_DEBUG:-false}
-if [ -n "$CI" ]; then export CARGO_INCREMENTAL=0; fi
-# The tests start their own nodes; settings of this shell must not reach them.
-for name in $(compgen -e | grep '^GREENROOM_' || true); do unset "$name"; done
+export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
+# The tests look for the binary there, whatever the user's Cargo settings say.
+export CARGO_TARGET_DIR=$PWD/target
+unset RELEASE_BINARY
 
-steps=(format lint clippy web eval advisories rust browser schema handbook packages gates)
-binary_steps=(eval rust browser schema handbook packages gates)
+default_steps=(format lint clippy web rust browser realtime)
+full_steps=(eval content schema handbook packages gates)
 binary=$PWD/target/debug/greenroom
 logs=target/steps
-FAILURE_LINES=30
-# A step that could check nothing exits with this code, as in Automake.
-SKIPPED=77
-# How tests report a check that they could not run. node:test marks those with a small hyphen.
-SKIP_LINE='^ *(skipped:|﹣) '
+full=""
 
-# Whether any of these steps is selected.
-wanted() {
-  local step
-  for step in "$@"; do
-    if [[ " ${selected[*]} " == *" $step "* ]]; then return; fi
-  done
-  return 1
+# slow_tests STEP prints the tests that this run leaves out of a step.
+slow_tests() {
+  if [ -z "$full" ]; then awk -v step="$1" '$1 == step { print $2 }' tests/slow.txt; fi
 }
 
-find_chromium() { command -v chromium || command -v chromium-browser || command -v google-chrome; }
-
-# What the build itself needs. The rest is installed while it runs.
-install_toolchain() {
-  has cargo || fail "install Rust with rustup"
-  require_node
-  install_commands cc:build-essential
-  install_python
-  if wanted format && ! cargo fmt --version >/dev/null 2>&1; then rustup component add rustfmt; fi
-  if ! cargo clippy -V >/dev/null 2>&1; then rustup component add clippy; fi
-  # Clippy compiles our own crates, so one build gives both the binaries and the lints. A separate
-  # `cargo clippy` would check every dependency and those crates a second time.
-  RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver 2>/dev/null || command -v clippy-driver)
-  export RUSTC_WORKSPACE_WRAPPER
-  cargo --version
-  node --version
-}
-
-step_install() {
+install_system_tools() {
   local commands=()
   if wanted lint; then commands+=(shellcheck:shellcheck); fi
-  if wanted rust gates; then commands+=(ip:iproute2 setpriv:util-linux mount:mount); fi
-  if wanted rust; then commands+=(pebble:pebble); fi
+  if wanted rust gates; then commands+=(pebble:pebble); fi
+  if wanted browser gates; then commands+=(certutil:libnss3-tools); fi
   if wanted handbook; then commands+=(curl:curl); fi
+  if [ -z "$full" ]; then
+    unpack_commands "${commands[@]}"
+    return
+  fi
+  if wanted rust gates; then commands+=(ip:iproute2 setpriv:util-linux mount:mount); fi
   if wanted browser gates; then
-    commands+=(certutil:libnss3-tools openssl:openssl nginx:nginx-light caddy:caddy)
-    commands+=(apache2:apache2-bin pkill:procps)
-    find_chromium >/dev/null || commands+=("chromium:chromium,fonts-dejavu-core")
+    commands+=(openssl:openssl curl:curl nginx:nginx-light caddy:caddy apache2:apache2-bin)
   fi
   if wanted packages; then
     commands+=("mmdebstrap:mmdebstrap,debian-archive-keyring" rpmbuild:rpm lintian:lintian)
     commands+=(ssh-keygen:openssh-client objdump:binutils pgrep:procps curl:curl)
   fi
   install_commands "${commands[@]}"
-  if wanted browser gates; then
-    # Only some distributions have it. Without it, the browser tests take longer.
-    if apt-cache show chromium-headless-shell >/dev/null 2>&1; then
-      install_commands chromium-headless-shell:chromium-headless-shell
-    fi
+}
+
+no_chromium() { echo "Chromium is not installed and could not be fetched; run: $(chromium_hint)"; }
+
+# Runs beside the build. Descriptor 3 reaches the user at once.
+step_install() {
+  if wanted browser realtime gates; then
     install_npm tests/browser
+    if ! install_chromium; then
+      echo "warning: the browser tests cannot run. $(no_chromium)" >&3
+      [ -z "$full" ] || fail "$(no_chromium)"
+    fi
     install_pip target/smtp tests/browser/requirements.txt
   fi
+  install_system_tools
   if wanted schema; then install_pip target/venv tests/schema/requirements.txt; fi
+  if [ -n "$full" ] && wanted realtime; then install_speech base; fi
 }
 
 # build.rs installs and builds the web app. `cargo build` would resolve other features than the
 # tests do and compile every crate a second time, so the binary always comes from `cargo test`.
-step_build() {
-  if wanted rust; then cargo test --no-run; else cargo test --no-run --test architecture; fi
+step_build() { cargo test --no-run --test architecture; }
+
+# Runs beside the browser, and uses the time in which that waits.
+step_build_tests() {
+  if [ -n "$full" ] && wanted clippy; then set -- --all-targets; fi
+  nice cargo test --no-run "$@"
 }
 
 step_format() { cargo fmt --all --check; }
@@ -108,17 +102,12 @@ step_lint() {
   python3 -m unittest discover --start-directory tests/lint
 }
 
-# Cargo repeats the warnings of targets that are built already, and builds the benchmarks. Every
+# Cargo repeats the warnings of targets that were built earlier, so that log has them all. Every
 # Clippy release adds lints, so only warnings from the version in Cargo.toml fail the step.
 step_clippy() {
-  local output status=0 version
-  output=$(cargo test --no-run --all-targets 2>&1) || status=$?
-  printf '%s\n' "$output"
-  if [ "$status" != 0 ] || ! grep -q '^warning' <<<"$output"; then return "$status"; fi
-  version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
-  if [[ $(rustc --version) == "rustc $version."* ]]; then return 1; fi
-  echo "skipped: the warnings in $logs/clippy.log are from a newer Rust than $version"
-  return "$SKIPPED"
+  grep -A "$FAILURE_LINES" '^warning' "$logs/build-tests.log" || return 0
+  if [[ $(rustc --version) == "rustc $(rust_version)."* ]]; then return 1; fi
+  echo "skipped: the warnings in $logs/clippy.log are from a newer Rust than $(rust_version)"
 }
 
 step_web() {
@@ -127,27 +116,45 @@ step_web() {
   node --test tests/speech/words.test.mjs tests/gates/gates.test.mjs
 }
 
+# A test that needs root prints "skipped: …" and passes. Of the output of passing tests, only those
+# lines are kept, with the test's name. The gates read the log.
+step_rust() {
+  local name skips=() end='failures:$|test result:'
+  for name in $(slow_tests rust); do skips+=(--skip "$name"); done
+  # Two tests per core, because many wait for a timeout or an election.
+  export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$((2 * $(nproc)))}
+  cargo test --no-fail-fast -- --show-output "${skips[@]}" |
+    sed -uE "/^successes:\$/,/^($end)/{
+      /^---- /h
+      /^skipped:/{G;s/\n---- (\S+) .*/ (\1)/}
+      /^(skipped:|$end)/!d
+    }" | tee target/gates/rust.log
+}
+
+in_chromium() {
+  local chromium
+  if ! chromium=$(find_chromium); then
+    echo "skipped: $(no_chromium)"
+    return "$SKIPPED"
+  fi
+  CHROMIUM_BIN=$chromium GREENROOM_BIN=$binary "$@"
+}
+
+browser_tests() {
+  SKIP_FILES=$(slow_tests "$1") in_chromium bash tests/browser/run.sh "$1" |
+    tee --append target/gates/browser.log
+}
+
+step_browser() { browser_tests browser; }
+
+step_realtime() { browser_tests realtime; }
+
 step_eval() {
   GREENROOM_BIN=$binary python3 -m unittest discover --start-directory tests/eval
   python3 tests/eval/exactness.py --cmd "'$binary' score"
 }
 
-step_advisories() { bash tests/supply.sh; }
-
-# A test that needs root prints "skipped: …" and passes. Of the output of passing tests, only those
-# lines are kept. The gates read the log.
-step_rust() {
-  local end='failures:$|test result:'
-  # Two tests per core, because many wait for a timeout or an election.
-  export RUST_TEST_THREADS=${RUST_TEST_THREADS:-$((2 * $(nproc)))}
-  cargo test --no-fail-fast -- --show-output |
-    sed -uE "/^successes:\$/,/^($end)/{/^(skipped:|$end)/!d}" | tee target/gates/rust.log
-}
-
-step_browser() {
-  (cd tests/browser && CHROMIUM_BIN=$(find_chromium) GREENROOM_BIN=$binary npm test --silent) |
-    tee target/gates/browser.log
-}
+step_content() { bash tests/eval/content-check.sh "$binary"; }
 
 step_schema() { python3 tests/schema/run.py "$binary" target/venv/bin/schemathesis 2; }
 
@@ -155,78 +162,64 @@ step_handbook() {
   node --test tests/handbook/references.test.mjs && GREENROOM_BIN=$binary node tests/handbook/run.mjs
 }
 
-step_packages() { bash tests/packages/run.sh; }
+step_packages() {
+  # sudo forgets a password long before this step begins.
+  if [ -n "$full" ] && ! is_root; then sudo true; fi
+  bash tests/packages/run.sh
+}
 
-# Unless the steps that they depend on have run, the gates run those tests themselves.
+# Unless all tests that they depend on have run, the gates run those themselves.
 step_gates() {
-  local options=()
-  if wanted rust && wanted browser; then options=(--tested); fi
-  CHROMIUM_BIN=$(find_chromium) bash tests/gates/run.sh quality --minutes 3 "${options[@]}"
+  if [ -n "$full" ] && wanted rust && wanted browser && wanted realtime; then set -- --tested; fi
+  in_chromium bash tests/gates/run.sh quality --minutes 3 "$@"
 }
 
-# Runs the selected ones of these steps in order and records their results. Never call it in a
-# condition: bash would then ignore `set -e` inside the steps.
-in_order() {
-  local step started result
-  for step in "$@"; do
-    wanted "$step" || continue
-    printf '\n== %s (%ss)\n' "$step" "$SECONDS"
-    started=$SECONDS result=ok
-    set +e
-    (set -e && "step_$step") 2>&1 </dev/null | tee "$logs/$step.log"
-    case ${PIPESTATUS[0]} in
-      0) if grep -qE "$SKIP_LINE" "$logs/$step.log"; then result=partial; fi ;;
-      "$SKIPPED") result=skipped ;;
-      *) result=FAIL ;;
-    esac
-    set -e
-    printf '%-7s %-10s %5s s\n' "$result" "$step" "$((SECONDS - started))" >>"$logs/results"
+list_left_out() {
+  local step name others=()
+  for step in "${default_steps[@]}" "${full_steps[@]}"; do
+    if ! wanted "$step"; then others+=("$step") && continue; fi
+    for name in $(slow_tests "$step"); do leave_out "$step: $name (runs with --full)"; done
   done
+  if [ "${#others[@]}" -gt 0 ]; then leave_out "${others[*]}: run bash tests/all.sh --full"; fi
+  leave_out "advisories, Traefik, network scenarios, accuracy, benchmarks: see tests/nightly.sh"
 }
 
-# Runs two lists of steps at once and prints the output of the second afterwards. A pipeline rather
-# than a background job, so that Ctrl-C stops both.
-side_by_side() {
-  local first second
-  read -ra first <<<"$1"
-  read -ra second <<<"$2"
-  { in_order "${second[@]}" >"$logs/second"; } | in_order "${first[@]}"
-  cat "$logs/second"
-}
-
-finish() {
-  local step
-  printf '\n== Results (%ss)\n' "$SECONDS"
-  cat "$logs/results"
-  grep -E "$SKIP_LINE" "$logs"/*.log | sort -u || true
-  # A CI service may show only the end of the output, so the causes are repeated there.
-  for step in rust browser; do
-    grep -s -A "$FAILURE_LINES" -m 1 -E '^(failures:|✖ failing tests:)$' "$logs/$step.log" |
-      cut -c 1-240 || true
-  done
-  if grep -q '^FAIL' "$logs/results"; then fail "a step failed; its output is in $logs"; fi
-  echo "No check failed"
-}
-
-selected=("$@")
-if [ $# = 0 ]; then selected=("${steps[@]}"); fi
-for step in "${selected[@]}"; do
-  [[ " ${steps[*]} " == *" $step "* ]] || fail "unknown step '$step'; choose from: ${steps[*]}"
+for argument in "$@"; do
+  case $argument in
+    --full) full=yes strict=yes ;;
+    -h | --help) usage tests/all.sh && exit ;;
+    -*) fail "unknown option '$argument'; choose from: --full --help" ;;
+    *) selected+=("$argument") ;;
+  esac
 done
+check_selection "${default_steps[@]}" "${full_steps[@]}"
+if [ "${#selected[@]}" = 0 ]; then selected=("${default_steps[@]}" ${full:+"${full_steps[@]}"}); fi
 selected+=(install)
-# Side by side, clippy and web would both install the web app's packages unless the build has.
-if wanted "${binary_steps[@]}" || { wanted clippy && wanted web; }; then selected+=(build); fi
+if wanted clippy rust browser realtime "${full_steps[@]}"; then selected+=(build); fi
+if wanted clippy rust; then selected+=(build-tests); fi
 
-# Results of an earlier run say nothing about this one.
-rm -rf target/gates "$logs"
-mkdir -p target/gates "$logs"
-install_toolchain
+require rust rust_lints compiler node python chromium_setting ${full:+root}
+echo "$(cargo --version), Node $(node --version), $(python3 --version)"
+if wanted browser realtime gates && ! find_chromium >/dev/null; then
+  echo "Chromium is not installed, so it is fetched into target/system during the build."
+fi
+# Clippy compiles our own crates, so one build gives both the binaries and the lints. A separate
+# `cargo clippy` would check every dependency and those crates a second time.
+RUSTC_WORKSPACE_WRAPPER=$(rustup which clippy-driver 2>/dev/null || command -v clippy-driver)
+export RUSTC_WORKSPACE_WRAPPER
 
-side_by_side "format build" "install lint"
-if grep -qE '^FAIL +(build|install) ' "$logs/results"; then finish; fi
-side_by_side "clippy" "web eval advisories"
-# The Rust tests use every core and the browser speaks in real time, so each runs alone. The gates
-# mostly wait for their soak.
-in_order rust browser
-side_by_side "gates handbook" "schema packages"
+clear_logs
+rm -rf target/gates
+mkdir -p target/gates
+list_left_out
+
+side_by_side "format build" "install lint" 3>&2
+stop_if_failed build
+if [ -n "$full" ]; then stop_if_failed install; fi
+side_by_side "browser" "build-tests web eval"
+stop_if_failed build-tests
+# The Rust tests use every core and the browser speaks in real time, so each runs alone.
+in_order clippy rust realtime
+# The gates mostly wait for their soak.
+side_by_side "gates" "schema packages" "content handbook"
 finish

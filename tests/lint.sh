@@ -72,9 +72,8 @@ for file in "${files[@]}"; do
   esac
 done
 
-require_node
-install_python
-install_commands shellcheck:shellcheck
+require node python
+unpack_commands shellcheck:shellcheck
 install_npm tests/lint
 install_pip "$venv" tests/lint/requirements.txt
 
@@ -85,6 +84,10 @@ check ruff "${#python[@]}" "$venv/bin/ruff" check --quiet \
   --config tests/lint/ruff.toml "${python[@]}"
 check mypy "${#typed[@]}" "$venv/bin/mypy" --strict --scripts-are-modules \
   --follow-imports silent --cache-dir target/lint/mypy "${typed[@]}"
-check shellcheck "${#shell[@]}" shellcheck --external-sources "${shell[@]}"
+if has shellcheck; then
+  check shellcheck "${#shell[@]}" shellcheck --external-sources "${shell[@]}"
+else
+  echo "skipped: shellcheck is not installed; run: $(install_hint shellcheck ShellCheck shellcheck)"
+fi
 echo "$passed passed, $failed failed"
 [ "$failed" = 0 ]

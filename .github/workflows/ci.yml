@@ -37,8 +37,6 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-          cache: npm
-          cache-dependency-path: "**/package-lock.json"
 
       # Compiled dependencies are most of a build. Another compiler cannot use them, so its release
       # is in the key; the cache of an older lock file is still a good start.
@@ -52,8 +50,13 @@ jobs:
           key: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-${{ hashFiles('Cargo.lock') }}
           restore-keys: cargo-${{ runner.os }}-${{ env.RUST_RELEASE }}-
 
+      # As root, because some Rust tests mount file systems and create networks. The cache and the
+      # artifacts are read by the runner's user afterwards.
       - name: All tests
-        run: bash .ci/run
+        run: |
+          trap 'sudo chown -R "$USER:" . ~/.cargo' EXIT
+          sudo --set-home env "PATH=$PATH" "CARGO_HOME=$HOME/.cargo" "RUSTUP_HOME=$HOME/.rustup" \
+            CI=true bash .ci/run
 
       # What the pages looked like matters most when a test has failed.
       - uses: actions/upload-artifact@v7
@@ -73,6 +76,37 @@ jobs:
             target/gates/report.json
           if-no-files-found: warn
           retention-days: 30
+
+  # The README's test command for a new user without sudo, on a machine with only the prerequisites.
+  unprivileged:
+    runs-on: ubuntu-24.04
+    container:
+      image: node:${{ matrix.node }}-bookworm
+      # Reaps the children of the nodes that tests kill.
+      options: --init
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        node: [20, 22, 24]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+
+      - name: A user with Rust
+        run: |
+          useradd --create-home --shell /bin/bash contributor
+          cp -r . /home/contributor/greenroom
+          chown -R contributor: /home/contributor
+          su - contributor -c 'curl -sSf https://sh.rustup.rs | sh -s -- -y --profile minimal'
+
+      - name: Default tests
+        run: su - contributor -c 'bash greenroom/tests/all.sh'
+
+      - name: No step was skipped
+        run: |
+          if grep '^skipped' /home/contributor/greenroom/target/steps/results; then exit 1; fi
 
   # What people build first. The tests above run on an unoptimised build, and some faults of a source are
   # seen by an optimising compiler only.

@@ -95,9 +95,12 @@ jobs:
           path: target/gates/report.*
           retention-days: 90
 
-  advisories:
+  # One release build for all steps of tests/nightly.sh.
+  binary:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    outputs:
+      steps: ${{ steps.list.outputs.names }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -108,10 +111,62 @@ jobs:
           rustup toolchain install stable --profile minimal
           rustup default stable
 
-      - name: Known vulnerabilities in dependencies
+      - run: cargo build --release --locked
+
+      - uses: actions/upload-artifact@v7
+        with:
+          name: binary
+          path: target/release/greenroom
+          retention-days: 1
+
+      - id: list
         run: |
-          cargo install --locked cargo-deny
-          bash tests/supply.sh --must
+          names=$(bash tests/nightly.sh --list)
+          echo "names=$names" >> "$GITHUB_OUTPUT"
+
+  check:
+    needs: binary
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    strategy:
+      fail-fast: false
+      matrix:
+        step: ${{ fromJSON(needs.binary.outputs.steps) }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+
+      - name: Rust stable
+        run: |
+          rustup toolchain install stable --profile minimal
+          rustup default stable
+
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 24
+
+      - uses: actions/download-artifact@v7
+        with:
+          name: binary
+          path: target/release
+
+      - name: Run the step
+        env:
+          GREENROOM_BIN: target/release/greenroom
+          STEP: ${{ matrix.step }}
+        run: |
+          chmod +x "$GREENROOM_BIN"
+          bash tests/nightly.sh "$STEP"
+
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: nightly-${{ matrix.step }}
+          path: |
+            target/nightly
+            tests/browser/shots
+          retention-days: 90
 
   fuzz-targets:
     runs-on: ubuntu-24.04

@@ -2,7 +2,7 @@
 // with packet loss, on a slow line, across a killed leader, and with UDP blocked. Two of them
 // speak, and the transcript must have each sentence once.
 //
-// It is not part of `npm test`. It needs an optimised build, root, iproute2 and nftables, and changes
+// `tests/nightly.sh` runs it. It needs an optimised build, root, iproute2 and nftables, and changes
 // nothing outside its own namespaces. Screenshots go to `shots/call-*.png`.
 //
 //   node ../speech/model.mjs && node ../speech/corpus.mjs

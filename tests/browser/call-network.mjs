@@ -1,7 +1,7 @@
 // An interviewer and a candidate hold calls on a server with one public IP address. The candidate's
 // network allows only TCP 443, or has 450 kbit/s. Each case has a control in the same run.
 //
-// It is not part of `npm test`. It needs root, iproute2, nftables, coturn, OpenSSL and Firefox, and
+// `tests/nightly.sh` runs it. It needs root, iproute2, nftables, coturn, OpenSSL and Firefox, and
 // changes nothing outside its own namespaces. Screenshots go to `shots/call-*.png`.
 //
 //   GREENROOM_BIN=... unshare --net --mount node --test-reporter=spec call-network.mjs

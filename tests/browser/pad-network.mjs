@@ -1,7 +1,7 @@
 // The web app's pad sync against real nodes, without a browser: how far a distant member lags, and
 // whether random typists converge across lost replies and killed leaders.
 //
-// It is not part of `npm test`. It needs `npm ci` in assets/web. `PAD_RUNS` sets the seeded runs.
+// `tests/nightly.sh` runs it. It needs `npm ci` in assets/web. `PAD_RUNS` sets the seeded runs.
 //
 //   GREENROOM_BIN=... node --experimental-websocket --test-reporter=spec pad-network.mjs
 import assert from 'node:assert/strict';

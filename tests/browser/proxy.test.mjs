@@ -196,6 +196,8 @@ for (const [name, proxy, kind] of [
   ['apache2', apache, 'apache'],
   ['traefik', traefik, 'yaml'],
 ]) {
+  // Distributions do not package Traefik, so tests/nightly.sh installs it and sets this.
+  if (name === 'traefik' && !process.env.WITH_TRAEFIK) continue;
   const skip = isThere(name) ? false : `${name} is not installed`;
 
   test(`${name} as documented`, { skip }, async () => {

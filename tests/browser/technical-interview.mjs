@@ -1,7 +1,7 @@
 // Two interviewers in Chromium and a candidate in Firefox hold a technical interview on three
 // nodes, from the emailed links to submitted scorecards. The leader is killed while they type.
 //
-// It is not part of `npm test`. It needs Firefox (`FIREFOX_BIN`), which it drives over WebDriver
+// `tests/nightly.sh` runs it. It needs Firefox (`FIREFOX_BIN`), which it drives over WebDriver
 // BiDi. Firefox makes no calls over loopback, so the script also needs root and iproute2 for a
 // network of its own. Screenshots go to `shots/technical-*.png`.
 //

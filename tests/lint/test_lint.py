@@ -32,7 +32,7 @@ def lint(legacy):
             (copy / name).parent.mkdir(parents=True, exist_ok=True)
             (copy / name).write_text(content)
         (copy / "tests/lint").mkdir()
-        for name in ("lint.sh", "lint/eslint.config.mjs", "lint/ruff.toml"):
+        for name in ("lint.sh", "prerequisites.sh", "lint/eslint.config.mjs", "lint/ruff.toml"):
             shutil.copy(ROOT / "tests" / name, copy / "tests" / name)
         # The copy borrows the tools that the repository has installed.
         install = (ROOT / "tests/install.sh").read_text() + NO_INSTALL
@@ -47,6 +47,7 @@ def lint(legacy):
         return done.returncode, done.stdout + done.stderr
 
 
+@unittest.skipUnless(shutil.which("shellcheck"), "shellcheck is not installed")
 class Lint(unittest.TestCase):
     def test_bad_new_files_and_a_stale_list_fail(self):
         status, output = lint(["deleted.py"])

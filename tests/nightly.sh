@@ -1,0 +1,134 @@
+#!/usr/bin/env bash
+# Runs the checks that are too slow for every change, or need more than package registries. The
+# nightly workflow runs each step. They use GREENROOM_BIN, or else make a release build.
+#
+#   bash tests/nightly.sh STEP...    these steps; missing system packages need root or sudo
+#   bash tests/nightly.sh --list     the steps as JSON, for the workflow
+#
+#   advisories           known vulnerabilities in dependencies
+#   traefik              the pages behind every proxy; installs Traefik with micromamba or conda
+#   pad-network          code pads converge across lost replies and killed leaders
+#   call-network         calls over port 443 and on a slow line; needs root or sudo, and Firefox
+#   call-failover        a call across packet loss and a killed leader; needs root or sudo
+#   technical-interview  a whole interview on three nodes; needs root or sudo, and Firefox
+#   accuracy             the accuracy measurements, with the real models
+#   benchmarks           the Rust benchmarks
+#   pages                server time of the hiring pages with 20,000 candidates
+#   etcd                 durable writes beside etcd's
+#
+# A missing tool is a failure. The logs are in target/nightly.
+set -euo pipefail
+binary=${GREENROOM_BIN:+$(realpath "$GREENROOM_BIN")}
+cd "$(dirname "$0")/.."
+. tests/install.sh
+. tests/steps.sh
+. tests/browser/chromium.sh
+
+binary_steps=(traefik pad-network call-network call-failover technical-interview accuracy pages etcd)
+steps=(advisories benchmarks "${binary_steps[@]}")
+logs=target/nightly strict=yes
+export PATH="$PATH:$PWD/target/tools/bin:$PWD/target/traefik/bin"
+# Node 20 has a WebSocket client only with this flag.
+scenario=(node --experimental-websocket --test-reporter=spec)
+
+use_chromium() {
+  install_npm tests/browser
+  install_chromium || fail "Chromium could not be fetched; run: $(chromium_hint)"
+  CHROMIUM_BIN=$(find_chromium)
+  export CHROMIUM_BIN
+}
+
+use_firefox() {
+  if [ -z "${FIREFOX_BIN:-}" ] && ! has firefox; then install_commands firefox-esr:firefox-esr; fi
+  FIREFOX_BIN=${FIREFOX_BIN:-$(command -v firefox-esr || command -v firefox)}
+  export FIREFOX_BIN
+}
+
+# Runs a scenario as root, in network and mount namespaces of its own.
+in_namespaces() {
+  local sudo=()
+  use_chromium
+  install_commands ip:iproute2 nft:nftables
+  # Root would otherwise own the folder that other tests write to.
+  mkdir -p tests/browser/shots
+  if ! is_root; then
+    sudo=(sudo "--preserve-env=CHROMIUM_BIN,FIREFOX_BIN" --set-home)
+  fi
+  "${sudo[@]}" env "PATH=$PATH" "GREENROOM_BIN=$binary" unshare --net --mount "${scenario[@]}" "$1"
+}
+
+step_build() { cargo build --release --locked --target-dir target; }
+
+step_advisories() {
+  has cargo-deny || cargo install --locked --root target/tools cargo-deny
+  bash tests/supply.sh --must
+}
+
+step_traefik() {
+  local conda
+  if ! has traefik; then
+    conda=$(command -v micromamba || command -v conda) ||
+      fail "Traefik is not installed; put traefik, micromamba or conda on PATH"
+    "$conda" create -qy --prefix "$PWD/target/traefik" --override-channels -c conda-forge traefik
+  fi
+  use_chromium
+  install_commands openssl:openssl curl:curl nginx:nginx-light caddy:caddy apache2:apache2-bin
+  WITH_TRAEFIK=1 GREENROOM_BIN=$binary "${scenario[@]}" tests/browser/proxy.test.mjs
+}
+
+step_pad_network() {
+  install_npm assets/web
+  install_npm tests/browser
+  GREENROOM_BIN=$binary "${scenario[@]}" tests/browser/pad-network.mjs
+}
+
+step_call_network() {
+  use_firefox
+  install_commands turnserver:coturn openssl:openssl
+  in_namespaces tests/browser/call-network.mjs
+}
+
+step_call_failover() {
+  install_speech tiny
+  in_namespaces tests/browser/call-failover.mjs
+}
+
+step_technical_interview() {
+  use_firefox
+  in_namespaces tests/browser/technical-interview.mjs
+}
+
+step_accuracy() { bash tests/eval/accuracy.sh "$binary"; }
+
+step_benchmarks() {
+  cargo bench --locked --no-fail-fast --bench '*'
+  cargo bench --locked --bench reads pipeline
+}
+
+step_pages() { python3 tests/bench/pages.py "$binary"; }
+
+step_etcd() {
+  install_commands wrk:wrk etcd:etcd-server
+  python3 tests/bench/etcd.py "$binary"
+}
+
+case ${1:-} in
+  "") usage tests/nightly.sh >&2 && exit 2 ;;
+  -h | --help) usage tests/nightly.sh && exit ;;
+  --list) printf '"%s"\n' "${steps[@]}" | paste -sd , | sed 's/.*/[&]/' && exit ;;
+esac
+selected=("$@")
+check_selection "${steps[@]}"
+checks=(rust compiler node python chromium_setting)
+if wanted call-network call-failover technical-interview; then checks+=(root); fi
+require "${checks[@]}"
+if [ -z "$binary" ] && wanted "${binary_steps[@]}"; then
+  binary=$PWD/target/release/greenroom
+  selected+=(build)
+fi
+
+clear_logs
+in_order build
+stop_if_failed build
+in_order "$@"
+finish
