@@ -14,9 +14,16 @@ const NORM_MIN: f32 = 1e-5;
 /// 1.5 · 2²³. Adding it rounds a float to the nearest integer, which is then in the low bits.
 pub(crate) const ROUNDING_BIAS: f32 = 12_582_912.0;
 
+/// Runs an `#[inline(always)]` closure with the best instruction set. Without the `FnOnce` bound
+/// here, it is called through a shim that may not be inlined, and then has no SIMD.
+#[inline(always)]
+pub(crate) fn vectorised<T>(work: impl FnOnce() -> T) -> T {
+    Arch::new().dispatch(work)
+}
+
 /// Adds `more` to `to`, element by element.
 pub(crate) fn add(to: &mut [f32], more: &[f32]) {
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || to.iter_mut().zip(more).for_each(|(to, more)| *to += more),
     );
@@ -24,7 +31,7 @@ pub(crate) fn add(to: &mut [f32], more: &[f32]) {
 
 /// Softmax, in place.
 pub(crate) fn softmax(numbers: &mut [f32]) {
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || {
             let most = maximum(numbers);
@@ -46,7 +53,7 @@ pub(crate) fn attend(
 ) {
     let (at, width) = part;
     let scale = 1.0 / (query.len() as f32).sqrt();
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || {
             let part = at..at + query.len();
@@ -66,7 +73,7 @@ pub(crate) fn attend(
 
 /// Log-sum-exp. Subtracting it from a logit gives the log probability.
 pub(crate) fn log_sum(numbers: &[f32]) -> f32 {
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || {
             let most = maximum(numbers);
@@ -77,7 +84,7 @@ pub(crate) fn log_sum(numbers: &[f32]) -> f32 {
 
 /// GELU in place: x · Φ(x) (Hendrycks and Gimpel 2016).
 pub(crate) fn gelu(numbers: &mut [f32]) {
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || numbers.iter_mut().for_each(|number| *number *= normal_cdf(*number)),
     );
@@ -92,7 +99,7 @@ pub(crate) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
 pub(crate) fn layer_norm(rows: &[f32], gain: &[f32], offset: &[f32], epsilon: f32) -> Vec<f32> {
     let mut out = vec![0.0; rows.len()];
     let columns = gain.len();
-    Arch::new().dispatch(
+    vectorised(
         #[inline(always)]
         || {
             for (row, out) in rows.chunks_exact(columns).zip(out.chunks_exact_mut(columns)) {

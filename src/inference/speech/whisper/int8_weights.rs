@@ -6,9 +6,7 @@
 
 use std::ops::Range;
 
-use pulp::Arch;
-
-use super::vector::ROUNDING_BIAS;
+use super::vector::{ROUNDING_BIAS, vectorised};
 
 /// An 8-bit matrix with one scale per row.
 #[derive(Debug, Default)]
@@ -42,7 +40,7 @@ impl QuantisedMatrix {
 
     /// Quantises and appends rows.
     pub(super) fn push(&mut self, rows: &[f32]) {
-        Arch::new().dispatch(
+        vectorised(
             #[inline(always)]
             || {
                 for row in rows.chunks_exact(self.columns) {
@@ -91,7 +89,7 @@ impl<'a> QuantisedRows<'a> {
         let most = i32::MAX / (i32::from(i8::MAX) * self.columns as i32);
         let most = most.min(i32::from(i16::MAX)) as f32;
         let mut whole = vec![0_i16; with.len()];
-        Arch::new().dispatch(
+        vectorised(
             #[inline(always)]
             || {
                 let scale = largest(with) / most;
@@ -111,7 +109,7 @@ impl<'a> QuantisedRows<'a> {
     /// Dequantises the rows.
     pub(super) fn numbers(self) -> Vec<f32> {
         let mut out = vec![0.0; self.numbers.len()];
-        Arch::new().dispatch(
+        vectorised(
             #[inline(always)]
             || {
                 for ((row, scale), out) in self.iter().zip(out.chunks_exact_mut(self.columns)) {

@@ -1,12 +1,10 @@
 //! The layers that Whisper's encoder and decoder share.
 
-use faer::linalg::matmul::matmul;
-use faer::{Accum, MatRef, Par};
-
 use super::error::ModelFileError;
 use super::ggml_file::Tensors;
 use super::int8_weights::QuantisedMatrix;
 use super::vector;
+use crate::tensor::matrix::{Matrix, add_product};
 pub(super) use crate::tensor::matrix::{multiply, rows, rows_mut};
 
 /// With fewer rows, one matrix-vector product per row is faster.
@@ -91,18 +89,16 @@ impl QuantisedLinear {
     }
 
     /// Applies the layer to many rows as one matrix product.
-    pub(super) fn apply_to(&self, from: MatRef<'_, f32>, out: &mut [f32]) {
+    pub(super) fn apply_to(&self, from: Matrix<&[f32]>, out: &mut [f32]) {
         let (columns, width) = (self.weights.columns(), self.weights.len());
         let weights = self.weights.all().numbers();
         let weights = rows(&weights, width, columns, columns).transpose();
-        let start = match &self.offset {
-            Some(offset) => {
-                out.chunks_exact_mut(width).for_each(|out| out.copy_from_slice(offset));
-                Accum::Add
-            }
-            None => Accum::Replace,
-        };
-        matmul(rows_mut(out, from.nrows(), width, width), start, from, weights, 1.0, Par::Seq);
+        match &self.offset {
+            Some(offset) => out.chunks_exact_mut(width).for_each(|out| out.copy_from_slice(offset)),
+            None => out.fill(0.0),
+        }
+        let count = out.len() / width;
+        add_product(rows_mut(out, count, width, width), from, weights);
     }
 }
 
