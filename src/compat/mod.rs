@@ -1,5 +1,5 @@
 //! The Rust paths of the releases, each mapped to today's item. Never remove one, and add none:
-//! `tests/released_api.rs` uses them all.
+//! `tests/it/releases/paths.rs` imports them all, and `tests/released_api` fixes their shapes.
 //!
 //! Commands, events, frames and settings are exported as frozen copies, from the `compat` module of
 //! their crate. The product's own types are not exported, so they can grow.

@@ -271,6 +271,7 @@ paths! {
     http::route {Routes}
     http::serve {Door, bind_unix, peer, tcp, unix}
     http::tls {Place, Site, Tls}
+    media {answer_for_fuzzing}
     api {router}
     api::practice::cv {sort}
     api::openapi {document}
