@@ -3,13 +3,15 @@
 
 pub mod reply;
 
+use std::pin::Pin;
 use std::sync::Arc;
 
 use axum::Router;
-use axum::extract::DefaultBodyLimit;
+use axum::extract::{DefaultBodyLimit, Request};
 use axum::handler::Handler;
 use axum::http::Method;
 use axum::middleware::from_fn_with_state;
+use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, on};
 use greenroom_domain::limit;
 use greenroom_domain::permission::Permission;
@@ -111,6 +113,33 @@ where
 }
 
 impl Route {
+    fn new(
+        method: Method,
+        path: &'static str,
+        permission: Permission,
+        handler: MethodRouter<SharedApp>,
+        summary: &'static str,
+    ) -> Route {
+        Route {
+            path,
+            permission,
+            before_setup: false,
+            in_person: false,
+            has_own_credentials: false,
+            class: class_of(&method, path),
+            node_local: false,
+            summary,
+            body: None,
+            successes: Vec::new,
+            form: false,
+            keyed: IdempotencyMode::Stored,
+            vital: is_vital(&method, path),
+            body_bytes_max: limit::BODY_BYTES_MAX,
+            handler,
+            method,
+        }
+    }
+
     /// Makes the route available before setup.
     pub fn allow_before_setup(mut self) -> Route {
         self.before_setup = true;
@@ -190,6 +219,26 @@ fn is_vital(method: &Method, path: &str) -> bool {
     *method == Method::DELETE || path.starts_with("/api/v1/auth/") || ends
 }
 
+type ResponseFuture = Pin<Box<dyn Future<Output = Response> + Send>>;
+
+/// A handler without its type, so that axum's services are compiled once instead of for each route.
+#[derive(Clone)]
+struct BoxedHandler(Arc<dyn Fn(Request, SharedApp) -> ResponseFuture + Send + Sync>);
+
+impl BoxedHandler {
+    fn on(self, method: MethodFilter) -> MethodRouter<SharedApp> {
+        on(method, self)
+    }
+}
+
+impl Handler<(), SharedApp> for BoxedHandler {
+    type Future = ResponseFuture;
+
+    fn call(self, request: Request, app: SharedApp) -> ResponseFuture {
+        (self.0)(request, app)
+    }
+}
+
 macro_rules! methods {
     ($($name:ident $method:ident;)*) => {$(
         /// Defines a route for this method.
@@ -200,27 +249,13 @@ macro_rules! methods {
             summary: &'static str,
         ) -> Route
         where
-            H: Handler<T, SharedApp> + DocumentedHandler<T>,
+            H: Handler<T, SharedApp, Future = ResponseFuture> + DocumentedHandler<T>,
             T: 'static,
         {
-            Route {
-                method: Method::$method,
-                path,
-                permission,
-                before_setup: false,
-                in_person: false,
-                has_own_credentials: false,
-                class: class_of(&Method::$method, path),
-                node_local: false,
-                summary,
-                body: None,
-                successes: <H::Returns as Documented>::successes,
-                form: false,
-                keyed: IdempotencyMode::Stored,
-                vital: is_vital(&Method::$method, path),
-                body_bytes_max: limit::BODY_BYTES_MAX,
-                handler: on(MethodFilter::$method, handler),
-            }
+            let handler = Arc::new(move |request, app| handler.clone().call(request, app));
+            let handler = BoxedHandler(handler).on(MethodFilter::$method);
+            let successes = <H::Returns as Documented>::successes;
+            Route { successes, ..Route::new(Method::$method, path, permission, handler, summary) }
         }
     )*};
 }
