@@ -13,7 +13,7 @@ fn main() -> io::Result<()> {
         let is_weights = ["reading-", "careers-"].iter().any(|kind| name.starts_with(kind));
         if let Some(name) = name.strip_suffix(".tsv").filter(|_| is_weights) {
             let text = fs::read(entry.path())?;
-            let compressed = miniz_oxide::deflate::compress_to_vec_zlib(&text, 9);
+            let compressed = miniz_oxide::deflate::compress_to_vec_zlib(&text, 6);
             fs::write(Path::new(&out).join(name), compressed)?;
         }
     }
