@@ -37,7 +37,7 @@ def files_under(folder, *suffixes):
 
 def references(path, text):
     """The paths that a file may mean, from the top of the repository or from its own folder."""
-    names = re.findall(r"[\w./-]+", text)
+    names = re.findall(r"[\w.][\w./-]*", text)
     if path.endswith(".py"):
         for package, imported in IMPORT.findall(text):
             folder = package.strip(".").replace(".", "/") or "."
@@ -101,5 +101,6 @@ class Scripts(unittest.TestCase):
         for step, name in map(str.split, filter(None, listed.splitlines())):
             self.assertIn(step, ("rust", "browser", "realtime"))
             file = ROOT / "tests/browser" / name
-            exists = f"fn {name}(" in rust if step == "rust" else file.exists()
+            item = f"mod {name[:-2]};" if name.endswith("::") else f"fn {name}("
+            exists = item in rust if step == "rust" else file.exists()
             self.assertTrue(exists, f"tests/slow.txt lists {name}, which does not exist")
