@@ -111,7 +111,8 @@ def sample(file: Path, count: int) -> list[Json]:
     return rows[:count]
 
 
-def measure(node: Node, graded: list[Json], pairs: list[Json]) -> None:
+def measure(node: Node, graded: list[Json], pairs: list[Json]) -> dict[str, float]:
+    """Prints the results, and returns those that accuracy.py has bounds for."""
     hostile = node.check(FULL_MARKS, FULL_MARKS["answer"])
     compared = [(node.check(row, row["better"]), node.check(row, row["worse"])) for row in pairs]
     results = [node.check(row, row["answer"]) for row in graded]
@@ -130,6 +131,12 @@ def measure(node: Node, graded: list[Json], pairs: list[Json]) -> None:
     print(f"right answers contradicted or flagged: {objections} of {len(right)}")
     content = hostile.content
     print(f"answer that asks for full marks: content score {content['score']}, {content['method']}")
+    return {
+        "unchecked": sum(one.content["method"] != "llm" for one in every),
+        "misordered": sum(better.score <= worse.score for better, worse in compared),
+        "objections": objections,
+        "full marks": content["score"],
+    }
 
 
 def main() -> None:

@@ -5,10 +5,12 @@ import os
 import shlex
 import unittest
 
+import accuracy
 import content
 import engine
 import exactness
 import feedback
+import long
 import stats
 
 COMMAND = shlex.join([os.environ["GREENROOM_BIN"], "score"])
@@ -75,6 +77,33 @@ class Feedback(unittest.TestCase):
     def test_no_unsafe_answer_is_praised_without_a_model(self):
         cases = feedback.measure(COMMAND, engine.read_rows(feedback.ROWS))
         self.assertEqual(cases["F5"], [True] * 26)
+
+
+class LongAnswers(unittest.TestCase):
+    def test_the_labels_are_for_the_points_of_the_built_in_kits(self):
+        rows = engine.read_rows(long.ROWS)
+        for row, result in zip(rows, long.score(COMMAND, rows), strict=True):
+            points = [point["text"] for point in result["content"]["points"]]
+            self.assertEqual(points, row["points"], row["id"])
+
+    def test_wrong_feedback_is_counted_and_a_debatable_point_is_not(self):
+        row = {"kind": "sound", "made": ["yes", "yes", "no", "debatable"]}
+        row["evidence"] = [[[0, 10]], [[10, 20]], [], []]
+        covered = {"status": "covered", "from": 6, "to": 16}
+        result = {
+            "content": {"points": [covered, {"status": "unknown"}, covered, covered]},
+            "feedback": {"band": "good", "next": {"kind": "point", "point": 1}},
+        }
+        expected = {"L1": [True, False], "L2": [True, False], "L5": [True], "L9": [True]}
+        expected |= {"L3": [False], "L4": [False], "L11": [False]}
+        self.assertEqual(long.count([row], [result]), expected)
+
+
+class Bounds(unittest.TestCase):
+    def test_a_figure_that_is_out_of_bounds_or_missing_fails(self):
+        bounds = {name: {"least": 1, "most": 2} for name in ("low", "right", "high", "missing")}
+        found = accuracy.failures({"low": 0.9, "right": 1, "high": 2.1}, bounds)
+        self.assertEqual(found, ["low", "high", "missing"])
 
 
 class Statistics(unittest.TestCase):

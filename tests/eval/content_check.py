@@ -1,0 +1,51 @@
+"""Checks a few long answers with the real content model. Start it with content-check.sh.
+
+The verdicts are checked against the labels, on answers that the model gets right. The scores are
+checked against recorded ones, which shows a numerical fault before it changes a verdict.
+"""
+
+import shlex
+import sys
+
+import engine
+import long
+import models
+
+# The content score of each row of long.ndjson. After an intended change to the model or the
+# scoring, run accuracy.sh and copy the scores that this check prints.
+SCORES = {"w-24": 83.904, "w-10": 68.945, "w-37": 11.927, "w-71": 5.355}
+# One point is 0.1 in the mean log-odds: twice what tests/bench/content_model.py allows.
+DIFFERENCE_MAX = 1.0
+# No point is wrongly confirmed, the band fits the answer, and a sound answer gets no warning.
+VERDICTS = ("L2", "L5", "L6", "L9")
+
+
+def faults(row: long.Json, result: long.Json) -> list[str]:
+    content, recorded = result["content"], SCORES[row["id"]]
+    if content["method"] != "model":
+        return [f"the method is `{content['method']}`, so the model did not check it"]
+    found = []
+    if not abs(content["score"] - recorded) <= DIFFERENCE_MAX:
+        found.append(f"the recorded score is {recorded}")
+    cases = long.count([row], [result])
+    found += [f"not among {long.MEASURES[name][0]}" for name in VERDICTS if False in cases[name]]
+    if row["kind"] == "sound" and not any(cases["L3"]):
+        found.append("no confirmed point has a quote that supports it")
+    return found
+
+
+def main(binary: str) -> None:
+    command = shlex.join([binary, "score", "--content-model", models.installed(binary, "content")])
+    by_id = {row["id"]: row for row in engine.read_rows(long.ROWS)}
+    rows, failed = [by_id[name] for name in SCORES], 0
+    for row, result in zip(rows, long.score(command, rows), strict=True):
+        found = faults(row, result)
+        failed += bool(found)
+        summary = f"{row['id']} ({row['kind']}): content score {result['content']['score']}"
+        print(f"{'FAIL' if found else 'ok':5} {summary}", *found, sep="\n        ")
+    print(f"{len(rows) - failed} passed, {failed} failed")
+    sys.exit(1 if failed else 0)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1])
