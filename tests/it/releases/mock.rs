@@ -1,5 +1,5 @@
-//! One local server in place of the language model, the transcription server, the OpenID provider
-//! and the webhook receiver.
+//! One local server in place of the language model, the transcription server, the OpenID provider,
+//! a calendar host, the ACME issuer and the webhook receiver.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};

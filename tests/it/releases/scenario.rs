@@ -5,7 +5,9 @@ use std::io::Cursor;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use greenroom_store::data_dir::socket_path;
 use serde_json::{Value, json};
+use tokio::net::{TcpListener, UnixStream};
 use tokio_tungstenite::tungstenite::Message;
 
 use super::facts::Facts;
@@ -28,7 +30,9 @@ struct Scenario<'a> {
     node: Node,
     /// The node's settings, as `NAME=value`.
     environment: Vec<String>,
+    operator: Api,
     mock: Mock,
+    smtp: SmtpServer,
     sockets: BTreeMap<String, Socket>,
     variables: Variables,
     facts: Facts,
@@ -37,11 +41,14 @@ struct Scenario<'a> {
 
 /// The facts of a binary, and a message for each step that failed.
 pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String>) {
+    let node = Node::on(|_| {});
     let mut scenario = Scenario {
         binary,
-        node: Node::on(|_| {}),
+        operator: operator(&node).await,
+        node,
         environment: Vec::new(),
         mock: Mock::start().await,
+        smtp: SmtpServer::open().await,
         sockets: BTreeMap::new(),
         variables: Variables::default(),
         facts: Facts::default(),
@@ -50,7 +57,7 @@ pub(super) async fn observe(binary: &Path, steps: &[Step]) -> (Facts, Vec<String
     scenario.variables.set("mock", json!(scenario.mock.url));
     let next_week = jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24);
     scenario.variables.set("next_week", json!(format!("{next_week:.0}")));
-    scenario.variables.set("smtp_port", json!(SmtpServer::open().await.port));
+    scenario.variables.set("smtp_port", json!(scenario.smtp.port));
     scenario.variables.set("offer", json!(json!(Offer::new().sdp).to_string()));
     scenario.variables.set("voice_bytes", json!(recording().len()));
     std::fs::write(scenario.file("voice.wav"), recording()).unwrap();
@@ -82,7 +89,9 @@ impl Scenario<'_> {
             "SETTING" => self.environment.push(format!("{first}={more}")),
             "FILE" => std::fs::write(self.file(first), more.replace(" ;; ", "\n")).unwrap(),
             "VALUE" => return Ok(json!(rest)),
-            "SERVE" => self.mock.serve(first, more),
+            "SERVE" => self.mock.serve(first, &more.replace(" ;; ", "\n")),
+            "LINK" => return Ok(until(&rest, async || self.emailed_link(first, more)).await),
+            "NEW" => self.replace_node().await,
             "START" => return Ok(self.start()),
             "UNREACHED" => {}
             "RUN" => return self.run(&subject, first, more),
@@ -111,6 +120,23 @@ impl Scenario<'_> {
         let token = std::fs::read_to_string(self.node.data_dir().join("setup-token")).ok();
         let url = format!("http://{}", self.node.address());
         json!({"url": url, "setup_token": token.as_deref().map(str::trim)})
+    }
+
+    /// Continues with an empty directory and no settings. Metrics appear on first use, so those of
+    /// the old node are kept.
+    async fn replace_node(&mut self) {
+        declared::metrics(&mut self.facts, &self.operator.get("/metrics").await.text());
+        self.sockets.clear();
+        self.environment.clear();
+        self.node = Node::on(|_| {});
+        self.operator = operator(&self.node).await;
+    }
+
+    /// The first link with this path that was emailed to this address.
+    fn emailed_link(&self, address: &str, path: &str) -> Option<Value> {
+        let emails = self.smtp.emails_to(address);
+        let mut words = emails.iter().flat_map(|email| email.split_whitespace());
+        words.find(|word| word.starts_with("http") && word.contains(path)).map(Value::from)
     }
 
     async fn request(
@@ -150,12 +176,13 @@ impl Scenario<'_> {
         Ok(serde_json::from_slice(&reply.body).unwrap_or_default())
     }
 
-    /// `file` is `FILE TYPE`, optionally followed by the name and the value of another field.
+    /// `file` is `FILE TYPE`, optionally followed by other fields: `NAME VALUE ;; NAME VALUE`.
     async fn upload(&self, api: &Api, (method, path): (&str, &str), file: &str) -> Reply {
-        let mut words = file.splitn(4, ' ');
+        let mut words = file.splitn(3, ' ');
         let (name, media_type) = (words.next().unwrap(), words.next().unwrap());
         let mut head = String::new();
-        if let Some((field, value)) = words.next().zip(words.next()) {
+        let fields = words.flat_map(|fields| fields.split(" ;; "));
+        for (field, value) in fields.map(|field| field.split_once(' ').unwrap()) {
             head += &format!(
                 "--boundary\r\nContent-Disposition: form-data; name=\"{field}\"\r\n\r\n{value}\r\n"
             );
@@ -223,8 +250,10 @@ impl Scenario<'_> {
     }
 
     fn api(&self, actor: &str) -> Result<Api, String> {
-        if actor == "anon" {
-            return Ok(self.node.api());
+        match actor {
+            "anon" => return Ok(self.node.api()),
+            "operator" => return Ok(self.operator.clone()),
+            _ => {}
         }
         let token = ["access_token", "token"]
             .iter()
@@ -236,6 +265,22 @@ impl Scenario<'_> {
     fn file(&self, name: &str) -> PathBuf {
         self.node.data_dir().parent().unwrap().join(name)
     }
+}
+
+/// A client of the node's operator socket, which takes plain HTTP even if the node serves HTTPS.
+/// `Api` connects by TCP, so a loopback port relays to the socket until the test's runtime ends.
+async fn operator(node: &Node) -> Api {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let (api, path) = (Api::new(listener.local_addr().unwrap()), socket_path(&node.data_dir()));
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let mut node = UnixStream::connect(&path).await.unwrap();
+            tokio::spawn(
+                async move { tokio::io::copy_bidirectional(&mut client, &mut node).await },
+            );
+        }
+    });
+    api
 }
 
 /// The binary, without the settings of this shell.

@@ -14,7 +14,8 @@ pub(super) struct Step {
     pub(super) line: usize,
     /// The positions in [`RELEASES`] of the releases that can run it.
     pub(super) releases: Range<usize>,
-    /// Who acts: a saved response with a token, a socket, `anon`, `cli`, `mock` or `node`.
+    /// Who acts: a saved response with a token, a socket, `anon`, `operator`, `cli`, `mock` or
+    /// `node`.
     pub(super) actor: String,
     pub(super) verb: String,
     /// The rest, with its variables.
@@ -91,6 +92,7 @@ impl Variables {
             filled += &match filter {
                 "" => text,
                 "last" => text.rsplit(['#', '/']).next().unwrap().to_owned(),
+                "date" => text.split('T').next().unwrap().to_owned(),
                 "totp" => code(&text, 0),
                 "copied" => text.replace("core-", "copy-"),
                 "renamed" => Value::from(text.replace("core-", "own-")).to_string(),
