@@ -23,6 +23,7 @@ mod people;
 mod people_list;
 pub mod practice;
 mod recording_import;
+mod rename_limit;
 mod revision;
 mod services;
 mod tasks;

@@ -187,7 +187,8 @@ async fn accept_command(
         if guest_interview.is_none() {
             return Err(Refusal::field("password", "choose a password").into());
         }
-        if display_name.is_some() {
+        if display_name.as_ref().is_some_and(|name| *name != person.display_name) {
+            crate::rename_limit::count(app, person.id).await?;
             let (person, email, role, disabled) = (person.id, None, None, None);
             let change = Command::ChangePerson { person, display_name, email, role, disabled };
             write.staged.before(change);

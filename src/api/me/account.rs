@@ -21,6 +21,7 @@ use utoipa::ToSchema;
 
 use crate::auth::sign_in;
 use crate::auth::sign_in::AccountResponse;
+use crate::rename_limit;
 
 /// Changes to the caller's account.
 #[derive(Deserialize, ToSchema)]
@@ -101,11 +102,17 @@ pub(crate) async fn change(
     State(app): State<SharedApp>,
     write: WriteRequest<MeBody>,
 ) -> Result<Reply<AccountResponse>, ApiError> {
-    let person = write.caller.person()?.id;
-    let display_name = Some(text_validation::name("display_name", &write.body.display_name)?);
+    let account = write.caller.person()?;
+    let person = account.id;
+    let name = text_validation::name("display_name", &write.body.display_name)?;
+    if name == account.display_name && rename_limit::applies(&app, person).await? {
+        return Ok(Reply::new(sign_in::view(account)));
+    }
     let (email, role, disabled) = (None, None, None);
-    let command =
-        async || Ok(Command::ChangePerson { person, display_name, email, role, disabled });
+    let command = async || {
+        rename_limit::count(&app, person).await?;
+        Ok(Command::ChangePerson { person, display_name: Some(name), email, role, disabled })
+    };
     let done = write.run(&app, command).await?;
     match &done.outcome {
         CommandOutcome::Person { person } => Ok(done.reply(Json(sign_in::view(person)))),

@@ -44,6 +44,9 @@ pub(super) async fn authorize(
     };
     match app.replica.read(read).await? {
         Some(before) => {
+            if !is_admin {
+                crate::rename_limit::count(app, person).await?;
+            }
             let name = display_name.is_some_and(|name| name != before.display_name);
             let email = email.is_some_and(|email| email != before.email);
             Ok(Some(ProfileCommand::Correct { person, name, email }.into()))

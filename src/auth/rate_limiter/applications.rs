@@ -1,6 +1,6 @@
-//! The rate limits of application pages, which anyone can make send an email.
+//! The rate limits of applications, with which anyone can cause emails, parsing and indexing.
 
-use greenroom_domain::id::PositionId;
+use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::rate_policy::RatePolicy;
 use greenroom_domain::text_validation::Email;
 use greenroom_runtime::pool::ClientNetwork;
@@ -17,6 +17,8 @@ pub enum ApplicationLimit {
     Position(PositionId),
     /// Files from one mailbox, each of which is parsed.
     Uploads([u8; 32]),
+    /// Changes to one applicant's account that index their CVs again, while other writes wait.
+    Renames(PersonId),
 }
 
 /// Identifies a mailbox, whatever follows a plus sign in its address.
@@ -33,6 +35,7 @@ impl ApplicationLimit {
             Self::Mailbox(..) => (5, 24),
             Self::Position(_) => (2_000, 24),
             Self::Uploads(_) => (20, 1),
+            Self::Renames(_) => (5, 24),
         };
         RatePolicy { requests, window_seconds: hours * 3_600 }
     }

@@ -1,7 +1,7 @@
 //! Applies the commands on application pages and the applications that they receive.
 
 mod candidates;
-mod search_index;
+pub(super) mod search_index;
 mod uploads;
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};

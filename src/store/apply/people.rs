@@ -13,6 +13,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query;
+use super::intake::search_index::keeping_cv_terms;
 use super::{ApplyResult, cv_corrections};
 use crate::audit;
 
@@ -104,18 +105,19 @@ pub(super) fn change(
         let field = if person.role == Role::Admin { "disabled" } else { "role" };
         return Err(last_admin().about(field).into());
     }
-    db.prepare_cached(
+    let mut update = db.prepare_cached(
         "UPDATE person SET display_name = ?2, role = ?3, disabled = ?4, email = ?5,
          invite_generation = ?6 WHERE id = ?1",
-    )?
-    .execute(params![
+    )?;
+    let values = params![
         id.to_string(),
         person.display_name,
         person.role.as_str(),
         person.disabled,
         person.email.as_str(),
         person.invite_generation
-    ])?;
+    ];
+    keeping_cv_terms(db, &person, || update.execute(values))?;
     if person.disabled {
         revoke_all(db, id, envelope.at)?;
     }
@@ -172,16 +174,13 @@ pub(super) fn accept(
     person.invite_expires_at = None;
     // A new generation invalidates the link that was used.
     person.invite_generation += 1;
-    db.prepare_cached(
+    let mut update = db.prepare_cached(
         "UPDATE person SET display_name = ?2, password_hash = ?3, invite_expires_at = NULL,
          invite_generation = ?4 WHERE id = ?1",
-    )?
-    .execute(params![
-        id.to_string(),
-        person.display_name,
-        password_hash,
-        person.invite_generation
-    ])?;
+    )?;
+    let values =
+        params![id.to_string(), person.display_name, password_hash, person.invite_generation];
+    keeping_cv_terms(db, &person, || update.execute(values))?;
     // A reset may follow a compromise, so revoke every older session.
     revoke_all(db, id, envelope.at)?;
     insert_session(db, session)?;

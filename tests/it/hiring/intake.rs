@@ -1,6 +1,7 @@
 //! Application pages, candidates from CV files, and the search in CVs.
 
 mod applying;
+mod renaming;
 mod search;
 
 use hyper::Method;

@@ -2,15 +2,66 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::person::Person;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
-use crate::query::intake::search;
-use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES};
+use crate::apply::ApplyResult;
+use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
+use crate::query::intake::{self, search};
 
-/// What one command indexes: fifty CVs or 2,500 names. The rest of an upgrade's work is left to
-/// later commands, because no other write is applied meanwhile.
-const TERMS_PER_COMMAND: usize = 20_000;
+const ADD_TERMS: &str =
+    "INSERT INTO search_term SELECT ?1, value, ?2, ?3 FROM json_each(?4) WHERE true
+     ON CONFLICT DO UPDATE SET bits = bits | excluded.bits";
+
+const REMOVE_TERMS: [&str; 2] = [
+    "DELETE FROM search_term WHERE segment = ?1 AND block = ?2 AND bits = ?3
+     AND term IN (SELECT value FROM json_each(?4))",
+    "UPDATE search_term SET bits = bits & ~?3 WHERE segment = ?1 AND block = ?2
+     AND term IN (SELECT value FROM json_each(?4))",
+];
+
+/// An indexed application, while its candidate's name or email address changes.
+struct Entry {
+    id: i64,
+    position: String,
+    old_name_terms: Vec<String>,
+    terms: BTreeSet<String>,
+}
+
+/// Runs `update`, which stores this person's name and address, and replaces only their terms. The
+/// trigger on `person` would have all the person's CVs indexed again, even if nothing changed.
+///
+/// **Invariant:** the rows equal those that the trigger and [`refresh`] give, as on older nodes.
+/// Work that those would spread over several commands is therefore left to them.
+pub(in crate::apply) fn keeping_cv_terms(
+    db: &Connection,
+    person: &Person,
+    update: impl FnOnce() -> rusqlite::Result<usize>,
+) -> ApplyResult<()> {
+    let name = format!("{} {}", person.display_name, person.email.as_str());
+    let name_terms = field_terms(Field::Name, &name);
+    let person = person.id.to_string();
+    let entries = renamed_entries(db, &person, &name_terms)?.unwrap_or_default();
+    // Updating an entry fires the trigger that removes all its terms. Replacing it does not.
+    for entry in &entries {
+        db.prepare_cached("DELETE FROM search_entry WHERE id = ?1")?.execute([entry.id])?;
+    }
+    update()?;
+    for Entry { id, position, old_name_terms, terms } in entries {
+        db.prepare_cached("INSERT INTO search_entry VALUES (?1, ?2, ?3, ?4)")?.execute(params![
+            id,
+            person,
+            position,
+            serde_json::to_string(&terms)?
+        ])?;
+        for sql in REMOVE_TERMS {
+            change_terms(db, sql, id, &serde_json::to_string(&old_name_terms)?)?;
+        }
+        change_terms(db, ADD_TERMS, id, &serde_json::to_string(&name_terms)?)?;
+    }
+    Ok(())
+}
 
 /// Indexes the entries whose terms a trigger has cleared.
 pub(super) fn refresh(db: &Connection) -> Result<(), Fault> {
@@ -23,14 +74,54 @@ pub(super) fn refresh(db: &Connection) -> Result<(), Fault> {
         let terms = serde_json::to_string(&terms)?;
         db.prepare_cached("UPDATE search_entry SET terms = ?2 WHERE id = ?1")?
             .execute(params![entry, terms])?;
-        let bit = 1_i64 << (entry % BLOCK_ENTRIES);
-        db.prepare_cached(
-            "INSERT INTO search_term SELECT ?1, value, ?2, ?3 FROM json_each(?4) WHERE true
-             ON CONFLICT DO UPDATE SET bits = bits | excluded.bits",
-        )?
-        .execute(params![entry / SEGMENT_ENTRIES, entry / BLOCK_ENTRIES, bit, terms])?;
+        change_terms(db, ADD_TERMS, entry, &terms)?;
     }
     Ok(())
+}
+
+/// A person's entries with new name terms, if one [`refresh`] would index these and no others.
+fn renamed_entries(
+    db: &Connection,
+    person: &str,
+    name_terms: &BTreeSet<String>,
+) -> Result<Option<Vec<Entry>>, Fault> {
+    if !intake::known(db)? || !search::is_complete(db)? {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached(
+        "SELECT id, position, terms FROM search_entry WHERE person = ?1 ORDER BY id",
+    )?;
+    let mut rows = statement.query([person])?;
+    let name_prefix = Field::Name.term("");
+    let mut entries = Vec::new();
+    let mut indexed = 0;
+    while let Some(row) = rows.next()? {
+        if indexed >= TERMS_PER_COMMAND {
+            return Ok(None);
+        }
+        let stored: Vec<String> = serde_json::from_str(&row.get::<_, String>(2)?)?;
+        let (old_name_terms, kept): (Vec<_>, Vec<_>) =
+            stored.into_iter().partition(|term| term.starts_with(&name_prefix));
+        let terms: BTreeSet<_> = kept.into_iter().chain(name_terms.iter().cloned()).collect();
+        indexed += terms.len();
+        entries.push(Entry { id: row.get(0)?, position: row.get(1)?, old_name_terms, terms });
+    }
+    Ok(Some(entries))
+}
+
+/// Runs a statement on an entry's bit, for a JSON array of terms.
+fn change_terms(db: &Connection, sql: &str, entry: i64, terms: &str) -> Result<(), Fault> {
+    let bit = 1_i64 << (entry % BLOCK_ENTRIES);
+    let key = params![entry / SEGMENT_ENTRIES, entry / BLOCK_ENTRIES, bit, terms];
+    db.prepare_cached(sql)?.execute(key)?;
+    Ok(())
+}
+
+fn field_terms(field: Field, text: &str) -> BTreeSet<String> {
+    // Inserting drops each repeated word at once; collecting would sort them all first.
+    let mut distinct = BTreeSet::new();
+    distinct.extend(terms::indexed_words(text).iter().map(|word| field.term(word)));
+    distinct
 }
 
 fn terms_of(db: &Connection, entry: i64) -> Result<BTreeSet<String>, Fault> {
@@ -44,7 +135,7 @@ fn terms_of(db: &Connection, entry: i64) -> Result<BTreeSet<String>, Fault> {
         .query_row([entry], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))?;
     let mut all = BTreeSet::from([Field::Position.term(&position)]);
     for (field, text) in [(Field::Name, name), (Field::Cv, cv)] {
-        all.extend(terms::indexed_words(&text).iter().map(|word| field.term(word)));
+        all.extend(field_terms(field, &text));
     }
     Ok(all)
 }

@@ -11,7 +11,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
-use super::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES};
+use super::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::Fault;
 use crate::query::{id, time};
 
@@ -170,6 +170,15 @@ impl CandidateSearch {
 /// Whether every application is indexed. Until then, results are incomplete.
 pub fn is_complete(db: &Connection) -> Result<bool, Fault> {
     Ok(next_unindexed(db)?.is_none())
+}
+
+/// Whether a change to this person's account may index their CVs again: they are not all indexed,
+/// or too large for one command. Half of its budget is left for the terms of a longer name.
+pub fn is_costly_to_rename(db: &Connection, person: PersonId) -> Result<bool, Fault> {
+    let sql = "SELECT 1 FROM search_entry WHERE person = ?1 GROUP BY person
+               HAVING count(terms) < count(*) OR sum(json_array_length(terms)) > ?2";
+    let key = params![person.to_string(), TERMS_PER_COMMAND as i64 / 2];
+    Ok(super::known(db)? && db.prepare_cached(sql)?.exists(key)?)
 }
 
 pub(crate) fn next_unindexed(db: &Connection) -> Result<Option<i64>, Fault> {

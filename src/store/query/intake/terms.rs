@@ -9,6 +9,10 @@ pub(crate) const BLOCK_ENTRIES: i64 = 64;
 /// The entries that one lookup covers. The trigger `search_terms_removed` has the same numbers.
 pub(crate) const SEGMENT_ENTRIES: i64 = 2_048;
 
+/// What one command indexes: fifty CVs or 2,500 names. The rest of an upgrade's work is left to
+/// later commands, because no other write is applied meanwhile.
+pub(crate) const TERMS_PER_COMMAND: usize = 20_000;
+
 /// Longer words are compared by their start.
 const WORD_CHARS_MAX: usize = 40;
 
