@@ -106,8 +106,9 @@ async fn show(args: &DemoArgs, script: &DemoScript, instance: &DemoNode) -> Resu
     let shared = share["url"].as_str().unwrap_or_default();
     note("Adding positions, candidates and scorecards…");
     let position = HiringTeam::of(&client, &cast)?.hire().await?;
-    instance.offer(&cast.logins);
-    output::text(&links(instance.url(), (&id, &position), shared, &cast.logins))?;
+    let key = instance.offer(&cast.logins);
+    output::text(&links(instance.url(), &key, (&id, &position), shared, &cast.logins))?;
+    note("Anyone who has a link with #demo= can sign in as the admin.");
     note("Open the start page. Press Ctrl-C to stop the demo and delete its data.");
     Ok(())
 }
@@ -162,12 +163,18 @@ async fn kit<'a>(client: &NodeClient, script: &'a DemoScript) -> Result<DemoKit<
     Ok(DemoKit { name: format!("{id}, version {}", kit["version"]), answers, ids })
 }
 
-fn links(url: &str, (id, position): (&str, &str), shared: &str, logins: &[DemoAccount]) -> String {
+fn links(
+    url: &str,
+    key: &str,
+    (id, position): (&str, &str),
+    shared: &str,
+    logins: &[DemoAccount],
+) -> String {
     let links = [
-        ("start page", format!("{url}/")),
-        ("report", format!("{url}/reports/{id}")),
+        ("start page", format!("{url}/#demo={key}")),
+        ("report", format!("{url}/reports/{id}#demo={key}")),
         ("shared report", shared.to_owned()),
-        ("position (admin)", format!("{url}/positions/{position}")),
+        ("position (admin)", format!("{url}/positions/{position}#demo={key}")),
     ];
     let row = |login: &DemoAccount| {
         let DemoAccount { email, password, role, display_name, .. } = login;
@@ -191,11 +198,12 @@ mod tests {
             password: "secret-secret".into(),
             token: "t".into(),
         };
-        let page = links("http://127.0.0.1:1", ("7", "8"), "http://127.0.0.1:1/shared#x", &[login]);
+        let page =
+            links("http://127.0.0.1:1", "k", ("7", "8"), "http://127.0.0.1:1/shared#x", &[login]);
         for wanted in [
-            "http://127.0.0.1:1/\n",
-            "http://127.0.0.1:1/reports/7\n",
-            "http://127.0.0.1:1/positions/8\n",
+            "http://127.0.0.1:1/#demo=k\n",
+            "http://127.0.0.1:1/reports/7#demo=k\n",
+            "http://127.0.0.1:1/positions/8#demo=k\n",
             "http://127.0.0.1:1/shared#x\n",
             "linh@example.org  secret-secret  candidate  Linh\n",
         ] {

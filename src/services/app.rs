@@ -125,6 +125,8 @@ pub struct App {
     pub setup_token: Mutex<Option<String>>,
     /// Set only by `greenroom demo`.
     pub demo_logins: OnceLock<Vec<demo::DemoLogin>>,
+    /// The hash of the key that a request for `demo_logins` must carry.
+    pub demo_key_hash: OnceLock<String>,
     /// The rate limiter.
     pub limiter: Limiter,
     /// External token issuers.
@@ -248,6 +250,7 @@ impl App {
             analyst: analyser,
             media: OnceLock::new(),
             demo_logins: OnceLock::new(),
+            demo_key_hash: OnceLock::new(),
             consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
             started_at: parts.replica.now(),
             replica: parts.replica,

@@ -226,3 +226,16 @@ step('a closed position is listed as closed, and is reopened', async () => {
   await steps.positionAction(page, 'Reopen position');
   await button(page, 'Add candidates').waitFor();
 });
+
+step('the demo offers its roles only to a browser that has opened a printed link', async () => {
+  const visitor = (pages.visitor = await browser.person());
+  const { origin, hash } = new URL(position);
+  const admin = visitor.getByRole('button', { name: /^Admin/ });
+  await visitor.goto(origin);
+  await visitor.getByLabel('Password', { exact: true }).waitFor();
+  for (const address of [`${origin}/signin${hash}`, origin]) {
+    await visitor.goto(address);
+    await admin.waitFor();
+    assert.equal(new URL(visitor.url()).hash, '');
+  }
+});

@@ -59,7 +59,7 @@ async function apiAs(role) {
 
 async function openAs(choice, address) {
   const page = await browser.person(SCREEN);
-  await page.goto(browser.origin);
+  await page.goto(links['start page']);
   await page.getByRole('button', { name: new RegExp(`^${choice}`) }).click();
   await page.waitForURL(`${browser.origin}/`);
   await page.goto(new URL(address, browser.origin).href);

@@ -1,6 +1,7 @@
 // The way in: styles, theme, router, session, then the page.
 import { mount } from 'svelte';
 import App from './App.svelte';
+import { rememberDemoKey } from './demo/key.ts';
 import { listen } from './router.svelte.ts';
 import { load, watch } from './session.svelte.ts';
 import { addFont } from './styles/font.ts';
@@ -11,6 +12,7 @@ import { apply } from './theme.svelte.ts';
 
 addFont();
 apply();
+rememberDemoKey();
 listen();
 watch();
 void load();

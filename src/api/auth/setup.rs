@@ -4,6 +4,8 @@ use std::sync::PoisonError;
 
 use axum::Json;
 use axum::extract::State;
+use axum::http::HeaderMap;
+use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
 use greenroom_config::models::ModelKind;
@@ -45,7 +47,8 @@ pub(crate) struct SetupStatusResponse {
     needed: bool,
     /// The models that an admin can install afterwards. Empty once setup is complete.
     models: Vec<OfferedModel>,
-    /// The sample accounts. Present only in `greenroom demo` on a loopback address.
+    /// The sample accounts. Present only in `greenroom demo`, if the header `X-Demo-Key` has the
+    /// key from its printed links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     demo_accounts: Vec<DemoAccount>,
@@ -73,6 +76,7 @@ pub(crate) struct OfferedModel {
 
 pub(crate) async fn show(
     State(app): State<SharedApp>,
+    headers: HeaderMap,
 ) -> Result<Json<SetupStatusResponse>, ApiError> {
     let needed = !app.check_set_up().await?;
     let offer = |kind: ModelKind| {
@@ -85,7 +89,11 @@ pub(crate) async fn show(
         }
     };
     let models = ModelKind::ALL.into_iter().filter(|_| needed).map(offer).collect();
-    let demo_accounts = app.demo_logins.get().into_iter().flatten().map(|login| DemoAccount {
+    // A request through a tunnel looks like a local one, so only a secret tells them apart.
+    let key = headers.get("x-demo-key").and_then(|key| key.to_str().ok());
+    let has_key = key.is_some_and(|key| app.demo_key_hash.get() == Some(&hash_token(key)));
+    let logins = app.demo_logins.get().filter(|_| has_key);
+    let demo_accounts = logins.into_iter().flatten().map(|login| DemoAccount {
         role: login.role.clone(),
         display_name: login.display_name.clone(),
         email: login.email.clone(),

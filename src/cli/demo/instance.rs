@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::time::Duration;
 
+use greenroom_auth::cluster_secrets::{hash_token, random_token};
 use greenroom_config::settings::{SettingFlags, Settings};
 use greenroom_services::app::demo::DemoLogin;
 use tokio::signal::unix::{Signal, SignalKind, signal};
@@ -56,11 +57,10 @@ impl DemoNode {
         self.running.setup_token.as_deref()
     }
 
-    /// Offers these accounts on the start page, unless other machines can reach it.
-    pub(super) fn offer(&self, accounts: &[DemoAccount]) {
-        if !self.address().ip().is_loopback() {
-            return;
-        }
+    /// Offers these accounts on the start page, to visitors who have the returned key.
+    pub(super) fn offer(&self, accounts: &[DemoAccount]) -> String {
+        let key = random_token();
+        self.running.app.demo_key_hash.get_or_init(|| hash_token(&key));
         let logins = accounts.iter().map(|account| DemoLogin {
             role: account.role.clone(),
             display_name: account.display_name.clone(),
@@ -68,6 +68,7 @@ impl DemoNode {
             password: account.password.clone(),
         });
         self.running.app.demo_logins.get_or_init(|| logins.collect());
+        key
     }
 
     /// Stops the node and removes its directory.

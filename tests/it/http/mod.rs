@@ -12,6 +12,7 @@ mod coach;
 mod connection_limit;
 pub(crate) mod cv;
 pub(crate) mod delivery;
+mod demo;
 mod documents;
 mod expensive_texts;
 mod fair_scheduling;

@@ -1,6 +1,8 @@
 <!-- Signing in, or with `?forgot` requesting a reset link. A demo offers its roles instead. -->
 <script lang="ts">
-  import { api } from '../api/routes.ts';
+  import { send } from '../api/client.ts';
+  import type { Schemas } from '../api/schemas.ts';
+  import { demoHeaders } from '../demo/key.ts';
   import RoleChoice from '../demo/RoleChoice.svelte';
   import ForgotPassword from '../entry/ForgotPassword.svelte';
   import SignInForm from '../entry/SignInForm.svelte';
@@ -9,7 +11,9 @@
   import { t } from '../strings.ts';
   import { Resource } from '../ui/resource.svelte.ts';
 
-  const setup = new Resource(api.setupNeeded);
+  const setup = new Resource(() =>
+    send<Schemas['SetupStatusResponse']>('GET', '/setup', undefined, undefined, demoHeaders()),
+  );
   let email = $state('');
   let wantsPassword = $state(false);
 

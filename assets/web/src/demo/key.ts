@@ -1,0 +1,34 @@
+// The key in the links that `greenroom demo` prints. The sample accounts are offered only with it.
+const STORAGE_KEY = 'greenroom.demo-key';
+let key: string | null = null;
+
+function takeFromAddress(): boolean {
+  const found = /^#demo=([\w-]+)/.exec(location.hash)?.[1];
+  if (!found) return false;
+  key = found;
+  // An address that is copied from the browser must not carry it.
+  history.replaceState(null, '', location.pathname + location.search);
+  try {
+    localStorage.setItem(STORAGE_KEY, found);
+  } catch {
+    // Without storage it lasts as long as the page.
+  }
+  return true;
+}
+
+// Call it before the router listens, because the redirect to the sign-in page drops the key.
+export function rememberDemoKey(): void {
+  takeFromAddress();
+  window.addEventListener('popstate', () => {
+    if (takeFromAddress()) location.reload();
+  });
+}
+
+export function demoHeaders(): Record<string, string> {
+  try {
+    key ??= localStorage.getItem(STORAGE_KEY);
+  } catch {
+    // The sign-in page asks for a password instead.
+  }
+  return key ? { 'X-Demo-Key': key } : {};
+}

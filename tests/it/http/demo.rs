@@ -1,0 +1,41 @@
+//! Who gets the passwords of the demo's sample accounts.
+
+use std::io::{BufRead, BufReader};
+use std::process::{Child, Stdio};
+
+use serde_json::json;
+
+use crate::api::Api;
+use crate::node::greenroom;
+
+/// Stops the demo, also if the test fails.
+struct Demo(Child);
+
+impl Drop for Demo {
+    fn drop(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+#[tokio::test]
+async fn only_the_printed_link_offers_the_sample_accounts() {
+    let dir = tempfile::tempdir().unwrap();
+    let mut command = greenroom();
+    command.arg("demo").env("TMPDIR", dir.path()).stdout(Stdio::piped()).stderr(Stdio::null());
+    let mut demo = Demo(command.spawn().unwrap());
+    let mut lines = BufReader::new(demo.0.stdout.as_mut().unwrap()).lines().map(Result::unwrap);
+    let start = lines.find(|line| line.starts_with("start page")).unwrap();
+    let (address, fragment) = start.split_once("http://").unwrap().1.split_once('/').unwrap();
+    let api = || Api::new(address.parse().unwrap());
+    let accounts = async |api: Api| api.get("/api/v1/setup").await.ok(200)["demo_accounts"].take();
+    // A request through a tunnel is the same as this one: from loopback, with no added header.
+    assert_eq!(accounts(api()).await, json!(null));
+    let key = fragment.strip_prefix("#demo=").unwrap();
+    for wrong in ["", &key[1..]] {
+        assert_eq!(accounts(api().with("x-demo-key", wrong)).await, json!(null));
+    }
+    let admin = accounts(api().with("x-demo-key", key)).await[0].take();
+    let login = json!({"email": admin["email"], "password": admin["password"]});
+    assert_eq!(api().post("/api/v1/auth/login", login).await.ok(200)["person"]["role"], "admin");
+}
