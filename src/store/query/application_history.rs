@@ -30,7 +30,7 @@ pub fn events_for(
     viewer: PersonId,
 ) -> Result<Vec<ApplicationEvent>, Fault> {
     let mut events = events(db, position, person)?;
-    if raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer) {
+    if owes_scorecard(db, (position, person), viewer)? {
         let mut follows_rejection = false;
         events.retain(|event| match event.kind {
             kind if kind.is_decision() => {
@@ -111,6 +111,15 @@ pub(crate) fn raters_due(
     Ok(raters)
 }
 
+/// Whether this person has met a candidate and has yet to rate them.
+pub fn owes_scorecard(
+    db: &Connection,
+    (position, person): (PositionId, PersonId),
+    viewer: PersonId,
+) -> Result<bool, Fault> {
+    Ok(raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
+}
+
 /// Whether a candidate has a colleague's rejection or hire that this person must not see yet.
 pub(crate) fn hides_rejection(
     db: &Connection,
@@ -119,7 +128,7 @@ pub(crate) fn hides_rejection(
 ) -> Result<bool, Fault> {
     let status = applicant_status::of(db, position, person)?;
     Ok(status.is_some_and(|stored| stored.status.is_decision() && stored.by != Some(viewer))
-        && raters_due(db, position, person)?.iter().any(|(rater, _)| *rater == viewer))
+        && owes_scorecard(db, (position, person), viewer)?)
 }
 
 /// The time from which what colleagues do about a candidate could reveal a hidden outcome: the

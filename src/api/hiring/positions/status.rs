@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::application::not_a_decider;
 use greenroom_domain::command::{Command, HiringCommand, PipelineCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::limit;
@@ -17,7 +18,7 @@ use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_services::notify::templates;
 use greenroom_store::Fault;
-use greenroom_store::query::application_history::blind_witnesses;
+use greenroom_store::query::application_history::{blind_witnesses, owes_scorecard};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -78,7 +79,14 @@ pub(crate) async fn set(
     let reason = optional_prose("reason", body.reason.trim(), limit::REASON_BYTES_MAX)?;
     let status = body.status;
     let step = PipelineCommand::SetStatus { position: id, people: people.clone(), status, reason };
-    let done = write.run(&app, async || Ok(step.into())).await?;
+    let selected = people.clone();
+    let checked = async || {
+        if status.is_some_and(|status| status.has_left() && !status.is_decision()) {
+            app.replica.read(move |db| check_replaceable(db, id, viewer, &selected)).await??;
+        }
+        Ok(step.into())
+    };
+    let done = write.run(&app, checked).await?;
     let selected = people.clone();
     let (due, waiting) = app.replica.read(move |db| to_cancel(db, id, viewer, &selected)).await?;
     for interview in due {
@@ -90,6 +98,37 @@ pub(crate) async fn set(
     };
     let items = app.replica.read(read).await?;
     Ok(done.reply(Json(CandidateStatusListResponse { items, waiting })))
+}
+
+/// Only a decision maker may replace a decision, also a hidden one. An author who owes a scorecard
+/// is refused whether or not there is one, because the response would otherwise reveal it.
+///
+/// The state machine cannot check this: older nodes and journals accept such a command.
+fn check_replaceable(
+    db: &Connection,
+    position: PositionId,
+    author: PersonId,
+    people: &[PersonId],
+) -> Result<Result<(), Refusal>, Fault> {
+    if query::position_access::may_decide(db, author, Some(position))? {
+        return Ok(Ok(()));
+    }
+    for &person in people {
+        if owes_scorecard(db, (position, person), author)? {
+            let candidate = query::person::by_id(db, person)?;
+            let name = candidate.map_or_else(|| person.to_string(), |found| found.display_name);
+            return Ok(Err(Refusal::denied(format!(
+                "you owe a scorecard for {name}; submit it first, or ask one of this position's \
+                 decision makers to set the status"
+            ))));
+        }
+        // The author could start an interview, which hides it, before the command is applied.
+        let stored = query::applicant_status::of(db, position, person)?;
+        if stored.is_some_and(|stored| stored.status.is_decision()) {
+            return Ok(Err(not_a_decider()));
+        }
+    }
+    Ok(Ok(()))
 }
 
 /// The interviews that the candidates' current statuses cancel now, and those that have to wait.
