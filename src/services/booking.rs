@@ -5,15 +5,29 @@ use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
 use greenroom_store::query::booking::{self, BookingLink};
+use uuid::Uuid;
 
 use crate::app::App;
+use crate::guest_links::LinkAudience;
 
-/// The path of a link's page, with its token.
-pub fn path(app: &App, link: &BookingLink) -> String {
-    format!("book#{}", app.secrets.link(TokenPurpose::Booking, link.id, link.generation))
+/// The signed claim that marks an emailed token. Tokens of earlier releases lack it, which is
+/// right, because their senders saw them.
+const PRIVATE: InterviewId = InterviewId(Uuid::max());
+
+/// The path of a link's page, with its token. The private one must only be emailed.
+pub fn path(app: &App, link: &BookingLink, audience: LinkAudience) -> String {
+    let claims = (link.id, link.generation, (audience == LinkAudience::Private).then_some(PRIVATE));
+    format!("book#{}", app.secrets.link_into(TokenPurpose::Booking, claims))
 }
 
-/// The path at which a member can reschedule an interview, if they booked it themselves.
+/// Verifies a token, and returns the link's id and generation, and who could see the token.
+pub fn open_token(app: &App, token: &str) -> Option<(Uuid, u32, LinkAudience)> {
+    let (id, generation, mark) = app.secrets.open_link_into(TokenPurpose::Booking, token)?;
+    let audience = if mark == Some(PRIVATE) { LinkAudience::Private } else { LinkAudience::Staff };
+    Some((id, generation, audience))
+}
+
+/// The private path at which a member can reschedule an interview, if they booked it themselves.
 pub fn path_for_interview(
     db: &Connection,
     app: &App,
@@ -21,5 +35,6 @@ pub fn path_for_interview(
     person: PersonId,
 ) -> Result<Option<String>, Fault> {
     let link = booking::of_interview(db, interview)?;
-    Ok(link.filter(|link| link.person == person && !link.has_ended).map(|link| path(app, &link)))
+    let link = link.filter(|link| link.person == person && !link.has_ended);
+    Ok(link.map(|link| path(app, &link, LinkAudience::Private)))
 }

@@ -1,9 +1,10 @@
-// Booking links without a mail server, and what can go wrong while a candidate chooses.
+// Booking links that staff pass on, and what can go wrong while a candidate chooses.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before } from 'node:test';
 import { Browser } from './browser.mjs';
 import { button, heading, link, PASSWORD, PHONE, see, story } from './hiring.mjs';
+import { MailServer } from './mail-server.mjs';
 import { bulkAction, candidateRow, chooseAction, selectAll } from './pipeline-steps.mjs';
 import { Server } from './server.mjs';
 import { signIn } from './visit.mjs';
@@ -12,6 +13,7 @@ const NAMES = ['Noor Haddad', 'María de los Ángeles Wolfeschlegelsteinhausen-B
 const pages = {};
 const step = story(pages);
 const server = new Server();
+const mail = new MailServer();
 let browser;
 let bearer;
 let links;
@@ -52,6 +54,7 @@ before(async () => {
 after(async () => {
   await browser?.close();
   await server.remove();
+  mail.stop();
 });
 
 step('the dialog names an interviewer without hours, and gives links to copy', async () => {
@@ -142,4 +145,25 @@ step('a candidate asks for extra time and withdraws, and a cut link says what to
   await heading(page, 'Your application is withdrawn').waitFor();
   await page.goto(links[1].slice(0, -5));
   await heading(page, 'This link does not work').waitFor();
+});
+
+step('with a mail server, a copied link points to the emailed one', async () => {
+  const page = pages.noor;
+  await mail.start();
+  const smtp = { host: '127.0.0.1', port: Number(mail.port), security: 'none' };
+  await api('PUT', '/admin/mail', { ...smtp, from: 'jobs@example.org' });
+  await page.goto(links[1]);
+  await page.getByText('To join, use the link in your invitation email.').waitFor();
+  assert.equal(await link(page, 'Open interview page').count(), 0);
+  assert.equal(await button(page, 'Withdraw application').count(), 0);
+  await see(browser, page, 'booking-copy');
+  await button(page, 'Request an adjustment').click();
+  await page.getByLabel('Extra time').selectOption('100% extra (90 minutes)');
+  await button(page, 'Send request').click();
+  await page.getByText('The hiring team has your adjustment request.').waitFor();
+  await page.getByText('To withdraw or change adjustments, use the link').waitFor();
+  const email = await mail.read('candidate1@example.org', /Interview with/);
+  await page.goto(`${server.url}${/\/book#\S+/.exec(email.plain)[0]}`);
+  await button(page, 'Change your adjustment request').waitFor();
+  await link(page, 'Open interview page').waitFor();
 });

@@ -88,7 +88,9 @@ before(async () => {
   await call('nora', 'PUT', `${position}/pipeline/status`, { people: [ids.sofia, ids.chidi], status: 'new' });
   await sendLink('unknown');
   await call(null, 'POST', '/booking/no-time', { token: await sendLink('maria'), note: 'I am away until the 12th.' });
-  tokens.link = await sendLink('priya');
+  await sendLink('priya');
+  const email = await mail.read('priya@example.org', /^Choose a time/);
+  tokens.link = /\/book#(\S+)/.exec(email.plain)[1];
   await call(null, 'POST', '/booking', { token: tokens.link, starts_at: inDays(3) });
   const adjustments = { more_time: 100, note: 'A sign language interpreter, please.' };
   await call(null, 'POST', '/booking/adjustments', { token: tokens.link, adjustments });

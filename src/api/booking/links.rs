@@ -15,6 +15,7 @@ use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
+use greenroom_services::guest_links::LinkAudience;
 use greenroom_services::notify::reminders;
 use greenroom_services::{availability, booking};
 use greenroom_store::Fault;
@@ -116,7 +117,7 @@ pub(crate) async fn send(
     };
     let mut links = Vec::new();
     for link in app.replica.read(read).await? {
-        let url = format!("{}/{}", base_url.0, booking::path(&app, &link));
+        let url = format!("{}/{}", base_url.0, booking::path(&app, &link, LinkAudience::Staff));
         links.push(CandidateBookingLink { candidate: link.person, url });
     }
     let url = links.first().ok_or_else(|| Refusal::not_found("candidate"))?.url.clone();

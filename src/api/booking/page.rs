@@ -1,14 +1,12 @@
-//! What a booking link shows its candidate. Opening it changes nothing.
+//! What a booking link shows its holder. Opening it changes nothing.
 
 use axum::Json;
 use axum::extract::State;
-use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_domain::appointment::is_link;
 use greenroom_domain::booking::BookingState;
 use greenroom_domain::candidate_requests::Adjustments;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::MemberRole;
-use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::base_url::BaseUrl;
@@ -19,11 +17,13 @@ use greenroom_services::email_content::organisation;
 use greenroom_services::guest_links::{self, LinkAudience};
 use greenroom_services::notify::templates;
 use greenroom_store::Fault;
+use greenroom_store::query::booking::ActiveLink;
 use greenroom_store::query::booking::slots::SlotFinder;
-use greenroom_store::query::booking::{ActiveLink, BookingLink};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+
+use super::access::{LinkAccess, open};
 
 /// The part of a booking link after `#`.
 #[derive(Deserialize, ToSchema)]
@@ -64,6 +64,11 @@ pub(crate) struct BookingDetails {
     interview: Option<BookedInterviewResponse>,
     /// Whether invitations are emailed.
     sends_email: bool,
+    /// Whether this is a copy of the link, which cannot withdraw. It gets no guest or meeting link,
+    /// and `adjustments` and the note in `times_request` are empty.
+    is_limited: bool,
+    /// Whether this link can request adjustments now.
+    can_adjust: bool,
 }
 
 /// The interview of a booking link.
@@ -84,15 +89,6 @@ pub(crate) struct BookedInterviewResponse {
     overruns: bool,
 }
 
-/// The link of a token.
-pub(super) async fn open(app: &SharedApp, token: &str) -> Result<BookingLink, ApiError> {
-    let absent = || Refusal::not_found("booking link");
-    let (id, generation) =
-        app.secrets.open_link(TokenPurpose::Booking, token).ok_or_else(absent)?;
-    let link = app.replica.read(move |db| query::booking::by_id(db, id)).await?;
-    Ok(link.filter(|link| link.generation == generation).ok_or_else(absent)?)
-}
-
 /// Fetches the calendars that a link depends on, if they are older than this.
 pub(super) async fn refresh_calendars(
     app: &SharedApp,
@@ -111,14 +107,14 @@ pub(crate) async fn show(
     base_url: BaseUrl,
     request: WriteRequest<BookingTokenBody>,
 ) -> Result<Json<BookingPageResponse>, ApiError> {
-    let link = open(&app, &request.body.token).await?;
+    let (link, access) = open(&app, &request.body.token).await?;
     let (active, link) = app.replica.read(move |db| Ok((link.if_active(db)?, link))).await?;
     if let Some(active) = &active {
         refresh_calendars(&app, active, availability::BEFORE_SLOTS_MS).await?;
     }
     let shared = app.clone();
     let read = move |db: &Connection| match active {
-        Some(active) => active_page(db, &shared, &base_url.0, active),
+        Some(active) => active_page(db, &shared, &base_url.0, active, access),
         None => Ok(BookingPageResponse {
             state: link.final_state(db)?,
             organisation: organisation(db)?,
@@ -135,9 +131,11 @@ fn active_page(
     app: &App,
     base_url: &str,
     active: ActiveLink,
+    access: LinkAccess,
 ) -> Result<BookingPageResponse, Fault> {
     let now = app.replica.now();
     let can_choose = active.booked.is_none() || active.movable(now).is_ok();
+    let is_limited = access != LinkAccess::Candidate;
     let position = query::position::by_id(db, active.link.position)?;
     let (state, place) = match &active.booked {
         Some((_, appointment)) => (BookingState::Booked, appointment.place.clone()),
@@ -149,13 +147,18 @@ fn active_page(
         minutes: active.minutes(),
         slots: if can_choose { SlotFinder::of_link(db, &active, now)?.slots() } else { Vec::new() },
         details: Some(BookingDetails {
-            interview: interview(db, app, base_url, &active, can_choose)?,
+            interview: interview(db, app, base_url, &active, can_choose, access)?,
+            is_limited,
+            can_adjust: access.may_adjust(&active),
             position: position.map(|stored| stored.position.title).unwrap_or_default(),
             round: active.round.title,
             round_minutes: active.round.minutes,
-            place,
-            adjustments: active.adjustments,
-            times_request: active.link.times_request,
+            place: place.filter(|place| !(is_limited && is_link(place))),
+            adjustments: if is_limited { Adjustments::default() } else { active.adjustments },
+            times_request: active
+                .link
+                .times_request
+                .map(|note| if is_limited { String::new() } else { note }),
             sends_email: app.post.sends_mail(),
         }),
     })
@@ -167,14 +170,16 @@ fn interview(
     base_url: &str,
     active: &ActiveLink,
     can_reschedule: bool,
+    access: LinkAccess,
 ) -> Result<Option<BookedInterviewResponse>, Fault> {
     let link = &active.link;
     let Some(id) = link.interview else { return Ok(None) };
     let Some(data) = templates::invitation_data_for(db, id)? else { return Ok(None) };
     let generation = query::guest_session::link_generation(db, id, link.person)?;
     let candidate = data.people.iter().find(|(person, _)| person.id == link.person);
-    // Staff can copy a booking link, so it must not lead to a link that sets a password.
-    let guest_link = candidate.and_then(|(person, part)| {
+    let is_own = access == LinkAccess::Candidate;
+    // Without email, staff pass this link on, so it must not lead to one that sets a password.
+    let guest_link = candidate.filter(|_| is_own).and_then(|(person, part)| {
         guest_links::link(app, (id, generation), (person, *part), LinkAudience::Staff)
     });
     let panel = data.people.iter().filter(|(_, part)| *part == MemberRole::Interviewer);
@@ -183,9 +188,13 @@ fn interview(
         starts_at: data.stored.appointment.starts_at,
         interviewers: panel.map(|(person, _)| person.display_name.clone()).collect(),
         join_path: guest_link.map_or_else(|| format!("/rooms/{id}"), |path| format!("/{path}")),
-        calendar: data.calendar(app, base_url, link.person),
+        calendar: if is_own {
+            data.calendar(app, base_url, link.person)
+        } else {
+            data.calendar_without_links(app, base_url, link.person)
+        },
         can_reschedule,
         has_new_offer: !link.is_used,
-        overruns: active.overruns(db)?,
+        overruns: access != LinkAccess::ExposedCopy && active.overruns(db)?,
     }))
 }

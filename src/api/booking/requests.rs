@@ -10,10 +10,11 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
+use greenroom_store::query;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::page::open;
+use super::access::{LinkAccess, needs_own_link, open};
 
 /// A candidate's message to the hiring team.
 #[derive(Deserialize, ToSchema)]
@@ -36,7 +37,7 @@ pub(crate) async fn other_times(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingNoteBody>,
 ) -> Result<NoContent, ApiError> {
-    let link = open(&app, &write.body.token).await?;
+    let (link, _) = open(&app, &write.body.token).await?;
     let note = optional_prose("note", write.body.note.trim(), limit::REASON_BYTES_MAX)?;
     let step = BookingCommand::RequestTimes { link: link.id, note };
     let write = write.of(&app, link.person)?;
@@ -47,21 +48,29 @@ pub(crate) async fn withdraw(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingNoteBody>,
 ) -> Result<NoContent, ApiError> {
-    let link = open(&app, &write.body.token).await?;
+    let (link, access) = open(&app, &write.body.token).await?;
     let note = optional_prose("note", write.body.note.trim(), limit::REASON_BYTES_MAX)?;
     let step = BookingCommand::Withdraw { link: link.id, note };
     let write = write.of(&app, link.person)?;
-    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+    let command = async || {
+        app.replica.read(move |db| query::booking::active(db, link.id)).await??;
+        if access == LinkAccess::Candidate { Ok(step.into()) } else { Err(needs_own_link().into()) }
+    };
+    Ok(write.run(&app, command).await?.no_content())
 }
 
 pub(crate) async fn adjust(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingAdjustmentsBody>,
 ) -> Result<NoContent, ApiError> {
-    let link = open(&app, &write.body.token).await?;
+    let (link, access) = open(&app, &write.body.token).await?;
     let adjustments = write.body.adjustments.clone();
     adjustments.check().map_err(Refusal::fields)?;
     let step = BookingCommand::Adjust { link: link.id, adjustments };
     let write = write.of(&app, link.person)?;
-    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+    let command = async || {
+        let active = app.replica.read(move |db| query::booking::active(db, link.id)).await??;
+        if access.may_adjust(&active) { Ok(step.into()) } else { Err(needs_own_link().into()) }
+    };
+    Ok(write.run(&app, command).await?.no_content())
 }

@@ -23,7 +23,8 @@ use greenroom_store::query::booking::slots::SlotFinder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::page::{open, refresh_calendars};
+use super::access::open;
+use super::page::refresh_calendars;
 use crate::hiring::scheduling::new_interview;
 use crate::interviews::room_commands::unexpected_outcome;
 
@@ -47,7 +48,7 @@ pub(crate) async fn book(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingBody>,
 ) -> Result<Created<BookingResponse>, ApiError> {
-    let stored = open(&app, &write.body.token).await?;
+    let (stored, _) = open(&app, &write.body.token).await?;
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {
@@ -64,7 +65,7 @@ pub(crate) async fn reschedule(
     State(app): State<SharedApp>,
     write: WriteRequest<BookingBody>,
 ) -> Result<Reply<BookingResponse>, ApiError> {
-    let stored = open(&app, &write.body.token).await?;
+    let (stored, _) = open(&app, &write.body.token).await?;
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {

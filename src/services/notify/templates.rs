@@ -10,6 +10,7 @@ mod wording;
 use std::collections::BTreeMap;
 
 use greenroom_domain::appointment::invitation::{EmailKind, Invitation};
+use greenroom_domain::appointment::is_link;
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, InterviewState, MemberRole};
@@ -234,6 +235,13 @@ impl InvitationData {
             &self.join_link(app, base_url, member, LinkAudience::Staff),
             app.post.sender_address().as_deref(),
         )
+    }
+
+    /// The same for a reader who may not be that member: without a guest or meeting link.
+    pub fn calendar_without_links(mut self, app: &App, base_url: &str, viewer: PersonId) -> String {
+        self.link_generations.clear();
+        self.stored.appointment.place.take_if(|place| is_link(place));
+        self.calendar(app, base_url, viewer)
     }
 
     fn join_link(

@@ -2,6 +2,8 @@
 
 pub mod slots;
 
+use std::collections::BTreeSet;
+
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::booking::{BookingOffer, BookingState, MOVE_CUTOFF_MS, MOVES_MAX, period_of};
@@ -26,6 +28,13 @@ pub(super) const PERSONAL_LINKS: &str =
          l.no_time_at, l.no_time_note, l.withdrawn_at
      FROM booking_link AS l JOIN position AS p ON p.id = l.position
      WHERE l.person = ?1 ORDER BY l.sent_at";
+
+/// The sendings, to any candidate, that are searched for a link's senders: far more than an
+/// organisation makes while one link is in use.
+const SENDINGS_MAX: usize = 100_000;
+
+/// How far the time in a link's id may be ahead of the time of its first audit entry.
+const CLOCK_MARGIN_MS: i64 = 60_000;
 
 /// A candidate's link for one round.
 #[derive(Clone, Debug)]
@@ -158,6 +167,42 @@ pub fn upcoming_interview(
 }
 
 impl BookingLink {
+    /// Whether everyone who was shown this link is still on the position's hiring team.
+    pub fn senders_have_access(&self, db: &Connection) -> Result<bool, Fault> {
+        let Some(senders) = self.senders(db)? else { return Ok(false) };
+        for sender in senders {
+            let is_enabled = query::person::by_id(db, sender)?.is_some_and(|one| !one.disabled);
+            if !is_enabled || !query::position_access::manages(db, sender, Some(self.position))? {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    /// Who sent a link for this application since this one was created; `None` if that is unknown.
+    /// Sending again keeps the token and replaces `by`, so only the audit log has them all.
+    fn senders(&self, db: &Connection) -> Result<Option<BTreeSet<PersonId>>, Fault> {
+        let Some(last) = self.by else { return Ok(None) };
+        let created_ms = self.id.get_timestamp().map_or(0, |at| at.to_unix().0 as i64 * 1_000);
+        // The request's origin follows the subject in its column.
+        let mut statement = db.prepare_cached(
+            "SELECT at, by, instr(subject, ?1) = 1 AS matches FROM audit
+             WHERE action = 'booking.send' ORDER BY seq DESC",
+        )?;
+        let mut rows = statement.query([format!("{} in {}", self.person, self.position)])?;
+        let mut senders = BTreeSet::from([last]);
+        for _ in 0..SENDINGS_MAX {
+            let Some(row) = rows.next()? else { return Ok(Some(senders)) };
+            if time(row, "at")?.0 < created_ms - CLOCK_MARGIN_MS {
+                return Ok(Some(senders));
+            }
+            if row.get("matches")? {
+                senders.insert(id(row, "by")?);
+            }
+        }
+        Ok(None)
+    }
+
     /// The state to show if the link is not active.
     pub fn final_state(&self, db: &Connection) -> Result<BookingState, Fault> {
         let status = query::applicant_status::of(db, self.position, self.person)?;

@@ -1,5 +1,6 @@
 //! Booking links and the times that candidates choose.
 
+mod copies;
 mod lifecycle;
 mod races;
 mod slots;

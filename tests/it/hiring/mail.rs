@@ -39,6 +39,13 @@ pub(super) fn token(email: &str) -> String {
     url.split_once('#').map(|(_, token)| token.to_owned()).unwrap_or_default()
 }
 
+/// Waits for an email that has this text and a booking link, and returns the link's token.
+pub(super) async fn booking_token(smtp: &SmtpServer, to: &str, words: &str) -> String {
+    let find = async || smtp.emails_to(to).into_iter().find(|email| email.contains(words));
+    let email = until(words, find).await;
+    email.split_once("/book#").unwrap().1.split_whitespace().next().unwrap().to_owned()
+}
+
 async fn invite(admin: &Api, address: &str) -> Value {
     let body = json!({"email": address, "display_name": "Noa", "role": "interviewer"});
     admin.post("/api/v1/people", body).await.ok(201)

@@ -130,7 +130,7 @@ async fn bounces_and_replies_to_a_booking_link_are_tasks_until_their_cause_is_go
         "from": in_days(2)[..10], "until": in_days(9)[..10]});
     let send = async || manager.api.post(&at(&opening, "/booking-links"), offer.clone()).await;
     let reply = json!({"token": token_of(&send().await.ok(201)["url"]), "note": "Dialysis"});
-    org.node.api().post("/api/v1/booking/no-time", reply.clone()).await.ok(204);
+    org.node.api().post("/api/v1/booking/no-time", reply).await.ok(204);
     all_sent(&org).await;
     assert_eq!(listed(&manager, "alerts").await, "no_time bounce");
     assert_eq!(today(&manager).await["alerts"][0]["note"], "Dialysis");
@@ -142,6 +142,8 @@ async fn bounces_and_replies_to_a_booking_link_are_tasks_until_their_cause_is_go
     host.api.put("/api/v1/me/availability", hours).await.ok(200);
     assert_eq!([listed(&manager, "alerts").await, listed(&host, "alerts").await], ["", ""]);
 
+    let token = super::mail::booking_token(&smtp, "cleo@example.org", "Choose a time").await;
+    let reply = json!({"token": token, "note": "Dialysis"});
     org.node.api().post("/api/v1/booking/withdraw", reply).await.ok(204);
     all_sent(&org).await;
     assert_eq!(listed(&manager, "alerts").await, "withdrawal");

@@ -38,7 +38,10 @@
   let adjusted = $state(false);
   let interview = $derived(details.interview);
   let slot = $derived(chosen && page.slots.includes(chosen) ? chosen : null);
-  let hasAdjustments = $derived(Object.values(details.adjustments).some(Boolean));
+  let hasAdjustments = $derived(
+    // A limited link does not show a request, and cannot make a second one.
+    details.is_limited ? !details.can_adjust : Object.values(details.adjustments).some(Boolean),
+  );
   let facts = $derived([
     details.round,
     s.minutes(page.minutes, details.adjustments.more_time > 0),
@@ -109,7 +112,7 @@
 {#if choosing}
   <SlotPicker slots={page.slots} bind:zone bind:chosen={() => chosen, choose} />
 {:else if interview}
-  <BookedSummary {interview} minutes={page.minutes} place={details.place} bind:zone />
+  <BookedSummary {interview} minutes={page.minutes} {details} bind:zone />
   <div class="pair">
     <a
       class="button big"
@@ -123,7 +126,11 @@
       <Button big onclick={() => dialogs?.show('times')}>{s.times.title}</Button>
     {/if}
   </div>
-  <p class="small soft">{details.sends_email ? s.emailed : s.keepLink}</p>
+  {#if details.is_limited}
+    <Notice text={details.sends_email ? s.limited.joinByEmail : s.limited.joinByTeam} />
+  {:else}
+    <p class="small soft">{details.sends_email ? s.emailed : s.keepLink}</p>
+  {/if}
 {/if}
 
 <div class="requests">
@@ -133,15 +140,23 @@
       {s.keep(label(interview.starts_at, zone, 'moment'))}
     </button>
   {:else}
-    {@render request('adjust', hasAdjustments ? s.adjust.change : s.adjust.title)}
-    {@render request('withdraw', s.withdraw.action)}
+    {#if details.can_adjust}
+      {@render request('adjust', hasAdjustments ? s.adjust.change : s.adjust.title)}
+    {/if}
+    {#if details.is_limited}
+      <p class="small soft">{s.limited.requests(details.can_adjust, details.sends_email)}</p>
+    {:else}
+      {@render request('withdraw', s.withdraw.action)}
+    {/if}
   {/if}
 </div>
 
 <div class="next stack tight">
   {#if problem && choosing}<Notice kind="bad" text={problem} />{/if}
   {#if interview && !choosing}
-    <Button big variant="primary" href={interview.join_path}>{s.join}</Button>
+    {#if !details.is_limited}
+      <Button big variant="primary" href={interview.join_path}>{s.join}</Button>
+    {/if}
   {:else if page.slots.length > 0}
     <Button big variant="primary" busy={busy || !slot} onclick={book}>
       {busy ? s.booking : action}

@@ -5,17 +5,18 @@
   import Video from '@lucide/svelte/icons/video';
   import { bookingText as s } from '../strings/booking.ts';
   import { clocks } from '../visit/when.ts';
-  import type { BookedInterview } from './api.ts';
+  import type { BookedInterview, BookingDetails } from './api.ts';
   import { label } from './days.ts';
   import ZonePicker from './ZonePicker.svelte';
 
   interface Props {
     interview: BookedInterview;
     minutes: number;
-    place: string | null;
+    details: BookingDetails;
     zone: string;
   }
-  let { interview, minutes, place, zone = $bindable() }: Props = $props();
+  let { interview, minutes, details, zone = $bindable() }: Props = $props();
+  let place = $derived(details.place);
 </script>
 
 <div class="summary">
@@ -29,7 +30,7 @@
   <p class="fact"><Users />{s.withPeople(interview.interviewers)}</p>
   <p class="fact">
     {#if place === null}
-      <Video />{s.inBrowser}
+      <Video />{details.is_limited ? s.limited.videoCall : s.inBrowser}
     {:else if /^https?:\/\/\S+$/.test(place)}
       <Video /><a href={place} target="_blank" rel="noreferrer">{place}</a>
     {:else}

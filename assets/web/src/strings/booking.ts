@@ -33,6 +33,15 @@ export const bookingText = {
   join: 'Open interview page',
   reschedule: 'Reschedule',
   sendRequest: 'Send request',
+  // For a link that staff could copy.
+  limited: {
+    videoCall: 'Video call',
+    joinByEmail: 'To join, use the link in your invitation email. No email? Ask the hiring team.',
+    joinByTeam: 'Ask the hiring team for your link to join the interview.',
+    requests: (canAdjust: boolean, sendsEmail: boolean): string =>
+      `This link is for choosing a time. To withdraw${canAdjust ? '' : ' or change adjustments'}, ` +
+      `${sendsEmail ? 'use the link in your most recent email or ' : ''}contact the hiring team.`,
+  },
   times: {
     none: 'None of these times work',
     title: 'Ask for other times',

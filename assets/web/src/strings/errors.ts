@@ -95,6 +95,12 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /me/cv': 'This file type is not supported. Upload a PDF, DOCX, ODT, RTF or text file.',
   },
   'access.denied': {
+    'POST /booking/*':
+      'This link is only for choosing a time. Use the link in your most recent email, or contact ' +
+      'the hiring team.',
+    'PUT /positions/*/pipeline/status':
+      'Only a decision maker can make this change now. If you owe a scorecard for a selected ' +
+      'candidate, submit it first.',
     'DELETE /kits/*': 'Only the kit’s creator, a manager or an admin can delete it.',
     'GET /interviews/*/report':
       'You cannot view this report yet. Interviewers must submit their own scorecard first.',
