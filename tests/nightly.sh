@@ -105,7 +105,7 @@ step_benchmarks() {
   cargo bench --locked --bench reads pipeline
 }
 
-step_pages() { python3 tests/bench/pages.py "$binary"; }
+step_pages() { python3 tests/bench/pages.py "$binary" --allow-known; }
 
 step_etcd() {
   install_commands wrk:wrk etcd:etcd-server

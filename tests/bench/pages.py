@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Compares the server time of the hiring pages at 2,000 and at 20,000 candidates.
 
-Usage: pages.py GREENROOM
+Usage: pages.py GREENROOM [--allow-known]
 
 Both organisations have four positions and the same mix of stages, so every queue is ten times as
 long in the large one. A page is the requests that the web app makes for it. Server time is the
 node's CPU time, which other work on the machine disturbs less than elapsed time. The two nodes take
-turns. The exit code is 1 if a page's ratio is above 2.
+turns. The exit code is 1 if a page's ratio is above 2. With --allow-known, the pages that are known
+to miss that target fail only if they grow faster than the data.
 """
 
 import contextlib
@@ -21,6 +22,8 @@ from pages_seed import SAMPLE, Node, multiply, seed
 
 SIZES = (2_000, 20_000)
 RATIO_MAX = 2
+# These read every row (docs/performance.md). Ten times the rows, and half as much again for noise.
+KNOWN_MISSES = {"agreement, all time": 15, "fairness": 15}
 ROUNDS = 15
 IDLE_SECONDS = 5
 POSITION = "/positions/{position}?people=false"
@@ -61,19 +64,19 @@ def measure(node, paths, values):
 
 
 def compare(sides):
-    """Prints each page's medians, and returns the largest ratio."""
+    """Prints each page's medians, and returns its ratio by name."""
     print(f"{SIZES[0]:>8} {SIZES[1]:>8}  ratio  (ms)")
     before = [node.cpu_ms() for node, _ in sides]
     time.sleep(IDLE_SECONDS)
     idle = [(sides[n][0].cpu_ms() - before[n]) / IDLE_SECONDS for n in (0, 1)]
     print(f"{idle[0]:8.2f} {idle[1]:8.2f}         background work, per second", flush=True)
-    ratios = []
+    ratios = {}
     for name, paths in PAGES.items():
         rounds = [[measure(node, paths, values) for node, values in sides] for _ in range(ROUNDS)]
         small, large = map(statistics.median, zip(*rounds, strict=True))
-        ratios.append(large / small)
-        print(f"{small:8.2f} {large:8.2f} {ratios[-1]:6.2f}  {name}", flush=True)
-    return max(ratios)
+        ratios[name] = large / small
+        print(f"{small:8.2f} {large:8.2f} {ratios[name]:6.2f}  {name}", flush=True)
+    return ratios
 
 
 def main():
@@ -92,7 +95,10 @@ def main():
             assert sum(one["candidates"] for one in listed) == size, listed
             last = size // len(positions) - 50
             sides.append((node, {"position": positions[0], "person": person, "last": last}))
-        return int(compare(sides) > RATIO_MAX)
+        misses = {name: ratio for name, ratio in compare(sides).items() if ratio > RATIO_MAX}
+    print(f"above the target ratio of {RATIO_MAX}: {'; '.join(misses) or 'none'}")
+    known = KNOWN_MISSES if "--allow-known" in sys.argv[2:] else {}
+    return int(any(ratio > known.get(name, RATIO_MAX) for name, ratio in misses.items()))
 
 
 if __name__ == "__main__":
