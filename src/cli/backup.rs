@@ -224,11 +224,24 @@ async fn list(context: &GlobalOptions, json: bool) -> Result<(), CliError> {
         .iter()
         .map(|item| {
             let text = |field: &str| item[field].as_str().unwrap_or_default().to_owned();
-            let verified = if item["verified"] == true { "yes" } else { "NO" };
+            let verified = match item["problem"]["code"].as_str() {
+                Some("backup.foreign") => "FOREIGN",
+                Some("backup.unreadable") => "UNREADABLE",
+                _ if item["verified"] == true => "yes",
+                _ => "NO",
+            };
             [text("created_at"), item["bytes"].to_string(), verified.to_owned(), text("path")]
         })
         .collect();
-    output::text(&output::table(["made at", "bytes", "verified", "file"], &rows))
+    output::text(&output::table(["made at", "bytes", "verified", "file"], &rows))?;
+    for kind in reply["problems"].as_array().into_iter().flatten() {
+        let problems = items.iter().map(|item| &item["problem"]);
+        let same = problems.filter(|problem| problem["code"] == kind["code"]);
+        let lines = same.map(|problem| &problem["what"]).chain([&kind["fix"]]);
+        let lines: Vec<&str> = lines.filter_map(Value::as_str).collect();
+        output::note(&format!("\n{}", lines.join("\n")));
+    }
+    Ok(())
 }
 
 fn print_verdict(file: &Path, verdict: &Verification, json: bool) -> Result<(), CliError> {

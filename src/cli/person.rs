@@ -175,6 +175,11 @@ async fn erase(client: &NodeClient, person: &str, yes: bool, json: bool) -> Resu
     let is_for_person = |receipt: &&Value| receipt["person_id"] == id.to_string();
     let found = newest["items"].as_array().and_then(|receipts| receipts.iter().find(is_for_person));
     let receipt = found.cloned().unwrap_or_else(|| json!({"person_id": id.to_string()}));
+    let backups = client.get("/api/v1/admin/backups").await.unwrap_or_default();
+    for problem in backups["problems"].as_array().into_iter().flatten() {
+        let of = |field: &str| problem[field].as_str().unwrap_or_default();
+        output::note(&format!("{}\n{}\n", of("what"), of("fix")));
+    }
     if json { output::json(&receipt) } else { output::text(&receipts_table(&[receipt])) }
 }
 

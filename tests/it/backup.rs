@@ -1,5 +1,7 @@
 //! Backups: a backup of a running node restores completely, and a damaged one is rejected.
 
+mod left_alone;
+
 use std::path::{Path, PathBuf};
 use std::process::Output;
 use std::sync::Arc;

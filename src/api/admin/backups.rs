@@ -19,6 +19,8 @@ use greenroom_http::extract::pagination::{Page, Paging};
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{EmptyBody, WriteRequest};
 use greenroom_services::app::SharedApp;
+use greenroom_services::jobs::backup::problems::{self, BackupNotice};
+use greenroom_services::jobs::backup::stored;
 use greenroom_store::Fault;
 use greenroom_store::backup::directory::BackupFile;
 use serde::Serialize;
@@ -34,6 +36,9 @@ pub(crate) struct BackupListResponse {
     /// The backup directory.
     #[schema(value_type = String)]
     dir: PathBuf,
+    /// One entry for each kind of problem, over all pages. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    problems: Vec<BackupProblemResponse>,
 }
 
 /// A backup file on this node.
@@ -45,6 +50,18 @@ pub(crate) struct BackupResponse {
     created_at: Time,
     bytes: u64,
     verified: bool,
+    /// Absent unless the file needs an admin's attention.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    problem: Option<BackupProblemResponse>,
+}
+
+/// Why a backup may still hold erased people.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BackupProblemResponse {
+    /// `backup.unreadable`, `backup.foreign` or `backup.not_rewritten`.
+    code: &'static str,
+    what: String,
+    fix: &'static str,
 }
 
 /// Streams a backup of this node's current state.
@@ -78,9 +95,15 @@ pub(crate) async fn list(
     State(app): State<SharedApp>,
     Query(paging): Query<Paging>,
 ) -> Result<Json<BackupListResponse>, ApiError> {
-    let Page { items, next } =
-        paging.paginate(app.backups.list().await?.iter().map(view).collect())?;
-    Ok(Json(BackupListResponse { items, next, dir: app.backups.folder().to_owned() }))
+    let all = stored::inspect(&app.backups).await?;
+    let items = all.iter().map(|found| BackupResponse {
+        verified: found.backup.verified && found.is_readable(),
+        problem: problems::notice(found).map(problem_view),
+        ..view(&found.backup)
+    });
+    let Page { items, next } = paging.paginate(items.collect())?;
+    let problems = problems::summary(&all).into_iter().map(problem_view).collect();
+    Ok(Json(BackupListResponse { items, next, dir: app.backups.folder().to_owned(), problems }))
 }
 
 /// Creates a stored backup now.
@@ -118,5 +141,10 @@ fn view(backup: &BackupFile) -> BackupResponse {
         created_at: backup.created_at,
         bytes: backup.bytes,
         verified: backup.verified,
+        problem: None,
     }
+}
+
+fn problem_view(BackupNotice { code, what, fix }: BackupNotice) -> BackupProblemResponse {
+    BackupProblemResponse { code, what, fix }
 }

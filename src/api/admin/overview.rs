@@ -14,6 +14,7 @@ use greenroom_http::error::ApiError;
 use greenroom_runtime::telemetry::metrics::{Metrics, RouteStats};
 use greenroom_runtime::telemetry::process;
 use greenroom_services::app::SharedApp;
+use greenroom_services::jobs::backup::{problems, stored};
 use greenroom_store::{Fault, disk_space, query};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -154,6 +155,7 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         cluster: app.replica.overview().await?,
         level: app.replica.read(query::schema_version::current).await?,
         backup: app.backups.status().await?,
+        backup_problems: problems::summary(&stored::inspect(&app.backups).await?),
         disk: disk(app).await?,
         certificate: certificate(metrics),
         acme: super::certificate::status(app).await?,

@@ -12,6 +12,9 @@ use super::installation::{Installation, NodeDiagnostics};
 use super::settings::{closed, mode};
 use crate::output::size;
 
+/// The warnings that check 706 covers.
+const FILE_PROBLEMS: [&str; 3] = ["backup.unreadable", "backup.foreign", "backup.not_rewritten"];
+
 /// Checks the backup schedule and folder.
 pub(super) fn run_checks(installation: &Installation, results: &CheckResults) {
     let (settings, root, folder) =
@@ -72,10 +75,25 @@ pub(super) fn newest(installation: &Installation, node: &NodeDiagnostics, result
         match installation.settings.backup_every_hours {
             0 => CheckResult::skipped("scheduled backups are off"),
             _ => node.warns(verified_at.unwrap_or("the first one is made after setup"), |id| {
-                id.starts_with("backup.")
+                id.starts_with("backup.") && !FILE_PROBLEMS.contains(&id)
             }),
         },
     );
+    results.note("706", file_problems(&node.backups));
+}
+
+/// Uses the node's own list, because `doctor` may run as a user who can read more than the node.
+fn file_problems(list: &serde_json::Value) -> CheckResult {
+    if list.is_null() {
+        return CheckResult::skipped("the node did not list its backups");
+    }
+    let Some(problems) = list["problems"].as_array() else {
+        return CheckResult::ok("no backup is unreadable or from another installation");
+    };
+    let joined = |field: &str| {
+        problems.iter().filter_map(|problem| problem[field].as_str()).collect::<Vec<_>>().join(" ")
+    };
+    CheckResult::warn(joined("what"), joined("fix"))
 }
 
 fn free_space(root: &Path, folder: &Path) -> CheckResult {

@@ -35,7 +35,7 @@ pub(super) const GROUPS: [(char, &str); 8] = [
 ];
 
 /// All checks.
-pub(super) const ROWS: [DoctorCheck; 51] = [
+pub(super) const ROWS: [DoctorCheck; 52] = [
     local("101", "the settings are valid", "a node does not start with invalid settings"),
     local(
         "102",
@@ -226,6 +226,11 @@ pub(super) const ROWS: [DoctorCheck; 51] = [
         "it needs space for the copy and for the test restore",
     ),
     local("705", "backups are private", "each contains the cluster's keys"),
+    asked(
+        "706",
+        "the node can maintain every backup in its folder",
+        "an unreadable or foreign backup is kept, and may hold erased people",
+    ),
     local("801", "the mail server accepts emails", "it sends the interview invitations"),
     local(
         "802",

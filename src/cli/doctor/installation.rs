@@ -29,6 +29,8 @@ pub(super) struct NodeDiagnostics {
     pub(super) report: Value,
     /// The cluster overview, usually from the leader.
     pub(super) overview: Value,
+    /// The node's own list of backups.
+    pub(super) backups: Value,
     pub(super) metrics: String,
 }
 
@@ -66,8 +68,10 @@ impl Installation {
         let report =
             report.unwrap_or_else(|_| Err(CliError::unavailable("the node does not respond")));
         let report = report.map_err(|error| failed(&error, "").what)?;
-        let (overview, metrics) = tokio::join!(self.overview(), self.metrics());
-        Ok(NodeDiagnostics { report, overview, metrics })
+        let backups = timeout(RESPONSE_TIMEOUT, self.client.get("/api/v1/admin/backups"));
+        let (overview, backups, metrics) = tokio::join!(self.overview(), backups, self.metrics());
+        let backups = backups.ok().and_then(Result::ok).unwrap_or_default();
+        Ok(NodeDiagnostics { report, overview, backups, metrics })
     }
 
     /// The cluster overview, or this node's stale copy if there is no leader.
@@ -151,8 +155,12 @@ mod tests {
             {"id": "upgrade.waits", "level": "warn", "what": "Old.", "fix": "Finish.",
              "command": "greenroom upgrade finalize"},
         ]});
-        let of =
-            |overview| NodeDiagnostics { report: Value::Null, overview, metrics: String::new() };
+        let of = |overview| NodeDiagnostics {
+            report: Value::Null,
+            overview,
+            backups: Value::Null,
+            metrics: String::new(),
+        };
         let node = of(overview);
         let all = node.warns("well", |_| true);
         assert_eq!(all.status, CheckStatus::Fail);

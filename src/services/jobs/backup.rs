@@ -4,13 +4,15 @@
 //!
 //! **Invariant:** one backup runs at a time, so that the check for disk space holds.
 
+pub mod problems;
+pub mod stored;
+
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant};
 
 use greenroom_cluster::Replica;
 use greenroom_config::settings::Settings;
-use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use greenroom_runtime::telemetry::metrics::{BackupResult, Metrics};
@@ -110,7 +112,8 @@ impl Backups {
         backup::empty_work(&work)?;
         let folder = settings.backup_dir.clone();
         let folder = folder.unwrap_or_else(|| directory.root().join("backups"));
-        let backup_dir = BackupDir::new(folder, work.clone());
+        let backup_dir = BackupDir::new(folder, work.clone())
+            .with_ledger(directory.root().join("backups-checked.json"));
         let policy = BackupRetention {
             last: settings.backup_keep_last as usize,
             weekly: settings.backup_keep_weekly as usize,
@@ -145,18 +148,9 @@ impl Backups {
         self.backup_dir.folder()
     }
 
-    /// Lists the backups, newest first.
-    pub async fn list(&self) -> Result<Vec<BackupFile>, Fault> {
-        let backup_dir = self.backup_dir.clone();
-        let all = blocking(move || backup_dir.list()).await??;
-        let newest = newest(&all, self.replica.now());
-        self.metrics.backup_newest.set(newest.map_or(0, |file| file.created_at.0 / 1_000));
-        Ok(all)
-    }
-
     /// The current status.
     pub async fn status(&self) -> Result<BackupStatus, Fault> {
-        let (all, now) = (self.list().await?, self.replica.now());
+        let (all, now) = (stored::own(&stored::inspect(self).await?), self.replica.now());
         let verified_at = newest(&all, now).map(|file| file.created_at);
         let hours = i64::try_from(self.every_hours).unwrap_or(i64::MAX);
         // The first one is made at once.
@@ -200,11 +194,12 @@ impl Backups {
         key_name: Option<String>,
     ) -> Result<BackupFile, MakeBackupError> {
         let (this, at, node) = (self.clone(), self.replica.now(), self.replica.status().node);
+        let directory = self.directory().await?;
         let started_at = Instant::now();
         // In its own task, so that a client's disconnect does not abort it.
         let result = blocking(move || {
             let _guard = guard;
-            this.make_and_prune(at, node, key_name.as_deref())
+            this.make_and_prune(&directory, at, node, key_name.as_deref())
         })
         .await?;
         self.metrics.backup(match &result {
@@ -226,22 +221,10 @@ impl Backups {
         &self,
         key_name: &str,
     ) -> Result<Option<BackupFile>, Fault> {
-        let (backup_dir, key_name) = (self.backup_dir.clone(), key_name.to_owned());
+        let (backup_dir, key_name) = (self.directory().await?, key_name.to_owned());
         let found = blocking(move || backup_dir.asked_for(&key_name)).await??;
         let now = self.replica.now();
         Ok(found.filter(|file| file.created_at.plus_ms(limit::IDEMPOTENCY_MS) > now))
-    }
-
-    /// Erases people from the stored backups, and returns how many were rewritten.
-    pub async fn erase(self: &Arc<Self>, people: Vec<PersonId>) -> Result<usize, Fault> {
-        let guard = self.lock.clone().lock_owned().await;
-        let (this, node) = (self.clone(), self.replica.status().node);
-        let rewritten = blocking(move || {
-            let _guard = guard;
-            this.backup_dir.erase(&people, node)
-        })
-        .await??;
-        Ok(rewritten)
     }
 
     /// Waits until erased data is scrubbed from the pages that would be copied.
@@ -265,6 +248,7 @@ impl Backups {
 
     fn make_and_prune(
         &self,
+        directory: &BackupDir,
         at: Time,
         node: u64,
         key_name: Option<&str>,
@@ -274,13 +258,13 @@ impl Backups {
         self.check_disk_space(&[&self.work, existing.unwrap_or(Path::new("."))])?;
         let draft = backup::make(&self.state, &self.work, at)?;
         let (backup_file, verdict) =
-            self.backup_dir.add(draft, node, key_name).map_err(|error| match error {
+            directory.add(draft, node, key_name).map_err(|error| match error {
                 BackupError::Refused(why) => {
                     Fault::plain(format!("the written backup cannot be read: {why}"))
                 }
                 BackupError::Fault(fault) => fault,
             })?;
-        for removed in self.backup_dir.prune(self.policy, at)? {
+        for removed in directory.prune(self.policy, at)? {
             tracing::info!(file = %removed.path.display(), "a backup was removed by the policy");
         }
         if !verdict.ok() {
@@ -334,8 +318,8 @@ pub async fn run(backups: Arc<Backups>) {
             tracing::warn!(%why, "the scheduled backup is postponed");
             continue;
         }
-        // A backup that is already running makes the scheduled one unnecessary.
-        let Ok(guard) = backups.lock.clone().try_lock_owned() else { continue };
+        // Lock first, because a backup that is already running makes the scheduled one unnecessary.
+        let guard = backups.lock.clone().lock_owned().await;
         let due = match backups.is_due().await {
             Ok(due) => due && backups.replica.status().leader && Instant::now() >= not_before,
             Err(fault) => {

@@ -3,14 +3,30 @@
 //! The state has the newest erasure receipt, and a marker in the data directory has the last one
 //! scrubbed. Comparing them every second covers all cases: an applied erasure, one that came with a
 //! snapshot, and a crash during a scrub.
+//!
+//! Backups are also checked between erasures, because one may become readable or be copied back.
+//! A backup that cannot be cleaned is reported, and never makes the node rewrite its state again.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use greenroom_cluster::Replica;
-use greenroom_store::{Fault, query};
+use greenroom_store::Fault;
 
-use super::backup::Backups;
+use super::backup::problems::{self, BackupNotice};
+use super::backup::{Backups, stored};
+
+/// The job's state.
+struct Cleanup {
+    replica: Replica,
+    backups: Arc<Backups>,
+    next_backup_check: Instant,
+    /// The current problems, each of which was logged once.
+    problems: BTreeSet<BackupNotice>,
+    /// The receipt whose data may remain in backups.
+    unfinished: Option<u64>,
+}
 
 /// The polling interval. Erasure is promised to complete within a minute.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -18,18 +34,19 @@ const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The delay after a failure.
 const RETRY: Duration = Duration::from_secs(5);
 
+/// The interval between checks of the backups' headers while none has a problem.
+const BACKUP_CHECK_INTERVAL: Duration = Duration::from_secs(30);
+
 /// Scrubs files until the node stops.
 pub async fn run(replica: Replica, backups: Arc<Backups>) {
     let leader = replica.watch_leader_location();
+    let (next_backup_check, problems) = (Instant::now(), BTreeSet::new());
+    let mut job = Cleanup { replica, backups, next_backup_check, problems, unfinished: None };
     let mut last_error = String::new();
     while leader.has_changed().is_ok() {
         tokio::time::sleep(POLL_INTERVAL).await;
-        match scrub_once(&replica, &backups).await {
-            Ok(None) => {}
-            Ok(Some(receipt)) => {
-                last_error.clear();
-                tracing::info!(receipt, "erased data has been removed from all files");
-            }
+        match job.step().await {
+            Ok(()) => last_error.clear(),
             Err(fault) => {
                 // Log each error once: it may be days until an operator frees space.
                 let why = fault.to_string();
@@ -43,17 +60,52 @@ pub async fn run(replica: Replica, backups: Arc<Backups>) {
     }
 }
 
-async fn scrub_once(replica: &Replica, backups: &Arc<Backups>) -> Result<Option<u64>, Fault> {
-    let Some(receipt) = replica.scrub_due().await? else { return Ok(None) };
-    if !replica.has_room_to_scrub() {
-        return Err(Fault::plain("the disk is too full to rewrite them; free some space"));
+impl Cleanup {
+    async fn step(&mut self) -> Result<(), Fault> {
+        if let Some(receipt) = self.replica.scrub_due().await? {
+            if !self.replica.has_room_to_scrub() {
+                return Err(Fault::plain("the disk is too full to rewrite them; free some space"));
+            }
+            self.replica.scrub().await?;
+            self.check_backups().await;
+            self.replica.note_scrubbed(receipt).await?;
+            self.unfinished = Some(receipt);
+            if !self.problems.is_empty() {
+                tracing::warn!(
+                    receipt,
+                    "erased data has been removed from the database, but some backups may still \
+                     hold it; `greenroom backup list` names them and the fix"
+                );
+            }
+        } else if Instant::now() >= self.next_backup_check {
+            self.check_backups().await;
+        }
+        if let Some(receipt) = self.unfinished.take_if(|_| self.problems.is_empty()) {
+            tracing::info!(receipt, "erased data has been removed from all files");
+        }
+        Ok(())
     }
-    replica.scrub().await?;
-    let people = replica.read(query::privacy::erased).await?;
-    let rewritten = backups.erase(people).await?;
-    if rewritten > 0 {
-        tracing::info!(rewritten, "backups were rewritten without the erased people");
+
+    /// Cleans the backups that need it, and logs new problems.
+    async fn check_backups(&mut self) {
+        let problems = self.clean_backups().await.unwrap_or_else(|fault| {
+            let what = format!("The backups cannot be checked: {fault}.");
+            let fix = "Check that the folder is mounted and that the service user can read it.";
+            BTreeSet::from([BackupNotice { code: "backup.unreadable", what, fix }])
+        });
+        let folder = self.backups.folder().display();
+        for BackupNotice { code, what, fix } in problems.difference(&self.problems) {
+            tracing::warn!(code, %folder, what, fix, "a backup needs attention");
+        }
+        let pause = if problems.is_empty() { BACKUP_CHECK_INTERVAL } else { RETRY };
+        (self.problems, self.next_backup_check) = (problems, Instant::now() + pause);
     }
-    replica.note_scrubbed(receipt).await?;
-    Ok(Some(receipt))
+
+    async fn clean_backups(&self) -> Result<BTreeSet<BackupNotice>, Fault> {
+        let rewritten = self.backups.erase_where_due().await?;
+        if rewritten > 0 {
+            tracing::info!(rewritten, "backups were rewritten without the erased people");
+        }
+        Ok(stored::inspect(&self.backups).await?.iter().filter_map(problems::notice).collect())
+    }
 }

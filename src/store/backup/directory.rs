@@ -1,18 +1,30 @@
 //! The directory of a node's own backups: listing, adding and pruning them.
 //!
 //! A file's name records its time, whether it was verified, and a digest of the request's
-//! idempotency key. No other state is needed, and an operator sees what the node sees.
+//! idempotency key. Its header says which installation made it.
 //!
 //! **Invariant:** the newest verified backup is never removed.
+//!
+//! **Invariant:** a backup is deleted only if this installation made it and its checksum matches.
+
+mod erase;
+mod inspect;
+mod ledger;
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
 use greenroom_domain::time::Time;
+pub use inspect::{BackupProblem, InspectedBackup};
+use ledger::{Failure, FileVersion, Finding, Ledger};
 
 use super::super::{Fault, disk_space};
-use super::{BackupError, PendingBackup, Verification, create, keep, make_folder, verify, without};
+use super::lineage::Lineage;
+use super::{
+    BackupError, DeleteOnDrop, PendingBackup, Verification, check_sum, create, keep, make_folder,
+    verify,
+};
 
 /// The backup directory.
 #[derive(Clone, Debug)]
@@ -20,6 +32,9 @@ pub struct BackupDir {
     folder: PathBuf,
     /// Where a backup is restored for verification.
     work: PathBuf,
+    /// The installation. Without one, every readable backup counts as its own.
+    lineage: Option<Lineage>,
+    ledger: Arc<Ledger>,
 }
 
 /// A backup in the directory.
@@ -68,7 +83,17 @@ const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 impl BackupDir {
     /// The directory need not exist yet.
     pub fn new(folder: PathBuf, work: PathBuf) -> BackupDir {
-        BackupDir { folder, work }
+        BackupDir { folder, work, lineage: None, ledger: Arc::default() }
+    }
+
+    /// Remembers in this file which backups were checked, so that a restart does not repeat it.
+    pub fn with_ledger(self, file: PathBuf) -> BackupDir {
+        BackupDir { ledger: Arc::new(Ledger::load(file)), ..self }
+    }
+
+    /// The directory as one installation uses it, leaving the backups of others alone.
+    pub fn used_by(&self, lineage: Lineage) -> BackupDir {
+        BackupDir { lineage: Some(lineage), ..self.clone() }
     }
 
     /// The folder.
@@ -98,7 +123,8 @@ impl BackupDir {
             let entry = entry.map_err(fault)?;
             let Some(file) = entry.file_name().to_str().map(str::to_owned) else { continue };
             let Some((created_at, request_key, verified)) = read_name(&file) else { continue };
-            let bytes = disk_space::file_bytes(&entry.path())?;
+            // `inspect` reports a file that cannot be examined.
+            let bytes = disk_space::file_bytes(&entry.path()).unwrap_or(0);
             all.push(BackupFile {
                 file,
                 path: entry.path(),
@@ -110,39 +136,6 @@ impl BackupDir {
         }
         all.sort_by(|a, b| b.file.cmp(&a.file));
         Ok(all)
-    }
-
-    /// Erases people from every backup and returns how many were rewritten. An unreadable backup
-    /// cannot be scrubbed, so it is deleted and an error is logged.
-    pub fn erase(&self, people: &[PersonId], node: u64) -> Result<usize, Fault> {
-        let mut rewritten = 0;
-        for backup in self.list()? {
-            let draft = match without(&backup.path, people, &self.work) {
-                Ok(None) => continue,
-                Ok(Some(draft)) => draft,
-                Err(BackupError::Fault(fault)) => return Err(fault),
-                Err(BackupError::Refused(why)) => {
-                    tracing::error!(
-                        file = %backup.path.display(),
-                        why,
-                        "this backup is unreadable, so an erased person cannot be removed from \
-                         it; deleting it"
-                    );
-                    crate::snapshot::remove(&backup.path)?;
-                    continue;
-                }
-            };
-            match self.write(draft, node, |_, _| backup.path.clone()) {
-                Ok(_) => rewritten += 1,
-                Err(BackupError::Fault(fault)) => return Err(fault),
-                Err(BackupError::Refused(why)) => {
-                    return Err(Fault::plain(format!(
-                        "the rewritten backup cannot be read: {why}"
-                    )));
-                }
-            }
-        }
-        Ok(rewritten)
     }
 
     /// Writes a backup, verifies it by restoring it, and names it according to the result. `node`
@@ -159,7 +152,7 @@ impl BackupDir {
         let bytes = draft.bytes();
         let name = |verified| name(created_at, request_key.as_deref(), verified);
         let (path, verification) =
-            self.write(draft, node, |folder, verified| folder.join(name(verified)))?;
+            self.write(draft, node, |checks| Ok(self.folder.join(name(checks.ok()))))?;
         let verified = verification.ok();
         let file = name(verified);
         Ok((
@@ -173,25 +166,20 @@ impl BackupDir {
         let request_key = short_key(request_key);
         let is_match =
             |backup: &BackupFile| backup.verified && backup.asked.as_ref() == Some(&request_key);
-        Ok(self.list()?.into_iter().find(is_match))
+        let own = self.inspect()?.into_iter().filter(InspectedBackup::is_own);
+        Ok(own.map(|found| found.backup).find(is_match))
     }
 
     fn write(
         &self,
         draft: PendingBackup,
         node: u64,
-        target_path: impl FnOnce(&Path, bool) -> PathBuf,
+        target_path: impl FnOnce(&Verification) -> Result<PathBuf, BackupError>,
     ) -> Result<(PathBuf, Verification), BackupError> {
         make_folder(&self.folder)?;
-        let unfinished = self.folder.join(format!("{UNFINISHED}-{node}"));
-        match std::fs::remove_file(&unfinished) {
-            Err(error) if error.kind() != std::io::ErrorKind::NotFound => {
-                let what = format!("cannot remove {}", unfinished.display());
-                return Err(Fault::new(what, error).into());
-            }
-            _ => {}
-        }
+        let unfinished = self.clear_unfinished(node)?;
         let mut file = create(&unfinished)?;
+        let _on_failure = DeleteOnDrop(unfinished.clone());
         std::io::copy(&mut draft.into_reader(), &mut file)
             .map_err(|e| Fault::new(format!("cannot write {}", unfinished.display()), e))?;
         file.sync_all()
@@ -199,23 +187,44 @@ impl BackupDir {
         // Verify what is on the disk, not what is in the page cache.
         disk_space::read_from_disk(&file);
         let verification = verify(&unfinished, &self.work)?;
-        let path = target_path(&self.folder, verification.ok());
+        let path = target_path(&verification)?;
         keep(&file, &unfinished, &path)?;
         Ok((path, verification))
     }
 
-    /// Deletes the backups that the policy does not keep, and returns them.
-    pub fn prune(&self, policy: BackupRetention, now: Time) -> Result<Vec<BackupFile>, Fault> {
-        // Backups dated in the future count as the oldest.
-        let (ahead, mut all): (Vec<_>, Vec<_>) =
-            self.list()?.into_iter().partition(|backup| backup.is_of_later(now));
-        all.extend(ahead);
-        let expired = expired_backups(&all, policy);
-        for backup in &expired {
-            std::fs::remove_file(&backup.path)
-                .map_err(|e| Fault::new(format!("cannot remove {}", backup.path.display()), e))?;
+    /// Removes what this node left when it crashed while writing, and returns its temporary path.
+    fn clear_unfinished(&self, node: u64) -> Result<PathBuf, Fault> {
+        let mut path = self.folder.join(format!("{UNFINISHED}-{node}"));
+        if let Some(cluster) = self.lineage.as_ref().and_then(|lineage| lineage.current) {
+            // Older releases use that name in every installation.
+            if super::manifest(&path).is_ok_and(|header| header.cluster_id == Some(cluster)) {
+                crate::snapshot::remove(&path)?;
+            }
+            path = self.folder.join(format!("{UNFINISHED}-{cluster}-{node}"));
         }
-        Ok(expired)
+        crate::snapshot::remove(&path)?;
+        Ok(path)
+    }
+
+    /// Deletes the installation's readable backups that the policy does not keep, and returns them.
+    pub fn prune(&self, policy: BackupRetention, now: Time) -> Result<Vec<BackupFile>, Fault> {
+        let mut all = self.inspect()?;
+        all.retain(|found| found.is_readable() && found.is_under_retention(now));
+        // Backups dated in the future count as the oldest.
+        all.sort_by_key(|found| found.backup.is_of_later(now));
+        let all: Vec<BackupFile> = all.into_iter().map(|found| found.backup).collect();
+        let mut removed = Vec::new();
+        for backup in expired_backups(&all, policy) {
+            let version = FileVersion::of(&backup.path);
+            if let Err(why) = check_sum(&backup.path) {
+                let finding = Finding::Unreadable(Failure::new(why.to_string(), None));
+                self.ledger.set(&self.folder, &backup.file, version, finding);
+                continue;
+            }
+            crate::snapshot::remove(&backup.path)?;
+            removed.push(backup);
+        }
+        Ok(removed)
     }
 
     /// The first time from `at` that no file has; a clock that was set back repeats times.

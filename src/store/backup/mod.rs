@@ -8,6 +8,7 @@
 
 pub mod directory;
 pub mod header;
+pub mod lineage;
 pub mod verify;
 
 use std::fs::{DirBuilder, File, OpenOptions};
@@ -262,7 +263,7 @@ fn temp_path(work: &Path) -> Result<PathBuf, Fault> {
 
 fn open(file: &Path) -> Result<BufReader<File>, BackupError> {
     match File::open(file) {
-        Ok(input) => Ok(BufReader::with_capacity(CHUNK, input)),
+        Ok(input) => Ok(BufReader::new(input)),
         Err(error) => Err(BackupError::refused(format!("it cannot be opened: {error}"))),
     }
 }

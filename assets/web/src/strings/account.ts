@@ -69,6 +69,7 @@ export const accountText = {
       'Live interviews in which you were the only candidate.',
       'Copies in the log, snapshots and backups in the data directory, within a minute.',
       'Not erased: audit log entries, which identify you only by an ID.',
+      'Not erased: backups that the server cannot change, until an admin fixes or deletes them.',
     ],
     erase: 'Erase my account',
     askTitle: 'Erase everything?',

@@ -9,6 +9,7 @@ use greenroom_room::calibrations::CalibrationChange;
 use greenroom_services::acme::status::AcmeStatus;
 use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_services::jobs::backup::BackupStatus;
+use greenroom_services::jobs::backup::problems::BackupNotice;
 use greenroom_store::schema::NEWEST;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -50,6 +51,7 @@ pub(super) struct OverviewFacts {
     /// The schema version.
     pub(super) level: u32,
     pub(super) backup: BackupStatus,
+    pub(super) backup_problems: Vec<BackupNotice>,
     pub(super) disk: DiskFacts,
     /// The HTTPS certificate's expiry and source.
     pub(super) certificate: Option<(Time, &'static str)>,
@@ -243,6 +245,9 @@ impl WarningList {
                 format!("The newest backup is {} old.", format_duration(age(&at) as u64 / 1_000));
             let fix = "Make a backup now. The log says why the scheduled one did not run.";
             self.add(WarningLevel::Warn, "backup.late", what, fix);
+        }
+        for problem in &facts.backup_problems {
+            self.add(WarningLevel::Warn, problem.code, &problem.what, problem.fix);
         }
     }
 

@@ -43,6 +43,7 @@ fn healthy_facts() -> OverviewFacts {
         cluster: cluster(&[]),
         level: NEWEST,
         backup,
+        backup_problems: Vec::new(),
         disk: DiskFacts {
             free: 90 << 30,
             size: 99 << 30,

@@ -1,0 +1,58 @@
+//! Explains the backups that a node leaves alone, for the log, the API and the command line.
+
+use std::collections::BTreeMap;
+
+use greenroom_store::backup::directory::{BackupProblem, InspectedBackup};
+
+/// A problem with one or more backups, and its fix.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct BackupNotice {
+    /// A stable code.
+    pub code: &'static str,
+    /// What is wrong.
+    pub what: String,
+    /// The consequence and the next step.
+    pub fix: &'static str,
+}
+
+const UNREADABLE: &str = "Greenroom keeps such files, and they may still hold people who were \
+    erased. If access is denied, make the service user their owner with chown: erased people are \
+    then removed automatically. Move or delete files that are damaged or from a newer release.";
+
+const FOREIGN: &str = "Greenroom never changes or deletes such files, so they may still hold \
+    people who were erased. Move them to another folder, or give each installation its own \
+    backup.dir.";
+
+const NOT_REWRITTEN: &str = "Such files may still hold people who were erased. Fix the cause, or \
+    delete them. The node retries at growing intervals, and at once after a restart.";
+
+/// The problem of one backup, if it has one.
+pub fn notice(found: &InspectedBackup) -> Option<BackupNotice> {
+    let (code, problem, fix) = match found.problem.as_ref()? {
+        BackupProblem::Unreadable(why) => {
+            ("backup.unreadable", format!("is unreadable: {why}"), UNREADABLE)
+        }
+        BackupProblem::Foreign => {
+            ("backup.foreign", "was made by another installation".to_owned(), FOREIGN)
+        }
+        BackupProblem::NotRewritten(why) => {
+            ("backup.not_rewritten", format!("could not be rewritten: {why}"), NOT_REWRITTEN)
+        }
+    };
+    Some(BackupNotice { code, what: format!("The backup {} {problem}.", found.backup.file), fix })
+}
+
+/// One notice for each kind of problem. It names the newest backup and counts the others.
+pub fn summary(all: &[InspectedBackup]) -> Vec<BackupNotice> {
+    let mut kinds = BTreeMap::new();
+    for notice in all.iter().filter_map(notice) {
+        kinds.entry(notice.code).and_modify(|(_, more)| *more += 1).or_insert((notice, 0_usize));
+    }
+    let counted = kinds.into_values().map(|(mut newest, more)| {
+        if more > 0 {
+            newest.what += &format!(" Run greenroom backup list to see {more} more.");
+        }
+        newest
+    });
+    counted.collect()
+}

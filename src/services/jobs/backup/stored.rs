@@ -1,0 +1,60 @@
+//! The stored backups: listing them, and removing erased people from them.
+
+use std::sync::Arc;
+
+use greenroom_domain::id::PersonId;
+use greenroom_store::backup::directory::{BackupDir, BackupFile, InspectedBackup};
+use greenroom_store::backup::lineage::Lineage;
+use greenroom_store::{Fault, query};
+
+use super::{Backups, blocking, newest};
+
+/// Lists a node's backups with their problems, newest first, and updates the metric.
+pub async fn inspect(backups: &Backups) -> Result<Vec<InspectedBackup>, Fault> {
+    let directory = backups.directory().await?;
+    let all = blocking(move || directory.inspect()).await??;
+    let at = newest(&own(&all), backups.replica.now()).map_or(0, |file| file.created_at.0);
+    backups.metrics.backup_newest.set(at / 1_000);
+    Ok(all)
+}
+
+/// The backups that this cluster made and can read.
+pub(super) fn own(all: &[InspectedBackup]) -> Vec<BackupFile> {
+    all.iter().filter(|found| found.is_own()).map(|found| found.backup.clone()).collect()
+}
+
+impl Backups {
+    /// Lists the backups, newest first.
+    pub async fn list(&self) -> Result<Vec<BackupFile>, Fault> {
+        Ok(inspect(self).await?.into_iter().map(|found| found.backup).collect())
+    }
+
+    /// Erases people from the stored backups, and returns how many were rewritten.
+    pub async fn erase(self: &Arc<Self>, people: Vec<PersonId>) -> Result<usize, Fault> {
+        self.rewrite(move |directory, node| directory.erase(&people, node)).await
+    }
+
+    /// Removes all erased people from the backups that may still hold one.
+    pub(crate) async fn erase_where_due(&self) -> Result<usize, Fault> {
+        let people = self.replica.read(query::privacy::erased).await?;
+        self.rewrite(move |directory, node| directory.erase_where_due(&people, node)).await
+    }
+
+    /// The backup directory, as this installation uses it.
+    pub(super) async fn directory(&self) -> Result<BackupDir, Fault> {
+        Ok(self.backup_dir.used_by(self.replica.read(Lineage::read).await?))
+    }
+
+    async fn rewrite(
+        &self,
+        work: impl FnOnce(BackupDir, u64) -> Result<usize, Fault> + Send + 'static,
+    ) -> Result<usize, Fault> {
+        let guard = self.lock.clone().lock_owned().await;
+        let (directory, node) = (self.directory().await?, self.replica.status().node);
+        blocking(move || {
+            let _guard = guard;
+            work(directory, node)
+        })
+        .await?
+    }
+}

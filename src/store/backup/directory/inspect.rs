@@ -1,0 +1,115 @@
+//! Decides which files in the backup directory the node may count, rewrite and delete.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use greenroom_domain::time::Time;
+
+use super::ledger::{FileVersion, Finding};
+use super::{BackupDir, BackupFile, DAY_MS};
+use crate::backup::lineage::Origin;
+use crate::backup::{BackupManifest, manifest};
+use crate::{Fault, schema};
+
+/// A backup and what the node knows about it.
+#[derive(Clone, Debug)]
+pub struct InspectedBackup {
+    /// The file.
+    pub backup: BackupFile,
+    /// Why it needs an admin's attention.
+    pub problem: Option<BackupProblem>,
+    /// `None` if its header cannot be used.
+    pub(super) origin: Option<Origin>,
+    pub(super) version: FileVersion,
+}
+
+/// Why erasures do not reach a backup.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BackupProblem {
+    /// It cannot be opened, is damaged, or comes from a newer release.
+    Unreadable(String),
+    /// Another installation made it.
+    Foreign,
+    /// It could not be rewritten without the erased people.
+    NotRewritten(String),
+}
+
+/// How long backups from before a restore or recovery are safe from pruning. They may hold writes
+/// that it lost, and if their cluster still runs, its next backup shows that meanwhile.
+const RESTORE_GRACE_MS: i64 = 30 * DAY_MS;
+
+impl InspectedBackup {
+    /// Whether this cluster made it and can read it.
+    pub fn is_own(&self) -> bool {
+        self.origin == Some(Origin::Own) && self.is_readable()
+    }
+
+    /// Whether it can be read, as far as the node knows.
+    pub fn is_readable(&self) -> bool {
+        !matches!(self.problem, Some(BackupProblem::Unreadable(_)))
+    }
+
+    pub(super) fn is_under_retention(&self, now: Time) -> bool {
+        match self.origin {
+            Some(Origin::Own) => true,
+            Some(Origin::Before(restore)) => now > restore.plus_ms(RESTORE_GRACE_MS),
+            Some(Origin::Foreign) | None => false,
+        }
+    }
+}
+
+impl BackupDir {
+    /// Lists the backups with their problems, newest first. It reads only their headers.
+    pub fn inspect(&self) -> Result<Vec<InspectedBackup>, Fault> {
+        let (mut read, mut newest) = (Vec::new(), BTreeMap::new());
+        for backup in self.list()? {
+            let version = FileVersion::of(&backup.path);
+            let header = usable_header(&backup.path);
+            if let Ok(header) = &header {
+                let at = newest.entry(header.cluster_id).or_insert(header.created_at);
+                *at = header.created_at.max(*at);
+            } else if matches!(backup.path.try_exists(), Ok(false)) && !backup.path.is_symlink() {
+                // It was pruned after it was listed.
+                continue;
+            }
+            read.push((backup, version, header.map(|header| header.cluster_id)));
+        }
+        let inspected = read.into_iter().map(|(backup, version, cluster)| {
+            let origin = cluster.map(|cluster| match &self.lineage {
+                Some(lineage) => lineage.origin(cluster, newest[&cluster]),
+                None => Origin::Own,
+            });
+            let problem = match (&origin, self.ledger.get(&backup.file, version)) {
+                (Err(why), _) => Some(BackupProblem::Unreadable(why.clone())),
+                (Ok(Origin::Foreign), _) => Some(BackupProblem::Foreign),
+                (_, Some(Finding::Unreadable(last))) => Some(BackupProblem::Unreadable(last.why)),
+                (_, Some(Finding::NotRewritten(last))) => {
+                    Some(BackupProblem::NotRewritten(last.why))
+                }
+                (_, Some(Finding::Clean(_)) | None) => None,
+            };
+            InspectedBackup { backup, problem, origin: origin.ok(), version }
+        });
+        Ok(inspected.collect())
+    }
+}
+
+/// A backup's manifest, or why this release cannot use the file.
+fn usable_header(path: &Path) -> Result<BackupManifest, String> {
+    let facts = std::fs::metadata(path).map_err(|error| format!("it cannot be opened: {error}"))?;
+    // Opening a named pipe would block.
+    if !facts.is_file() {
+        return Err("it is not a regular file".to_owned());
+    }
+    let header = manifest(path).map_err(|error| error.to_string())?;
+    if header.schema.len() > schema::STATE.len() {
+        return Err(format!(
+            "it was written by a newer Greenroom (schema {})",
+            header.schema.len()
+        ));
+    }
+    if facts.len() <= header.payload.bytes {
+        return Err("it is truncated".to_owned());
+    }
+    Ok(header)
+}
