@@ -20,6 +20,7 @@ pub mod identity;
 mod clock;
 
 mod connect;
+mod control_connections;
 mod network;
 mod peer_addresses;
 mod peer_connection;

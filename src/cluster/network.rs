@@ -20,7 +20,8 @@ use sha2::{Digest, Sha256};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 use super::connect::{Dialer, PeerStream};
-use super::peer_connection::{RpcConnection, RpcFailure, in_time, read_response};
+use super::control_connections::ControlConnections;
+use super::peer_connection::{RpcConnection, RpcFailure, in_time, read_response, response_timeout};
 use super::raft_types::{LogId, RaftPeer, RaftTypes, decode, encode};
 use super::wire_protocol::{self, PeerService, RpcKind};
 
@@ -32,12 +33,16 @@ type SnapshotMeta = openraft::alias::SnapshotMetaOf<RaftTypes>;
 #[derive(Clone)]
 pub(super) struct RaftClients {
     pub(super) dialer: Arc<OnceLock<Dialer>>,
+    pub(super) control: ControlConnections,
 }
 
 /// The client for one node. It connects on first use and reconnects after a failure.
 pub(super) struct PeerClient {
     target: u64,
     dialer: Arc<OnceLock<Dialer>>,
+    control: ControlConnections,
+    sends_heartbeats: bool,
+    /// The connection for log entries.
     connection: Option<RpcConnection>,
 }
 
@@ -57,9 +62,6 @@ pub(super) struct SnapshotHead {
     pub(super) bytes: u64,
 }
 
-/// The timeout for appending entries. A follower's fsync may have to wait for other I/O.
-const APPEND_TIMEOUT: Duration = Duration::from_secs(2);
-
 /// The chunk size for sending a snapshot.
 pub(super) const CHUNK_BYTES: usize = 1 << 20;
 
@@ -73,23 +75,28 @@ impl RaftNetworkFactory<RaftTypes> for RaftClients {
     type Network = PeerClient;
 
     async fn new_client(&mut self, target: u64, _node: &RaftPeer) -> PeerClient {
-        PeerClient { target, dialer: self.dialer.clone(), connection: None }
+        let RaftClients { dialer, control } = self.clone();
+        PeerClient { target, dialer, control, sends_heartbeats: false, connection: None }
+    }
+
+    async fn new_heartbeat_client(&mut self, target: u64, node: &RaftPeer) -> PeerClient {
+        PeerClient { sends_heartbeats: true, ..self.new_client(target, node).await }
     }
 }
 
 impl PeerClient {
-    /// Sends an RPC and waits for its response.
-    async fn call(
-        &mut self,
-        call: RpcKind,
-        body: Vec<u8>,
-        timeout: Duration,
-    ) -> Result<Vec<u8>, RpcFailure> {
+    /// Sends an append RPC and waits for its response.
+    async fn append(&mut self, body: Vec<u8>, option: &RPCOption) -> Result<Vec<u8>, RpcFailure> {
+        if self.sends_heartbeats {
+            let connection = self.control.to(self.target);
+            return connection.call(RpcKind::Append, body, option.soft_ttl()).await;
+        }
         let connection = match self.connection.take().filter(|connection| !connection.is_dead()) {
             Some(connection) => connection,
             None => RpcConnection::open(self.dialer.clone(), self.target),
         };
-        self.connection.insert(connection).call(call, body, timeout).await
+        let timeout = response_timeout(&body);
+        self.connection.insert(connection).call(RpcKind::Append, body, timeout).await
     }
 
     async fn open(&self) -> Result<PeerStream, RpcFailure> {
@@ -144,9 +151,7 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<RaftTypes>, RPCError<RaftTypes>> {
         let (body, last_sent) = write_append(&rpc).map_err(|e| RpcFailure::Broken(e).rpc())?;
-        // A heartbeat must return before the next one, but entries must reach a disk first.
-        let timeout = if rpc.entries.is_empty() { option.soft_ttl() } else { APPEND_TIMEOUT };
-        let reply = self.call(RpcKind::Append, body, timeout).await.map_err(RpcFailure::rpc)?;
+        let reply = self.append(body, &option).await.map_err(RpcFailure::rpc)?;
         let response = decode(&reply).map_err(|e| RpcFailure::Broken(e).rpc())?;
         Ok(match (response, last_sent) {
             (AppendEntriesResponse::Success, Some(last)) => {
@@ -207,8 +212,8 @@ impl PeerClient {
         option: &RPCOption,
     ) -> Result<A, RPCError<RaftTypes>> {
         let body = encode(request).map_err(|e| RpcFailure::Broken(e).rpc())?;
-        let reply = self.call(call, body, option.soft_ttl()).await.map_err(RpcFailure::rpc)?;
-        decode(&reply).map_err(|e| RpcFailure::Broken(e).rpc())
+        let reply = self.control.race(self.target, call, &body, option.soft_ttl()).await;
+        decode(&reply.map_err(RpcFailure::rpc)?).map_err(|e| RpcFailure::Broken(e).rpc())
     }
 }
 

@@ -35,6 +35,9 @@ const CALLS_WAITING_MAX: usize = 8;
 /// A connection without a response for this long is closed. The next RPC opens a new one.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// The slowest supported link, 4 Mbit/s. It also covers TCP's slow start between distant nodes.
+const BYTES_PER_MS_MIN: u64 = 500;
+
 impl RpcConnection {
     /// Starts connecting. RPCs queue until the connection is up.
     pub(super) fn open(dialer: Arc<OnceLock<Dialer>>, node: u64) -> RpcConnection {
@@ -67,6 +70,11 @@ impl RpcConnection {
     }
 }
 
+/// How long it may take to send this request, sync it to a busy disk and get the response.
+pub(super) fn response_timeout(body: &[u8]) -> Duration {
+    RESPONSE_TIMEOUT + Duration::from_millis(body.len() as u64 / BYTES_PER_MS_MIN)
+}
+
 async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver<QueuedRpc>) {
     let mut tls_stream = match open(&dialer, node).await {
         Ok(tls_stream) => tls_stream,
@@ -83,7 +91,7 @@ async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver
             // The caller timed out, and Raft has already retried.
             continue;
         }
-        let result = in_time(RESPONSE_TIMEOUT, exchange(&mut tls_stream, call, &body)).await;
+        let result = in_time(response_timeout(&body), exchange(&mut tls_stream, call, &body)).await;
         let broken = result.is_err();
         let _ = sender.send(result.map_err(RpcFailure::Broken));
         if broken {

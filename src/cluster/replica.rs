@@ -16,8 +16,8 @@ use greenroom_store::disk_space::DiskMonitor;
 use greenroom_store::journal::Journal;
 use greenroom_store::state::StateDb;
 use greenroom_store::{Fault, crash_recovery as store_recovery};
+use openraft::Raft;
 use openraft::errors::{ClientWriteError, RaftError};
-use openraft::{Raft, ReadPolicy};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
@@ -26,6 +26,7 @@ use uuid::Uuid;
 use super::async_runtime::ThreadedRuntime;
 use super::clock::ClusterClock;
 use super::connect::{Dialer, PeerStream};
+use super::control_connections::ControlConnections;
 use super::error::{StopReason, Unavailable};
 use super::identity::NodeIdentity;
 use super::leader_location::{self, LeaderContact, LeaderLocation};
@@ -59,7 +60,7 @@ pub struct ReplicaOptions {
     pub address: String,
     /// The advertised HTTP address.
     pub http: String,
-    /// The minimum election timeout.
+    /// The unit of Raft's timers: a follower campaigns after three to four times this long.
     pub election: Duration,
 }
 
@@ -147,7 +148,7 @@ impl Replica {
         let bootstraps = loaded.as_ref().is_none_or(|identity| identity.peers.is_empty());
         let identity = loaded.unwrap_or_else(|| NodeIdentity::new(FIRST_NODE));
         let node = identity.node;
-        let on_applied = Arc::new(OnceLock::new());
+        let (on_applied, dialer) = (Arc::new(OnceLock::new()), Arc::new(OnceLock::new()));
         let clock = state.read(greenroom_store::query::cluster::newest_time)?.0;
         let clock = Arc::new(AtomicI64::new(clock));
         let mut machine = MachineAdapter {
@@ -164,8 +165,8 @@ impl Replica {
         let growth = log.growth();
         startup_check::ensure_snapshot(&mut log, &mut machine).await?;
         store_recovery::note_unsynced(&directory.state())?;
-        let dialer = Arc::new(OnceLock::new());
-        let peers = RaftClients { dialer: dialer.clone() };
+        let control = ControlConnections::new(dialer.clone());
+        let peers = RaftClients { dialer: dialer.clone(), control: control.clone() };
         let raft = Raft::new(node, Arc::new(timing::config(election)?), peers, log, machine)
             .await
             .map_err(|e| Fault::new("cannot start Raft", e))?;
@@ -197,12 +198,18 @@ impl Replica {
         };
         let replica = Replica { inner: Arc::new(inner) };
         replica.start_log_compaction(growth);
-        replica.start_clock_monitor();
+        replica.start_timers(election, control);
         if let Some(credentials) = &identity.papers {
             replica.start_peer_server(credentials)?;
         }
         replica.recover(bootstraps).await?;
         Ok(replica)
+    }
+
+    fn start_timers(&self, election: Duration, control: ControlConnections) {
+        self.spawn_background(timing::run_timers(self.inner.raft.clone(), election));
+        self.spawn_background(control.keep_open(self.inner.raft.clone()));
+        self.start_clock_monitor();
     }
 
     /// Replays the log up to where it was before the last stop.
@@ -245,7 +252,7 @@ impl Replica {
         let is_upgrade = matches!(envelope.command, Command::RaiseLevel { .. });
         let seconds = if is_upgrade { UPGRADE_SECONDS } else { limit::PROPOSAL_SECONDS };
         let limit = Duration::from_secs(seconds);
-        let write = self.inner.raft.client_write(Proposal::new(envelope));
+        let write = timing::write(&self.inner.raft, Proposal::new(envelope));
         let result = tokio::time::timeout(limit, write).await.map_err(|_| Unavailable::Unknown)?;
         self.inner.metrics.quorum.observe(started.elapsed().as_secs_f64());
         match result {
@@ -326,7 +333,8 @@ impl Replica {
     /// committed entries are applied.
     pub async fn linearize(&self) -> Result<(), Unavailable> {
         let limit = Duration::from_secs(limit::LINEARIZE_SECONDS);
-        let read_barrier = self.inner.raft.ensure_linearizable(ReadPolicy::ReadIndex);
+        let raft = &self.inner.raft;
+        let read_barrier = raft.ensure_linearizable(timing::read_barrier(raft.config()));
         match tokio::time::timeout(limit, read_barrier).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(RaftError::Fatal(fatal))) => Err(Unavailable::Stopped(fatal.to_string())),

@@ -179,7 +179,7 @@ pub(super) async fn write(world: &Arc<SimWorld>, request: SimWrite) -> Option<Co
         };
         let time = world.rng.millis(200, 3_000);
         let proposal = Proposal::new(envelope);
-        let writing = |raft: SimRaft| async move { raft.client_write(proposal).await };
+        let writing = |raft: SimRaft| async move { crate::timing::write(&raft, proposal).await };
         match running.ask(time, writing).await {
             // The response may be lost.
             Some(Ok(_)) if !world.is_calm() && world.rng.permille(60) => {

@@ -12,7 +12,7 @@ use greenroom_store::query;
 use greenroom_store::state::StateDb;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::Fatal;
-use openraft::{AsyncRuntime, Raft, ReadPolicy, SnapshotPolicy};
+use openraft::{AsyncRuntime, Raft, SnapshotPolicy};
 
 use super::disk::{LogOnDisk, SimDisk};
 use super::network::SimNetwork;
@@ -181,6 +181,7 @@ impl SimProcess {
             let raft: SimRaft = Raft::new(id, Arc::new(config), network, log, machine)
                 .await
                 .map_err(|e| e.to_string())?;
+            let _timers = on.spawn(timing::run_timers(raft.clone(), election));
             Ok(SimProcess { raft, state, power: on, clock })
         });
         let started = starting.await.map_err(|e| e.to_string()).flatten();
@@ -217,7 +218,7 @@ impl SimProcess {
     /// Whether this node is the leader and has applied all earlier writes.
     pub(super) async fn is_confirmed(&self) -> bool {
         let call = |raft: SimRaft| async move {
-            raft.ensure_linearizable(ReadPolicy::ReadIndex).await.is_ok()
+            raft.ensure_linearizable(timing::read_barrier(raft.config())).await.is_ok()
         };
         self.ask(Duration::from_secs(1), call).await == Some(true)
     }

@@ -59,20 +59,20 @@ fn detects_a_command_applied_twice() {
 
 #[test]
 fn detects_a_stale_read() {
-    assert_detected(InjectedBug::ReadsWhatIsThere, 0);
+    assert_detected(InjectedBug::ReadsWhatIsThere, 1);
 }
 
 #[test]
 fn detects_an_append_acknowledged_before_fsync() {
-    assert_detected(InjectedBug::TellsBeforeTheDisk, 11);
+    assert_detected(InjectedBug::TellsBeforeTheDisk, 16);
 }
 
 #[test]
 fn detects_a_leader_that_resumes_leading_after_a_restart() {
-    assert_detected(InjectedBug::LeadsOnAfterStart, 8);
+    assert_detected(InjectedBug::LeadsOnAfterStart, 11);
 }
 
 #[test]
 fn detects_a_state_left_ahead_of_the_journal() {
-    assert_detected(InjectedBug::LeavesStateAhead, 4);
+    assert_detected(InjectedBug::LeavesStateAhead, 11);
 }

@@ -2,6 +2,8 @@
 
 mod chaos;
 mod code_pad;
+mod delay_proxy;
+mod distance;
 mod files;
 mod forwarding;
 mod idempotency;
