@@ -94,5 +94,5 @@ check_root() {
 require() {
   local name report
   report=$(for name in "$@"; do "check_$name"; done)
-  [ -z "$report" ] || fail "the tests need the following; install it and try again"$'\n'"$report"
+  [ -z "$report" ] || fail "something is missing; install it and try again"$'\n'"$report"
 }
