@@ -43,7 +43,7 @@ fn each(rule: fn(&code::Code) -> Vec<Violation>) {
 
 #[test]
 fn modules_of_a_folder_import_each_other_without_cycles() {
-    demand(cycles::check(&sources()));
+    demand(cycles::check(sources()));
 }
 
 #[test]

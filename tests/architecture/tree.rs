@@ -40,7 +40,12 @@ const SKIPPED: [&str; 4] = ["target", "node_modules", ".git", "shots"];
 const FILES_MAX: usize = 20_000;
 
 /// Every Rust file of the repository, with test-only files marked.
-pub(crate) fn sources() -> Vec<Code> {
+pub(crate) fn sources() -> &'static [Code] {
+    static SOURCES: std::sync::LazyLock<Vec<Code>> = std::sync::LazyLock::new(read_sources);
+    &SOURCES
+}
+
+fn read_sources() -> Vec<Code> {
     let mut all: Vec<Code> = ["src", "tests", "build.rs"]
         .iter()
         .flat_map(|top| files(top))
