@@ -243,7 +243,6 @@ impl App {
             metrics: parts.metrics.clone(),
         };
         let (node, metrics) = (parts.replica.node(), parts.metrics.clone());
-        let spans = parts.otlp_url.as_ref().map(|url| SpanExporter::to(url, node, metrics));
         Ok(Arc::new(App {
             hub: Hub::new(analyser.clone(), parts.rules),
             takeout: DataExporter::new(analyser.desk.clone(), parts.directory.root().join(WORK)),
@@ -278,7 +277,7 @@ impl App {
             hsts: parts.hsts_seconds.and_then(|age| format!("max-age={age}").parse().ok()),
             allowed_origins: parts.allowed_origins,
             metrics_token: parts.metrics_token,
-            spans,
+            spans: parts.otlp_url.as_ref().map(|url| SpanExporter::to(url, node, metrics)),
             otlp_url: parts.otlp_url,
             limiter: parts.limiter,
             outside: parts.outside,

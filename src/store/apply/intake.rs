@@ -1,7 +1,6 @@
 //! Applies the commands on application pages and the applications that they receive.
 
 mod candidates;
-pub(super) mod search_index;
 mod uploads;
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
@@ -10,7 +9,7 @@ use greenroom_domain::intake::{ApplicationPage, IntakeCommand};
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use super::{Applied, ApplyResult, RoomCache};
+use super::{Applied, ApplyResult, RoomCache, search_index};
 use crate::{Fault, audit, query};
 
 pub(super) fn apply(

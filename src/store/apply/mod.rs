@@ -52,6 +52,7 @@ mod rooms;
 mod schedule;
 mod schema_version;
 mod scorecards;
+mod search_index;
 mod shares;
 mod tasks;
 #[cfg(test)]

@@ -13,7 +13,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query;
-use super::intake::search_index::keeping_cv_terms;
+use super::search_index::keeping_cv_terms;
 use super::{ApplyResult, cv_corrections};
 use crate::audit;
 

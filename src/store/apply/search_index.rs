@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use greenroom_domain::person::Person;
 use rusqlite::{Connection, params};
 
+use super::ApplyResult;
 use crate::Fault;
-use crate::apply::ApplyResult;
 use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::query::intake::{self, search};
 
@@ -34,7 +34,7 @@ struct Entry {
 ///
 /// **Invariant:** the rows equal those that the trigger and [`refresh`] give, as on older nodes.
 /// Work that those would spread over several commands is therefore left to them.
-pub(in crate::apply) fn keeping_cv_terms(
+pub(super) fn keeping_cv_terms(
     db: &Connection,
     person: &Person,
     update: impl FnOnce() -> rusqlite::Result<usize>,
