@@ -73,7 +73,7 @@ impl Serialize for Proposal {
 impl<'de> Deserialize<'de> for Proposal {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Proposal, D::Error> {
         let text = Box::<RawValue>::deserialize(deserializer)?;
-        let envelope = serde_json::from_str(text.get()).map_err(D::Error::custom)?;
+        let envelope = Envelope::from_json(text.get()).map_err(D::Error::custom)?;
         Ok(Proposal(Arc::new(envelope), text.into()))
     }
 }

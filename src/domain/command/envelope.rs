@@ -33,6 +33,11 @@ pub struct Envelope {
 }
 
 impl Envelope {
+    /// Parses an envelope. The parser of all commands is large, and this compiles it only once.
+    pub fn from_json(text: &str) -> serde_json::Result<Envelope> {
+        serde_json::from_str(text)
+    }
+
     /// Wraps a command that the server issues itself.
     pub fn own(at: Time, command: Command) -> Envelope {
         let v = ENVELOPE_VERSION;
