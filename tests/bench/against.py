@@ -21,7 +21,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 # Alike, or the profile in the older commit's own Cargo.toml would be measured instead of its code.
 ALIKE = {
     "CARGO_PROFILE_RELEASE_LTO": "off",
-    "CARGO_PROFILE_RELEASE_CODEGEN_UNITS": "16",
+    "CARGO_PROFILE_RELEASE_CODEGEN_UNITS": "1",
     "GREENROOM_UI": "skip",
 }
 
