@@ -49,6 +49,9 @@ async fn announced(settings: &Settings, report: &Value, port: u64) -> CheckResul
             "correct the name, or set the public IP address instead",
         );
     }
+    if let Some(warning) = unusable(settings, report) {
+        return warning;
+    }
     let own: Vec<IpAddr> = addresses(&report["media_addresses"]).map(|at| at.ip()).collect();
     // A public IPv6 address does not help those who reach the site over IPv4.
     let is_covered =
@@ -82,6 +85,39 @@ async fn announced(settings: &Settings, report: &Value, port: u64) -> CheckResul
     ))
 }
 
+/// Warns about an announced address that browsers discard, or at which nothing listens.
+fn unusable(settings: &Settings, report: &Value) -> Option<CheckResult> {
+    let media: Vec<SocketAddr> = addresses(&report["media_addresses"]).collect();
+    // Chrome accepts a port below 1024 only if it is 80 or 443 on a public address.
+    let is_discarded = |at: &SocketAddr| {
+        at.port() < 1_024 && !([80, 443].contains(&at.port()) && is_public(at.ip()))
+    };
+    let fallback: Vec<SocketAddr> = addresses(&report["media_fallback_addresses"]).collect();
+    let configured = settings.media.public_address.filter(|at| at.port() != 0);
+    // A machine behind NAT announces its private addresses too, which does no harm.
+    let all_of = |all: &[SocketAddr]| all.first().copied().filter(|_| all.iter().all(is_discarded));
+    let named = media.first().copied().filter(|_| settings.call_network.public_name.is_some());
+    let first = configured.or(named).filter(is_discarded);
+    if let Some(at) = first.or_else(|| all_of(&media)).or_else(|| all_of(&fallback)) {
+        return Some(CheckResult::warn(
+            format!(
+                "Chrome discards the address {at} for calls: it allows no port below 1024, except \
+                 80 and 443 on a public address"
+            ),
+            "use a higher port in media.public_address, media.listen or media.fallback_port, or \
+             set media.public_address to a public address",
+        ));
+    }
+    let socket = settings.media.address(settings.listen);
+    let is_unheard = |at: &SocketAddr| at.ip().to_canonical().is_ipv6() && socket.is_ipv4();
+    let named = named.filter(|_| !media.iter().any(|at| at.is_ipv4() && is_public(at.ip())));
+    let at = settings.media.public_address.or(named).filter(is_unheard)?;
+    Some(CheckResult::warn(
+        format!("calls announce the IPv6 address {}, but the media socket is IPv4", at.ip()),
+        format!("set media.listen = \"[::]:{}\", or announce an IPv4 address", socket.port()),
+    ))
+}
+
 fn addresses(list: &Value) -> impl Iterator<Item = SocketAddr> {
     list.as_array().into_iter().flatten().filter_map(|address| address.as_str()?.parse().ok())
 }
@@ -105,6 +141,23 @@ mod tests {
             "media_port": 7_490, "media_addresses": announced, "media_fallback_addresses": fallback,
         });
         port(&Settings::of_text("test", &text).unwrap(), &report).await
+    }
+
+    #[tokio::test]
+    async fn a_public_address_that_browsers_cannot_use_is_a_warning() {
+        for (listen, public, warning) in [
+            ("0.0.0.0:7490", "10.0.0.5:443", Some("Chrome discards")),
+            ("0.0.0.0:7490", "203.0.113.7:444", Some("Chrome discards")),
+            ("0.0.0.0:7490", "[2001:db8::1]:7490", Some("socket is IPv4")),
+            ("[::]:7490", "[2001:db8::1]:7490", None),
+            ("0.0.0.0:7490", "203.0.113.7:443", None),
+        ] {
+            let text = format!("[media]\nlisten = {listen:?}\npublic_address = {public:?}");
+            let report = json!({"media_port": 7_490, "media_addresses": [public, "10.0.0.5:7490"]});
+            let result = port(&Settings::of_text("test", &text).unwrap(), &report).await;
+            assert_eq!(result.status == CheckStatus::Warn, warning.is_some(), "{result:?}");
+            assert!(result.what.contains(warning.unwrap_or("is open")), "{result:?}");
+        }
     }
 
     #[tokio::test]
