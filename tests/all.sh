@@ -50,7 +50,7 @@ slow_tests() {
 install_system_tools() {
   local commands=()
   if wanted lint; then commands+=(shellcheck:shellcheck); fi
-  if wanted rust gates; then commands+=(pebble:pebble); fi
+  if wanted rust gates; then commands+=(pebble:pebble age:age); fi
   if wanted browser gates; then commands+=(certutil:libnss3-tools); fi
   if wanted handbook; then commands+=(curl:curl); fi
   if [ -z "$full" ]; then
@@ -66,6 +66,7 @@ install_system_tools() {
     commands+=(ssh-keygen:openssh-client objdump:binutils pgrep:procps curl:curl)
   fi
   install_commands "${commands[@]}"
+  if wanted rust gates; then install_conda weed seaweedfs; fi
 }
 
 no_chromium() { echo "Chromium is not installed and could not be fetched; run: $(chromium_hint)"; }

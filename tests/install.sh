@@ -89,6 +89,18 @@ unpack_commands() {
   done
 }
 
+# install_conda COMMAND PACKAGE installs a program that Debian lacks from conda-forge, into target.
+install_conda() {
+  local conda prefix=$PWD/target/$2
+  if has "$1"; then return; fi
+  if [ ! -x "$prefix/bin/$1" ]; then
+    conda=$(command -v micromamba || command -v conda) ||
+      fail "$2 is not installed; put $1, micromamba or conda on PATH"
+    "$conda" create -qy --prefix "$prefix" --override-channels -c conda-forge "$2"
+  fi
+  write_launcher "$1" "$prefix/bin/$1"
+}
+
 # Debian ships Python without the module that puts pip into a virtual environment.
 create_venv() {
   if python3 -c 'import ensurepip' 2>/dev/null; then

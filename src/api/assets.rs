@@ -40,6 +40,24 @@ pub(crate) async fn serve(uri: Uri, headers: HeaderMap) -> Response {
     }
 }
 
+/// Whether this is the address of a page that people see.
+pub(crate) fn is_page(uri: &Uri) -> bool {
+    let name = file_of(uri.path().trim_start_matches('/'));
+    name.ends_with(".html") && name != RUNNER
+}
+
+/// Says at the top of a page that this is a drill. It is in the HTML, so that no page can miss it.
+pub(crate) fn add_drill_banner(page: &mut String) {
+    const BANNER: &str = "<aside class=\"drill-banner\" aria-label=\"Restore drill\"><strong>\
+        Restore drill.</strong> This is a test copy: it sends no email and contacts nobody.\
+        </aside>";
+    if let Some(body) = page.find("<body")
+        && let Some(end) = page[body..].find('>')
+    {
+        page.insert_str(body + end + 1, BANNER);
+    }
+}
+
 /// Maps a path to a file. App routes share `index.html`, and each handbook page has its own file.
 fn file_of(path: &str) -> Cow<'_, str> {
     let is_page = !path.rsplit('/').next().unwrap_or_default().contains('.');

@@ -9,6 +9,7 @@ mod availability;
 mod booking;
 mod calls;
 mod content;
+mod files;
 mod hiring;
 mod intake;
 mod interview_context;
@@ -37,6 +38,7 @@ pub mod openapi;
 mod routes;
 pub mod speech;
 
+pub use admin::overview::alerts::watch as watch_system;
 use greenroom_http::router::{self, Routes};
 use greenroom_services::app::SharedApp;
 

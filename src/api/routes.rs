@@ -15,6 +15,7 @@ mod models;
 mod people;
 mod pipeline;
 mod practices;
+mod recovery;
 mod room;
 mod schedule;
 mod services;
@@ -65,6 +66,7 @@ pub(crate) fn table() -> Vec<Route> {
     table.extend(services::table());
     table.extend(calls::table());
     table.extend(transcripts::table());
+    table.extend(recovery::table());
     table.extend(admin::table());
     table
 }
@@ -85,6 +87,7 @@ pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     services::BODIES,
     calls::BODIES,
     transcripts::BODIES,
+    recovery::BODIES,
 ];
 
 fn public() -> Vec<Route> {

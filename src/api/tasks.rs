@@ -11,6 +11,7 @@ use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::extract::pagination::Paging;
 use greenroom_services::app::SharedApp;
+use greenroom_services::app::system_tasks::SystemTask;
 use greenroom_store::query::Connection;
 use greenroom_store::query::tasks::positions;
 use serde::{Deserialize, Serialize};
@@ -41,6 +42,9 @@ pub(crate) struct TodayResponse {
     /// For admins, why the ACME certificate could not be ordered.
     #[serde(skip_serializing_if = "Option::is_none")]
     certificate: Option<CertificateTask>,
+    /// For admins, the problems of the installation. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    system: Vec<SystemTask>,
 }
 
 /// A failed certificate order.
@@ -63,6 +67,7 @@ pub(crate) async fn today(
         _ => None,
     };
     let certificate = problem.map(|found| CertificateTask { what: found.what, fix: found.fix });
+    let system = if viewer.role == Role::Admin { app.system_tasks.all() } else { Vec::new() };
     let read = move |db: &Connection| {
         let own = positions::of(db, &viewer)?;
         // One more than fits shows whether there are more.
@@ -74,7 +79,7 @@ pub(crate) async fn today(
         alerts.truncate(limit);
         waiting.truncate(limit);
         upcoming.truncate(limit);
-        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more, certificate })
+        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more, certificate, system })
     };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -2,13 +2,8 @@
 
 use std::net::SocketAddr;
 
-use greenroom_auth::cluster_join::{JoinSide, is_proven, prove, token_id};
-use greenroom_cluster::certificate_authority;
-use greenroom_cluster::identity::{NodeCredentials, NodeIdentity, SeedPeer};
 use greenroom_config::settings::Settings;
 use greenroom_config::tls::ListenSchemes;
-use greenroom_domain::id::ClusterId;
-use greenroom_store::data_dir::DataDir;
 use serde_json::{Value, json};
 
 use super::GlobalOptions;
@@ -16,12 +11,16 @@ use super::client::NodeClient;
 use super::exit::{CliError, ExitKind};
 use super::{output, package_detection};
 
+mod join;
 pub(super) mod recover;
+
+pub(super) use join::redeem_token;
+use join::{join, rejoin};
 
 /// Subcommands of `greenroom cluster`.
 #[derive(clap::Subcommand)]
 pub enum ClusterCommand {
-    /// Show each node's role, replication lag and last contact
+    /// Show each node's role, state, replication lag and last contact
     Status {
         /// Print `{"leader": …, "term": …, "nodes": […]}` as JSON
         #[arg(long)]
@@ -39,6 +38,15 @@ pub enum ClusterCommand {
         /// HTTP address of any node of the cluster: http://HOST:PORT
         node_url: String,
         /// Print the node's identity as JSON
+        #[arg(long)]
+        json: bool,
+    },
+    /// Bring this stopped node back under a new id, after it was fenced or its data was damaged;
+    /// it then copies the data from the other nodes
+    Rejoin {
+        /// Cluster address or host name of another node, if the stored ones do not answer
+        address: Option<String>,
+        /// Print the old and the new id as JSON
         #[arg(long)]
         json: bool,
     },
@@ -73,6 +81,7 @@ pub(super) async fn run(context: &GlobalOptions, command: ClusterCommand) -> Res
             let client = NodeClient::to_url(&node_url, None, context.ca.as_deref())?;
             join(&settings, &client, token, json).await
         }
+        ClusterCommand::Rejoin { address, json } => rejoin(&settings, address, json).await,
         ClusterCommand::Remove { id } => remove(&context.client(&settings)?, id).await,
         ClusterCommand::Stepdown { to, json } => {
             let body = json!({"to": to});
@@ -115,8 +124,8 @@ fn page(overview: &Value) -> String {
         Value::String(text) => text.clone(),
         other => other.to_string(),
     };
-    const FIELDS: [&str; 8] =
-        ["id", "role", "address", "http", "matched", "lag", "last_contact_ms", "version"];
+    const FIELDS: [&str; 9] =
+        ["id", "role", "address", "http", "matched", "lag", "last_contact_ms", "version", "state"];
     let nodes = overview["nodes"].as_array().map(Vec::as_slice).unwrap_or_default();
     let rows: Vec<_> = nodes.iter().map(|node| FIELDS.map(|field| cell(node, field))).collect();
     let header = [
@@ -128,6 +137,7 @@ fn page(overview: &Value) -> String {
         "lag",
         "last contact ms",
         "release",
+        "state",
     ];
     let leader = match overview["leader"].as_u64() {
         Some(leader) => format!("node {leader} is the leader, term {}", overview["term"]),
@@ -206,111 +216,4 @@ async fn remove(client: &NodeClient, id: u64) -> Result<(), CliError> {
     client.delete(&format!("/api/v1/admin/cluster/nodes/{id}")).await?;
     output::note(&format!("Node {id} was removed. Its machine may be switched off."));
     Ok(())
-}
-
-async fn join(
-    settings: &Settings,
-    client: &NodeClient,
-    token: &str,
-    json: bool,
-) -> Result<(), CliError> {
-    let (node, cluster_id) = redeem_token(settings, client, token).await?;
-    if json {
-        return output::json(&json!({"node": node, "cluster_id": cluster_id}));
-    }
-    output::text(&output::facts(&[
-        ("node", node.to_string()),
-        ("cluster", cluster_id.to_string()),
-    ]))?;
-    let start = if package_detection::runs(&settings.data_dir) {
-        package_detection::start(&settings.data_dir)
-    } else {
-        "greenroom serve --listen 0.0.0.0:8080".to_owned()
-    };
-    output::note(&format!("Start it with `{start}`: it will catch up and then become a voter."));
-    Ok(())
-}
-
-/// Redeems the join token and saves the granted identity in the data directory.
-pub(super) async fn redeem_token(
-    settings: &Settings,
-    client: &NodeClient,
-    token: &str,
-) -> Result<(u64, ClusterId), CliError> {
-    let Some(id) = token_id(token) else {
-        return Err(CliError::refused("this is not a join token")
-            .next("create one with `greenroom cluster token` on a node of the cluster"));
-    };
-    let directory = empty_directory(settings)?;
-    // Reuse the key on retries, so that the cluster recognises us if its response was lost.
-    let key = load_or_create_key(&directory)?;
-    let fields = [id.to_string(), key.public.clone()];
-    let fields: Vec<&str> = fields.iter().map(String::as_str).collect();
-    let proof = prove(token, JoinSide::Machine, &fields);
-    let body = json!({"token_id": id, "public_key": key.public, "proof": proof});
-    let reply = client.post("/api/v1/cluster/join", &body).await?;
-    let granted = reply["granted"].as_str().unwrap_or_default();
-    let proven = reply["proof"].as_str().unwrap_or_default();
-    if !is_proven(token, JoinSide::Cluster, &[&proof, granted], proven) {
-        return Err(CliError::refused("this node does not belong to the token's cluster")
-            .why("its response does not prove that it knows the token")
-            .next("check the address; the connection may have been intercepted"));
-    }
-    let granted: GrantedIdentity = serde_json::from_str(granted)
-        .map_err(|e| CliError::fault("cannot parse the cluster's response").why(e.to_string()))?;
-    let mut identity = NodeIdentity::new(granted.node);
-    identity.papers = Some(NodeCredentials {
-        cluster: granted.cluster_id,
-        key: key.private,
-        certificate: granted.certificate,
-        authority: granted.authority,
-    });
-    identity.peers = granted.peers;
-    identity.save(&directory)?;
-    let _ = std::fs::remove_file(directory.joining());
-    Ok((granted.node, granted.cluster_id))
-}
-
-/// The identity that the cluster grants to a joining node.
-#[derive(serde::Deserialize)]
-struct GrantedIdentity {
-    node: u64,
-    cluster_id: ClusterId,
-    certificate: String,
-    authority: String,
-    peers: Vec<SeedPeer>,
-}
-
-/// A joining node's key pair.
-#[derive(serde::Serialize, serde::Deserialize)]
-struct JoinKeyPair {
-    private: String,
-    public: String,
-}
-
-/// Opens the data directory, refusing one that already holds a node.
-fn empty_directory(settings: &Settings) -> Result<DataDir, CliError> {
-    let directory = DataDir::open(&settings.data_dir)?;
-    let taken = [directory.node(), directory.journal(), directory.state()];
-    let Some(found) = taken.iter().find(|path| path.exists()) else { return Ok(directory) };
-    let what = format!("{} is not an empty data directory", settings.data_dir.display());
-    Err(CliError::refused(what).why(format!("it contains {}", found.display())).next(format!(
-        "if this node has already joined, start it. If its data is no longer needed:\nsudo find \
-         {} -mindepth 1 -delete",
-        settings.data_dir.display()
-    )))
-}
-
-fn load_or_create_key(directory: &DataDir) -> Result<JoinKeyPair, CliError> {
-    let path = directory.joining();
-    if let Ok(text) = std::fs::read_to_string(&path)
-        && let Ok(key) = serde_json::from_str(&text)
-    {
-        return Ok(key);
-    }
-    let generated = certificate_authority::machine_key()?;
-    let key = JoinKeyPair { private: generated.private, public: generated.public };
-    let text = serde_json::to_string(&key).map_err(greenroom_store::Fault::from)?;
-    directory.write_secret(&path, &text)?;
-    Ok(key)
 }

@@ -33,7 +33,7 @@ use std::time::{Duration, Instant};
 
 use checks::{DoctorCheck, GROUPS, ROWS};
 use finding::{CheckResult, CheckResults, CheckStatus};
-use greenroom_store::data_dir::{DataDir, DirectoryError};
+use greenroom_store::data_dir::{DataDir, DirectoryError, drill_marker};
 use installation::{Installation, NodeDiagnostics, failed};
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
@@ -86,6 +86,9 @@ pub(super) async fn run(context: &GlobalOptions, args: DoctorArgs) -> Result<(),
         && let Err(other @ DirectoryError::Others { .. }) = DataDir::check(&settings.data_dir)
     {
         return Err(other.into());
+    }
+    if context.settings().is_ok_and(|settings| drill_marker(&settings.data_dir).exists()) {
+        greenroom_clients::isolation::isolate();
     }
     let mut seen = run_checks(context).await;
     if args.fix {

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use greenroom_auth::cluster_secrets::{Secrets, TokenPurpose};
 use greenroom_auth::rate_limiter::Limiter;
-use greenroom_cluster::{Replica, ReplicaOptions, StopReason, Unavailable};
+use greenroom_cluster::{Replica, ReplicaExtras, ReplicaOptions, StopReason, Unavailable};
 use greenroom_config::settings::Settings;
 use greenroom_config::tls::ListenSchemes;
 use greenroom_domain::id::InterviewId;
@@ -29,7 +29,7 @@ use greenroom_services::app::{App, AppParts, SharedApp};
 use greenroom_services::content;
 use greenroom_services::jobs::abandoned_interviews::AbandonTimeouts;
 use greenroom_services::jobs::backup::Backups;
-use greenroom_services::jobs::{report, token_usage};
+use greenroom_services::jobs::report;
 use greenroom_services::models::SharedModels;
 use greenroom_store::Fault;
 use greenroom_store::data_dir::{DataDir, DirectoryError};
@@ -42,6 +42,7 @@ use super::exit::CliError;
 
 mod acme;
 mod cluster;
+mod drill;
 mod jobs;
 mod listeners;
 pub(super) mod llm;
@@ -53,6 +54,7 @@ mod socket_activation;
 pub(super) mod speech;
 mod systemd_notify;
 
+use cluster::check_not_fenced;
 use listeners::{PublicListeners, first_scheme, scheme};
 use referenced_files::ConfiguredServices;
 pub use socket_activation::ActivatedSockets;
@@ -108,6 +110,7 @@ pub async fn run(mut settings: Settings, passed: ActivatedSockets) -> Result<(),
     };
     match why {
         Some(StopReason::Fault(why)) => {
+            check_not_fenced(&data_dir)?;
             let next = "check the disk, then restart the node; acknowledged writes are safe in the \
                  journal";
             return Err(CliError::fault("this node can no longer write").why(why).next(next));
@@ -163,6 +166,7 @@ pub async fn start(settings: Settings) -> Result<RunningNode, CliError> {
 }
 
 async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<RunningNode, CliError> {
+    let settings = drill::isolate_if_drill(settings);
     let ConfiguredServices { metrics_token, chat, post, speech, outside, sign_ins, turn } =
         ConfiguredServices::open(&settings)?;
     let directory = Arc::new(DataDir::open(&settings.data_dir).map_err(directory_error)?);
@@ -225,7 +229,6 @@ async fn start_on(settings: Settings, passed: ActivatedSockets) -> Result<Runnin
     let operator = server::bind_unix(&directory.socket())?;
     let mut servers = front.serve(&settings, listener, &app, &router, &stopping);
     servers.push(tokio::spawn(server::unix(operator, router, stopping)));
-    tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(greenroom_services::notify::reminders::run(app.clone(), settings.reminders));
     jobs::spawn(&app, to_report, timeouts, backups);
     Ok(RunningNode { address, scheme, urls, setup_token, app, stop, servers })
@@ -267,6 +270,7 @@ async fn open_replica(
     address: SocketAddr,
     metrics: &Arc<Metrics>,
 ) -> Result<Replica, CliError> {
+    check_not_fenced(&settings.data_dir)?;
     let cluster = cluster::listen(settings, directory, address).await?;
     let options = ReplicaOptions {
         directory: directory.clone(),
@@ -276,8 +280,12 @@ async fn open_replica(
         http: cluster.http,
         election: Duration::from_millis(limit::ELECTION_MS),
     };
-    let models = Arc::new(SharedModels::new(directory.root()));
-    Ok(Replica::open_with_models(options, Some(models)).await?)
+    let mut extras = ReplicaExtras::default();
+    extras.models = Some(Arc::new(SharedModels::new(directory.root())));
+    extras.peers.clone_from(&settings.cluster_peers);
+    extras.backup_folder =
+        Some(settings.backup_dir.clone().unwrap_or_else(|| directory.root().join("backups")));
+    Ok(Replica::open_with(options, extras).await?)
 }
 
 /// Builds the rate limiter, and warns at every start if it is disabled.

@@ -4,6 +4,7 @@
 use std::fmt::Debug;
 use std::io;
 
+use greenroom_store::Fault;
 use openraft::AsyncRuntime;
 
 /// Provides tasks, timers and blocking I/O.
@@ -52,4 +53,12 @@ impl RaftRuntime for ThreadedRuntime {
             _ => self.blocking(work).await,
         }
     }
+}
+
+/// Runs disk work on a blocking thread.
+pub(super) async fn on_disk<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Fault> + Send + 'static,
+) -> Result<T, Fault> {
+    let done = ThreadedRuntime.blocking(work).await;
+    done.map_err(|e| Fault::new("a disk task did not finish", e))?
 }

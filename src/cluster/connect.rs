@@ -8,8 +8,11 @@ use greenroom_domain::id::ClusterId;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
+use uuid::Uuid;
 
 use super::peer_addresses::PeerAddresses;
+use super::run::{FenceReason, Run};
+use super::run_ledger::{Claim, RunLedger};
 use super::tls::ClusterTls;
 use super::wire_protocol::{
     self, HANDSHAKE_TIMEOUT, HelloReply, NodeInfo, PeerHello, PeerService, RefusedCode,
@@ -28,6 +31,7 @@ pub(super) struct Dialer {
     pub(super) addresses: PeerAddresses,
     /// This node's details, sent in the handshake.
     pub(super) about: Arc<Mutex<NodeInfo>>,
+    pub(super) runs: RunLedger,
 }
 
 /// Why connecting failed.
@@ -48,7 +52,12 @@ pub(super) enum DialError {
 pub(super) struct DialedPeer {
     pub(super) way: PeerStream,
     pub(super) leader: Option<u64>,
+    /// The run that answered, unless the node's release announces none.
+    pub(super) run: Option<Uuid>,
 }
+
+/// How long the accepted run of a node has to answer when another claims its id.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl Dialer {
     /// Connects to a node at its current address.
@@ -62,13 +71,17 @@ impl Dialer {
         let Ok(Some(address)) = found else { return Err(DialError::Unknown(node)) };
         let dialled = self.dial_at(node, &address, service).await;
         let error = dialled.as_ref().err().map(ToString::to_string);
+        if error.is_some() {
+            self.addresses.set_route(node, None);
+        }
         if !self.addresses.is_removed() {
             self.addresses.record_reachability(node, error.as_deref());
         }
         dialled
     }
 
-    async fn dial_at(
+    /// Connects to a node at this address.
+    pub(super) async fn dial_at(
         &self,
         node: u64,
         address: &str,
@@ -76,49 +89,80 @@ impl Dialer {
     ) -> Result<DialedPeer, DialError> {
         let unreachable =
             |why: String| DialError::Unreachable { node, address: address.to_owned(), why };
+        if self.runs.own_fence().is_some() {
+            return Err(unreachable("this node is fenced".to_owned()));
+        }
+        let hello = self.hello(node, service);
         let attempt =
-            tokio::time::timeout(HANDSHAKE_TIMEOUT, self.handshake(node, address, service));
+            tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake(&self.tls, address, &hello));
         let timed_out =
             || unreachable(format!("no response within {} s", HANDSHAKE_TIMEOUT.as_secs()));
         let (tls_stream, reply) =
             attempt.await.map_err(|_| timed_out())?.map_err(|e| unreachable(describe_error(&e)))?;
         match reply {
-            HelloReply::Welcome { about, leader } => {
+            HelloReply::Welcome { about, leader, run } => {
+                let judged = self.judge(node, run.as_ref(), &about).await;
+                judged.map_err(|reason| unreachable(reason.cause().to_owned()))?;
                 self.addresses.report_node(node, about);
-                Ok(DialedPeer { way: tls_stream, leader })
+                Ok(DialedPeer { way: tls_stream, leader, run: run.map(|run| run.id) })
             }
             HelloReply::Refused { code, detail } => {
-                if code == RefusedCode::Removed {
-                    self.addresses.mark_removed();
+                match code {
+                    RefusedCode::Removed => self.addresses.mark_removed(),
+                    RefusedCode::Fenced => self.runs.fence_self(&detail),
+                    _ => {}
                 }
                 Err(DialError::Refused { node, address: address.to_owned(), code, detail })
             }
         }
     }
 
-    async fn handshake(
+    /// Accepts a run as its node's current one, unless it was reverted or cloned.
+    pub(super) async fn judge(
         &self,
         node: u64,
-        address: &str,
-        service: PeerService,
-    ) -> io::Result<(PeerStream, HelloReply)> {
-        let stream = TcpStream::connect(address).await?;
-        stream.set_nodelay(true)?;
-        let name = self.tls.name(node).map_err(|fault| fault.into_io())?;
-        let connector = TlsConnector::from(self.tls.client.clone());
-        let mut tls_stream = connector.connect(name, stream).await?;
-        let hello = PeerHello {
-            wire: WIRE_VERSION,
-            cluster: self.cluster,
-            from: self.node,
-            to: node,
-            service,
-            about: self.about.lock().unwrap_or_else(PoisonError::into_inner).clone(),
-        };
-        wire_protocol::send(&mut tls_stream, &hello).await?;
-        let reply = wire_protocol::receive(&mut tls_stream).await?;
-        Ok((tls_stream, reply))
+        run: Option<&Run>,
+        about: &NodeInfo,
+    ) -> Result<(), FenceReason> {
+        // A deposed leader may be told to announce itself to itself.
+        let Some(run) = run.filter(|_| node != self.node) else { return Ok(()) };
+        let claim = Claim { node, run, address: &about.address };
+        let mut rival_lives = false;
+        if let Some((rival, address)) = self.runs.rival(&claim) {
+            let hello = self.hello(node, PeerService::Probe);
+            let probe = tokio::time::timeout(PROBE_TIMEOUT, handshake(&self.tls, &address, &hello));
+            if let Ok(Ok((_, HelloReply::Welcome { run: Some(run), .. }))) = probe.await {
+                rival_lives = run.id == rival;
+            }
+        }
+        self.runs.judge(&claim, rival_lives)
     }
+
+    /// This node's details.
+    pub(super) fn own_info(&self) -> NodeInfo {
+        self.about.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    fn hello(&self, to: u64, service: PeerService) -> PeerHello {
+        let (about, run) = (self.own_info(), self.runs.own());
+        let (cluster, from) = (self.cluster, self.node);
+        PeerHello { wire: WIRE_VERSION, cluster, from, to, service, about, run }
+    }
+}
+
+/// Opens a connection, and exchanges the handshake.
+pub(super) async fn handshake(
+    tls: &ClusterTls,
+    address: &str,
+    hello: &PeerHello,
+) -> io::Result<(PeerStream, HelloReply)> {
+    let stream = TcpStream::connect(address).await?;
+    stream.set_nodelay(true)?;
+    let name = tls.name(hello.to).map_err(|fault| fault.into_io())?;
+    let mut tls_stream = TlsConnector::from(tls.client.clone()).connect(name, stream).await?;
+    wire_protocol::send(&mut tls_stream, hello).await?;
+    let reply = wire_protocol::receive(&mut tls_stream).await?;
+    Ok((tls_stream, reply))
 }
 
 /// Translates TLS errors between nodes into messages that an operator can act on.

@@ -14,13 +14,14 @@ use greenroom_domain::limit;
 use greenroom_store::{Fault, crash_recovery, disk_space, query, schema, snapshot};
 use tokio::sync::oneshot;
 
+use super::async_runtime::on_disk;
 use super::replica::Replica;
 
 /// The pause between attempts to rewrite the state while a snapshot or backup is reading it.
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// The number of attempts before the whole scrub is retried later.
-const TRIES: usize = 200;
+const TRIES: usize = 4;
 
 impl Replica {
     /// The newest receipt whose data may still be in this node's files.
@@ -40,7 +41,7 @@ impl Replica {
     pub async fn scrub(&self) -> Result<(), Fault> {
         self.scrub_state().await?;
         let (state, directory) = (self.inner.state.clone(), self.inner.directory.clone());
-        blocking(move || {
+        on_disk(move || {
             // A snapshot built since the erasure still has traces, and Raft would not rebuild one
             // for the same index.
             snapshot::build(&state, &directory.snapshots())?;
@@ -53,10 +54,21 @@ impl Replica {
         self.scrub_journal().await
     }
 
+    /// Deletes the uploaded files that the state does not name. Returns false if some may be left,
+    /// because a backup is reading them or this node is still catching up.
+    pub async fn delete_unnamed_files(&self) -> Result<bool, Fault> {
+        if !self.is_caught_up() {
+            // A leader of an earlier release sends no reports, and no files either.
+            return Ok(!self.read(query::stored_files::known).await?);
+        }
+        let state = self.inner.state.clone();
+        on_disk(move || state.delete_unnamed_files()).await
+    }
+
     /// Records that all data erased up to this receipt is gone.
     pub async fn note_scrubbed(&self, receipt: u64) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
-        blocking(move || {
+        on_disk(move || {
             directory.write_secret(&marker_path(directory.root()), &format!("{receipt}\n"))
         })
         .await
@@ -67,10 +79,11 @@ impl Replica {
         contents.ok().and_then(|text| text.trim().parse().ok()).unwrap_or(0)
     }
 
-    async fn scrub_state(&self) -> Result<(), Fault> {
+    /// Rewrites the state without its free pages.
+    pub(super) async fn scrub_state(&self) -> Result<(), Fault> {
         for _ in 0..TRIES {
             let state = self.inner.state.clone();
-            if blocking(move || state.scrub()).await? {
+            if on_disk(move || state.scrub()).await? {
                 return Ok(());
             }
             tokio::time::sleep(PAUSE).await;
@@ -93,11 +106,4 @@ impl Replica {
 /// The marker file. A node without it scrubs its files once.
 fn marker_path(root: &std::path::Path) -> PathBuf {
     root.join("scrubbed")
-}
-
-async fn blocking<T: Send + 'static>(
-    work: impl FnOnce() -> Result<T, Fault> + Send + 'static,
-) -> Result<T, Fault> {
-    let done = tokio::task::spawn_blocking(work).await;
-    done.map_err(|e| Fault::new("scrubbing did not finish", e))?
 }

@@ -12,17 +12,21 @@ mod raft_types;
 mod log_growth;
 mod log_storage;
 mod startup_check;
+mod state_digest;
 mod state_machine;
 
 pub mod certificate_authority;
 pub mod identity;
 
 mod clock;
+mod run;
+mod run_ledger;
 
 mod connect;
 mod control_connections;
 mod network;
 mod peer_addresses;
+mod peer_calls;
 mod peer_connection;
 mod peer_server;
 mod timing;
@@ -38,10 +42,24 @@ mod log_compaction;
 mod members;
 mod membership_reconciler;
 mod membership_status;
+mod raft_status;
 pub mod reinitialize;
 mod replica;
 mod state_reads;
 mod write_quota;
+
+mod file_condition;
+mod file_migration;
+mod file_replication;
+mod file_upkeep;
+mod files;
+
+mod discovery;
+mod health_exchange;
+mod health_reports;
+mod node_health;
+pub mod rejoin;
+mod state_check;
 
 mod schema_version;
 mod version_negotiation;
@@ -54,13 +72,17 @@ mod model_transfer_rpc;
 pub use clock::ClockAnomaly;
 pub use connect::PeerStream;
 pub use error::{StopReason, Unavailable};
+pub use file_condition::LOST_FILES_MAX;
 pub use leader_location::LeaderLocation;
 pub use members::{ClusterOverview, NodeAdmission, NodeRole, NodeView};
 pub use model_store::{CopyError, ModelFiles, Progress, Transfer};
 pub use model_sync::NodeModels;
 pub use model_transfer_rpc::NoReport;
+pub use node_health::{NodeHealth, NodeState};
 pub use peer_server::{InboundPeer, PeerHttpHandler};
-pub use replica::{RaftStatus, Replica, ReplicaOptions, fresh};
+pub use raft_status::RaftStatus;
+pub use replica::{Replica, ReplicaExtras, ReplicaOptions, fresh};
+pub use run::{FenceReason, fence_reason};
 pub use schema_version::{UndoPreview, UpgradeObstacle, UpgradeStatus};
 pub use state_machine::OnApplied;
 pub use version_negotiation::{MemberBuild, NodeBuild};

@@ -134,7 +134,7 @@ impl<R: RaftRuntime> RaftLogStorage<RaftTypesOn<R>> for LogAdapter<R> {
                 let index = entry.log_id().index;
                 let bytes = encode(&entry)?;
                 if let (Some(write_quota), Some(by)) = (&self.write_quota, author(&entry)) {
-                    write_quota.add(by, bytes.len() as u64);
+                    write_quota.add(by, bytes.len() as u64 + file_bytes(&entry));
                 }
                 if bytes.len() <= DECODED_BYTES_MAX {
                     map.insert(index, entry);
@@ -180,6 +180,14 @@ fn author(entry: &Entry) -> Option<PersonId> {
             proposal.0.by.or_else(|| proposal.0.command.signing_in_person())
         }
         _ => None,
+    }
+}
+
+/// The bytes of the files that an entry announces, which travel beside the log.
+fn file_bytes(entry: &Entry) -> u64 {
+    match &entry.payload {
+        EntryPayload::Normal(proposal) => proposal.0.command.file_bytes(),
+        _ => 0,
     }
 }
 

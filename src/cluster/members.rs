@@ -1,6 +1,7 @@
 //! Cluster membership operations: node certificates, the status overview and leadership transfer.
 
-use std::sync::PoisonError;
+use std::io;
+use std::sync::{Arc, PoisonError};
 use std::time::Duration;
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
@@ -15,12 +16,11 @@ use super::connect::Dialer;
 use super::error::Unavailable;
 use super::identity::{NodeCredentials, NodeIdentity, SeedPeer};
 use super::leader_location::LeaderLocation;
-use super::membership_reconciler;
-use super::model_sync;
-use super::peer_server::{self, ClusterServer};
+use super::peer_server::{self, CallResponse, ClusterServer, NodeCalls};
 use super::replica::Replica;
 use super::tls::ClusterTls;
-use super::wire_protocol::NodeInfo;
+use super::wire_protocol::{NodeInfo, RpcKind};
+use super::{discovery, health_exchange, membership_reconciler, model_sync, state_check};
 
 /// The cluster's status as one node sees it.
 #[derive(Clone, Debug)]
@@ -163,6 +163,7 @@ impl Replica {
             tls: ClusterTls::new(credentials)?,
             addresses: inner.addresses.clone(),
             about: inner.about.clone(),
+            runs: inner.runs.clone(),
         };
         let listener = inner.listener.lock().unwrap_or_else(PoisonError::into_inner).take();
         let (Some(listener), Ok(())) = (listener, inner.dialer.set(dialer.clone())) else {
@@ -175,11 +176,17 @@ impl Replica {
             models: inner.models.clone(),
             leader_contact: inner.leader_contact.clone(),
             http_handler: inner.http_handler.clone(),
+            node_calls: Arc::new(self.clone()),
         };
         self.spawn_background(peer_server::run(server, listener));
         self.spawn_background(membership_reconciler::announce(self.clone()));
         self.spawn_background(membership_reconciler::run(self.clone()));
-        self.spawn_background(model_sync::run(self.clone(), dialer));
+        self.spawn_background(model_sync::run(self.clone(), dialer.clone()));
+        self.spawn_background(discovery::run(self.clone(), dialer));
+        self.spawn_background(health_exchange::run(self.clone()));
+        self.spawn_background(health_exchange::save_runs(self.clone()));
+        self.spawn_background(health_exchange::step_aside(self.clone()));
+        self.spawn_background(state_check::run(self.clone()));
         Ok(())
     }
 
@@ -261,7 +268,10 @@ impl Replica {
         if metrics.current_leader != Some(self.node()) {
             return Err(Unavailable::NoLeader);
         }
-        let Some(target) = to.or_else(|| best_successor(&metrics)) else { return Ok(None) };
+        let healthy = || health_exchange::healthy_successor(self);
+        let Some(target) = to.or_else(healthy).or_else(|| best_successor(&metrics)) else {
+            return Ok(None);
+        };
         raft.trigger()
             .transfer_leader(target)
             .await
@@ -303,6 +313,23 @@ impl Replica {
     pub fn is_member(&self, node: u64) -> bool {
         let metrics = self.inner.raft.metrics().borrow_watched().clone();
         metrics.membership_config.membership().get_node(&node).is_some()
+    }
+}
+
+impl NodeCalls for Replica {
+    fn serve<'a>(&'a self, from: u64, call: RpcKind, body: &'a [u8]) -> CallResponse<'a> {
+        Box::pin(async move {
+            match call {
+                RpcKind::PutFile => self.receive_file(body).await,
+                RpcKind::GetFile => self.send_file(body).await,
+                RpcKind::Health => self.answer_report(from, body),
+                _ => Err(io::Error::other("unknown call")),
+            }
+        })
+    }
+
+    fn rejoin<'a>(&'a self, from: u64, public_key: &'a [u8]) -> CallResponse<'a> {
+        Box::pin(self.readmit(from, public_key))
     }
 }
 

@@ -161,8 +161,10 @@ async fn reconcile(replica: &Replica) -> bool {
         let log_id = metrics.replication.as_ref()?.get(id)?.as_ref()?;
         Some(log_id.index)
     };
+    let needs_files = needs_files(replica).await;
     let ready = members.iter().find(|id| {
         !voters.contains(id)
+            && (!needs_files || replica.has_files(**id))
             && matched(id).is_some_and(|index| index + limit::LEARNER_LAG_ENTRIES >= last)
     });
     let Some(ready) = ready else { return false };
@@ -188,6 +190,12 @@ async fn remove(replica: &Replica, node: u64, voters: &BTreeSet<u64>) -> bool {
         tracing::warn!(node, why, "a removed node is still a voter");
         return false;
     }
+    // The others can fetch from it only while it is a member.
+    let remaining = voters.iter().filter(|voter| **voter != node);
+    let holders = remaining.clone().filter(|voter| replica.has_files(**voter)).count();
+    if voters.contains(&node) && 2 * holders <= remaining.count() && needs_files(replica).await {
+        return false;
+    }
     if node == replica.node() {
         // The next leader removes this node like any other.
         let transferred = replica.hand_over(None).await;
@@ -199,6 +207,11 @@ async fn remove(replica: &Replica, node: u64, voters: &BTreeSet<u64>) -> bool {
         return change(replica, ChangeMembers::RemoveVoters(removed), false).await;
     }
     change(replica, ChangeMembers::RemoveNodes(removed), false).await
+}
+
+/// Whether a voter has to hold uploaded files as well as the log.
+async fn needs_files(replica: &Replica) -> bool {
+    replica.read(query::stored_files::has_any_on_disk).await.unwrap_or(true)
 }
 
 async fn change(replica: &Replica, change: ChangeMembers<u64, RaftPeer>, retain: bool) -> bool {

@@ -8,6 +8,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use greenroom_domain::limit;
+use openraft::entry::RaftEntry;
 use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
 use openraft::raft::{
@@ -23,6 +24,7 @@ use super::connect::{Dialer, PeerStream};
 use super::control_connections::ControlConnections;
 use super::peer_connection::{RpcConnection, RpcFailure, in_time, read_response, response_timeout};
 use super::raft_types::{LogId, RaftPeer, RaftTypes, decode, encode};
+use super::run::FenceReason;
 use super::wire_protocol::{self, PeerService, RpcKind};
 
 type Vote = openraft::alias::VoteOf<RaftTypes>;
@@ -44,6 +46,8 @@ pub(super) struct PeerClient {
     sends_heartbeats: bool,
     /// The connection for log entries.
     connection: Option<RpcConnection>,
+    /// The last entry that the node has acknowledged to this client.
+    matched: Option<LogId>,
 }
 
 /// The header before the entries of an append RPC.
@@ -76,7 +80,14 @@ impl RaftNetworkFactory<RaftTypes> for RaftClients {
 
     async fn new_client(&mut self, target: u64, _node: &RaftPeer) -> PeerClient {
         let RaftClients { dialer, control } = self.clone();
-        PeerClient { target, dialer, control, sends_heartbeats: false, connection: None }
+        PeerClient {
+            target,
+            dialer,
+            control,
+            sends_heartbeats: false,
+            connection: None,
+            matched: None,
+        }
     }
 
     async fn new_heartbeat_client(&mut self, target: u64, node: &RaftPeer) -> PeerClient {
@@ -153,6 +164,14 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
         let (body, last_sent) = write_append(&rpc).map_err(|e| RpcFailure::Broken(e).rpc())?;
         let reply = self.append(body, &option).await.map_err(RpcFailure::rpc)?;
         let response = decode(&reply).map_err(|e| RpcFailure::Broken(e).rpc())?;
+        match response {
+            AppendEntriesResponse::Success => {
+                let last = rpc.entries.last().map(RaftEntry::log_id).or(rpc.prev_log_id);
+                self.matched = self.matched.max(last_sent.or(last));
+            }
+            AppendEntriesResponse::Conflict => self.check_conflict(rpc.prev_log_id)?,
+            _ => {}
+        }
         Ok(match (response, last_sent) {
             (AppendEntriesResponse::Success, Some(last)) => {
                 AppendEntriesResponse::PartialSuccess(Some(last))
@@ -205,6 +224,17 @@ impl RaftNetworkV2<RaftTypes> for PeerClient {
 }
 
 impl PeerClient {
+    /// Fences a node that denies an entry that it has acknowledged, as a VM does that was reverted
+    /// with its memory. A heartbeat always names an acknowledged entry.
+    fn check_conflict(&self, denied: Option<LogId>) -> Result<(), RPCError<RaftTypes>> {
+        let is_reverted = denied.is_some() && (self.sends_heartbeats || denied <= self.matched);
+        let fence = |dialer: &Dialer| dialer.runs.fence(self.target, FenceReason::Reverted);
+        if is_reverted && self.dialer.get().is_some_and(fence) {
+            return Err(RpcFailure::NoWay(FenceReason::Reverted.cause().to_owned()).rpc());
+        }
+        Ok(())
+    }
+
     async fn request<Q: Serialize, A: serde::de::DeserializeOwned>(
         &mut self,
         call: RpcKind,
@@ -229,7 +259,6 @@ impl RpcFailure {
 /// Encodes an append RPC with as many entries as fit. If some are left over, also returns the id of
 /// the last one included.
 fn write_append(rpc: &AppendEntriesRequest<RaftTypes>) -> io::Result<(Vec<u8>, Option<LogId>)> {
-    use openraft::entry::RaftEntry;
     let head = AppendHead {
         vote: rpc.vote,
         prev_log_id: rpc.prev_log_id,

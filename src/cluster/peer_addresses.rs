@@ -29,6 +29,8 @@ pub(super) struct PeerAddresses {
 struct KnownPeers {
     /// What nodes have reported about themselves since startup.
     reported: BTreeMap<u64, NodeInfo>,
+    /// Where a search found nodes. It may differ from what they report, as behind NAT.
+    routes: BTreeMap<u64, String>,
     /// The peers known when this node joined.
     seeds: BTreeMap<u64, SeedPeer>,
 }
@@ -36,7 +38,7 @@ struct KnownPeers {
 impl PeerAddresses {
     pub(super) fn new(state: Arc<StateDb>, seeds: &[SeedPeer]) -> PeerAddresses {
         let seeds = seeds.iter().map(|peer| (peer.node, peer.clone())).collect();
-        let peers = KnownPeers { reported: BTreeMap::new(), seeds };
+        let peers = KnownPeers { seeds, ..KnownPeers::default() };
         PeerAddresses {
             peers: Arc::new(Mutex::new(peers)),
             changed: Arc::default(),
@@ -91,8 +93,26 @@ impl PeerAddresses {
         self.removed.load(Ordering::Acquire)
     }
 
+    /// Records where a search found a node, or that it does not answer there any more.
+    pub(super) fn set_route(&self, node: u64, address: Option<String>) {
+        let routes = &mut self.lock().routes;
+        routes.remove(&node);
+        routes.extend(address.map(|address| (node, address)));
+    }
+
+    /// Every known node with its cluster address. May read the disk.
+    pub(super) fn all(&self) -> Vec<(u64, String)> {
+        self.known_nodes()
+            .into_iter()
+            .filter_map(|node| Some((node, self.address(node)?)))
+            .collect()
+    }
+
     /// A node's cluster address. May read the disk.
     pub(super) fn address(&self, node: u64) -> Option<String> {
+        if let Some(route) = self.lock().routes.get(&node) {
+            return Some(route.clone());
+        }
         if let Some(about) = self.reported_info(node) {
             return Some(about.address);
         }

@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use tokio::sync::{mpsc, oneshot};
 
-use super::connect::{Dialer, PeerStream};
+use super::connect::{DialedPeer, Dialer, PeerStream};
 use super::wire_protocol::{self, DONE, FRAME_BYTES_MAX, PeerService, RpcKind};
 
 /// Why an RPC failed.
@@ -72,12 +72,17 @@ impl RpcConnection {
 
 /// How long it may take to send this request, sync it to a busy disk and get the response.
 pub(super) fn response_timeout(body: &[u8]) -> Duration {
-    RESPONSE_TIMEOUT + Duration::from_millis(body.len() as u64 / BYTES_PER_MS_MIN)
+    transfer_timeout(body.len() as u64)
+}
+
+/// The same for this many bytes, in either direction.
+pub(super) fn transfer_timeout(bytes: u64) -> Duration {
+    RESPONSE_TIMEOUT + Duration::from_millis(bytes / BYTES_PER_MS_MIN)
 }
 
 async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver<QueuedRpc>) {
-    let mut tls_stream = match open(&dialer, node).await {
-        Ok(tls_stream) => tls_stream,
+    let mut peer = match open(&dialer, node).await {
+        Ok(peer) => peer,
         Err(why) => {
             calls.close();
             while let Some((_, _, sender)) = calls.recv().await {
@@ -91,7 +96,11 @@ async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver
             // The caller timed out, and Raft has already retried.
             continue;
         }
-        let result = in_time(response_timeout(&body), exchange(&mut tls_stream, call, &body)).await;
+        let mut result =
+            in_time(response_timeout(&body), exchange(&mut peer.way, call, &body)).await;
+        if !dialer.get().is_some_and(|dialer| dialer.runs.is_current(node, peer.run)) {
+            result = Err(io::Error::other("the node was fenced or has restarted"));
+        }
         let broken = result.is_err();
         let _ = sender.send(result.map_err(RpcFailure::Broken));
         if broken {
@@ -100,14 +109,11 @@ async fn run(dialer: Arc<OnceLock<Dialer>>, node: u64, mut calls: mpsc::Receiver
     }
 }
 
-async fn open(dialer: &OnceLock<Dialer>, node: u64) -> Result<PeerStream, String> {
+async fn open(dialer: &OnceLock<Dialer>, node: u64) -> Result<DialedPeer, String> {
     let Some(dialer) = dialer.get() else {
         return Err("this node has no certificate yet".to_owned());
     };
-    match dialer.dial(node, PeerService::Raft).await {
-        Ok(peer) => Ok(peer.way),
-        Err(error) => Err(error.to_string()),
-    }
+    dialer.dial(node, PeerService::Raft).await.map_err(|error| error.to_string())
 }
 
 async fn exchange(tls_stream: &mut PeerStream, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {

@@ -3,8 +3,9 @@
 use std::io;
 use std::path::PathBuf;
 use std::pin::Pin;
-use std::sync::{Arc, OnceLock, PoisonError};
+use std::sync::{Arc, OnceLock};
 
+use futures_util::future::BoxFuture;
 use greenroom_domain::limit;
 use openraft::Raft;
 use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse};
@@ -36,6 +37,18 @@ pub type InboundPeer = TlsStream<TcpStream>;
 pub type PeerHttpHandler =
     Box<dyn Fn(InboundPeer, u64) -> Pin<Box<dyn Future<Output = ()> + Send>> + Send + Sync>;
 
+/// Serves the calls that need the whole replica.
+pub(super) trait NodeCalls: Send + Sync {
+    /// Serves a call about files or health.
+    fn serve<'a>(&'a self, from: u64, call: RpcKind, body: &'a [u8]) -> CallResponse<'a>;
+
+    /// Serves [`PeerService::Rejoin`].
+    fn rejoin<'a>(&'a self, from: u64, public_key: &'a [u8]) -> CallResponse<'a>;
+}
+
+/// The body of a response, or why the call failed.
+pub(super) type CallResponse<'a> = BoxFuture<'a, io::Result<Vec<u8>>>;
+
 /// The server's dependencies. Clones share their state.
 #[derive(Clone)]
 pub(super) struct ClusterServer {
@@ -45,7 +58,11 @@ pub(super) struct ClusterServer {
     pub(super) models: ModelStore,
     pub(super) leader_contact: LeaderContact,
     pub(super) http_handler: Arc<OnceLock<PeerHttpHandler>>,
+    pub(super) node_calls: Arc<dyn NodeCalls>,
 }
+
+/// The size limit of a public key. A real one has under 200 bytes.
+const KEY_BYTES_MAX: usize = 4 << 10;
 
 /// Accepts connections until the node stops.
 pub(super) async fn run(server: ClusterServer, listener: TcpListener) {
@@ -96,12 +113,14 @@ impl ClusterServer {
             tracing::warn!(%from, node = hello.from, detail, "a node was refused");
             return wire_protocol::send(&mut peer, &HelloReply::Refused { code, detail }).await;
         }
-        self.dialer.addresses.report_node(hello.from, hello.about.clone());
-        let about = self.dialer.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        if !is_stateless(hello.service) {
+            self.dialer.addresses.report_node(hello.from, hello.about.clone());
+        }
+        let (about, run) = (self.dialer.own_info(), self.dialer.runs.own());
         let leader = self.raft.current_leader().await;
-        wire_protocol::send(&mut peer, &HelloReply::Welcome { about, leader }).await?;
+        wire_protocol::send(&mut peer, &HelloReply::Welcome { about, leader, run }).await?;
         match hello.service {
-            PeerService::Raft => self.serve_raft(peer, hello.from).await,
+            PeerService::Raft => self.serve_raft(peer, &hello).await,
             PeerService::Http => {
                 // Release the permit: the peer is authenticated and limits its own requests and
                 // sockets.
@@ -111,7 +130,13 @@ impl ClusterServer {
                 }
                 Ok(())
             }
-            PeerService::Presence => peer.shutdown().await,
+            PeerService::Presence | PeerService::Probe => peer.shutdown().await,
+            PeerService::Rejoin => {
+                let mut key = Vec::new();
+                let request = wire_protocol::receive_frame(&mut peer, &mut key, KEY_BYTES_MAX);
+                in_time(HANDSHAKE_TIMEOUT, request).await?;
+                respond(&mut peer, self.node_calls.rejoin(hello.from, &key).await).await
+            }
         }
     }
 
@@ -151,6 +176,12 @@ impl ClusterServer {
             let detail = format!("your certificate is not that of node {}", hello.from);
             return Some((RefusedCode::Identity, detail));
         }
+        if self.dialer.runs.own_fence().is_some() {
+            return Some((RefusedCode::Busy, format!("node {own_id} is fenced")));
+        }
+        if is_stateless(hello.service) {
+            return None;
+        }
         if self.dialer.addresses.has_left(hello.from).await {
             let detail = format!(
                 "node {} was removed from this cluster; empty its data directory and join again \
@@ -159,13 +190,16 @@ impl ClusterServer {
             );
             return Some((RefusedCode::Removed, detail));
         }
-        None
+        let judged = self.dialer.judge(hello.from, hello.run.as_ref(), &hello.about).await;
+        judged.err().map(|reason| (RefusedCode::Fenced, reason.cause().to_owned()))
     }
 
     /// Handles RPCs one at a time, in order.
-    async fn serve_raft(&self, mut peer: InboundPeer, from: u64) -> io::Result<()> {
-        let mut frame = Vec::new();
-        while wire_protocol::receive_frame(&mut peer, &mut frame, FRAME_BYTES_MAX).await? {
+    async fn serve_raft(&self, mut peer: InboundPeer, hello: &PeerHello) -> io::Result<()> {
+        let (from, run, mut frame) = (hello.from, hello.run.as_ref().map(|run| run.id), Vec::new());
+        while wire_protocol::receive_frame(&mut peer, &mut frame, FRAME_BYTES_MAX).await?
+            && self.dialer.runs.is_current(from, run)
+        {
             let (call, body) = match frame.split_first() {
                 Some((byte, body)) => (RpcKind::read(*byte), body),
                 None => (None, &[][..]),
@@ -178,21 +212,15 @@ impl ClusterServer {
                         Err(error) => Err(error),
                     }
                 }
-                Some(call) => self.handle_rpc(call, body).await,
+                Some(call) => self.handle_rpc(from, call, body).await,
                 None => Err(io::Error::other("unknown call")),
             };
-            match result {
-                Ok(response) => wire_protocol::send_frame(&mut peer, &[&[DONE], &response]).await?,
-                Err(error) => {
-                    let why = error.to_string();
-                    wire_protocol::send_frame(&mut peer, &[&[FAILED], why.as_bytes()]).await?;
-                }
-            }
+            respond(&mut peer, result).await?;
         }
         Ok(())
     }
 
-    async fn handle_rpc(&self, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
+    async fn handle_rpc(&self, from: u64, call: RpcKind, body: &[u8]) -> io::Result<Vec<u8>> {
         match call {
             RpcKind::Append => {
                 let rpc = read_append(body)?;
@@ -214,6 +242,9 @@ impl ClusterServer {
             }
             RpcKind::Models => {
                 Ok(serde_json::to_vec(&model_transfer_rpc::reports(&self.models).await?)?)
+            }
+            RpcKind::PutFile | RpcKind::GetFile | RpcKind::Health => {
+                self.node_calls.serve(from, call, body).await
             }
             RpcKind::ModelFile => Err(io::Error::other("a model's file is sent as a stream")),
             RpcKind::Snapshot => Err(io::Error::other("snapshots need their own connection")),
@@ -247,6 +278,18 @@ impl ClusterServer {
     }
 }
 
+/// Whether the caller does not act as a member, so that even a fenced or removed one is heard.
+fn is_stateless(service: PeerService) -> bool {
+    matches!(service, PeerService::Probe | PeerService::Rejoin)
+}
+
+async fn respond(peer: &mut InboundPeer, result: io::Result<Vec<u8>>) -> io::Result<()> {
+    match result {
+        Ok(response) => wire_protocol::send_frame(peer, &[&[DONE], &response]).await,
+        Err(why) => wire_protocol::send_frame(peer, &[&[FAILED], why.to_string().as_bytes()]).await,
+    }
+}
+
 fn read_append(body: &[u8]) -> io::Result<AppendEntriesRequest<RaftTypes>> {
     let pieces = wire_protocol::split(body)?;
     let (head, entries) =
@@ -260,7 +303,7 @@ async fn receive_file(peer: &mut InboundPeer, path: &PathBuf, bytes: u64) -> io:
     let mut file = tokio::fs::File::create(path).await?;
     let mut hash = Sha256::new();
     let mut chunk = vec![0; CHUNK_BYTES];
-    let mut left = bytes;
+    let (mut left, mut unsynced) = (bytes, 0);
     while left > 0 {
         let want = CHUNK_BYTES.min(usize::try_from(left).unwrap_or(CHUNK_BYTES));
         let n = in_time(CHUNK_TIME, peer.read(&mut chunk[..want])).await?;
@@ -269,7 +312,12 @@ async fn receive_file(peer: &mut InboundPeer, path: &PathBuf, bytes: u64) -> io:
         }
         hash.update(&chunk[..n]);
         file.write_all(&chunk[..n]).await?;
-        left -= n as u64;
+        (left, unsynced) = (left - n as u64, unsynced + n);
+        // One large sync at the end would hold up the journal's.
+        if unsynced >= 8 * CHUNK_BYTES {
+            file.sync_data().await?;
+            unsynced = 0;
+        }
     }
     let mut checksum = [0; 32];
     in_time(CHUNK_TIME, peer.read_exact(&mut checksum)).await?;

@@ -25,6 +25,7 @@ use super::identity::{NodeIdentity, PendingRecovery};
 use super::log_storage::VOTE;
 use super::raft_types::{Entry, LogId, RaftPeer, RaftTypes, decode, encode};
 use super::state_machine::MachineAdapter;
+use super::{run, run_ledger};
 
 type Vote = openraft::alias::VoteOf<RaftTypes>;
 type Membership = openraft::Membership<u64, RaftPeer>;
@@ -101,15 +102,27 @@ pub fn reinitialize_cluster(
     drop(state);
     let vote = Vote::new(applied.committed_leader_id().term + 1, remains.node);
     replace_journal(directory, &applied, &vote)?;
-    for entry in read_dir(&directory.snapshots())? {
-        std::fs::remove_file(&entry)
-            .map_err(|e| Fault::new(format!("cannot remove {}", entry.display()), e))?;
-    }
+    empty_snapshots(directory)?;
+    run_ledger::remove(directory)?;
     let mut identity = NodeIdentity::new(remains.node);
     identity.port = NodeIdentity::load(directory)?.and_then(|before| before.port);
     identity.anew = Some(PendingRecovery { reason: reason.to_owned(), loss: loss.to_owned() });
     identity.save(directory)?;
+    run::remove_fence(directory)?;
     Ok(remains)
+}
+
+/// The number of uploaded files that the state names and the data directory lacks.
+pub fn count_absent_files(directory: &DataDir) -> Result<u64, Fault> {
+    open_state(directory)?.count_absent_files()
+}
+
+/// Deletes every snapshot.
+pub(super) fn empty_snapshots(directory: &DataDir) -> Result<(), Fault> {
+    read_dir(&directory.snapshots())?.iter().try_for_each(|entry| {
+        std::fs::remove_file(entry)
+            .map_err(|e| Fault::new(format!("cannot remove {}", entry.display()), e))
+    })
 }
 
 /// Opens the state, restoring it from the snapshot if it must be rebuilt.
@@ -162,6 +175,7 @@ fn catch_up(directory: &DataDir, state: &Arc<StateDb>) -> Result<Option<LogId>, 
         on_applied: Arc::default(),
         metrics: Metrics::new(),
         clock: Arc::new(AtomicI64::new(0)),
+        digests: None,
     };
     loop {
         let next = at.map_or(0, |log_id| log_id.index + 1);
@@ -214,7 +228,7 @@ fn replace_journal(directory: &DataDir, applied: &LogId, vote: &Vote) -> Result<
 }
 
 /// Removes a database and its sidecar files.
-fn remove_database(path: &Path) -> Result<(), Fault> {
+pub(super) fn remove_database(path: &Path) -> Result<(), Fault> {
     for suffix in ["", "-wal", "-shm", "-count"] {
         let file = path.with_file_name(format!(
             "{}{suffix}",

@@ -1,6 +1,7 @@
 //! The handle to the replicated state: propose commands, read, and query the Raft status.
 
 use std::collections::BTreeMap;
+use std::path::PathBuf;
 use std::sync::atomic::AtomicI64;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::{Duration, Instant};
@@ -27,15 +28,20 @@ use super::async_runtime::ThreadedRuntime;
 use super::clock::ClusterClock;
 use super::connect::{Dialer, PeerStream};
 use super::control_connections::ControlConnections;
-use super::error::{StopReason, Unavailable};
+use super::error::Unavailable;
+use super::file_condition::FileCondition;
+use super::health_reports::HealthReports;
 use super::identity::NodeIdentity;
 use super::leader_location::{self, LeaderContact, LeaderLocation};
 use super::log_storage::LogAdapter;
 use super::model_store::{ModelFiles, ModelStore};
 use super::network::RaftClients;
 use super::peer_addresses::PeerAddresses;
+use super::peer_calls::PeerCalls;
 use super::peer_server::PeerHttpHandler;
 use super::raft_types::{Proposal, RaftPeer, RaftTypes};
+use super::run_ledger::RunLedger;
+use super::state_digest::StateDigests;
 use super::state_machine::{MachineAdapter, OnApplied};
 use super::wire_protocol::{NodeInfo, PeerService};
 use super::write_quota::WriteQuota;
@@ -64,27 +70,22 @@ pub struct ReplicaOptions {
     pub election: Duration,
 }
 
+/// The optional inputs of [`Replica::open_with`].
+#[derive(Clone, Default)]
+#[non_exhaustive]
+pub struct ReplicaExtras {
+    /// The models that this node shares with the others.
+    pub models: Option<Arc<dyn ModelFiles>>,
+    /// Addresses or host names to try when a node's stored address does not answer.
+    pub peers: Vec<String>,
+    /// The folder of the backups, from which a damaged file can be repaired.
+    pub backup_folder: Option<PathBuf>,
+}
+
 /// The replicated state, as used by all layers above.
 #[derive(Clone)]
 pub struct Replica {
     pub(super) inner: Arc<ReplicaInner>,
-}
-
-/// This node's Raft status.
-#[derive(Clone, Debug)]
-pub struct RaftStatus {
-    /// This node's id.
-    pub node: u64,
-    /// Whether it is the leader.
-    pub leader: bool,
-    /// The Raft term.
-    pub term: u64,
-    /// The leader's id, if known.
-    pub leader_id: Option<u64>,
-    /// The number of log entries not yet applied.
-    pub lag_entries: u64,
-    /// Why it stopped, if it did.
-    pub stopped: Option<String>,
 }
 
 pub(super) struct ReplicaInner {
@@ -110,6 +111,13 @@ pub(super) struct ReplicaInner {
     pub(super) disk_monitor: DiskMonitor,
     pub(super) clock: ClusterClock,
     pub(super) write_quota: Arc<WriteQuota>,
+    pub(super) extras: ReplicaExtras,
+    pub(super) runs: RunLedger,
+    pub(super) calls: PeerCalls,
+    pub(super) health: HealthReports,
+    pub(super) files: FileCondition,
+    pub(super) digests: StateDigests,
+    pub(super) started: Instant,
     /// `None` after shutdown, because the journal closes with its last handle.
     journal: Mutex<Option<Journal>>,
 }
@@ -127,26 +135,29 @@ impl Replica {
     }
 
     /// Like [`Replica::open`], for a node that shares its models with the others.
-    ///
-    /// An `async fn` is compiled in the crate that polls it. The box keeps openraft's code here.
     pub fn open_with_models(
         options: ReplicaOptions,
         models: Option<Arc<dyn ModelFiles>>,
     ) -> BoxFuture<'static, Result<Replica, Fault>> {
-        Box::pin(Replica::start(options, models))
+        Replica::open_with(options, ReplicaExtras { models, ..ReplicaExtras::default() })
     }
 
-    async fn start(
+    /// Like [`Replica::open`], with all optional inputs.
+    ///
+    /// An `async fn` is compiled in the crate that polls it. The box keeps openraft's code here.
+    pub fn open_with(
         options: ReplicaOptions,
-        models: Option<Arc<dyn ModelFiles>>,
-    ) -> Result<Replica, Fault> {
+        extras: ReplicaExtras,
+    ) -> BoxFuture<'static, Result<Replica, Fault>> {
+        Box::pin(Replica::start(options, extras))
+    }
+
+    async fn start(options: ReplicaOptions, extras: ReplicaExtras) -> Result<Replica, Fault> {
         let ReplicaOptions { directory, metrics, listener, address, http, election } = options;
         let (state, journal) = startup_check::open(&directory, &metrics)?;
-        let state = Arc::new(state);
-        let loaded = NodeIdentity::load(&directory)?;
-        // A node that joined waits for admission. Any other node initialises its own cluster.
-        let bootstraps = loaded.as_ref().is_none_or(|identity| identity.peers.is_empty());
-        let identity = loaded.unwrap_or_else(|| NodeIdentity::new(FIRST_NODE));
+        let runs = RunLedger::open(directory.clone(), startup_check::last_index(&state, &journal)?);
+        let (state, digests) = (Arc::new(state), StateDigests::default());
+        let identity = NodeIdentity::load(&directory)?.unwrap_or(NodeIdentity::new(FIRST_NODE));
         let node = identity.node;
         let (on_applied, dialer) = (Arc::new(OnceLock::new()), Arc::new(OnceLock::new()));
         let clock = state.read(greenroom_store::query::cluster::newest_time)?.0;
@@ -158,6 +169,7 @@ impl Replica {
             on_applied: on_applied.clone(),
             metrics: metrics.clone(),
             clock: clock.clone(),
+            digests: Some(digests.clone()),
         };
         let write_quota = Arc::new(WriteQuota::new(directory.root()));
         let mut log = LogAdapter::new(journal.clone());
@@ -170,12 +182,11 @@ impl Replica {
         let raft = Raft::new(node, Arc::new(timing::config(election)?), peers, log, machine)
             .await
             .map_err(|e| Fault::new("cannot start Raft", e))?;
-        let version = env!("CARGO_PKG_VERSION").to_owned();
-        let about = NodeInfo { address, http, version, level: greenroom_store::schema::NEWEST };
         let leader_contact = LeaderContact::new();
         let inner = ReplicaInner {
             addresses: PeerAddresses::new(state.clone(), &identity.peers),
-            about: Arc::new(Mutex::new(about)),
+            about: Arc::new(Mutex::new(NodeInfo { address, http, ..NodeInfo::unplaced() })),
+            calls: PeerCalls::new(dialer.clone()),
             dialer,
             http_handler: Arc::default(),
             listener: Mutex::new(Some(listener)),
@@ -185,7 +196,7 @@ impl Replica {
             raft,
             state,
             disk_monitor: DiskMonitor::new(directory.root()),
-            models: ModelStore::new(directory.clone(), models),
+            models: ModelStore::new(directory.clone(), extras.models.clone()),
             directory,
             node,
             on_applied,
@@ -195,14 +206,17 @@ impl Replica {
             clock: ClusterClock::new(clock),
             write_quota,
             journal: Mutex::new(Some(journal)),
+            extras,
+            runs,
+            health: HealthReports::default(),
+            files: FileCondition::default(),
+            digests,
+            started: Instant::now(),
         };
         let replica = Replica { inner: Arc::new(inner) };
         replica.start_log_compaction(growth);
         replica.start_timers(election, control);
-        if let Some(credentials) = &identity.papers {
-            replica.start_peer_server(credentials)?;
-        }
-        replica.recover(bootstraps).await?;
+        replica.recover(&identity).await?;
         Ok(replica)
     }
 
@@ -212,8 +226,14 @@ impl Replica {
         self.start_clock_monitor();
     }
 
-    /// Replays the log up to where it was before the last stop.
-    async fn recover(&self, bootstraps: bool) -> Result<(), Fault> {
+    /// Opens the cluster port, and replays the log up to where it was before the last stop.
+    async fn recover(&self, identity: &NodeIdentity) -> Result<(), Fault> {
+        self.start_file_jobs();
+        if let Some(credentials) = &identity.papers {
+            self.start_peer_server(credentials)?;
+        }
+        // A node that joined waits for admission. Any other node initialises its own cluster.
+        let bootstraps = identity.peers.is_empty();
         let raft = &self.inner.raft;
         let known = raft.is_initialized().await.map_err(|e| Fault::new("cannot start Raft", e))?;
         if !known && bootstraps {
@@ -223,7 +243,11 @@ impl Replica {
         }
         startup_check::elect_if_single_voter(raft, self.inner.node).await?;
         if known || bootstraps {
-            startup_check::wait(raft, self.inner.node).await?;
+            let mut fence = self.inner.runs.watch_own_fence();
+            tokio::select! {
+                waited = startup_check::wait(raft, self.inner.node) => waited?,
+                _ = fence.wait_for(Option::is_some) => {}
+            }
         }
         Ok(())
     }
@@ -271,46 +295,6 @@ impl Replica {
     /// The number of proposals in flight.
     pub fn proposals(&self) -> usize {
         self.inner.proposal_pool.taken()
-    }
-
-    /// This node's Raft status.
-    pub fn status(&self) -> RaftStatus {
-        use openraft::async_runtime::watch::WatchReceiver;
-        let metrics = self.inner.raft.metrics();
-        let now = metrics.borrow_watched();
-        let applied = now.last_applied.map_or(0, |log_id| log_id.index);
-        RaftStatus {
-            node: now.id,
-            leader: now.current_leader == Some(now.id),
-            leader_id: now.current_leader,
-            term: now.current_term,
-            lag_entries: now.last_log_index.unwrap_or(0).saturating_sub(applied),
-            stopped: now.running_state.as_ref().err().map(ToString::to_string),
-        }
-    }
-
-    /// Waits until this node must stop, after a disk fault or its removal from the cluster.
-    pub async fn stopped(&self) -> StopReason {
-        use openraft::async_runtime::watch::WatchReceiver;
-        let mut metrics = self.inner.raft.metrics();
-        loop {
-            // Subscribe before checking, so that no notification is missed.
-            let mut notified = std::pin::pin!(self.inner.addresses.changed());
-            notified.as_mut().enable();
-            if let Some(why) = self.status().stopped {
-                return StopReason::Fault(why);
-            }
-            if self.inner.addresses.is_removed() {
-                self.record_removal();
-                return StopReason::Removed;
-            }
-            tokio::select! {
-                changed = metrics.changed() => if changed.is_err() {
-                    return StopReason::Fault("Raft has stopped".to_owned());
-                },
-                () = &mut notified => {}
-            }
-        }
     }
 
     /// Where the leader currently is.
@@ -378,6 +362,7 @@ impl Replica {
             std::mem::take(&mut *held)
         };
         background_tasks.shutdown().await;
+        self.save_runs().await;
         drop(self.inner.journal.lock().unwrap_or_else(PoisonError::into_inner).take());
         if let Err(error) = self.inner.raft.shutdown().await {
             tracing::warn!(%error, "Raft did not stop cleanly");

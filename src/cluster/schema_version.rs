@@ -18,6 +18,7 @@ use greenroom_store::schema::{self, DowngradeLoss, NEWEST, UpgradeStep};
 use greenroom_store::{Fault, snapshot};
 use openraft::async_runtime::watch::WatchReceiver;
 
+use super::async_runtime::on_disk;
 use super::error::Unavailable;
 use super::identity::NodeIdentity;
 use super::raft_types::LogId;
@@ -162,7 +163,7 @@ impl Replica {
     /// Saves a copy of the state before an upgrade, and deletes older copies.
     pub async fn keep_copy(&self, before: u32) -> Result<PathBuf, Fault> {
         let (state, directory) = (self.inner.state.clone(), self.inner.directory.clone());
-        blocking(move || {
+        on_disk(move || {
             for old in (1..before).map(|version| directory.pre_upgrade_copy(version)) {
                 snapshot::remove(&old)?;
             }
@@ -176,7 +177,7 @@ impl Replica {
     /// Pins the schema version, because a restart would otherwise reverse an undo.
     pub async fn hold_schema_version(&self) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
-        blocking(move || {
+        on_disk(move || {
             let path = directory.schema_version_hold();
             directory.write_secret(&path, "`greenroom upgrade finalize` removes this.\n")?;
             sync_folder(directory.root())
@@ -187,7 +188,7 @@ impl Replica {
     /// Unpins the schema version.
     pub async fn release_schema_version(&self) -> Result<(), Fault> {
         let directory = self.inner.directory.clone();
-        blocking(move || snapshot::remove(&directory.schema_version_hold())).await
+        on_disk(move || snapshot::remove(&directory.schema_version_hold())).await
     }
 
     /// Replaces the whole log with a snapshot, removing entries that an older release cannot read.
@@ -220,7 +221,7 @@ impl Replica {
             return Ok(());
         }
         let directory = self.inner.directory.clone();
-        blocking(move || match NodeIdentity::load(&directory)? {
+        on_disk(move || match NodeIdentity::load(&directory)? {
             Some(mut identity) => {
                 identity.papers = None;
                 identity.save(&directory)
@@ -267,7 +268,7 @@ impl Replica {
             return;
         }
         let lowered = match self.read(query::schema_version::current).await {
-            Ok(version) => blocking(move || journal::lower(&directory.journal(), version)).await,
+            Ok(version) => on_disk(move || journal::lower(&directory.journal(), version)).await,
             Err(fault) => Err(fault),
         };
         if let Err(fault) = lowered {
@@ -325,13 +326,6 @@ fn version_and_setup(db: &query::Connection) -> Result<(u32, bool), Fault> {
 fn sync_folder(folder: &Path) -> Result<(), Fault> {
     let synced = File::open(folder).and_then(|folder| folder.sync_all());
     synced.map_err(|e| Fault::new(format!("cannot sync {}", folder.display()), e))
-}
-
-async fn blocking<T: Send + 'static>(
-    work: impl FnOnce() -> Result<T, Fault> + Send + 'static,
-) -> Result<T, Fault> {
-    let done = tokio::task::spawn_blocking(work).await;
-    done.map_err(|e| Fault::new("a disk task did not finish", e))?
 }
 
 #[cfg(test)]

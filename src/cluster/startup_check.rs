@@ -35,9 +35,8 @@ const RECOVERY_SECONDS: u64 = 60;
 const QUORUM_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The operator's options when this node cannot recover by itself.
-const RECOVERY_HINT: &str = "in a cluster: remove this node with `greenroom cluster remove` on \
-     another node, empty this data directory and join again; on a single node: restore the newest \
-     backup";
+const RECOVERY_HINT: &str = "in a cluster: run `greenroom cluster rejoin` on this machine; on a \
+     single node: restore the newest backup";
 
 /// Opens the state and journal. A damaged state is quarantined and starts empty.
 pub(super) fn open(
@@ -48,6 +47,14 @@ pub(super) fn open(
     let (state, _aside) = open_or_recover(&directory.state())?;
     check(&state, &journal, &directory.snapshots())?;
     Ok((state, journal))
+}
+
+/// The last log index that this node has, in its journal or its state.
+pub(super) fn last_index(state: &StateDb, journal: &Journal) -> Result<u64, Fault> {
+    let last = journal.last()?.map(|entry| id_of(&entry)).transpose().map_err(unreadable)?;
+    let applied = entry_count(state.applied()?.0.as_deref())?;
+    let purged = entry_count(journal.marker(PURGED)?.as_deref())?;
+    Ok(next(last).max(applied).max(purged).saturating_sub(1))
 }
 
 fn on_written(metrics: &Arc<Metrics>) -> OnWritten {

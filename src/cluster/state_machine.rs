@@ -7,8 +7,9 @@ use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 use futures_util::{Stream, StreamExt};
-use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::limit;
+use greenroom_domain::operations::OperationsCommand;
 use greenroom_domain::time::Time;
 use greenroom_runtime::telemetry::metrics::Metrics;
 use greenroom_store::Fault;
@@ -22,6 +23,7 @@ use openraft::{AsyncRuntime, EntryPayload, OptionalSend, RaftSnapshotBuilder};
 
 use super::async_runtime::{RaftRuntime, ThreadedRuntime};
 use super::raft_types::{Entry, LogId, RaftResponse, RaftTypes, RaftTypesOn, decode, encode};
+use super::state_digest::StateDigests;
 
 type RaftSnapshotMeta = openraft::alias::SnapshotMetaOf<RaftTypes>;
 type Snapshot = openraft::alias::SnapshotOf<RaftTypes, PathBuf>;
@@ -40,6 +42,8 @@ pub(super) struct MachineAdapter<R = ThreadedRuntime> {
     pub(super) metrics: Arc<Metrics>,
     /// The time of the newest command in the state.
     pub(super) clock: Arc<AtomicI64>,
+    /// Receives the checksums that the leader asks for.
+    pub(super) digests: Option<StateDigests>,
 }
 
 impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
@@ -64,7 +68,7 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
             responders.push(responder);
         }
         let machine = self.clone();
-        let results = in_place(self.runtime, move || machine.apply_batch(&batch)).await?;
+        let results = in_place(self.runtime, move || machine.apply_and_check(&batch)).await?;
         for (responder, outcome) in responders.into_iter().zip(results) {
             if let Some(responder) = responder {
                 responder.send(RaftResponse(outcome));
@@ -98,8 +102,7 @@ impl<R: RaftRuntime> RaftStateMachine<RaftTypesOn<R>> for MachineAdapter<R> {
     ) -> Result<(), io::Error> {
         let machine = self.clone();
         blocking(self.runtime, move || {
-            let received = snapshot::receive(&snapshot, &machine.snapshots)?;
-            machine.state.install(&received.path)?;
+            snapshot::install(&machine.state, &snapshot, &machine.snapshots)?;
             let newest = machine.state.read(query::cluster::newest_time)?;
             machine.clock.store(newest.0, Ordering::Relaxed);
             Ok(())
@@ -163,6 +166,27 @@ impl<R: RaftRuntime> MachineAdapter<R> {
             }
             found => Ok(found),
         }
+    }
+
+    /// Applies a batch, and pauses where the leader has asked for a checksum.
+    fn apply_and_check(&self, batch: &[Entry]) -> Result<Vec<Option<CommandOutcome>>, Fault> {
+        let is_check = |entry: &Entry| match &entry.payload {
+            EntryPayload::Normal(proposal) => match &proposal.0.command {
+                Command::Operations(step) => **step == OperationsCommand::CheckState {},
+                _ => false,
+            },
+            _ => false,
+        };
+        let (Some(digests), Some(check)) = (&self.digests, batch.iter().rposition(is_check)) else {
+            return self.apply_batch(batch);
+        };
+        let (before, after) = batch.split_at(check + 1);
+        let mut outcomes = self.apply_batch(before)?;
+        digests.start(&self.state, batch[check].log_id().index);
+        if !after.is_empty() {
+            outcomes.extend(self.apply_batch(after)?);
+        }
+        Ok(outcomes)
     }
 
     /// Applies a batch of committed entries.

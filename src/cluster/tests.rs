@@ -36,6 +36,7 @@ fn open(dir: &TempDir) -> (LogAdapter, MachineAdapter) {
     std::fs::create_dir_all(&snapshots).unwrap();
     let journal = Journal::open(&dir.path().join("journal.db"), Box::new(|_| {})).unwrap();
     let machine = MachineAdapter {
+        digests: None,
         clock: Arc::default(),
         runtime: ThreadedRuntime,
         state: Arc::new(StateDb::open(&dir.path().join("state.db")).unwrap()),

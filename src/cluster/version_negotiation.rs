@@ -60,7 +60,8 @@ impl Replica {
         ))
     }
 
-    async fn build_of(&self, node: u64) -> Option<NodeBuild> {
+    /// A member's build; `None` if it does not respond.
+    pub(super) async fn build_of(&self, node: u64) -> Option<NodeBuild> {
         if node == self.node() {
             return Some(own_build());
         }

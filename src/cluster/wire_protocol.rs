@@ -1,16 +1,19 @@
 //! The protocol between nodes: a handshake, then one service.
 //!
-//! **Invariant:** the handshake's format never changes, so any release can identify the caller and
-//! its protocol version, and refuse it with a reason.
+//! **Invariant:** the handshake only ever gains optional fields, so any release can identify the
+//! caller and its protocol version, and refuse it with a reason.
 
 use std::io;
 use std::time::Duration;
 
 use greenroom_domain::id::ClusterId;
 use greenroom_domain::limit;
+use greenroom_store::schema;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
+
+use super::run::Run;
 
 /// The protocol version after the handshake. A node refuses any other.
 pub(super) const WIRE_VERSION: u16 = 1;
@@ -25,6 +28,10 @@ pub(super) enum PeerService {
     Http,
     /// Only the handshake, which announces the caller's addresses and version.
     Presence,
+    /// Only the handshake, to learn which run answers. Neither side judges the other.
+    Probe,
+    /// One request for a new node id.
+    Rejoin,
 }
 
 /// The handshake request.
@@ -37,6 +44,9 @@ pub(super) struct PeerHello {
     pub(super) service: PeerService,
     #[serde(flatten)]
     pub(super) about: NodeInfo,
+    /// Earlier releases send none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) run: Option<Run>,
 }
 
 /// The details that nodes exchange about themselves.
@@ -52,6 +62,14 @@ pub(super) struct NodeInfo {
     pub level: u32,
 }
 
+impl NodeInfo {
+    /// This build, without addresses.
+    pub(super) fn unplaced() -> NodeInfo {
+        let (version, level) = (env!("CARGO_PKG_VERSION").to_owned(), schema::NEWEST);
+        NodeInfo { address: String::new(), http: String::new(), version, level }
+    }
+}
+
 /// The handshake response.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -61,6 +79,8 @@ pub(super) enum HelloReply {
         about: NodeInfo,
         /// The leader, if this node knows it.
         leader: Option<u64>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        run: Option<Run>,
     },
     Refused {
         code: RefusedCode,
@@ -84,12 +104,14 @@ pub(super) enum RefusedCode {
     Removed,
     /// There are too many connections.
     Busy,
+    /// It was reverted or cloned, or has diverged.
+    Fenced,
     /// A code from a later release.
     #[serde(other)]
     Other,
 }
 
-/// The handshake size limit. A real one has a few hundred bytes.
+/// The handshake size limit. A real one has about a kilobyte.
 const HANDSHAKE_BYTES_MAX: usize = 8 << 10;
 
 /// The handshake timeout.
@@ -170,6 +192,12 @@ pub(super) enum RpcKind {
     Models = 6,
     /// One file of a model.
     ModelFile = 7,
+    /// Stores an uploaded file.
+    PutFile = 8,
+    /// Returns an uploaded file.
+    GetFile = 9,
+    /// Exchanges health reports.
+    Health = 10,
 }
 
 impl RpcKind {
@@ -184,6 +212,7 @@ impl RpcKind {
         ]
         .into_iter()
         .chain([RpcKind::Models, RpcKind::ModelFile])
+        .chain([RpcKind::PutFile, RpcKind::GetFile, RpcKind::Health])
         .find(|call| *call as u8 == byte)
     }
 }
@@ -267,6 +296,7 @@ mod tests {
             to: 1,
             service: PeerService::Raft,
             about: about.clone(),
+            run: None,
         };
         let about_text = concat!(
             r#""address":"10.0.0.2:8081","http":"http://10.0.0.2:8080","#,
@@ -276,7 +306,7 @@ mod tests {
         let head = format!(r#"{{"wire":1,"cluster":"{cluster}","from":2,"to":1,"service":"raft","#);
         let expected = format!("{head}{about_text}}}");
         assert_eq!(serde_json::to_string(&hello).unwrap(), expected);
-        let reply = HelloReply::Welcome { about, leader: Some(1) };
+        let reply = HelloReply::Welcome { about, leader: Some(1), run: None };
         let expected = format!(r#"{{"welcome":{{{about_text},"leader":1}}}}"#);
         assert_eq!(serde_json::to_string(&reply).unwrap(), expected);
         let later = r#"{"refused":{"code":"unheard_of","detail":"no"}}"#;

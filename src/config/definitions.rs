@@ -5,6 +5,7 @@
 mod acme;
 mod backup;
 mod calendar;
+mod cluster;
 mod http;
 mod llm;
 mod log;
@@ -85,6 +86,7 @@ const ENVIRONMENTS: [(&str, Environment); 2] =
 pub const SETTINGS: &[Setting] = &[
     LISTEN,
     CLUSTER_LISTEN,
+    cluster::PEERS,
     DATA_DIR,
     PUBLIC_URL,
     ALLOWED_ORIGINS,

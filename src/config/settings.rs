@@ -102,6 +102,8 @@ pub struct Settings {
     pub reminders: super::reminders::Reminders,
     /// The hosts from which calendars may be read.
     pub calendar_hosts: Vec<super::calendar::CalendarHost>,
+    /// Addresses or host names at which to look for the other nodes.
+    pub cluster_peers: Vec<String>,
     /// The webhooks.
     pub webhooks: Vec<Webhook>,
     /// The consent text for candidates in live interviews.
@@ -234,6 +236,7 @@ impl Settings {
             mail: MailServer::default(),
             reminders: super::reminders::Reminders::default(),
             calendar_hosts: Vec::new(),
+            cluster_peers: Vec::new(),
             webhooks: Vec::new(),
             privacy_consent_text: None,
             speech: SpeechSettings::default(),

@@ -65,6 +65,17 @@ pub struct AcmeChallenge {
     pub response: String,
 }
 
+/// An order that was validated. The issuer counts its certificate even if it is never fetched.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PendingOrder {
+    /// The order's URL.
+    pub url: String,
+    /// The private key (PEM) for which the certificate is requested.
+    pub key: KeyText,
+    /// When it was validated.
+    pub at: Time,
+}
+
 /// Why an attempt failed, grouped by what the operator has to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -135,6 +146,20 @@ pub enum AcmeCommand {
     },
     /// Ends the wait after a failure.
     Retry,
+    /// Stores an order before it is finalised, so that any later attempt can resume it.
+    StoreOrder(PendingOrder),
+    /// Pauses an attempt while the issuer is processing the order.
+    Postpone {
+        /// When to ask again.
+        retry_at: Time,
+    },
+}
+
+impl AcmeCommand {
+    /// Whether it belongs to resuming an order, which older releases cannot do.
+    pub fn is_about_resuming(&self) -> bool {
+        matches!(self, AcmeCommand::StoreOrder(_) | AcmeCommand::Postpone { .. })
+    }
 }
 
 /// The account, the certificate and the progress of orders.
@@ -146,6 +171,9 @@ pub struct AcmeState {
     pub account: Option<KeyText>,
     /// The challenge of the running attempt.
     pub challenge: Option<AcmeChallenge>,
+    /// The order to resume. Absent in JSON, so that older releases store the same text.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order: Option<PendingOrder>,
     /// The newest certificate.
     pub certificate: Option<AcmeCertificate>,
     /// The renewal time that its issuer suggests.
@@ -202,6 +230,7 @@ impl AcmeState {
             }
             AcmeCommand::Fail { failure, retry_at } => {
                 self.account.take_if(|_| failure.cause == FailureCause::Account);
+                self.order.take_if(|_| failure.cause == FailureCause::Account);
                 self.challenge = None;
                 self.is_ordering = false;
                 self.failure = Some(failure);
@@ -210,6 +239,13 @@ impl AcmeState {
             AcmeCommand::ScheduleRenewal { renew_at } => self.suggested_renewal = Some(renew_at),
             AcmeCommand::Retry if self.may_retry() => self.retry_at = at,
             AcmeCommand::Retry => {}
+            AcmeCommand::StoreOrder(order) => self.order = Some(order),
+            AcmeCommand::Postpone { retry_at } => {
+                self.attempts = self.attempts.saturating_sub(1).max(1);
+                self.challenge = None;
+                self.failure = None;
+                self.retry_at = retry_at;
+            }
         }
     }
 

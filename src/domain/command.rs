@@ -39,3 +39,9 @@ impl From<crate::practice::PracticeCommand> for Command {
         Command::Practice(Box::new(step))
     }
 }
+
+impl From<crate::operations::OperationsCommand> for Command {
+    fn from(step: crate::operations::OperationsCommand) -> Command {
+        Command::Operations(Box::new(step))
+    }
+}

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::id::FileId;
 
-/// A file whose chunks are already stored.
+/// A file whose bytes are already stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewFile {
     /// The file's id.
@@ -17,4 +17,21 @@ pub struct NewFile {
     pub bytes: u64,
     /// SHA-256 of its bytes, as hexadecimal digits.
     pub sha256: String,
+}
+
+/// What identifies the bytes of a file.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FileRef {
+    /// The file's id.
+    pub id: FileId,
+    /// Its size.
+    pub bytes: u64,
+    /// SHA-256 of its bytes, as hexadecimal digits.
+    pub sha256: String,
+}
+
+impl From<&NewFile> for FileRef {
+    fn from(file: &NewFile) -> FileRef {
+        FileRef { id: file.id, bytes: file.bytes, sha256: file.sha256.clone() }
+    }
 }

@@ -57,6 +57,9 @@ pub mod mail;
 pub mod revision;
 pub mod tasks;
 
+pub mod offsite;
+pub mod operations;
+
 pub mod permission;
 
 pub mod command;

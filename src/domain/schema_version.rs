@@ -87,6 +87,10 @@ pub const COACHING: u32 = 22;
 /// The schema version that adds outlines, quotes in scorecards, code drafts and spoken languages.
 pub const EVIDENCE: u32 = 23;
 
+/// The schema version that stores files beside the database, compares replicas, and adds off-site
+/// backups, alerts for admins and resumable certificate orders.
+pub const FILE_STORE: u32 = 24;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -129,7 +133,9 @@ pub fn needed_by(command: &Command) -> u32 {
         Command::SetRateLimits { .. } | Command::Welcome { .. } => DOORS,
         Command::Access(_) | Command::Witness { what: LinkView | ModelInstall, .. } => ACCESS,
         Command::CheckContent(_) => RUBRICS,
+        Command::Acme(step) if step.is_about_resuming() => FILE_STORE,
         Command::Acme(_) => CERTIFICATES,
+        Command::Operations(_) => FILE_STORE,
         Command::Coaching(_) => COACHING,
         Command::JobAd(_) => JOB_ADS,
         Command::Practice(_) => PRACTICES,

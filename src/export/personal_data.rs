@@ -52,6 +52,9 @@ about you, questions that were not asked yet, and backups, which hold the same d
 Times are UTC. Numbers that end in _ms are milliseconds.
 ";
 
+/// Stands in for an uploaded file of which there is no intact copy.
+const DAMAGED: &str = "This file is damaged on the server, so it could not be included.\n";
+
 /// Builds exports, with a limit on concurrency.
 pub struct DataExporter {
     analysis_pool: AnalysisPool,
@@ -147,7 +150,10 @@ fn account(db: &Connection, person: PersonId) -> Result<AccountData, Fault> {
         for (n, file) in (1..).zip(query::uploaded_file::all_of(db, person, purpose)?) {
             let name: String = file.name.chars().map(plain).collect();
             let name = if n == 1 { name } else { format!("{n}/{name}") };
-            files.push((format!("{folder}/{name}"), query::uploaded_file::content(db, &file)?));
+            files.push(match query::uploaded_file::intact_content(db, &(&file).into())? {
+                Some(content) => (format!("{folder}/{name}"), content),
+                None => (format!("{folder}/{name}.missing.txt"), DAMAGED.into()),
+            });
         }
     }
     let rows = query::personal_data::account(db, person)?;

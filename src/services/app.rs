@@ -2,11 +2,13 @@
 
 pub mod calendars;
 pub mod config_warnings;
+mod consent;
 pub mod demo;
 pub mod idempotency;
 pub mod recording_imports;
 pub mod sign_in_problems;
 mod signing_keys;
+pub mod system_tasks;
 
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -122,6 +124,12 @@ pub struct App {
     pub directory: Arc<DataDir>,
     /// The backup manager.
     pub backups: Arc<Backups>,
+    /// The job that copies backups off-site.
+    pub offsite: Arc<crate::jobs::backup::offsite::OffsiteJob>,
+    /// The problems of the installation that need an admin. Only the leader knows them.
+    pub system_tasks: system_tasks::SystemTasks,
+    /// Whether this is a copy from `backup restore --drill`.
+    pub is_drill: bool,
     /// Builds personal data exports.
     pub takeout: DataExporter,
     /// The consent text shown to candidates in a live interview.
@@ -224,12 +232,6 @@ pub struct AppParts {
     pub setup_token: Option<String>,
 }
 
-/// The default consent text.
-const CONSENT_TEXT: &str = "I agree that what I say and write in this interview is kept as text \
-    and analysed on this organisation's own machine, so that the interviewers can assess my \
-    answers. If I decline, only the interviewers' notes, chat messages and code are kept. I can \
-    change my mind any time.";
-
 /// The working directory for exports. The backup manager empties it at startup.
 const WORK: &str = "backup-work";
 
@@ -249,7 +251,7 @@ impl App {
             media: OnceLock::new(),
             demo_logins: OnceLock::new(),
             demo_key_hash: OnceLock::new(),
-            consent_text: parts.consent_text.unwrap_or_else(|| CONSENT_TEXT.to_owned()),
+            consent_text: parts.consent_text.unwrap_or_else(|| consent::CONSENT_TEXT.to_owned()),
             started_at: parts.replica.now(),
             replica: parts.replica,
             calendars: Default::default(),
@@ -285,6 +287,9 @@ impl App {
             sign_ins: parts.sign_ins,
             trusted_proxies: parts.trusted_proxies,
             limits_checked_at: Mutex::default(),
+            is_drill: parts.directory.drill_marker().exists(),
+            offsite: Arc::default(),
+            system_tasks: Default::default(),
             directory: parts.directory,
             backups: parts.backups,
             setup_token: Mutex::new(parts.setup_token),

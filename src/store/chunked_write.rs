@@ -6,6 +6,7 @@
 use std::fs::File;
 use std::io::{Read, Write};
 use std::path::Path;
+use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::Duration;
 
 use rusqlite::backup::{Backup, StepResult};
@@ -16,8 +17,54 @@ use super::Fault;
 /// Bytes written between syncs: about 20 ms on a slow disk.
 const UNWRITTEN_BYTES: usize = 2 << 20;
 
+/// The pause between syncs of a file that another thread writes.
+const SYNC_PAUSE: Duration = Duration::from_millis(10);
+
 /// Pages copied between syncs, at SQLite's page size of 4 KiB.
 const PAGES: i32 = (UNWRITTEN_BYTES / 4_096) as i32;
+
+/// Writes to a file and syncs it every few megabytes. The caller syncs the rest.
+pub struct PacedWriter<'a> {
+    file: &'a File,
+    unsynced: usize,
+}
+
+impl PacedWriter<'_> {
+    /// Writes at the file's current position.
+    pub fn new(file: &File) -> PacedWriter<'_> {
+        PacedWriter { file, unsynced: 0 }
+    }
+}
+
+impl Write for PacedWriter<'_> {
+    fn write(&mut self, bytes: &[u8]) -> std::io::Result<usize> {
+        let written = self.file.write(bytes)?;
+        self.unsynced += written;
+        if self.unsynced >= UNWRITTEN_BYTES {
+            self.unsynced = 0;
+            self.file.sync_data()?;
+        }
+        Ok(written)
+    }
+
+    fn flush(&mut self) -> std::io::Result<()> {
+        Ok(())
+    }
+}
+
+/// Keeps syncing a file while SQLite writes it in one call.
+pub(super) fn while_syncing<T>(file: &File, work: impl FnOnce() -> T) -> T {
+    let (running, ended) = mpsc::channel::<()>();
+    std::thread::scope(|scope| {
+        scope.spawn(move || {
+            let is_running = || ended.recv_timeout(SYNC_PAUSE) == Err(RecvTimeoutError::Timeout);
+            // The caller's next sync, on a descriptor of its own, reports any error.
+            while is_running() && file.sync_data().is_ok() {}
+        });
+        let _running = running;
+        work()
+    })
+}
 
 /// Copies what one read transaction sees into a new file, which is durable afterwards.
 pub(super) fn database(source: &Connection, to: &Path) -> Result<(), Fault> {
@@ -45,17 +92,16 @@ pub(super) fn database(source: &Connection, to: &Path) -> Result<(), Fault> {
 pub(super) fn file(from: &Path, to: &Path) -> Result<(), Fault> {
     let copy = || -> std::io::Result<()> {
         let mut source = File::open(from)?;
-        let mut target = File::create(to)?;
-        let mut piece = vec![0; UNWRITTEN_BYTES];
-        loop {
-            match source.read(&mut piece)? {
-                0 => return target.sync_all(),
-                n => target.write_all(&piece[..n])?,
-            }
-            target.sync_data()?;
-        }
+        stream(&mut source, &File::create(to)?)
     };
     copy().map_err(|e| Fault::new(format!("cannot copy {} to {}", from.display(), to.display()), e))
+}
+
+/// Writes all of a reader at a file's current position, and syncs the file.
+pub(super) fn stream(from: &mut impl Read, to: &File) -> std::io::Result<()> {
+    let mut source = std::io::BufReader::with_capacity(UNWRITTEN_BYTES / 8, from);
+    std::io::copy(&mut source, &mut PacedWriter::new(to))?;
+    to.sync_all()
 }
 
 /// Whether a database's structure is intact. Row content is not checked.

@@ -142,6 +142,11 @@ impl DataDir {
         self.root.join("level-hold")
     }
 
+    /// A marker written by `backup restore --drill`: this copy contacts nobody.
+    pub fn drill_marker(&self) -> PathBuf {
+        drill_marker(&self.root)
+    }
+
     /// The one-time setup token, until setup.
     pub fn setup_token(&self) -> PathBuf {
         self.root.join("setup-token")
@@ -266,6 +271,11 @@ fn find_user(predicate: impl Fn(u32, u32) -> bool) -> Option<String> {
 /// The path of the operator's socket in a data directory.
 pub fn socket_path(root: &Path) -> PathBuf {
     root.join("greenroom.sock")
+}
+
+/// The path of [`DataDir::drill_marker`] in a data directory.
+pub fn drill_marker(root: &Path) -> PathBuf {
+    root.join("drill")
 }
 
 /// Sets a path's mode, to restrict it to its owner.

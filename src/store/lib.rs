@@ -1,4 +1,4 @@
-//! Storage: the journal (the Raft log), the state (domain data in SQLite), snapshots and backups.
+//! Storage: the journal (the Raft log), the state (in SQLite), files, snapshots and backups.
 //!
 //! `DESIGN.md` beside this file gives the reasons. Raft's own data is stored as opaque bytes.
 
@@ -12,13 +12,15 @@ pub mod journal;
 
 mod apply;
 pub mod backup;
-mod chunked_write;
+pub mod chunked_write;
+pub mod file_store;
 pub mod query;
 pub mod state_checksum;
 
 pub mod disk_space;
 pub mod snapshot;
 pub mod state;
+pub mod state_files;
 
 pub mod compat;
 pub mod crash_recovery;

@@ -191,6 +191,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0023_evidence.down.sql")),
         about: "outlines of transcripts, quotes in scorecards, code drafts, spoken languages",
     },
+    Migration {
+        name: "0024_file_store",
+        sql: include_str!("../../migrations/state/0024_file_store.sql"),
+        down: Some(include_str!("../../migrations/state/0024_file_store.down.sql")),
+        about: "files beside the database, replica checks, off-site backups, tasks for admins",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An

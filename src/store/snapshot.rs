@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 pub use super::chunked_write::remove;
 use super::data_dir::restrict;
 use super::schema::hexadecimal;
-use super::state::{StateDb, markers, open_reader};
+use super::state::{StateDb, markers, open_reader, open_view};
 use super::{Fault, chunked_write};
 
 /// A snapshot on disk.
@@ -68,7 +68,14 @@ pub fn copy(state: &StateDb, path: &Path) -> Result<(), Fault> {
     steps().map_err(|e| Fault::new(format!("cannot save {}", path.display()), e))
 }
 
-/// Stores a snapshot received from another node.
+/// Stores a snapshot from another node, and replaces the state with it. It waits for a running
+/// [`build`], which uses the same files and would otherwise publish an older state afterwards.
+pub fn install(state: &StateDb, file: &Path, folder: &Path) -> Result<(), Fault> {
+    let _turn = state.building.lock().unwrap_or_else(PoisonError::into_inner);
+    state.install(&receive(file, folder)?.path)
+}
+
+/// Stores a snapshot received from another node. No [`build`] may be running.
 pub fn receive(file: &Path, folder: &Path) -> Result<Snapshot, Fault> {
     if file != folder.join(NAME) {
         chunked_write::file(file, &folder.join(UNFINISHED))?;
@@ -89,11 +96,8 @@ pub fn exists(folder: &Path) -> bool {
 
 /// Copies the current state into a synced file, without blocking writes.
 pub(super) fn copy_pages(state: &Path, to: &Path) -> Result<(), Fault> {
-    let mut source = open_reader(state)?;
     // One read transaction for all pages, so that the copy is of one log position.
-    let seen = source.transaction()?;
-    markers(&seen)?;
-    chunked_write::database(&seen, to)
+    chunked_write::database(&open_view(state)?, to)
 }
 
 /// The current snapshot. One with a wrong checksum is set aside, and the result is `None`.
@@ -194,6 +198,17 @@ mod tests {
 
     fn snapshot_log_id(folder: &Path) -> Option<Vec<u8>> {
         current(folder).unwrap().and_then(|found| found.log_id)
+    }
+
+    #[test]
+    fn a_snapshot_can_arrive_while_others_are_built() {
+        let ((dir, state), (other_dir, other)) = (at(1), at(2));
+        let received = build(&other, other_dir.path()).unwrap().path;
+        std::thread::scope(|scope| {
+            scope.spawn(|| (0..20).for_each(|_| drop(build(&state, dir.path()).unwrap())));
+            (0..20).for_each(|_| install(&state, &received, dir.path()).unwrap());
+        });
+        assert_eq!(snapshot_log_id(dir.path()), Some(vec![2]));
     }
 
     #[test]

@@ -6,7 +6,9 @@
 //! which is never purged beyond a durable snapshot (`crash_recovery`).
 
 mod account_cache;
+mod frozen_view;
 mod install;
+mod scrub;
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
@@ -15,6 +17,7 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 pub(crate) use account_cache::AccountCache;
+pub(crate) use frozen_view::open_view;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::limit::pools;
 use greenroom_domain::time::Time;
@@ -68,6 +71,10 @@ pub struct StateDb {
     pub key_changes: AtomicU64,
     /// Held while a snapshot is built, because all builds use the same temporary file.
     pub(super) building: Mutex<()>,
+    /// Held while the file is being replaced; lock it before `writer`.
+    replacing: Mutex<()>,
+    /// What was applied since a scrub began; lock it after `writer`.
+    backlog: Mutex<Option<Vec<scrub::AppliedBatch>>>,
 }
 
 /// Read connections. `Replica::read` shares out those for requests.
@@ -118,6 +125,8 @@ impl StateDb {
             accounts: AccountCache::default(),
             key_changes: AtomicU64::new(0),
             building: Mutex::default(),
+            replacing: Mutex::default(),
+            backlog: Mutex::default(),
         })
     }
 
@@ -207,7 +216,12 @@ impl StateDb {
         let mut rooms = guard(&self.rooms);
         for rollback_mode in [RollbackMode::Usual, RollbackMode::Savepoints] {
             match self.apply_to(&mut db, &mut rooms, entries, rollback_mode) {
-                Ok(Some(results)) => return Ok(results),
+                Ok(Some(results)) => {
+                    if let Some(backlog) = guard(&self.backlog).as_mut() {
+                        backlog.push(scrub::AppliedBatch::of(entries, rollback_mode));
+                    }
+                    return Ok(results);
+                }
                 Ok(None) => rooms.clear(),
                 Err(fault) => {
                     rooms.clear();

@@ -1,5 +1,6 @@
 //! Backups: a backup of a running node restores completely, and a damaged one is rejected.
 
+mod archive;
 mod left_alone;
 
 use std::path::{Path, PathBuf};
@@ -135,6 +136,7 @@ async fn backup_taken_during_writes_restores_the_whole_organisation() {
         "audit chain",
         "documents",
         "identity",
+        "files",
     ];
     assert_eq!(names, expected);
 
@@ -243,7 +245,7 @@ async fn invalid_or_truncated_backup_is_rejected_with_a_reason() {
     let target = temp_file();
     let _org = org_with_backup(&target).await;
     let good = std::fs::read(&target.file).unwrap();
-    let newer = [b"greenroom-backup 2".as_slice(), &good[18..]].concat();
+    let newer = [b"greenroom-backup 3".as_slice(), &good[18..]].concat();
     let longer = [&good, b"more".as_slice()].concat();
     let cases: [(&[u8], &str); 8] = [
         (b"", "not a Greenroom backup"),

@@ -254,14 +254,14 @@ fn index_of(payload: &[u8]) -> u64 {
 }
 
 /// A small file system in its own mount namespace, removed on drop.
-struct SmallDisk {
+pub(crate) struct SmallDisk {
     holder: Child,
     mount_point: PathBuf,
 }
 
 impl SmallDisk {
     /// Mounts over this folder. Returns `None` without permission to mount.
-    fn mount(mount_point: &Path, megabytes: usize) -> Option<SmallDisk> {
+    pub(crate) fn mount(mount_point: &Path, megabytes: usize) -> Option<SmallDisk> {
         let script = r#"mount -t tmpfs -o size="$1"m none "$0" && echo ready && read -r _"#;
         let mut holder = Command::new("unshare")
             .args(["-m", "sh", "-c", script])
@@ -277,18 +277,18 @@ impl SmallDisk {
         (line == "ready\n").then_some(disk)
     }
 
-    fn wrapper(&self) -> Vec<String> {
+    pub(crate) fn wrapper(&self) -> Vec<String> {
         vec!["nsenter".to_owned(), format!("--mount=/proc/{}/ns/mnt", self.holder.id())]
     }
 
     /// The folder's path from outside the namespace.
-    fn inside(&self) -> PathBuf {
+    pub(crate) fn inside(&self) -> PathBuf {
         let root = PathBuf::from(format!("/proc/{}/root", self.holder.id()));
         root.join(self.mount_point.strip_prefix("/").unwrap())
     }
 
     /// Fills the disk with up to this many megabytes.
-    fn fill(&self, megabytes: usize) {
+    pub(crate) fn fill(&self, megabytes: usize) {
         let mut ballast = fs::File::create(self.inside().join("ballast")).unwrap();
         let piece = vec![1; 1 << 16];
         for _ in 0..megabytes * 16 {
@@ -298,7 +298,7 @@ impl SmallDisk {
         }
     }
 
-    fn empty(&self) {
+    pub(crate) fn empty(&self) {
         fs::remove_file(self.inside().join("ballast")).unwrap();
     }
 }

@@ -30,6 +30,7 @@ mod job_ads;
 mod legacy_import;
 mod lifecycle;
 mod misuse;
+mod operations;
 mod privacy;
 mod releases;
 mod rooms;

@@ -16,15 +16,24 @@ use crate::deadline::{TIMEOUT, until};
 use crate::fixtures;
 use crate::http::cv::upload;
 use crate::node::{Node, run};
+use crate::operations::stored_files;
 
 /// People of the golden directories with their passwords.
-const ADMIN: (&str, &str) = ("ngozi.adeyemi@example.org", "Ul8NY2PZgywG4Tmp");
+pub(crate) const ADMIN: (&str, &str) = ("ngozi.adeyemi@example.org", "Ul8NY2PZgywG4Tmp");
 const CANDIDATE: (&str, &str) = ("mateus.carvalho@example.org", "_xJ02IVDXgz-oTYm");
 const INTERVIEWER: (&str, &str) = ("linh.pham@example.org", "InuUX09M8wJeiwBe");
 
 /// Files that do not belong to a golden directory: recreated at each start, or left over.
-const NOT_DATA: [&str; 7] =
-    ["backups", "lock", "greenroom.sock", "setup-token", "before-level-*", "backup-work", "*-shm"];
+const NOT_DATA: [&str; 8] = [
+    "run.json",
+    "backups",
+    "lock",
+    "greenroom.sock",
+    "setup-token",
+    "before-level-*",
+    "backup-work",
+    "*-shm",
+];
 
 fn golden(version: u32) -> PathBuf {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/data");
@@ -38,11 +47,11 @@ fn tar(args: &[&str], archive: &Path, folder: &Path) {
 }
 
 /// A stopped node on the data of a schema version.
-fn node_of(version: u32) -> Node {
+pub(crate) fn node_of(version: u32) -> Node {
     Node::on(|data| tar(&["-xz"], &golden(version), data))
 }
 
-async fn sign_in(node: &Node, (email, password): (&str, &str)) -> Api {
+pub(crate) async fn sign_in(node: &Node, (email, password): (&str, &str)) -> Api {
     let body = json!({"email": email, "password": password});
     let login = node.api().post("/api/v1/auth/login", body).await.ok(200);
     node.api().bearer(&text(&login["access_token"]))
@@ -195,6 +204,9 @@ fn bless(version: u32) {
         if version != 11 {
             admin.post("/api/v1/kits", kit).await.ok(201);
         }
+        // Its CV leaves the database.
+        let is_moved = async || (!stored_files(&node).is_empty()).then_some(());
+        until("a file beside the database", is_moved).await;
         let position = json!({"title": "Night porter 4712"});
         admin.post("/api/v1/positions", position).await.ok(201);
     });

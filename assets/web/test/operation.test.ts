@@ -86,6 +86,7 @@ const node = (id: number, role: ClusterNode['role'], last_contact_ms: number | n
   http: '',
   matched: 9,
   lag: 0,
+  files_missing: 0,
 });
 const overview = (nodes: ClusterNode[], teller = 1): Overview =>
   ({ node: teller, cluster: { leader: 1, term: 3, nodes } }) as unknown as Overview;

@@ -1,5 +1,6 @@
 //! Cluster administration handlers: status, join tokens, joining, leadership transfer and removal.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use axum::Json;
@@ -7,7 +8,8 @@ use axum::extract::{Path, State};
 use greenroom_auth::cluster_join::{JoinSide, is_proven, prove};
 use greenroom_auth::cluster_secrets::TokenPurpose;
 use greenroom_cluster::{
-    ClusterOverview, NodeRole as Role, NodeView, Unavailable, certificate_authority, fresh,
+    ClusterOverview, FenceReason, NodeHealth, NodeRole as Role, NodeState, NodeView, Unavailable,
+    certificate_authority, fresh,
 };
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::limit;
@@ -92,6 +94,26 @@ pub(crate) struct ClusterNode {
     /// The highest schema version that it supports.
     #[schema(required)]
     level: Option<u32>,
+    /// Absent until it has joined.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    state: Option<NodeCondition>,
+    /// The uploaded files that it has yet to fetch.
+    files_missing: u64,
+}
+
+/// Whether a node does its share. One that is `reverted`, `cloned` or `diverged` is fenced: it does
+/// not count until it has rejoined.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum NodeCondition {
+    Healthy,
+    FetchingFiles,
+    DiskFull,
+    CannotWrite,
+    Unreachable,
+    Reverted,
+    Cloned,
+    Diverged,
 }
 
 /// A node's role in Raft. `outside`: it was admitted and has not joined yet.
@@ -133,19 +155,34 @@ pub(crate) struct StepDownResponse {
 }
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<ClusterResponse>, ApiError> {
-    let cluster = document(&app.replica.overview().await?);
+    let cluster = document(&app.replica.overview().await?, &app.replica.node_health());
     // The clock anomaly of the responding node, if any.
     let clock = app.replica.clock_anomaly().map(|anomaly| anomaly.to_string());
     Ok(Json(ClusterResponse { cluster, clock }))
 }
 
 /// The cluster overview as JSON.
-pub(crate) fn document(overview: &ClusterOverview) -> ClusterStatus {
-    let nodes = overview.nodes.iter().map(node).collect();
+pub(crate) fn document(
+    overview: &ClusterOverview,
+    health: &BTreeMap<u64, NodeHealth>,
+) -> ClusterStatus {
+    let nodes = overview.nodes.iter().map(|view| node(view, health.get(&view.id))).collect();
     ClusterStatus { leader: overview.leader, term: overview.term, nodes }
 }
 
-fn node(node: &NodeView) -> ClusterNode {
+fn node(node: &NodeView, health: Option<&NodeHealth>) -> ClusterNode {
+    let state = health.map(|health| match health.state {
+        NodeState::Healthy => NodeCondition::Healthy,
+        NodeState::FetchingFiles => NodeCondition::FetchingFiles,
+        NodeState::DiskFull => NodeCondition::DiskFull,
+        NodeState::CannotWrite => NodeCondition::CannotWrite,
+        NodeState::Fenced(FenceReason::Reverted) => NodeCondition::Reverted,
+        NodeState::Fenced(FenceReason::Cloned) => NodeCondition::Cloned,
+        NodeState::Fenced(_) => NodeCondition::Diverged,
+        _ => NodeCondition::Unreachable,
+    });
+    // What a fenced node once acknowledged says nothing about what it has.
+    let counts = |_: &u64| !health.is_some_and(|it| matches!(it.state, NodeState::Fenced(_)));
     ClusterNode {
         id: node.id,
         address: node.address.clone(),
@@ -156,11 +193,13 @@ fn node(node: &NodeView) -> ClusterNode {
             Role::Learner => NodeRole::Learner,
             Role::Outside => NodeRole::Outside,
         },
-        matched: node.matched,
-        lag: node.lag,
+        matched: node.matched.filter(counts),
+        lag: node.lag.filter(counts),
         last_contact_ms: node.last_contact_ms,
         version: node.version.clone(),
         level: node.level,
+        state,
+        files_missing: health.map_or(0, |health| health.files_missing),
     }
 }
 
@@ -170,6 +209,7 @@ pub(crate) async fn token(
     write: WriteRequest<EmptyBody>,
 ) -> Result<Created<JoinTokenResponse>, ApiError> {
     let command = async || {
+        super::offsite::check_not_drill(&app)?;
         let expires_at = app.replica.now().plus_ms(limit::JOIN_TOKEN_SECONDS * 1_000);
         Ok(Command::InviteNode { token: fresh(), expires_at })
     };

@@ -1,6 +1,8 @@
 //! The admin overview: cluster, activity, disk, backups, certificate, route statistics and
 //! warnings.
 
+pub(crate) mod alerts;
+mod recovery_facts;
 mod warnings;
 
 use std::path::PathBuf;
@@ -14,8 +16,10 @@ use greenroom_http::error::ApiError;
 use greenroom_runtime::telemetry::metrics::{Metrics, RouteStats};
 use greenroom_runtime::telemetry::process;
 use greenroom_services::app::SharedApp;
+use greenroom_services::app::config_warnings::ProxyNotice;
 use greenroom_services::jobs::backup::{problems, stored};
 use greenroom_store::{Fault, disk_space, query};
+use recovery_facts::{DamagedFile, RecoveryFacts};
 use serde::Serialize;
 use utoipa::ToSchema;
 use warnings::{AdminWarning, DiskFacts, OverviewFacts, warnings};
@@ -41,6 +45,9 @@ pub(crate) struct OverviewResponse {
     backup: BackupStatus,
     certificate: CertificateStatus,
     routes: Vec<RouteMetrics>,
+    /// The first thousand uploaded files without an intact copy. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    damaged_files: Vec<DamagedFile>,
 }
 
 /// What is in progress now.
@@ -74,6 +81,9 @@ pub(crate) struct BackupStatus {
     verified_at: Option<Time>,
     #[schema(required)]
     next_at: Option<Time>,
+    /// When the backup of the newest off-site copy was made. Absent without one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    offsite_at: Option<Time>,
 }
 
 /// The TLS certificate for browsers. Its fields are null without TLS.
@@ -105,7 +115,10 @@ pub(crate) struct RouteMetrics {
 }
 
 pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewResponse>, ApiError> {
-    let facts = facts(&app).await?;
+    let (notices, calibration) = (notices(&app).await?, calibrations::replaced(&app).await?);
+    let facts = OverviewFacts { notices, calibration, ..facts(&app).await? };
+    let root = app.directory.root().to_owned();
+    let data_bytes = tokio::task::spawn_blocking(move || disk_space::folder_bytes(&root)).await;
     let (metrics, served) = (&app.metrics, app.metrics.served());
     let issued = facts.acme.as_ref().and_then(|acme| Some((acme.ends_at?, "acme")));
     let (ends_at, by) = issued.or(facts.certificate).unzip();
@@ -115,7 +128,7 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewRe
         version: env!("CARGO_PKG_VERSION"),
         started_at: facts.started_at,
         warnings: warnings(&facts),
-        cluster: cluster::document(&facts.cluster),
+        cluster: cluster::document(&facts.cluster, &facts.recovery.health),
         live: LiveActivity {
             rooms: metrics.rooms.get(),
             sockets: metrics.sockets.get(),
@@ -127,7 +140,7 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewRe
         disk: DiskUsage {
             free_bytes: facts.disk.free,
             total_bytes: facts.disk.size,
-            data_bytes: facts.disk.data,
+            data_bytes: data_bytes.unwrap_or_default(),
         },
         memory_bytes: process::memory_bytes(),
         open_files: facts.open_files.0,
@@ -137,16 +150,17 @@ pub(crate) async fn show(State(app): State<SharedApp>) -> Result<Json<OverviewRe
             newest_at: facts.backup.newest_at,
             verified_at: facts.backup.verified_at,
             next_at: facts.backup.next_at,
+            offsite_at: facts.recovery.copied_at,
         },
         certificate: CertificateStatus { ends_at, by, acme: facts.acme.map(AcmeResponse::from) },
         routes: served.iter().take(limit::ROUTES_SHOWN_MAX).map(route).collect(),
+        damaged_files: recovery_facts::damaged_files(&app).await?,
     }))
 }
 
-/// Collects the status of this node and the cluster.
+/// Collects the status of this node and the cluster, without what only the page shows.
 async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
     let metrics = &app.metrics;
-    let proxy_notices = app.notices.all(app.public_url.as_deref());
     Ok(OverviewFacts {
         now: app.replica.now(),
         node: app.replica.node(),
@@ -163,15 +177,20 @@ async fn facts(app: &SharedApp) -> Result<OverviewFacts, ApiError> {
         open_files: (process::open_files(), process::open_files_max()),
         speech_seconds: app.speech.waiting().1 as u64,
         clock: app.replica.clock_anomaly().map(|anomaly| anomaly.to_string()),
-        calibration: calibrations::replaced(app).await?,
-        notices: [
-            proxy_notices,
-            Vec::from_iter(crate::calls::why_off(app)),
-            super::sign_in_notices::all(app).await?,
-            crate::services::notices(app).await?,
-        ]
-        .concat(),
+        calibration: None,
+        notices: Vec::new(),
+        recovery: RecoveryFacts::of(app).await?,
     })
+}
+
+async fn notices(app: &SharedApp) -> Result<Vec<ProxyNotice>, ApiError> {
+    Ok([
+        app.notices.all(app.public_url.as_deref()),
+        Vec::from_iter(crate::calls::why_off(app)),
+        super::sign_in_notices::all(app).await?,
+        crate::services::notices(app).await?,
+    ]
+    .concat())
 }
 
 async fn disk(app: &SharedApp) -> Result<DiskFacts, Fault> {
@@ -181,7 +200,6 @@ async fn disk(app: &SharedApp) -> Result<DiskFacts, Fault> {
         Ok(DiskFacts {
             free: disk_space::free_bytes(root)?,
             size: disk_space::size_bytes(root)?,
-            data: disk_space::folder_bytes(root),
             state: disk_space::file_bytes(&directory.state())?,
             is_full,
         })

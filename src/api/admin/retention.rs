@@ -93,6 +93,9 @@ pub(crate) struct ErasureReceiptResponse {
     erased_at: Time,
     /// The number of deleted records, by type.
     counts: BTreeMap<String, u64>,
+    /// When the last off-site copy that holds the data expires. Absent without such copies.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    offsite_copies_until: Option<Time>,
 }
 
 /// Returns the rules and how much data is due for deletion.
@@ -184,6 +187,7 @@ pub(crate) async fn erasures(
     let (limit, before) = (paging.limit()?, paging.cursor::<u64>()?);
     let read = move |db: &query::Connection| query::privacy::receipts(db, before, limit);
     let receipts = app.replica.read(read).await?;
+    let offsite = app.replica.read(query::offsite::of).await?;
     let items = receipts
         .into_iter()
         .map(|receipt| ErasureReceiptResponse {
@@ -192,6 +196,7 @@ pub(crate) async fn erasures(
             person_id: receipt.person,
             erased_at: receipt.at,
             counts: receipt.counts,
+            offsite_copies_until: offsite.as_ref().map(|it| it.settings.expiry_of(receipt.at)),
         })
         .collect();
     Ok(Json(page(items, limit, |item| item.seq.to_string())))

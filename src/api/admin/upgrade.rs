@@ -6,11 +6,13 @@ use axum::extract::State;
 use greenroom_cluster::{UndoPreview, UpgradeStatus};
 use greenroom_domain::command::Command;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::FILE_STORE;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::{EmptyBody, WriteOutcome, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::Fault;
+use greenroom_store::file_store::FileStore;
+use greenroom_store::{Fault, disk_space};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -137,6 +139,9 @@ pub(crate) async fn undo(
             // Hold first, or a restart between the two steps would upgrade the schema again.
             app.replica.hold_schema_version().await?;
             held = true;
+            if to < FILE_STORE {
+                move_files_back(&app).await?;
+            }
             Ok(Command::LowerLevel { to })
         };
         let done = match write.run(&app, command).await {
@@ -163,6 +168,19 @@ pub(crate) async fn undo(
     .await
 }
 
+/// Puts the uploaded files where earlier releases look for them. After a refusal they leave again.
+async fn move_files_back(app: &SharedApp) -> Result<(), Refusal> {
+    // The database, the journal and the snapshot each get a copy.
+    let needed = 3 * disk_space::folder_bytes(FileStore::beside(&app.directory.state()).folder());
+    if disk_space::free_bytes(app.directory.root()).is_ok_and(|free| free < needed) {
+        let megabytes = needed / 1_000_000;
+        return Err(Refusal::conflict(format!("the undo needs {megabytes} MB of free disk space")));
+    }
+    let moved = app.replica.move_files_back().await;
+    moved
+        .map_err(|why| Refusal::conflict(format!("cannot move the files into the database: {why}")))
+}
+
 /// Whether an undo was interrupted and only the log remains to be cleared.
 async fn is_half_undone(app: &SharedApp) -> Result<bool, ApiError> {
     let status = app.replica.upgrade_status().await?;
@@ -171,6 +189,7 @@ async fn is_half_undone(app: &SharedApp) -> Result<bool, ApiError> {
 
 async fn empty_log(app: &SharedApp) -> Result<UpgradeStatusResponse, ApiError> {
     app.replica.drop_credentials().await?;
+    app.replica.delete_unnamed_files().await?;
     app.replica.purge_log().await?;
     Ok(view(&app.replica.upgrade_status().await?))
 }

@@ -151,10 +151,10 @@ async fn prepare(
     let cv = &write.body.file;
     let (file, mut text) = upload::parse(cv).await?;
     if has_applied(app, link.clone()).await? {
-        // The command will change nothing, so the file need not pass through the log.
+        // The command will change nothing, so the file need not be stored.
         text.clear();
     } else {
-        upload::send_parts(app, write, (file.id, cv), link.email.clone(), Some(opening.id)).await?;
+        upload::store(app, write, (&file, cv), link.email.clone(), Some(opening.id)).await?;
     }
     let candidate = Box::new(CandidateWithCv {
         position: link.position,

@@ -83,7 +83,7 @@ pub(crate) async fn add(
             return Err(Refusal::conflict("this position is closed; reopen it first").into());
         }
         let (file, text) = upload::parse(cv).await?;
-        upload::send_parts(&app, &write, (file.id, cv), email.clone(), None).await?;
+        upload::store(&app, &write, (&file, cv), email.clone(), None).await?;
         let candidate = Box::new(CandidateWithCv {
             position,
             new_id: PersonId(fresh()),

@@ -31,13 +31,20 @@ pub(crate) async fn serve(
         Some(id) => app.replica.read(move |db: &Connection| query::intake::opening(db, id)).await?,
         None => None,
     };
-    let Some(opening) = opening else { return Ok(assets::serve(uri, headers).await) };
+    if opening.is_none() && !(app.is_drill && assets::is_page(&uri)) {
+        return Ok(assets::serve(uri, headers).await);
+    }
     // Without `Accept-Encoding`, the page is not compressed.
     let (parts, body) = assets::serve(uri, HeaderMap::new()).await.into_parts();
     let page = to_bytes(body, limit::BODY_BYTES_MAX).await;
     let page = page.map_err(|error| Fault::new("cannot read the web app's page", error))?;
-    let page =
-        String::from_utf8_lossy(&page).replacen("<title>Greenroom</title>", &head(&opening), 1);
+    let mut page = String::from_utf8_lossy(&page).into_owned();
+    if let Some(opening) = opening {
+        page = page.replacen("<title>Greenroom</title>", &head(&opening), 1);
+    }
+    if app.is_drill {
+        assets::add_drill_banner(&mut page);
+    }
     Ok(Response::from_parts(parts, Body::from(page)))
 }
 

@@ -4,6 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use greenroom_cluster::fresh;
 use greenroom_domain::application::ProfileScope;
+use greenroom_domain::command::Command;
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId, PositionId};
 use greenroom_domain::intake::IntakeCommand;
@@ -31,17 +32,21 @@ pub(super) async fn parse(upload: &Upload) -> Result<(NewFile, String), ApiError
     Ok((file, text))
 }
 
-/// Stores the file in parts, because one large log entry would delay all other writes. `page` is
-/// the application page that it came through.
-pub(super) async fn send_parts<T>(
+/// Stores the file. `page` is the application page that it came through.
+pub(super) async fn store<T>(
     app: &SharedApp,
     write: &WriteRequest<T>,
-    (file, upload): (FileId, &Upload),
+    (new, upload): (&NewFile, &Upload),
     email: Email,
     page: Option<PositionId>,
 ) -> Result<(), ApiError> {
-    let bytes = upload.bytes.len() as u32;
-    write.prepare(app, IntakeCommand::BeginUpload { file, email, bytes, page }.into()).await?;
+    let (file, bytes) = (new.id, upload.bytes.len() as u32);
+    let begin: Command = IntakeCommand::BeginUpload { file, email, bytes, page }.into();
+    if crate::files::store(app, write, (new, &upload.bytes), None, Some(begin.clone())).await? {
+        return Ok(());
+    }
+    // Earlier schema versions keep it in the database. One large entry would delay other writes.
+    write.prepare(app, begin).await?;
     for (number, part) in (0..).zip(upload.bytes.chunks(limit::FILE_PART_BYTES)) {
         let content = STANDARD.encode(part);
         write.prepare(app, IntakeCommand::StorePart { file, number, content }.into()).await?;

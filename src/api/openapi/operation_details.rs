@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 /// The paginated lists.
-const LISTS: [&str; 19] = [
+const LISTS: [&str; 20] = [
     "/api/v1/interviews",
     "/api/v1/interviews/{id}/notes",
     "/api/v1/interviews/{id}/readings",
@@ -20,6 +20,7 @@ const LISTS: [&str; 19] = [
     "/api/v1/me/sessions",
     "/api/v1/me/tokens",
     "/api/v1/admin/backups",
+    "/api/v1/admin/ended-links",
     "/api/v1/admin/erasures",
     "/api/v1/admin/holds",
     "/api/v1/admin/imports",

@@ -48,6 +48,7 @@ pub(crate) async fn export(
     extensions: Extensions,
 ) -> Result<Response, ApiError> {
     let person = caller.person()?.id;
+    crate::files::repair_all_of(&app, person).await?;
     let archive = app.takeout.of(person).await.map_err(|why| match why {
         DataExportError::Busy(_) | DataExportError::TooLarge => {
             ApiError::from(Refusal::conflict(why.to_string()))

@@ -27,6 +27,8 @@ use serde::Serialize;
 use sha2::{Digest, Sha256};
 use utoipa::ToSchema;
 
+use crate::files;
+
 /// The default name of an unnamed upload.
 const DEFAULT_NAME: &str = "cv";
 
@@ -50,15 +52,16 @@ pub(crate) async fn upload(
     let person = write.caller.person()?.id;
     let (media_type, documents::ExtractedText { text, pages }) = read(&write.body).await?;
     let command = async || {
-        let id = FileId(fresh());
-        send_parts(&app, &write, (person, id), None).await?;
         let file = NewFile {
-            id,
+            id: FileId(fresh()),
             name: name(&write.body.name, media_type),
             media_type: media_type.to_owned(),
             bytes: write.body.bytes.len() as u64,
             sha256: sha256(&write.body.bytes),
         };
+        if !files::store(&app, &write, (&file, &write.body.bytes), Some(person), None).await? {
+            send_parts(&app, &write, (person, file.id), None).await?;
+        }
         Ok(Command::KeepCv { person, file: Box::new(file), text })
     };
     let done = write.run(&app, command).await?;
@@ -115,15 +118,11 @@ pub(crate) async fn download(
     caller: Caller,
 ) -> Result<Response, ApiError> {
     let person = caller.person()?.id;
-    let read = move |db: &query::Connection| {
-        let Some(file) = query::uploaded_file::of(db, person, query::uploaded_file::CV)? else {
-            return Ok(None);
-        };
-        let content = query::uploaded_file::content(db, &file)?;
-        Ok(Some((file, content)))
+    let read = move |db: &_| query::uploaded_file::of(db, person, query::uploaded_file::CV);
+    let file = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("file"))?;
+    let Some(content) = app.replica.read_file((&file).into()).await? else {
+        return Ok(files::damaged());
     };
-    let found = app.replica.read(read).await?;
-    let (file, content) = found.ok_or_else(|| Refusal::not_found("file"))?;
     let headers = [
         (header::CONTENT_DISPOSITION, disposition(&file.name, &file.media_type)),
         (header::CONTENT_TYPE, file.media_type),
@@ -132,7 +131,8 @@ pub(crate) async fn download(
     Ok((headers, content).into_response())
 }
 
-/// Stores the file in parts, because one large log entry would delay all other writes.
+/// Stores the file in the database, as earlier schema versions do. It goes in parts, because one
+/// large log entry would delay all other writes.
 pub(crate) async fn send_parts(
     app: &SharedApp,
     write: &WriteRequest<Upload>,

@@ -50,6 +50,12 @@ pub(super) fn run(settings: &Settings, args: &RecoverArgs) -> Result<(), CliErro
     }
     let begun =
         reinitialize::reinitialize_cluster(&directory, "recover", &loss).map_err(recovery_error)?;
+    if let absent @ 1.. = reinitialize::count_absent_files(&directory)? {
+        output::note(&format!(
+            "{absent} uploaded files had not reached this node. Copy the folder `files` from \
+             another node, or a backup into the backup folder; System status lists what is missing."
+        ));
+    }
     if args.json {
         let lost: Vec<u64> = abandoned_nodes(&begun).map(|(id, _)| *id).collect();
         return output::json(&json!({

@@ -3,7 +3,7 @@
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
-use greenroom_services::jobs::backup::needed_bytes;
+use greenroom_services::jobs::backup::{needed_bytes, work_bytes};
 use greenroom_store::data_dir::responsible_user;
 use greenroom_store::disk_space;
 
@@ -80,6 +80,15 @@ pub(super) fn newest(installation: &Installation, node: &NodeDiagnostics, result
         },
     );
     results.note("706", file_problems(&node.backups));
+    let failed = node.warns("", |id| id.starts_with("offsite."));
+    results.note(
+        "707",
+        match node.overview["backup"]["offsite_at"].as_str() {
+            _ if failed.fix.is_some() => failed,
+            Some(at) => CheckResult::ok(at),
+            None => CheckResult::skipped("there is none; set it up on the Backups page"),
+        },
+    );
 }
 
 /// Uses the node's own list, because `doctor` may run as a user who can read more than the node.
@@ -97,12 +106,13 @@ fn file_problems(list: &serde_json::Value) -> CheckResult {
 }
 
 fn free_space(root: &Path, folder: &Path) -> CheckResult {
-    let wanted = match needed_bytes(&root.join("state.db")) {
-        Ok(wanted) => wanted,
-        Err(fault) => return CheckResult::skipped(fault.to_string()),
+    let state = root.join("state.db");
+    let (work, whole) = match (work_bytes(&state), needed_bytes(&state)) {
+        (Ok(work), Ok(whole)) => (work, whole),
+        (Err(fault), _) | (_, Err(fault)) => return CheckResult::skipped(fault.to_string()),
     };
     let there = folder.ancestors().find(|path| path.exists());
-    for place in [Some(root), there].into_iter().flatten() {
+    for (place, wanted) in [(root, work)].into_iter().chain(there.zip(Some(whole))) {
         let Ok(free) = disk_space::free_bytes(place) else {
             return CheckResult::skipped(format!(
                 "cannot determine the free space in {}",
@@ -121,5 +131,5 @@ fn free_space(root: &Path, folder: &Path) -> CheckResult {
             );
         }
     }
-    CheckResult::ok(format!("it needs {}", size(wanted)))
+    CheckResult::ok(format!("it needs {}", size(whole)))
 }

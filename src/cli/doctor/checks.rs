@@ -35,7 +35,7 @@ pub(super) const GROUPS: [(char, &str); 8] = [
 ];
 
 /// All checks.
-pub(super) const ROWS: [DoctorCheck; 52] = [
+pub(super) const ROWS: [DoctorCheck; 53] = [
     local("101", "the settings are valid", "a node does not start with invalid settings"),
     local(
         "102",
@@ -231,6 +231,7 @@ pub(super) const ROWS: [DoctorCheck; 52] = [
         "the node can maintain every backup in its folder",
         "an unreadable or foreign backup is kept, and may hold erased people",
     ),
+    asked("707", "the newest off-site copy is recent", "only that copy outlives this machine"),
     local("801", "the mail server accepts emails", "it sends the interview invitations"),
     local(
         "802",

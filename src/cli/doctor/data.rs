@@ -16,8 +16,8 @@ use crate::output::size;
 
 const IDS: [&str; 6] = ["202", "203", "204", "205", "207", "208"];
 
-/// The limit on inspected files. A node has dozens, or hundreds with years of backups.
-const FILES_MAX: usize = 10_000;
+/// The limit on inspected files. A node has one for each upload.
+const FILES_MAX: usize = 1_000_000;
 
 /// Network file systems.
 const FAR: [&str; 10] =

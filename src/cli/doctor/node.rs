@@ -14,7 +14,7 @@ use crate::package_detection;
 const RECENT: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
 /// Prefixes of the node's warnings that have their own checks.
-const CHECKED_SEPARATELY: [&str; 9] = [
+const CHECKED_SEPARATELY: [&str; 10] = [
     "backup",
     "calibration",
     "certificate",
@@ -23,15 +23,22 @@ const CHECKED_SEPARATELY: [&str; 9] = [
     "disk",
     "https",
     "node",
+    "offsite",
     "upgrade",
 ];
 
 /// Reports that no node responds, which is not a failure if none was ever started.
 pub(super) fn absent(installation: &Installation, why: &str, results: &CheckResults) {
     let start = "sudo systemctl start greenroom; its log: journalctl -u greenroom";
+    let fenced = greenroom_cluster::fence_reason(installation.data_dir());
     results.note(
         "401",
         match installation.data_dir().join("node.json").exists() {
+            true if fenced.is_some() => {
+                let why = fenced.unwrap_or_default();
+                let fix = "run `greenroom cluster rejoin`, then start it";
+                CheckResult::fail(format!("this node is fenced: {why}"), fix)
+            }
             // It is waiting for its cluster, hangs, or is too old to support this request.
             true if DataDir::is_in_use(installation.data_dir()) => CheckResult::fail(
                 format!("a node is using the data directory but does not respond: {why}"),

@@ -27,6 +27,9 @@ pub(super) async fn start(app: &App, settings: &Settings) -> Result<(), CliError
         }
         return Ok(());
     };
+    if app.is_drill {
+        return Ok(());
+    }
     let acme =
         Acme::start(app.replica.clone(), app.metrics.clone(), issuer, &settings.acme).await?;
     app.acme.get_or_init(|| acme);

@@ -1,6 +1,7 @@
 //! Cluster startup: opens the cluster port, then initialises a new cluster or waits to be admitted.
 
 use std::net::SocketAddr;
+use std::path::Path;
 use std::time::Duration;
 
 use base64::Engine;
@@ -106,13 +107,17 @@ pub(super) async fn init_or_join(
     if replica.is_removed().await {
         return Err(super::removed());
     }
+    check_not_fenced(directory.root())?;
     let is_guest = identity.as_ref().is_some_and(|identity| !identity.peers.is_empty());
     let known = replica.read(query::cluster::identity).await?;
     if is_guest {
         if known.is_some() {
             replica.upgrade_schema_if_alone().await?;
         }
-        return wait_for_admission(replica).await;
+        return wait_for_admission(replica).await.or_else(|error| {
+            check_not_fenced(directory.root())?;
+            Err(error)
+        });
     }
     let certified = identity.as_ref().is_some_and(|identity| identity.papers.is_some());
     if known.is_none() || !certified {
@@ -135,6 +140,15 @@ pub(super) async fn init_or_join(
     replica.certify_founder().await?;
     let founded = replica.read(query::cluster::identity).await?;
     founded.ok_or_else(|| Fault::plain("the cluster is not initialised").into())
+}
+
+/// Refuses to run a node that the others have turned away.
+pub(super) fn check_not_fenced(data_dir: &Path) -> Result<(), CliError> {
+    let Some(why) = greenroom_cluster::fence_reason(data_dir) else { return Ok(()) };
+    Err(CliError::refused("this node is fenced, so that it cannot harm its cluster").why(why).next(
+        "run `greenroom cluster rejoin` here, then start it again. If no majority of the nodes is \
+         healthy, see `greenroom cluster recover`",
+    ))
 }
 
 /// Rotates all keys, because a restored copy has no record of later revocations.

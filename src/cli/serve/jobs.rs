@@ -6,7 +6,9 @@ use greenroom_domain::id::InterviewId;
 use greenroom_services::app::SharedApp;
 use greenroom_services::jobs::abandoned_interviews::{self, AbandonTimeouts};
 use greenroom_services::jobs::backup::{self, Backups};
-use greenroom_services::jobs::{erasure_cleanup, key_rotation, metrics_history, report, retention};
+use greenroom_services::jobs::{
+    erasure_cleanup, key_rotation, metrics_history, report, retention, token_usage,
+};
 use greenroom_services::notify::outbox;
 use tokio::sync::mpsc;
 
@@ -23,7 +25,12 @@ pub(super) fn spawn(
     tokio::spawn(abandoned_interviews::run(replica.clone(), timeouts));
     tokio::spawn(retention::run(replica.clone()));
     tokio::spawn(key_rotation::run(replica.clone()));
+    tokio::spawn(token_usage::run(replica.clone(), app.uses.clone()));
     tokio::spawn(erasure_cleanup::run(replica, backups.clone()));
-    tokio::spawn(outbox::run(app.clone()));
-    tokio::spawn(backup::run(backups));
+    tokio::spawn(greenroom_api::watch_system(app.clone()));
+    if !app.is_drill {
+        tokio::spawn(outbox::run(app.clone()));
+        tokio::spawn(backup::offsite::run(app.offsite.clone(), backups.clone()));
+        tokio::spawn(backup::run(backups));
+    }
 }

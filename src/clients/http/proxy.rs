@@ -78,6 +78,7 @@ pub async fn send(
     trust: &TrustRoots,
     connect_timeout: Duration,
 ) -> Result<HttpResponse, HttpError> {
+    crate::isolation::check().map_err(|why| HttpError::Connect(io::Error::other(why)))?;
     let rules = RULES.read().unwrap_or_else(PoisonError::into_inner).clone();
     let attempts = Attempts { request, trust, deadline: Instant::now() + connect_timeout };
     match rules.route(request.uri()) {

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use greenroom_domain::limit::http as limit;
 use rustls::pki_types::CertificateDer;
-use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::pem::{self, PemObject};
 use rustls::{ClientConfig, RootCertStore};
 
 /// The CA certificates to trust.
@@ -27,8 +27,18 @@ impl TrustRoots {
 
     /// Like [`TrustRoots::file`], for a file of any size that is named on the command line.
     pub fn bundle(path: &Path) -> Result<TrustRoots, String> {
+        TrustRoots::of(CertificateDer::pem_file_iter(path).map_err(|error| error.to_string())?)
+    }
+
+    /// Trusts only the CA certificates in this text.
+    pub(crate) fn pem(text: &str) -> Result<TrustRoots, String> {
+        TrustRoots::of(CertificateDer::pem_slice_iter(text.as_bytes()))
+    }
+
+    fn of(
+        found: impl Iterator<Item = Result<CertificateDer<'static>, pem::Error>>,
+    ) -> Result<TrustRoots, String> {
         let mut roots = RootCertStore::empty();
-        let found = CertificateDer::pem_file_iter(path).map_err(|error| error.to_string())?;
         for certificate in found {
             let certificate = certificate.map_err(|error| error.to_string())?;
             roots.add(certificate).map_err(|error| error.to_string())?;

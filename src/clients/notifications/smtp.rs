@@ -163,6 +163,7 @@ impl SmtpClient {
 
     /// Opens an authenticated connection.
     async fn session(&self) -> Result<AsyncSmtpConnection, DeliveryError> {
+        crate::isolation::check().map_err(|why| DeliveryError::outage(why.to_owned()))?;
         let tokens = match &self.login {
             Login::None => return self.connect().await.map_err(|error| self.outage(&error)),
             Login::Password(password) => return self.log_in(password).await,

@@ -13,7 +13,7 @@ use openraft_rt_sim::SimRuntime;
 
 use super::node::CrashKind;
 use super::world::SimWorld;
-use super::{SimRaft, SimTypes};
+use super::{SimRaft, SimTypes, files};
 use crate::raft_types::RaftPeer;
 
 /// The allowed number of voters.
@@ -249,6 +249,10 @@ pub(super) async fn admit(world: &Arc<SimWorld>) {
 
 /// Removes a voter permanently, whether it is running or not.
 async fn remove(world: &Arc<SimWorld>, id: u64) {
+    // As the product does: the others fetch a node's files before it leaves.
+    if world.has_files && !files::spread(world).await {
+        return;
+    }
     world.trace(&format!("remove {id}"));
     let less = ChangeMembers::RemoveVoters(BTreeSet::from([id]));
     if !retry_change(world, less, |voters, learners| {

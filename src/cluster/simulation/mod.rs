@@ -14,6 +14,7 @@ mod world;
 
 mod client;
 mod fault_injection;
+mod files;
 mod linearizability;
 
 mod scenario;
@@ -45,4 +46,6 @@ enum InjectedBug {
     LeadsOnAfterStart,
     /// A state that is ahead of the journal gets no snapshot.
     LeavesStateAhead,
+    /// A file counts as stored once the leader has it.
+    StoresFilesLocally,
 }

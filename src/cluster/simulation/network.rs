@@ -24,7 +24,7 @@ use crate::raft_types::RaftPeer;
 
 type Vote = openraft::alias::VoteOf<SimTypes>;
 type Snapshot = openraft::alias::SnapshotOf<SimTypes, PathBuf>;
-type SimResponse<T> = Pin<Box<dyn Future<Output = Option<T>> + Send>>;
+pub(super) type SimResponse<T> = Pin<Box<dyn Future<Output = Option<T>> + Send>>;
 
 /// The network as one node sees it.
 pub(super) struct SimNetwork {
@@ -34,9 +34,9 @@ pub(super) struct SimNetwork {
 
 /// The link to one other node.
 pub(super) struct SimLink {
-    world: Arc<SimWorld>,
-    from: u64,
-    to: u64,
+    pub(super) world: Arc<SimWorld>,
+    pub(super) from: u64,
+    pub(super) to: u64,
 }
 
 impl RaftNetworkFactory<SimTypes> for SimNetwork {
@@ -52,7 +52,7 @@ type ResponseSlot<T> = Arc<Mutex<Option<oneshot::Sender<Option<T>>>>>;
 
 impl SimLink {
     /// Sends a message and waits up to `time` for its response.
-    async fn call<T: Send + 'static>(
+    pub(super) async fn call<T: Send + 'static>(
         &self,
         what: &'static str,
         time: Duration,

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use greenroom_domain::limit;
 use greenroom_runtime::telemetry::metrics::Metrics;
+use greenroom_store::file_store::FileStore;
 use greenroom_store::journal::Journal;
 use greenroom_store::query;
 use greenroom_store::state::StateDb;
@@ -126,6 +127,11 @@ impl SimNode {
         }
     }
 
+    /// Its uploaded files, whether it runs or not.
+    pub(super) fn files(&self) -> FileStore {
+        FileStore::beside(&self.path("state.db"))
+    }
+
     fn path(&self, name: &str) -> PathBuf {
         self.home.join(name)
     }
@@ -162,6 +168,7 @@ impl SimProcess {
                 on_applied: Arc::new(OnceLock::from(on_applied)),
                 metrics: Metrics::new(),
                 clock: clock.clone(),
+                digests: None,
             };
             if world.injected_bug != InjectedBug::LeavesStateAhead {
                 startup_check::ensure_snapshot(&mut log, &mut machine)

@@ -91,6 +91,10 @@ impl PowerSwitch {
         }
     }
 
+    pub(super) fn is_cut(&self) -> bool {
+        self.is_cut.load(Ordering::Relaxed)
+    }
+
     pub(super) fn pause(&self) {
         lock(&self.paused).get_or_insert_default();
     }

@@ -14,7 +14,7 @@ use greenroom_domain::person::{Role, Session};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
-use greenroom_store::query;
+use greenroom_store::{query, schema};
 use openraft::AsyncRuntime;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::type_config::TypeConfigExt;
@@ -24,7 +24,7 @@ use super::client::{self, RECOVERY_TIMEOUT, ROOM, SimWrite, person};
 use super::linearizability::{RegisterOp, TimedOp};
 use super::node::CrashKind;
 use super::world::{SimWorld, lock};
-use super::{InjectedBug, REGISTERS, SimTypes, fault_injection};
+use super::{InjectedBug, REGISTERS, SimTypes, fault_injection, files};
 use crate::raft_types::RaftPeer;
 
 /// How many clients there are.
@@ -85,6 +85,17 @@ async fn run_and_check(world: &Arc<SimWorld>) -> Result<(), String> {
             active_tasks.fetch_sub(1, Ordering::Relaxed);
         });
     }
+    if world.has_files {
+        let (world, is_over, active_tasks) = (world.clone(), is_over.clone(), active_tasks.clone());
+        active_tasks.fetch_add(1, Ordering::Relaxed);
+        fault_injection::spawn(async move {
+            for number in (1..).take_while(|_| !is_over.load(Ordering::Relaxed)) {
+                world.sleep(world.rng.millis(1, 400)).await;
+                files::act(&world, number).await;
+            }
+            active_tasks.fetch_sub(1, Ordering::Relaxed);
+        });
+    }
     let watched = is_over.clone();
     fault_injection::spawn(fault_injection::supervise(world.clone(), move || {
         !watched.load(Ordering::Relaxed)
@@ -93,6 +104,9 @@ async fn run_and_check(world: &Arc<SimWorld>) -> Result<(), String> {
     fault_injection::inject_faults(world, world.rng.millis(6_000, 18_000), &active_tasks).await;
     is_over.store(true, Ordering::Relaxed);
     settle(world, &active_tasks).await?;
+    if world.has_files && !files::spread(world).await {
+        return Err("a node cannot get an intact copy of an attached file".to_owned());
+    }
     check_invariants(world).await
 }
 
@@ -143,6 +157,7 @@ async fn bootstrap(world: &Arc<SimWorld>) -> Result<(), String> {
     ];
     let people = (1..=REGISTERS).map(|n| new_person(n, Role::Candidate));
     commands.extend(people.map(|person| Command::AddPerson { person }));
+    commands.extend(world.has_files.then_some(Command::RaiseLevel { to: schema::NEWEST }));
     for command in commands {
         let request = SimWrite { once: None, command, tries: 20 };
         match client::write(world, request).await {

@@ -76,3 +76,8 @@ fn detects_a_leader_that_resumes_leading_after_a_restart() {
 fn detects_a_state_left_ahead_of_the_journal() {
     assert_detected(InjectedBug::LeavesStateAhead, 11);
 }
+
+#[test]
+fn detects_a_file_acknowledged_without_a_majority() {
+    assert_detected(InjectedBug::StoresFilesLocally, 3);
+}

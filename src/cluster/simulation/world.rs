@@ -38,6 +38,8 @@ pub(super) struct SimWorld {
     pub(super) folder: PathBuf,
     pub(super) conditions: SimConditions,
     pub(super) injected_bug: InjectedBug,
+    /// Whether clients upload files. That needs the newest schema, which makes a run slower.
+    pub(super) has_files: bool,
     pub(super) history: Mutex<OpHistory>,
     nodes: Mutex<BTreeMap<u64, SimNode>>,
     /// The cut links, each in one direction.
@@ -76,6 +78,8 @@ impl SimWorld {
             folder,
             conditions,
             injected_bug,
+            has_files: seed % 4 == 3
+                && matches!(injected_bug, InjectedBug::None | InjectedBug::StoresFilesLocally),
             history: Mutex::default(),
             nodes: Mutex::default(),
             cuts: Mutex::default(),

@@ -17,6 +17,7 @@ impl Command {
             Command::ChangePerson { role, email: None, .. } => *role == Some(Role::Admin),
             Command::Hire(step) => is_personal_step(step),
             Command::Recruit(step) => step.is_personal(),
+            Command::Operations(step) => step.is_personal(),
             Command::Practice(step) => matches!(**step, PracticeCommand::DeleteCv { .. }),
             Command::Access(step) => matches!(**step, AccessCommand::ReissueLink { .. }),
             Command::ChangePerson { .. } // emails with links go to the new address
@@ -43,8 +44,7 @@ impl Command {
             | Command::PlaceNode { .. }
             | Command::RetireNode { .. }
             | Command::TurnBack(_)
-            // These are authorised by a link, a password or the session itself.
-            | Command::AcceptInvite { .. }
+            | Command::AcceptInvite { .. } // a link, a password or the session authorises these
             | Command::OpenSession { .. }
             | Command::OpenSessionWith { .. }
             | Command::RefreshSession { .. }

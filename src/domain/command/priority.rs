@@ -3,6 +3,7 @@
 use super::{AccessCommand, Command, HiringCommand};
 use crate::id::PersonId;
 use crate::job_ad::JobAdCommand;
+use crate::operations::OperationsCommand;
 use crate::practice::PracticeCommand;
 use crate::room::RoomCommand;
 
@@ -30,7 +31,11 @@ impl Command {
             Command::Recruit(step) => step.is_vital(),
             Command::Batch(_) => self.parts().all(Command::is_vital),
             // Cancelling is vital, and is half done without the emails that announce it.
-            Command::Hire(step) => matches!(**step, HiringCommand::Send { .. }),
+            // The outbox stops until an email is recorded as sent.
+            Command::Hire(step) => {
+                matches!(**step, HiringCommand::Send { .. } | HiringCommand::Sent { .. })
+            }
+            Command::Operations(step) => step.is_vital(),
             // Signing in needs a valid certificate.
             Command::Acme(_) => true,
             Command::OpenSession { .. }
@@ -49,6 +54,18 @@ impl Command {
             | Command::RetireNode { .. }
             | Command::Witness { .. } => true,
             _ => false,
+        }
+    }
+
+    /// The bytes that travel beside the log for this command. They count against the quota too.
+    pub fn file_bytes(&self) -> u64 {
+        match self {
+            Command::Operations(step) => match **step {
+                OperationsCommand::BeginFile { bytes, .. } => bytes.into(),
+                _ => 0,
+            },
+            Command::Batch(_) => self.parts().map(Command::file_bytes).sum(),
+            _ => 0,
         }
     }
 

@@ -1,7 +1,5 @@
 //! The list of all commands.
-
 use super::*;
-
 /// A durable write.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[serde(tag = "do", rename_all = "snake_case")]
@@ -381,6 +379,8 @@ pub enum Command {
     },
     /// Records a step in ordering the public certificate.
     Acme(Box<crate::acme::AcmeCommand>),
+    /// Stores files, checks replicas, or records off-site backups and alerts.
+    Operations(Box<crate::operations::OperationsCommand>),
     /// Stores one minute of metrics history.
     KeepMinute(Box<metrics_sample::MinuteMetrics>),
     /// Imports data from the legacy system.

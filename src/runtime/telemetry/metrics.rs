@@ -71,6 +71,10 @@ pub struct Metrics {
     pub speakers: Gauge,
     /// When the newest verified backup of this node was made, in Unix seconds; 0 without one.
     pub backup_newest: Gauge,
+    /// When the backup of the newest off-site copy was made, in Unix seconds; 0 without one.
+    pub offsite_newest: Gauge,
+    /// The uploaded files of which this node has found no intact copy.
+    pub files_damaged: Gauge,
     /// When the TLS certificate expires, in Unix seconds; 0 without one.
     pub tls_certificate_end: Gauge,
     /// Where that certificate comes from.
@@ -162,6 +166,12 @@ impl Metrics {
                 "backup_newest_timestamp_seconds",
                 "Unix time of this node's newest verified backup, 0 without one",
             ),
+            offsite_newest: metric(
+                to,
+                "backup_offsite_newest_timestamp_seconds",
+                "Unix time of the newest backup that has an off-site copy, 0 without one",
+            ),
+            files_damaged: metric(to, "files_damaged", "Uploaded files without an intact copy"),
             tls_certificate_end: metric(
                 to,
                 "tls_certificate_end_timestamp_seconds",

@@ -4,6 +4,7 @@
 //!
 //! **Invariant:** one backup runs at a time, so that the check for disk space holds.
 
+pub mod offsite;
 pub mod problems;
 pub mod stored;
 
@@ -19,8 +20,9 @@ use greenroom_runtime::telemetry::metrics::{BackupResult, Metrics};
 use greenroom_store::backup::directory::{BackupDir, BackupFile, BackupRetention};
 use greenroom_store::backup::{self, BackupError, PendingBackup};
 use greenroom_store::data_dir::DataDir;
+use greenroom_store::file_store::FileStore;
 use greenroom_store::{Fault, disk_space, query};
-use tokio::sync::{Mutex, OwnedMutexGuard};
+use tokio::sync::{Mutex, Notify, OwnedMutexGuard};
 
 /// The backups of a node.
 pub struct Backups {
@@ -37,6 +39,8 @@ pub struct Backups {
     lock: Arc<Mutex<()>>,
     /// The error of the last backup, if it failed.
     failure: std::sync::Mutex<Option<String>>,
+    /// Wakes the off-site job.
+    made: Notify,
 }
 
 /// The status of a node's backups.
@@ -140,6 +144,7 @@ impl Backups {
             policy,
             lock,
             failure,
+            made: Notify::new(),
         }))
     }
 
@@ -171,8 +176,8 @@ impl Backups {
         let (this, at) = (self.clone(), self.replica.now());
         blocking(move || {
             let _guard = guard;
-            this.check_disk_space(&[&this.work])?;
-            Ok(backup::make(&this.state, &this.work, at)?)
+            check_disk_space(&this.work, work_bytes(&this.state)?)?;
+            Ok(this.repair_and_copy(at)?)
         })
         .await?
     }
@@ -212,6 +217,7 @@ impl Backups {
         }
         let failure = result.as_ref().err().map(ToString::to_string);
         *self.failure.lock().unwrap_or_else(PoisonError::into_inner) = failure;
+        self.made.notify_one();
         self.list().await?;
         result
     }
@@ -255,8 +261,9 @@ impl Backups {
     ) -> Result<BackupFile, MakeBackupError> {
         // The directory may be on another disk, and may not exist yet.
         let existing = self.backup_dir.folder().ancestors().find(|folder| folder.exists());
-        self.check_disk_space(&[&self.work, existing.unwrap_or(Path::new("."))])?;
-        let draft = backup::make(&self.state, &self.work, at)?;
+        check_disk_space(&self.work, work_bytes(&self.state)?)?;
+        check_disk_space(existing.unwrap_or(Path::new(".")), needed_bytes(&self.state)?)?;
+        let draft = self.repair_and_copy(at)?;
         let (backup_file, verdict) =
             directory.add(draft, node, key_name).map_err(|error| match error {
                 BackupError::Refused(why) => {
@@ -276,16 +283,18 @@ impl Backups {
         Ok(backup_file)
     }
 
-    fn check_disk_space(&self, folders: &[&Path]) -> Result<(), MakeBackupError> {
-        let needed = needed_bytes(&self.state)?;
-        for folder in folders {
-            let free = disk_space::free_bytes(folder)?;
-            if free < needed {
-                let folder = folder.display().to_string();
-                return Err(MakeBackupError::NoRoom { folder, free, needed });
-            }
+    /// Copies the state, and again if a damaged file could be repaired. It blocks.
+    fn repair_and_copy(&self, at: Time) -> Result<PendingBackup, Fault> {
+        let (draft, mut is_repaired) = (backup::make(&self.state, &self.work, at)?, false);
+        for file in draft.omitted() {
+            let repair = self.replica.read_file(file.clone());
+            is_repaired |= tokio::runtime::Handle::current().block_on(repair)?.is_some();
         }
-        Ok(())
+        if !is_repaired {
+            return Ok(draft);
+        }
+        drop(draft);
+        backup::make(&self.state, &self.work, at)
     }
 
     /// Whether a scheduled backup is due.
@@ -337,8 +346,21 @@ pub async fn run(backups: Arc<Backups>) {
     }
 }
 
-/// Bytes that a backup of this state needs on each disk that it uses.
+fn check_disk_space(folder: &Path, needed: u64) -> Result<(), MakeBackupError> {
+    let free = disk_space::free_bytes(folder)?;
+    if free < needed {
+        return Err(MakeBackupError::NoRoom { folder: folder.display().to_string(), free, needed });
+    }
+    Ok(())
+}
+
+/// Bytes that a backup of this state and its uploaded files needs in the backup folder.
 pub fn needed_bytes(state: &Path) -> Result<u64, Fault> {
+    Ok(work_bytes(state)? + disk_space::folder_bytes(FileStore::beside(state).folder()))
+}
+
+/// Bytes that it needs in the data directory while it is made.
+pub fn work_bytes(state: &Path) -> Result<u64, Fault> {
     let log = state.with_extension("db-wal");
     Ok(limit::BACKUP_SPACE_FACTOR
         * (disk_space::file_bytes(state)? + disk_space::file_bytes(&log)?))

@@ -26,10 +26,18 @@ struct Cleanup {
     problems: BTreeSet<BackupNotice>,
     /// The receipt whose data may remain in backups.
     unfinished: Option<u64>,
+    /// The receipt up to which the state was rewritten. Uploaded files may be left.
+    scrubbed: Option<u64>,
 }
 
 /// The polling interval. Erasure is promised to complete within a minute.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+/// A pause of this length ends a series of erasures.
+const SERIES_GAP: Duration = Duration::from_millis(250);
+
+/// The longest wait for the end of a series.
+const SERIES_MAX: Duration = Duration::from_secs(15);
 
 /// The delay after a failure.
 const RETRY: Duration = Duration::from_secs(5);
@@ -41,7 +49,8 @@ const BACKUP_CHECK_INTERVAL: Duration = Duration::from_secs(30);
 pub async fn run(replica: Replica, backups: Arc<Backups>) {
     let leader = replica.watch_leader_location();
     let (next_backup_check, problems) = (Instant::now(), BTreeSet::new());
-    let mut job = Cleanup { replica, backups, next_backup_check, problems, unfinished: None };
+    let mut job =
+        Cleanup { replica, backups, next_backup_check, problems, unfinished: None, scrubbed: None };
     let mut last_error = String::new();
     while leader.has_changed().is_ok() {
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -62,12 +71,20 @@ pub async fn run(replica: Replica, backups: Arc<Backups>) {
 
 impl Cleanup {
     async fn step(&mut self) -> Result<(), Fault> {
-        if let Some(receipt) = self.replica.scrub_due().await? {
-            if !self.replica.has_room_to_scrub() {
-                return Err(Fault::plain("the disk is too full to rewrite them; free some space"));
+        if let Some(receipt) = self.settled_receipt().await? {
+            if self.scrubbed != Some(receipt) {
+                self.replica.delete_unnamed_files().await?;
+                if !self.replica.has_room_to_scrub() {
+                    let why = "the disk is too full to rewrite them; free some space";
+                    return Err(Fault::plain(why));
+                }
+                self.replica.scrub().await?;
+                self.check_backups().await;
+                self.scrubbed = Some(receipt);
             }
-            self.replica.scrub().await?;
-            self.check_backups().await;
+            if !self.replica.delete_unnamed_files().await? {
+                return Ok(());
+            }
             self.replica.note_scrubbed(receipt).await?;
             self.unfinished = Some(receipt);
             if !self.problems.is_empty() {
@@ -84,6 +101,19 @@ impl Cleanup {
             tracing::info!(receipt, "erased data has been removed from all files");
         }
         Ok(())
+    }
+
+    /// The newest receipt that is due, once a series of erasures has ended, so that one rewrite
+    /// covers them all.
+    async fn settled_receipt(&self) -> Result<Option<u64>, Fault> {
+        let (mut due, started) = (self.replica.scrub_due().await?, Instant::now());
+        while due.is_some() && started.elapsed() < SERIES_MAX {
+            tokio::time::sleep(SERIES_GAP).await;
+            if std::mem::replace(&mut due, self.replica.scrub_due().await?) == due {
+                break;
+            }
+        }
+        Ok(due)
     }
 
     /// Cleans the backups that need it, and logs new problems.

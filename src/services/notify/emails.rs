@@ -44,7 +44,16 @@ pub(super) async fn send(
     delivery: &StoredDelivery,
 ) -> Result<Result<(), DeliveryError>, Fault> {
     let (shared, queued) = (app.clone(), delivery.clone());
-    Ok(match app.replica.read(move |db| render(db, &shared, to, &queued)).await? {
+    let read = move |db: &Connection| {
+        let mut rendered = render(db, &shared, to, &queued)?;
+        if let Ok(email) = &mut rendered
+            && query::ended_links::is_replacement(db, to, queued.at)?
+        {
+            email.content.body += NEW_LINK;
+        }
+        Ok(rendered)
+    };
+    Ok(match app.replica.read(read).await? {
         Ok(email) => email.send(app, delivery.id).await,
         Err(why) => Err(DeliveryError::permanent(why)),
     })
@@ -129,6 +138,8 @@ fn receipt(db: &Connection, app: &App, email: &EmailContext) -> Result<EmailCont
     })
 }
 
+const NEW_LINK: &str = "\n\nFor technical reasons, the link in our earlier email has stopped \
+    working. Please use the one in this email.";
 const CONFLICT: &str = "this person has a conflict of interest in the position";
 const REPLACED: &str = "replaced by a newer email";
 const TOO_LATE: &str = "the interview time passed before the email could be sent";

@@ -3,6 +3,8 @@
 //! **Invariant:** it has nothing that a candidate wrote or requested, which may concern their
 //! health. A mailbox is outside erasure and retention.
 
+use greenroom_domain::operations::SYSTEM_ALERT_PREFIX;
+use greenroom_domain::person::Role;
 use greenroom_domain::tasks::AlertKind;
 use greenroom_store::Fault;
 use greenroom_store::query::tasks::alerts;
@@ -12,6 +14,9 @@ use crate::app::App;
 use crate::email_content::{EmailContent, EmailContext, Rendered, base_url};
 
 pub(crate) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result<Rendered, Fault> {
+    if let Some(key) = email.queued.reference.strip_prefix(SYSTEM_ALERT_PREFIX) {
+        return about_system(db, app, email, key);
+    }
     let alert = match alerts::by_id(db, &email.queued.reference)? {
         Some(alert) if alerts::needs(db, &alert, &email.to)? => alert,
         _ => return Ok(Err("the task is no longer open")),
@@ -28,6 +33,23 @@ pub(crate) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
     let text = format!("Hello {},\n\n{text}", email.to.display_name);
     let content = EmailContent::new(subject, text).about(&email.values);
     Ok(Ok(content.button(label, format!("{}{path}", base_url(app)))))
+}
+
+fn about_system(
+    db: &Connection,
+    app: &App,
+    email: &EmailContext,
+    key: &str,
+) -> Result<Rendered, Fault> {
+    let alert = query::system_alerts::all(db)?.into_iter().find(|alert| alert.key == key);
+    let Some(alert) = alert.filter(|_| email.to.role == Role::Admin) else {
+        return Ok(Err("the task is no longer open"));
+    };
+    let summary = alert.what.split([':', '(']).next().unwrap_or_default();
+    let summary = summary.split(". ").next().unwrap_or_default().trim_end_matches(['.', ' ']);
+    let text = format!("Hello {},\n\n{}\n\n{}", email.to.display_name, alert.what, alert.fix);
+    let content = EmailContent::new(format!("Greenroom needs attention: {summary}"), text);
+    Ok(Ok(content.button("Open your tasks", format!("{}/", base_url(app)))))
 }
 
 /// The subject and the text.

@@ -59,6 +59,7 @@ fn single(db: &Connection, rooms: &mut RoomCache, envelope: &Envelope) -> ApplyR
         | Command::PutCalibration { .. }
         | Command::SetRateLimits { .. }
         | Command::Acme(_)
+        | Command::Operations(_)
         | Command::KeepMinute(_)
         | Command::Import(_) => standalone(db, envelope)?,
         Command::Welcome { outsider, person } => sign_in_external(db, envelope, outsider, person)?,
@@ -194,6 +195,7 @@ fn standalone(db: &Connection, envelope: &Envelope) -> ApplyResult<CommandOutcom
         Command::SaveNotebook(save) => super::notebook::save(db, envelope, save),
         Command::SetRateLimits { rules } => set_rate_limits(db, envelope, rules),
         Command::Acme(step) => super::acme::apply(db, envelope, step),
+        Command::Operations(step) => super::operations::apply(db, envelope, step),
         Command::KeepMinute(minute) => metrics_history::store(db, minute),
         Command::Import(import) => legacy_import::apply(db, envelope, import),
         _ => Err(no_handler()),

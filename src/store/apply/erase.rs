@@ -77,6 +77,7 @@ const INTERVIEW_TABLES: [&str; 41] = [
 /// Tables with rows of exactly one person, and the column that names them.
 const PERSON_TABLES: &[(&str, &str)] = &[
     ("notebook", "person"),
+    ("ended_link", "person"),
     ("pad_draft", "by"),
     ("unfinished_recording", "person"),
     ("application_event", "person"),

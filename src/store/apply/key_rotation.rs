@@ -17,6 +17,7 @@ pub(super) fn change(
 ) -> ApplyResult<CommandOutcome> {
     let RotatedKeys { signing_key, link_key, site_key, site } = keys;
     let at = envelope.at.0;
+    super::ended_links::record(db, envelope.at)?;
     // Keep the first CA key: it is the one that users have installed.
     db.execute(
         "INSERT OR IGNORE INTO site_authority (one, cluster, key) VALUES (1, ?1, ?2)",

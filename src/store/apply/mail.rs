@@ -1,6 +1,6 @@
 //! Queues emails, and applies the commands on the mail server and the templates.
 
-mod accounts;
+pub(super) mod accounts;
 
 use greenroom_domain::command::{CommandOutcome, Delivery, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};

@@ -66,6 +66,10 @@ pub(super) fn lower(db: &Connection, envelope: &Envelope, to: u32) -> ApplyResul
     if let Some(why) = query::node::kept_by_nodes(db, to)? {
         return Err(Refusal::conflict(why).into());
     }
+    if to < schema_version::FILE_STORE && query::stored_files::has_any_on_disk(db)? {
+        let detail = "some uploaded files are not back in the database yet; run the undo again";
+        return Err(Refusal::conflict(detail).into());
+    }
     schema::lower_state(db, version, to)?;
     audit::record(db, envelope, query::schema_version::LOWERED, &format!("{version} to {to}"))?;
     Ok(CommandOutcome::Done)

@@ -1,4 +1,5 @@
-//! Stores uploaded files chunk by chunk.
+//! Attaches uploaded files to their owners, and stores them chunk by chunk until the schema version
+//! allows `file_store`.
 //!
 //! **Invariant:** every chunk belongs to a file or to an upload in progress. An unfinished upload
 //! is deleted by its owner's next upload, or by anyone's after an hour, so abandoned chunks do not
@@ -16,7 +17,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use super::super::query;
-use super::{ApplyResult, people};
+use super::{ApplyResult, file_store, people};
 
 pub(super) fn store_part(
     db: &Connection,
@@ -64,7 +65,7 @@ pub(super) fn store_cv(
     Ok(CommandOutcome::FileKept { file: new.id, characters: text.chars().count() as u64 })
 }
 
-/// Turns the uploader's chunks into the owner's file for a purpose, replacing the previous one.
+/// Turns an upload into the owner's file for a purpose, replacing the previous one.
 pub(super) fn complete(
     db: &Connection,
     at: Time,
@@ -72,17 +73,8 @@ pub(super) fn complete(
     (owner, purpose): (PersonId, &str),
     new: &NewFile,
 ) -> ApplyResult<()> {
-    if upload_of(db, uploader)? != Some(new.id) {
-        return Err(upload_superseded());
-    }
-    let (parts, bytes): (i64, i64) = db
-        .prepare_cached(
-            "SELECT count(*), coalesce(sum(length(content)), 0) FROM file_part WHERE file = ?1",
-        )?
-        .query_row([new.id.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
-    let wanted = new.bytes.div_ceil(limit::FILE_PART_BYTES as u64);
-    if (parts as u64, bytes as u64) != (wanted, new.bytes) {
-        return Err(upload_superseded());
+    if !file_store::end(db, new.id)? {
+        check_parts(db, uploader, new)?;
     }
     // Each application has a CV of its own, which the caller replaces.
     let is_only = purpose != query::candidate_profile::APPLICATION_CV;
@@ -105,6 +97,22 @@ pub(super) fn complete(
         new.sha256,
         at.0
     ])?;
+    Ok(())
+}
+
+fn check_parts(db: &Connection, uploader: PersonId, new: &NewFile) -> ApplyResult<()> {
+    if upload_of(db, uploader)? != Some(new.id) {
+        return Err(upload_superseded());
+    }
+    let (parts, bytes): (i64, i64) = db
+        .prepare_cached(
+            "SELECT count(*), coalesce(sum(length(content)), 0) FROM file_part WHERE file = ?1",
+        )?
+        .query_row([new.id.to_string()], |row| Ok((row.get(0)?, row.get(1)?)))?;
+    let wanted = new.bytes.div_ceil(limit::FILE_PART_BYTES as u64);
+    if (parts as u64, bytes as u64) != (wanted, new.bytes) {
+        return Err(upload_superseded());
+    }
     Ok(())
 }
 

@@ -19,7 +19,7 @@ use greenroom_domain::time::Time;
 pub use inspect::{BackupProblem, InspectedBackup};
 use ledger::{Failure, FileVersion, Finding, Ledger};
 
-use super::super::{Fault, disk_space};
+use super::super::{Fault, chunked_write, disk_space};
 use super::lineage::Lineage;
 use super::{
     BackupError, DeleteOnDrop, PendingBackup, Verification, check_sum, create, keep, make_folder,
@@ -178,12 +178,10 @@ impl BackupDir {
     ) -> Result<(PathBuf, Verification), BackupError> {
         make_folder(&self.folder)?;
         let unfinished = self.clear_unfinished(node)?;
-        let mut file = create(&unfinished)?;
+        let file = create(&unfinished)?;
         let _on_failure = DeleteOnDrop(unfinished.clone());
-        std::io::copy(&mut draft.into_reader(), &mut file)
+        chunked_write::stream(&mut draft.into_reader(), &file)
             .map_err(|e| Fault::new(format!("cannot write {}", unfinished.display()), e))?;
-        file.sync_all()
-            .map_err(|e| Fault::new(format!("cannot save {}", unfinished.display()), e))?;
         // Verify what is on the disk, not what is in the page cache.
         disk_space::read_from_disk(&file);
         let verification = verify(&unfinished, &self.work)?;

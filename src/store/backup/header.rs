@@ -1,7 +1,8 @@
 //! The header of a backup file: three lines of text, readable with `head -3`.
 //!
-//! The first has the magic and the format version, the second the manifest as JSON, and the third
-//! the SHA-256 of the first two. Only the copy of the state follows.
+//! The first has the magic and the format version, the second a JSON document, and the third the
+//! SHA-256 of the first two. In format 1 the document is the manifest, and only the copy of the
+//! state follows. In format 2 it is the layout of an `archive`.
 //!
 //! **Invariant:** a released format stays readable forever: `tests/golden/backup-header.txt`.
 
@@ -18,8 +19,14 @@ use super::super::Fault;
 use super::super::schema::hexadecimal;
 use super::BackupError;
 
-/// The format version that this build writes.
-const FORMAT: u32 = 1;
+/// The format of a backup without files beside its state.
+const STATE_ONLY: u32 = 1;
+
+/// The format of a backup with such files.
+const ARCHIVE: u32 = 2;
+
+/// The size of an archive's header: one disk sector, so that replacing it is atomic.
+pub(super) const ARCHIVE_HEADER_BYTES: u64 = 512;
 
 /// The start of the first line; the format version follows.
 const MAGIC: &str = "greenroom-backup ";
@@ -80,30 +87,60 @@ pub struct BackupPayload {
     pub sha256: String,
 }
 
-/// Encodes the header.
+/// Where the parts of an archive are. Offsets count from the start of the file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Layout {
+    /// The number of lines in the index.
+    pub(super) files: u64,
+    /// The end of the files' bytes.
+    pub(super) files_end: u64,
+    /// The start of the state, which is a backup in format 1.
+    pub(super) state_at: u64,
+    /// Its end, and that of the file.
+    pub(super) state_end: u64,
+    /// Whether an erasure was under way. The space that no part uses may then hold anything.
+    pub(super) rewriting: bool,
+}
+
+/// A header of either format.
+pub(super) enum Header {
+    State(Box<BackupManifest>),
+    Archive(Layout),
+}
+
+/// Encodes the header of a state.
 pub fn header(manifest: &BackupManifest) -> Result<Vec<u8>, Fault> {
-    let mut lines = format!("{MAGIC}{FORMAT}\n{}\n", serde_json::to_string(manifest)?);
+    Ok(encode(STATE_ONLY, &serde_json::to_string(manifest)?))
+}
+
+impl Layout {
+    /// Encodes the header of an archive.
+    pub(super) fn header(&self) -> Result<Vec<u8>, Fault> {
+        let width = ARCHIVE_HEADER_BYTES as usize - encode(ARCHIVE, "").len();
+        Ok(encode(ARCHIVE, &format!("{:width$}", serde_json::to_string(self)?)))
+    }
+}
+
+fn encode(format: u32, document: &str) -> Vec<u8> {
+    let mut lines = format!("{MAGIC}{format}\n{document}\n");
     let checksum = hexadecimal(&Sha256::digest(lines.as_bytes()));
     lines.push_str(&checksum);
     lines.push('\n');
-    Ok(lines.into_bytes())
+    lines.into_bytes()
 }
 
-/// Reads the header and leaves the input at the start of the payload.
-pub(super) fn read(input: &mut impl BufRead) -> Result<BackupManifest, BackupError> {
+/// Reads a header and leaves the input at its end.
+pub(super) fn read(input: &mut impl BufRead) -> Result<Header, BackupError> {
     let first = line(input, FIRST_LINE_BYTES_MAX)?;
     let not_a_backup = || BackupError::refused("it is not a Greenroom backup");
     let number = first.strip_prefix(MAGIC.as_bytes()).ok_or_else(not_a_backup)?;
     let number = std::str::from_utf8(number).ok().and_then(|text| text.trim_end().parse().ok());
-    match number.ok_or_else(not_a_backup)? {
-        FORMAT => {}
-        newer @ FORMAT.. => {
-            return Err(BackupError::refused(format!(
-                "it was written by a newer Greenroom (format {newer}, this one reads {FORMAT}); \
-                 use that release"
-            )));
-        }
-        0_u32 => return Err(not_a_backup()),
+    let format: u32 = number.filter(|number| *number > 0).ok_or_else(not_a_backup)?;
+    if format > ARCHIVE {
+        return Err(BackupError::refused(format!(
+            "it was written by a newer Greenroom (format {format}, this one reads {ARCHIVE}); use \
+             that release"
+        )));
     }
     let second = line(input, limit::BACKUP_MANIFEST_BYTES_MAX)?;
     let third = line(input, limit::BACKUP_MANIFEST_BYTES_MAX)?;
@@ -113,8 +150,11 @@ pub(super) fn read(input: &mut impl BufRead) -> Result<BackupManifest, BackupErr
     if third != format!("{}\n", hexadecimal(&checksum.finalize())).as_bytes() {
         return Err(BackupError::refused("its header does not match its checksum"));
     }
-    serde_json::from_slice(&second)
-        .map_err(|error| BackupError::refused(format!("its manifest cannot be read: {error}")))
+    let header = match format {
+        ARCHIVE => serde_json::from_slice(&second).map(Header::Archive),
+        _ => serde_json::from_slice(&second).map(Header::State),
+    };
+    header.map_err(|error| BackupError::refused(format!("its manifest cannot be read: {error}")))
 }
 
 /// Reads one line, including its newline.

@@ -43,6 +43,11 @@ impl Lineage {
         Ok(Lineage { current, earlier: earlier.collect() })
     }
 
+    /// Every id that the installation has had.
+    pub fn clusters(&self) -> impl Iterator<Item = ClusterId> {
+        self.earlier.iter().map(|(id, _)| *id).chain(self.current)
+    }
+
     /// The origin of all backups of a cluster, given the time of its newest one.
     pub(super) fn origin(&self, cluster: Option<ClusterId>, newest: Time) -> Origin {
         if cluster == self.current {

@@ -1,37 +1,55 @@
-//! Backups: the whole state in one self-describing file, made while the node runs.
+//! Backups: the whole state and its files in one self-describing file, made while the node runs.
 //!
-//! `header` is the file's header, `verify` verifies a backup, and `directory` is the directory of
-//! scheduled backups. Operators read `docs/handbook/backup.md`.
+//! `header` and `archive` define the formats, `verify` verifies a backup, and `directory` is the
+//! directory of scheduled backups. Operators read `docs/handbook/backup.md`.
 //!
 //! **Invariant:** a backup appears atomically: it is written under a temporary name, synced, and
 //! then renamed.
 
+mod archive;
 pub mod directory;
+mod erase_in_place;
 pub mod header;
 pub mod lineage;
+mod reader;
 pub mod verify;
 
 use std::fs::{DirBuilder, File, OpenOptions};
-use std::io::{BufReader, Cursor, Read, Write};
+use std::io::{Cursor, Read, Seek};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use archive::PinnedFiles;
+use greenroom_domain::file::FileRef;
 use greenroom_domain::id::PersonId;
 use greenroom_domain::time::Time;
 pub use header::{AuditHead, BackupManifest, BackupPayload, SchemaStep, header};
+use reader::BackupReader;
 use rusqlite::Connection;
-use sha2::{Digest, Sha256};
 pub use verify::{BackupCheck, Verification};
 
 use super::apply::erase;
 use super::audit;
+use super::file_store::FileStore;
+use super::query::stored_files;
 use super::schema::hexadecimal;
 use super::state::{markers, open_reader};
 use super::{Fault, query, snapshot};
 
 /// A backup that is not saved yet. Dropping it frees its disk space.
 pub struct PendingBackup {
+    state: SealedState,
+    /// The archive's header and files; `None` in format 1.
+    archive: Option<(Vec<u8>, PinnedFiles)>,
+    bytes: u64,
+    omitted: Vec<FileRef>,
+    /// The folder of the files, if it is temporary.
+    _source: Option<DeleteOnDrop>,
+}
+
+/// A copy of the state with its header: a backup in format 1.
+struct SealedState {
     manifest: BackupManifest,
     header: Vec<u8>,
     payload: File,
@@ -54,99 +72,133 @@ impl BackupError {
     }
 }
 
-/// The copy buffer's size.
-const CHUNK: usize = 1 << 20;
+/// The omitted files that a backup lists for repair. More mean that the node is still fetching.
+const OMITTED_MAX: usize = 1_000;
 
 /// Copies the state into a pending backup. The copy in `work` is unlinked, so nothing is left of it
-/// however the process ends.
+/// however the process ends. A file that is missing or damaged is left out, and fails verification.
 pub fn make(state: &Path, work: &Path, at: Time) -> Result<PendingBackup, Fault> {
-    let temp = temp_path(work)?;
-    let copy = DeleteOnDrop(temp.clone());
-    snapshot::copy_pages(state, &temp)?;
-    let mut payload =
-        File::open(&temp).map_err(|e| Fault::new("cannot read the copy of the state", e))?;
-    let described = describe(&open_reader(&temp)?, at)?;
-    drop(copy);
-    let (bytes, sha256) = size_and_checksum(&mut payload)?;
-    let manifest = BackupManifest { payload: BackupPayload { bytes, sha256 }, ..described };
-    Ok(PendingBackup { header: header(&manifest)?, manifest, payload })
+    let mut files = PinnedFiles::new(FileStore::beside(state), unnamed_file(work)?)?;
+    let copy = DeleteOnDrop(temp_path(work)?);
+    snapshot::copy_pages(state, &copy.0)?;
+    let mut omitted = Vec::new();
+    files.add_all(&open_reader(&copy.0)?, |file| {
+        omitted.extend((omitted.len() < OMITTED_MAX).then_some(file));
+    })?;
+    let state = SealedState::of(&copy.0, at)?;
+    let (bytes, archive) = match files.layout(state.bytes()) {
+        Some(layout) => (layout.state_end, Some((layout.header()?, files))),
+        None => (state.bytes(), None),
+    };
+    Ok(PendingBackup { state, archive, bytes, omitted, _source: None })
 }
 
 /// Reads a backup's manifest from its header.
 pub fn manifest(file: &Path) -> Result<BackupManifest, BackupError> {
-    header::read(&mut open(file)?)
+    Ok(BackupReader::peek(file)?.manifest)
 }
 
-/// Checks that a file has the size and checksum that its header states.
+/// Checks that a file has the size and checksums that it states.
 pub fn check_sum(file: &Path) -> Result<BackupManifest, BackupError> {
-    let mut input = open(file)?;
-    let manifest = header::read(&mut input)?;
-    copy_verified(&mut input, &manifest.payload, &mut std::io::sink())?;
-    Ok(manifest)
+    let backup = BackupReader::open(file)?;
+    copy_out(&backup, &mut std::io::sink(), None)?;
+    Ok(backup.manifest)
 }
 
-/// Restores a backup to a temporary file and runs all checks.
+/// Restores a backup's state to a temporary file and runs all checks.
 pub fn verify(file: &Path, work: &Path) -> Result<Verification, BackupError> {
-    let temp = temp_path(work)?;
-    let _copy = DeleteOnDrop(temp.clone());
-    unpack(file, &temp)
+    let copy = DeleteOnDrop(temp_path(work)?);
+    extract(file, &copy.0, None)
 }
 
-/// Extracts the state from a backup to a new file, and checks it there.
+/// Extracts the state from a backup to a new file, and its files beside it, and checks them there.
 pub fn unpack(file: &Path, to: &Path) -> Result<Verification, BackupError> {
-    let mut input = open(file)?;
-    let manifest = header::read(&mut input)?;
-    let mut output = create(to)?;
-    match copy_verified(&mut input, &manifest.payload, &mut output) {
-        Ok(()) => {}
-        Err(BackupError::Refused(why)) => {
-            let checks = vec![BackupCheck { name: "payload", ok: false, detail: why }];
-            return Ok(Verification { manifest, checks });
-        }
-        Err(fault) => return Err(fault),
-    }
-    output.sync_all().map_err(|e| Fault::new(format!("cannot save {}", to.display()), e))?;
-    let checks = verify::database(to, &manifest);
-    Ok(Verification { manifest, checks })
+    let files = FileStore::beside(to);
+    let verification = extract(file, to, Some(&files))?;
+    files.sync_all()?;
+    Ok(verification)
 }
 
-/// Rewrites a backup without these people. `None` if it contains none of them.
+/// The bytes of one uploaded file, if this backup has them intact beside its state.
+pub fn find_file(backup: &Path, file: &FileRef) -> Option<Vec<u8>> {
+    let backup = BackupReader::peek(backup).ok()?;
+    archive::find(&backup.file, backup.layout?, file)
+}
+
+/// Copies a backup without these people. `None` if it contains none of them.
 pub fn without(
     file: &Path,
     people: &[PersonId],
     work: &Path,
 ) -> Result<Option<PendingBackup>, BackupError> {
-    let mut input = open(file)?;
-    let manifest = header::read(&mut input)?;
-    let temp = temp_path(work)?;
-    let _copy = DeleteOnDrop(temp.clone());
-    copy_verified(&mut input, &manifest.payload, &mut create(&temp)?)?;
-    let Some(cleaned) = cleaned(&temp, people, work)? else { return Ok(None) };
-    let _cleaned = DeleteOnDrop(cleaned.clone());
-    Ok(Some(make(&cleaned, work, manifest.created_at)?))
+    let backup = BackupReader::open(file)?;
+    let folder = DeleteOnDrop(temp_path(work)?);
+    let state = temp_path(&folder.0)?;
+    copy_out(&backup, &mut create(&state)?, Some(&FileStore::beside(&state)))?;
+    if clean(&state, people)? == 0 {
+        return Ok(None);
+    }
+    let draft = make(&state, work, backup.manifest.created_at)?;
+    snapshot::remove(&state)?;
+    Ok(Some(PendingBackup { _source: Some(folder), ..draft }))
 }
 
-/// Erases people from a state that is not in use, and returns how many it contained.
+/// Erases people from a state that is not in use and from its files. Returns how many it contained.
 pub fn clean(state: &Path, people: &[PersonId]) -> Result<usize, Fault> {
-    let folder = folder_of(state).to_owned();
-    let mut erased = 0;
-    for person in people {
-        if let Some(cleaned) = cleaned(state, &[*person], &folder)? {
-            std::fs::rename(&cleaned, state)
-                .map_err(|e| Fault::new(format!("cannot replace {}", state.display()), e))?;
-            erased += 1;
+    let Some((erased, cleaned)) = cleaned(state, people, folder_of(state))? else { return Ok(0) };
+    let (files, after) = (FileStore::beside(state), open_reader(&cleaned.0)?);
+    if stored_files::known(&after)? {
+        for entry in files.entries()? {
+            let (file, _) = entry?;
+            if !stored_files::is_named(&after, file)? {
+                files.remove(file)?;
+            }
         }
     }
+    std::fs::rename(&cleaned.0, state)
+        .map_err(|e| Fault::new(format!("cannot replace {}", state.display()), e))?;
     Ok(erased)
 }
 
+fn extract(file: &Path, to: &Path, files: Option<&FileStore>) -> Result<Verification, BackupError> {
+    let backup = BackupReader::open(file)?;
+    let checks = match copy_out(&backup, &mut create(to)?, files) {
+        Ok(()) => verify::backup(to, &backup),
+        Err(BackupError::Refused(why)) => {
+            vec![BackupCheck { name: "payload", ok: false, detail: why }]
+        }
+        Err(fault) => return Err(fault),
+    };
+    Ok(Verification { manifest: backup.manifest, checks })
+}
+
+/// Reads and checks a whole backup. Its files are kept only if there is a store for them.
+fn copy_out(
+    backup: &BackupReader,
+    state: &mut impl std::io::Write,
+    files: Option<&FileStore>,
+) -> Result<(), BackupError> {
+    if let Some(layout) = backup.layout {
+        archive::check_members(&backup.file, layout, |file, content| {
+            files.map_or(Ok(()), |files| files.write_unsynced(file, content))
+        })?;
+    }
+    backup.copy_state(state)
+}
+
 /// Copies a state without some people, vacuumed so that free pages hold none of their data.
-fn cleaned(state: &Path, people: &[PersonId], work: &Path) -> Result<Option<PathBuf>, Fault> {
+/// Returns how many it contained, and the copy.
+fn cleaned(
+    state: &Path,
+    people: &[PersonId],
+    work: &Path,
+) -> Result<Option<(usize, DeleteOnDrop)>, Fault> {
     let mut db = Connection::open(state)
         .map_err(|e| Fault::new(format!("cannot open {}", state.display()), e))?;
     // The file is private and temporary, so it needs no fsync.
     db.pragma_update(None, "synchronous", "off")?;
     db.pragma_update(None, "foreign_keys", true)?;
+    db.set_prepared_statement_cache_capacity(256);
     let tx = db.transaction()?;
     let mut erased = 0;
     for person in people {
@@ -156,9 +208,9 @@ fn cleaned(state: &Path, people: &[PersonId], work: &Path) -> Result<Option<Path
     if erased == 0 {
         return Ok(None);
     }
-    let temp = temp_path(work)?;
-    db.execute("VACUUM INTO ?1", [&*temp.to_string_lossy()])?;
-    Ok(Some(temp))
+    let copy = DeleteOnDrop(temp_path(work)?);
+    db.execute("VACUUM INTO ?1", [&*copy.0.to_string_lossy()])?;
+    Ok(Some((erased, copy)))
 }
 
 /// Creates a file that only its owner can read.
@@ -210,27 +262,70 @@ pub fn empty_work(work: &Path) -> Result<(), Fault> {
 impl PendingBackup {
     /// Its manifest.
     pub fn manifest(&self) -> &BackupManifest {
-        &self.manifest
+        &self.state.manifest
     }
 
     /// The size of the whole file.
     pub fn bytes(&self) -> u64 {
-        self.header.len() as u64 + self.manifest.payload.bytes
+        self.bytes
+    }
+
+    /// The first of the files that are left out because this node lacks an intact copy.
+    pub fn omitted(&self) -> &[FileRef] {
+        &self.omitted
     }
 
     /// A reader over the whole file.
     pub fn into_reader(self) -> impl Read + Send + 'static {
+        let archive: Box<dyn Read + Send> = match self.archive {
+            Some((header, files)) => Box::new(Cursor::new(header).chain(files)),
+            None => Box::new(std::io::empty()),
+        };
+        DraftReader { parts: archive.chain(self.state.into_reader()), _source: self._source }
+    }
+}
+
+/// Keeps a draft's temporary folder until it has been read.
+struct DraftReader<R> {
+    parts: R,
+    _source: Option<DeleteOnDrop>,
+}
+
+impl<R: Read> Read for DraftReader<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> std::io::Result<usize> {
+        self.parts.read(buffer)
+    }
+}
+
+impl SealedState {
+    /// Describes a database that is not in use. It may be deleted afterwards.
+    fn of(database: &Path, at: Time) -> Result<SealedState, Fault> {
+        let unreadable = |e| Fault::new("cannot read the copy of the state", e);
+        let described = describe(&open_reader(database)?, at)?;
+        let mut payload = File::open(database).map_err(unreadable)?;
+        let (bytes, sha256) =
+            reader::copy_hashed(&mut payload, &mut std::io::sink()).map_err(unreadable)?;
+        payload.rewind().map_err(unreadable)?;
+        let manifest = BackupManifest { payload: BackupPayload { bytes, sha256 }, ..described };
+        Ok(SealedState { header: header(&manifest)?, manifest, payload })
+    }
+
+    fn bytes(&self) -> u64 {
+        self.header.len() as u64 + self.manifest.payload.bytes
+    }
+
+    fn into_reader(self) -> impl Read + Send + 'static {
         Cursor::new(self.header).chain(self.payload)
     }
 }
 
-/// Deletes a file when dropped.
+/// Deletes a file or folder when dropped.
 struct DeleteOnDrop(PathBuf);
 
 impl Drop for DeleteOnDrop {
     fn drop(&mut self) {
-        // If this fails, `empty_work` deletes the file at the next start.
-        let _ = std::fs::remove_file(&self.0);
+        // If this fails, `empty_work` deletes it at the next start.
+        let _ = std::fs::remove_file(&self.0).or_else(|_| std::fs::remove_dir_all(&self.0));
     }
 }
 
@@ -261,50 +356,6 @@ fn temp_path(work: &Path) -> Result<PathBuf, Fault> {
     Ok(work.join(format!("unfinished-{}.db", NEXT.fetch_add(1, Ordering::Relaxed))))
 }
 
-fn open(file: &Path) -> Result<BufReader<File>, BackupError> {
-    match File::open(file) {
-        Ok(input) => Ok(BufReader::new(input)),
-        Err(error) => Err(BackupError::refused(format!("it cannot be opened: {error}"))),
-    }
-}
-
-/// Copies the payload and checks its size and checksum.
-fn copy_verified(
-    input: &mut impl Read,
-    expected: &BackupPayload,
-    to: &mut impl Write,
-) -> Result<(), BackupError> {
-    let fault = |e| BackupError::Fault(Fault::new("cannot copy the backup", e));
-    let mut hash = Sha256::new();
-    let mut chunk = vec![0; CHUNK];
-    let mut bytes = 0_u64;
-    loop {
-        let n = input.read(&mut chunk).map_err(fault)?;
-        bytes += n as u64;
-        if bytes > expected.bytes {
-            let expected = expected.bytes;
-            return Err(BackupError::refused(format!(
-                "it has extra data after its {expected} bytes"
-            )));
-        }
-        if n == 0 {
-            break;
-        }
-        hash.update(&chunk[..n]);
-        to.write_all(&chunk[..n]).map_err(fault)?;
-    }
-    if bytes < expected.bytes {
-        let expected = expected.bytes;
-        return Err(BackupError::refused(format!(
-            "it is truncated: it has {bytes} of {expected} bytes"
-        )));
-    }
-    if hexadecimal(&hash.finalize()) != expected.sha256 {
-        return Err(BackupError::refused("its content does not match its SHA-256"));
-    }
-    Ok(())
-}
-
 /// The manifest, without the payload's size and checksum.
 fn describe(db: &Connection, at: Time) -> Result<BackupManifest, Fault> {
     let identity = query::cluster::identity(db)?;
@@ -322,27 +373,6 @@ fn describe(db: &Connection, at: Time) -> Result<BackupManifest, Fault> {
         audit: AuditHead { rows: chain.rows, hash: chain.head },
         payload: BackupPayload { bytes: 0, sha256: String::new() },
     })
-}
-
-fn size_and_checksum(file: &mut File) -> Result<(u64, String), Fault> {
-    use std::io::{Seek, SeekFrom};
-    let mut read = || -> std::io::Result<(u64, String)> {
-        let mut hash = Sha256::new();
-        let mut chunk = vec![0; CHUNK];
-        let mut bytes = 0;
-        loop {
-            match file.read(&mut chunk)? {
-                0 => break,
-                n => {
-                    bytes += n as u64;
-                    hash.update(&chunk[..n]);
-                }
-            }
-        }
-        file.seek(SeekFrom::Start(0))?;
-        Ok((bytes, hexadecimal(&hash.finalize())))
-    };
-    read().map_err(|e| Fault::new("cannot read the copy of the state", e))
 }
 
 fn folder_of(path: &Path) -> &Path {

@@ -13,6 +13,10 @@ use super::super::schema::{self, STATE};
 use super::super::state::open_reader;
 use super::super::{Fault, query};
 use super::header::{BackupManifest, SchemaStep};
+use super::reader::BackupReader;
+use super::{BackupError, archive};
+use crate::file_store::is_intact;
+use crate::query::stored_files::{self, Place};
 
 /// The result of verifying a backup.
 #[derive(Clone, Debug)]
@@ -45,6 +49,9 @@ const DOCUMENTS: [(&str, &str); 7] = [
     ("report", "body"),
 ];
 
+/// The name of the check of the uploaded files.
+const FILES: &str = "files";
+
 /// SQLite errors that are shown; a corrupt file has thousands.
 const PROBLEMS_MAX: u32 = 5;
 
@@ -54,12 +61,65 @@ impl Verification {
         self.checks.iter().all(|check| check.ok)
     }
 
+    /// Whether a node can run on it: all checks passed, except that it may lack some files that
+    /// were damaged before it was made.
+    pub fn is_restorable(&self) -> bool {
+        self.checks.iter().all(|check| check.ok || check.name == FILES)
+    }
+
     /// The failed checks, one per line; empty if there are none.
     pub fn failures(&self) -> String {
         let failed = self.checks.iter().filter(|check| !check.ok);
         let lines = failed.map(|check| format!("{}: {}", check.name, check.detail));
         lines.collect::<Vec<_>>().join("\n")
     }
+}
+
+/// Checks a backup whose checksums match, and whose state was extracted to this path.
+pub(super) fn backup(state: &Path, backup: &BackupReader) -> Vec<BackupCheck> {
+    let mut checks = database(state, &backup.manifest);
+    if checks.iter().all(|check| check.ok) {
+        checks.push(match files(state, backup) {
+            Ok((count, 0)) => {
+                let detail = format!("{count} uploaded, each with the expected SHA-256");
+                BackupCheck { name: FILES, ok: true, detail }
+            }
+            Ok((count, lost)) => {
+                let detail = format!(
+                    "{lost} of {count} uploaded files were damaged or missing when it was made"
+                );
+                BackupCheck { name: FILES, ok: false, detail }
+            }
+            Err(why) => BackupCheck { name: "index", ok: false, detail: why.to_string() },
+        });
+    }
+    checks
+}
+
+/// The number of files that the state names, and of those that the backup does not have intact.
+fn files(state: &Path, backup: &BackupReader) -> Result<(u64, u64), BackupError> {
+    let db = open_reader(state)?;
+    let (mut count, mut intact) = (0, 0);
+    stored_files::for_each(&db, Place::Database, |file| {
+        count += 1;
+        intact += u64::from(is_intact(&file, &stored_files::parts(&db, file.id)?));
+        Ok(())
+    })?;
+    stored_files::for_each(&db, Place::Disk, |_| {
+        count += 1;
+        Ok(())
+    })?;
+    let Some(layout) = backup.layout else { return Ok((count, count - intact)) };
+    for member in archive::members(&backup.file, layout) {
+        let member = member?;
+        if stored_files::by_id(&db, member.file.id)?.as_ref() == Some(&member.file) {
+            intact += 1;
+        } else if member.is_live() && !layout.rewriting {
+            let why = format!("its database does not name the file {}", member.file.id);
+            return Err(BackupError::refused(why));
+        }
+    }
+    Ok((count, count.saturating_sub(intact)))
 }
 
 /// Checks a state that was extracted from a backup.

@@ -1,16 +1,17 @@
 //! Queries for uploaded files.
 
+use std::path::Path;
+
+use greenroom_domain::file::FileRef;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, Row, params};
 
-use super::{Fault, id, schema_version, time};
+use super::{Fault, id, schema_version, stored_files, time};
+use crate::file_store::{FileStore, is_intact};
 
 /// The purpose of a CV.
 pub const CV: &str = "cv";
-
-/// The schema version that adds files.
-const SINCE: u32 = 3;
 
 /// The metadata of a completely uploaded file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub fn of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Option<Stor
 
 /// A person's files for a purpose, newest first. Only CVs for applications can be several.
 pub fn all_of(db: &Connection, owner: PersonId, purpose: &str) -> Result<Vec<StoredFile>, Fault> {
-    if schema_version::current(db)? < SINCE {
+    if schema_version::current(db)? < stored_files::FILES_SINCE {
         return Ok(Vec::new());
     }
     let found = db
@@ -57,22 +58,23 @@ pub(super) fn of_row(row: &Row<'_>) -> Result<StoredFile, rusqlite::Error> {
     })
 }
 
-/// The bytes of a file.
+/// The bytes of a file, if this node has them intact. `Replica::read_file` also asks the others.
 pub fn content(db: &Connection, file: &StoredFile) -> Result<Vec<u8>, Fault> {
-    let mut statement =
-        db.prepare_cached("SELECT content FROM file_part WHERE file = ?1 ORDER BY number")?;
-    let parts = statement.query_map([file.id.to_string()], |row| row.get::<_, Vec<u8>>(0))?;
-    let mut content = Vec::with_capacity(file.bytes as usize);
-    for part in parts {
-        content.extend(part?);
+    let why = || Fault::plain(format!("file {} is missing or damaged on this node", file.id));
+    intact_content(db, &file.into())?.ok_or_else(why)
+}
+
+/// The bytes of a file from the database or from beside it; `None` unless they match its checksum.
+pub fn intact_content(db: &Connection, file: &FileRef) -> Result<Option<Vec<u8>>, Fault> {
+    let parts = stored_files::parts(db, file.id)?;
+    if is_intact(file, &parts) {
+        return Ok(Some(parts));
     }
-    if content.len() as u64 != file.bytes {
-        return Err(Fault::plain(format!(
-            "file {} has only {} of its {} bytes",
-            file.id,
-            content.len(),
-            file.bytes
-        )));
+    Ok(db.path().and_then(|state| FileStore::beside(Path::new(state)).read(file)))
+}
+
+impl From<&StoredFile> for FileRef {
+    fn from(file: &StoredFile) -> FileRef {
+        FileRef { id: file.id, bytes: file.bytes, sha256: file.sha256.clone() }
     }
-    Ok(content)
 }

@@ -117,7 +117,7 @@ async fn damaged_and_newer_backups_survive_pruning_and_erasure() {
         Vec::new(),
         flipped,
         good[..good.len() / 2].to_vec(),
-        [b"greenroom-backup 2", &good[18..]].concat(),
+        [b"greenroom-backup 3", &good[18..]].concat(),
         [&header(&newer).unwrap(), payload].concat(),
     ];
     let mut files = Vec::new();

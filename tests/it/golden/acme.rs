@@ -2,12 +2,13 @@
 
 use greenroom_domain::acme::{
     AcmeCertificate, AcmeChallenge, AcmeCommand, AcmeFailure, AcmeRequest, FailureCause, KeyText,
+    PendingOrder,
 };
 use greenroom_domain::command::Command;
 use greenroom_domain::time::Time;
 
 /// The number of variants.
-pub(super) const KINDS: usize = 7;
+pub(super) const KINDS: usize = 9;
 
 pub(super) fn variant_index(step: &AcmeCommand) -> usize {
     match step {
@@ -18,6 +19,8 @@ pub(super) fn variant_index(step: &AcmeCommand) -> usize {
         AcmeCommand::Fail { .. } => 4,
         AcmeCommand::ScheduleRenewal { .. } => 5,
         AcmeCommand::Retry => 6,
+        AcmeCommand::StoreOrder(_) => 7,
+        AcmeCommand::Postpone { .. } => 8,
     }
 }
 
@@ -49,7 +52,15 @@ pub(super) fn commands() -> Vec<Command> {
     steps.map(|step| Command::Acme(Box::new(step))).to_vec()
 }
 
+/// The commands of schema version 24, which resume an order.
+pub(super) fn of_version_24() -> [Command; 2] {
+    let (url, at) = ("https://ca.example.org/order/1".into(), Time(1_800_000_000_000));
+    let order = PendingOrder { url, key: KeyText("private".into()), at };
+    [AcmeCommand::StoreOrder(order), AcmeCommand::Postpone { retry_at: at }]
+        .map(|step| Command::Acme(Box::new(step)))
+}
+
 #[test]
 fn debug_output_of_commands_has_no_keys() {
-    assert!(!format!("{:?}", commands()).contains("private"));
+    assert!(!format!("{:?}", (commands(), of_version_24())).contains("private"));
 }

@@ -423,7 +423,7 @@ fn all_commands() -> Vec<Command> {
     commands.extend(super::variants::of_version_20().into_iter().chain(super::acme::commands()));
     commands.extend(super::transcript_import::file_commands().map(Command::from));
     commands.extend(super::coaching::commands());
-    commands.extend(super::evidence::commands());
+    commands.extend(super::evidence::commands().into_iter().chain(super::operations::commands()));
     commands
 }
 

@@ -23,6 +23,7 @@ mod intake;
 mod job_ads;
 mod kit_precondition;
 mod mail;
+mod operations;
 mod outbox;
 mod pipeline;
 mod practices;

@@ -29,9 +29,10 @@ const TRANSCRIPT_FILE: usize = ACME + super::acme::KINDS;
 const REVISION: usize = TRANSCRIPT_FILE + super::transcript_import::KINDS;
 const COACHING: usize = REVISION + revision::KINDS;
 const EVIDENCE: usize = COACHING + super::coaching::KINDS;
+const OPERATIONS: usize = EVIDENCE + super::evidence::KINDS;
 
 /// The number of kinds of command.
-pub(super) const KINDS: usize = EVIDENCE + super::evidence::KINDS;
+pub(super) const KINDS: usize = OPERATIONS + super::operations::KINDS;
 
 /// A command's index. A new command fails to compile here, and then fails the test until it has a
 /// sample.
@@ -91,6 +92,7 @@ pub(super) fn variant_index(command: &Command) -> usize {
         Command::Hire(step) => super::hiring::variant_index(step),
         Command::KeepMinute(_) => 84,
         Command::Access(step) => super::access::variant_index(step),
+        Command::Operations(step) => OPERATIONS + super::operations::variant_index(step),
         Command::Acme(step) => ACME + super::acme::variant_index(step),
         Command::Coaching(step) => COACHING + super::coaching::variant_index(step),
         Command::Batch(_) => 93,

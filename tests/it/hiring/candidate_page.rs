@@ -26,7 +26,7 @@ pub(super) async fn enter(manager: &Person, opening: &Value, name: &str, email: 
     text(&candidates.find(|one| one["email"] == email).unwrap()["id"])
 }
 
-pub(super) async fn put_file(api: &Api, path: &str, name: &str, bytes: &[u8]) -> Reply {
+pub(crate) async fn put_file(api: &Api, path: &str, name: &str, bytes: &[u8]) -> Reply {
     let head = format!(
         "--cut\r\nContent-Disposition: form-data; name=\"file\"; filename=\"{name}\"\r\n\r\n"
     );

@@ -14,6 +14,7 @@ use super::{at, position};
 use crate::api::text;
 use crate::deadline::until;
 use crate::http::cv::upload;
+use crate::operations::stored_files;
 use crate::org::{Org, Person, fresh_email};
 use crate::privacy::files_with;
 
@@ -127,15 +128,20 @@ async fn retention_deletes_what_no_application_or_hold_needs() {
     admin.put("/api/v1/admin/retention", rules).await.ok(200);
     let left = "SELECT group_concat(mark, ' ' ORDER BY mark) FROM (
         SELECT phone AS mark FROM candidate_profile UNION ALL SELECT text FROM candidate_comment
-        UNION ALL SELECT 'file:' || cast(content AS TEXT) FROM file_part
         UNION ALL SELECT text FROM candidate_cv)";
-    let expected = "file:heldcv file:practisescv heldcomment heldcv heldphone practisescomment \
-        practisescv practisesphone second";
+    let expected =
+        "heldcomment heldcv heldphone practisescomment practisescv practisesphone second";
     // The sweep at start-up may run beside the one that the new rule starts.
     until(expected, async || {
         let db = Connection::open(&state).unwrap();
         let left: String = db.query_row(left, [], |row| row.get(0)).unwrap();
         (left == expected).then_some(())
+    })
+    .await;
+    until("the expired files to go", async || {
+        let files = stored_files(&org.node).into_iter().flat_map(std::fs::read_to_string);
+        let files: std::collections::BTreeSet<String> = files.collect();
+        files.iter().eq(["heldcv", "practisescv"]).then_some(())
     })
     .await;
 }

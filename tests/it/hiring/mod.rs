@@ -5,7 +5,7 @@ mod access;
 mod applicants;
 mod availability;
 mod booking;
-mod candidate_page;
+pub(crate) mod candidate_page;
 mod candidate_privacy;
 mod erased_staff;
 mod funnel;

@@ -35,7 +35,7 @@ async fn cv_downloads_unchanged_and_its_text_is_in_the_context() {
     let before = json!({"cv_text": "old", "job_description": "Bake.", "target_role": "Baker",
         "mode": "general", "assist_intensity": 3});
     person.api.put("/api/v1/me/context", before).await.ok(200);
-    // 190,000 bytes make two parts. The text has normalised line endings and no byte order mark.
+    // The text has normalised line endings and no byte order mark.
     let line = "Led the night shift; Zo\u{eb} kept the books.\r\n";
     let bytes = ["\u{feff}".to_owned(), line.repeat(190_000 / line.len())].concat().into_bytes();
     let expected = line.repeat(190_000 / line.len()).replace("\r\n", "\n");
@@ -66,7 +66,7 @@ async fn cv_downloads_unchanged_and_its_text_is_in_the_context() {
         let count = format!("SELECT count(*) FROM {table}");
         db.query_row(&count, [], |row| row.get(0)).unwrap()
     };
-    assert_eq!(["file", "file_part", "upload"].map(count), [1, 1, 0]);
+    assert_eq!(["file", "file_part", "upload"].map(count), [1, 0, 0]);
 }
 
 #[tokio::test]

@@ -45,6 +45,8 @@ const UNKEYED: &[(&str, &str)] = &[
     ("/api/v1/interviews/{id}/questions/{question_id}/rephrase", "it writes nothing"),
     ("/api/v1/admin/cluster/stepdown", "who leads is no part of what is stored"),
     ("/api/v1/admin/mail/test", "it writes nothing"),
+    ("/api/v1/admin/offsite/key", "it writes nothing"),
+    ("/api/v1/admin/offsite/copy", "it only starts a job, of which one runs at a time"),
     (
         "/api/v1/auth/forgot-password",
         "the caller is unknown, and emails to one account are limited",
@@ -72,6 +74,8 @@ const NEEDS_OWN_NODE: &[&str] = &[
     "/api/v1/setup",
     "/api/v1/interviews/{id}/recording/import",
     "/api/v1/admin/upgrade/undo",
+    // `operations/restores` replays it.
+    "/api/v1/admin/ended-links/send",
     "/api/v1/admin/deliveries/{id}/retry",
     "/api/v1/positions/{id}/decision-emails",
 ];

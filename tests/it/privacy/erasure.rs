@@ -18,7 +18,7 @@ use crate::socket::Socket;
 fn traces(marks: &Marks, person: &Person) -> Vec<String> {
     let mut traces = marks.all.clone();
     traces.push(person.email.clone());
-    // The log has file parts in base64, so search for each of the three alignments.
+    // Earlier schema versions log files in base64, so search for each of the three alignments.
     let line = format!("{} led the night shift.\n", marks.all[4]);
     for shift in 0..3 {
         let cut = &line.as_bytes()[shift..shift + 24];
@@ -53,7 +53,7 @@ async fn self_erasure_is_immediate_in_the_api_and_soon_reaches_every_file() {
     org.admin.api.post("/api/v1/admin/backups", json!({})).await.ok(201);
     let traces = traces(&marks, &person);
     let held = files_with(&org.node.data_dir(), &traces);
-    for mark in &traces {
+    for mark in marks.all.iter().chain([&person.email]) {
         assert!(held.iter().any(|line| line.starts_with(mark)), "{mark} is not in any file");
     }
     let mut socket = {

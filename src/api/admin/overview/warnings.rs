@@ -2,7 +2,9 @@
 //!
 //! **Invariant:** a warning disappears when its cause does, so it never has to be dismissed.
 
-use greenroom_cluster::{ClusterOverview, NodeRole, NodeView};
+mod recovery;
+
+use greenroom_cluster::{ClusterOverview, NodeRole, NodeState, NodeView};
 use greenroom_domain::limit::{self, admin};
 use greenroom_domain::time::Time;
 use greenroom_room::calibrations::CalibrationChange;
@@ -14,6 +16,7 @@ use greenroom_store::schema::NEWEST;
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::recovery_facts::RecoveryFacts;
 use crate::admin::calibrations;
 
 /// A problem that an admin should fix.
@@ -21,13 +24,16 @@ use crate::admin::calibrations;
 #[schema(as = SystemWarning)]
 pub(super) struct AdminWarning {
     /// A stable identifier.
-    id: &'static str,
+    pub(super) id: &'static str,
     level: WarningLevel,
-    what: String,
-    fix: String,
+    pub(super) what: String,
+    pub(super) fix: String,
     /// A command that fixes it, if there is one.
     #[schema(required)]
-    command: Option<String>,
+    pub(super) command: Option<String>,
+    /// The node that it is about, if it is about one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) node: Option<u64>,
 }
 
 /// The severity of a warning.
@@ -69,6 +75,7 @@ pub(super) struct OverviewFacts {
     pub(super) calibration: Option<CalibrationChange>,
     /// The proxy problems that were detected.
     pub(super) notices: Vec<ProxyNotice>,
+    pub(super) recovery: RecoveryFacts,
 }
 
 /// The disk of the data directory, in bytes.
@@ -76,8 +83,6 @@ pub(super) struct OverviewFacts {
 pub(super) struct DiskFacts {
     pub(super) free: u64,
     pub(super) size: u64,
-    /// Everything in the data directory.
-    pub(super) data: u64,
     /// The state database alone.
     pub(super) state: u64,
     /// Whether only essential writes are accepted.
@@ -99,8 +104,14 @@ pub(super) fn warnings(facts: &OverviewFacts) -> Vec<AdminWarning> {
     found.check_cluster(facts);
     found.check_schema_version(facts);
     found.check_calibration(facts);
-    found.check_backups(facts);
-    found.check_disk(facts.disk);
+    found.check_sick_nodes(facts);
+    // A drill makes no backups and sends no links.
+    if !facts.recovery.is_drill {
+        found.check_backups(facts);
+        found.check_offsite(facts);
+        found.check_ended_links(facts);
+    }
+    found.check_disk(facts.disk, facts.node);
     found.check_https(facts);
     found.check_load(facts);
     found.0.sort_by_key(|warning| warning.level);
@@ -110,13 +121,20 @@ pub(super) fn warnings(facts: &OverviewFacts) -> Vec<AdminWarning> {
 impl WarningList {
     fn add(&mut self, level: WarningLevel, id: &'static str, what: impl Into<String>, fix: &str) {
         let (what, fix) = (what.into(), fix.to_owned());
-        self.0.push(AdminWarning { id, level, what, fix, command: None });
+        self.0.push(AdminWarning { id, level, what, fix, command: None, node: None });
     }
 
     /// Attaches the command that fixes the last warning.
     fn suggest_command(&mut self, command: &str) {
         if let Some(last) = self.0.last_mut() {
             last.command = Some(command.to_owned());
+        }
+    }
+
+    /// Names the node that the last warning is about.
+    fn blame(&mut self, node: u64) {
+        if let Some(last) = self.0.last_mut() {
+            last.node = Some(node);
         }
     }
 
@@ -137,7 +155,7 @@ impl WarningList {
         }
         // Only the leader knows the other nodes' status.
         if facts.cluster.leader == Some(facts.node) {
-            self.check_unresponsive_nodes(nodes, voters);
+            self.check_unresponsive_nodes(facts, voters);
         }
         for node in nodes.iter().filter(|node| node.role == NodeRole::Outside) {
             let what = format!("Node {} was admitted but has not joined yet.", node.id);
@@ -156,7 +174,8 @@ impl WarningList {
         }
     }
 
-    fn check_unresponsive_nodes(&mut self, nodes: &[NodeView], voters: usize) {
+    fn check_unresponsive_nodes(&mut self, facts: &OverviewFacts, voters: usize) {
+        let nodes = &facts.cluster.nodes;
         let is_unresponsive = |node: &&NodeView| {
             let last_contact = node.last_contact_ms;
             matches!(node.role, NodeRole::Voter | NodeRole::Learner)
@@ -166,7 +185,9 @@ impl WarningList {
         let lost = unresponsive.iter().filter(|node| node.role == NodeRole::Voter).count();
         // The number of responding voters beyond the quorum.
         let spare = (voters - lost).saturating_sub(voters / 2 + 1);
-        for node in unresponsive {
+        let state = |node: &NodeView| facts.recovery.health.get(&node.id).map(|it| it.state);
+        let is_fenced = |node: &NodeView| matches!(state(node), Some(NodeState::Fenced(_)));
+        for node in unresponsive.into_iter().filter(|node| !is_fenced(node)) {
             let since = match node.last_contact_ms {
                 Some(ms) => format!("for {}", format_duration(ms / 1_000)),
                 None => "since this node became leader".to_owned(),
@@ -179,6 +200,7 @@ impl WarningList {
             let fix = "Start it, and check that the other nodes can reach its cluster port. If it \
                  is permanently lost, remove it and add a new node.";
             self.add(level, "node.silent", what, fix);
+            self.blame(node.id);
         }
     }
 
@@ -251,7 +273,7 @@ impl WarningList {
         }
     }
 
-    fn check_disk(&mut self, disk: DiskFacts) {
+    fn check_disk(&mut self, disk: DiskFacts, node: u64) {
         let free = megabytes(disk.free);
         if disk.is_full {
             let what = format!(
@@ -266,7 +288,10 @@ impl WarningList {
         } else if disk.free < limit::BACKUP_SPACE_FACTOR * disk.state + limit::DISK_FREE_BYTES_MIN {
             let what = format!("The next backup may not fit on the disk ({free} left).");
             self.add(WarningLevel::Warn, "disk.backup", what, "Free up space or enlarge the disk.");
+        } else {
+            return;
         }
+        self.blame(node);
     }
 
     fn check_https(&mut self, facts: &OverviewFacts) {

@@ -65,10 +65,12 @@ pub(crate) async fn download(
             }
             Some(_) => None,
         };
-        let Some(cv) = cv else { return Ok(None) };
-        Ok(Some((query::uploaded_file::content(db, &cv.file)?, cv.file)))
+        Ok(cv.map(|cv| cv.file))
     };
-    let (content, file) = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
+    let file = app.replica.read(read).await?.ok_or_else(|| Refusal::not_found("CV"))?;
+    let Some(content) = app.replica.read_file((&file).into()).await? else {
+        return Ok(crate::files::damaged());
+    };
     let mut disposition = files::disposition(&file.name, &file.media_type);
     let mut framing = None;
     if inline && file.media_type == DocumentKind::Pdf.media_type() {
@@ -266,9 +268,11 @@ async fn store(
             bytes: write.body.bytes.len() as u64,
             sha256: files::sha256(&write.body.bytes),
         };
-        let label = ApplicationCommand::LabelUpload { file: file.id, person };
-        let label = app.has_schema(APPLICATIONS).await?.then(|| label.into());
-        files::send_parts(app, write, (uploader, file.id), label).await?;
+        if !crate::files::store(app, write, (&file, &write.body.bytes), Some(person), None).await? {
+            let label = ApplicationCommand::LabelUpload { file: file.id, person };
+            let label = app.has_schema(APPLICATIONS).await?.then(|| label.into());
+            files::send_parts(app, write, (uploader, file.id), label).await?;
+        }
         scoped(app, &scopes, ProfileCommand::SetCv { person, file, text, interview }).await
     };
     write.run(app, command).await

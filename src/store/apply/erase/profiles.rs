@@ -99,13 +99,20 @@ pub(in crate::apply) fn of_position(
     Ok(())
 }
 
-/// Deletes the parts of a candidate's CV that a colleague began to upload. An older backup does not
-/// say whose an upload is, and nothing will finish one there, so it loses all.
+/// Deletes the unfinished uploads by or about a person. An older backup does not say whose an
+/// upload is, and nothing will finish one there, so it loses all.
 pub(super) fn unfinished_uploads(
     db: &Connection,
     person: &str,
     is_backup: bool,
 ) -> Result<(), Fault> {
+    if has(db, "pending_file")? {
+        db.prepare_cached(
+            "DELETE FROM pending_file WHERE uploader = ?1 OR subject = ?1 OR file IN (
+             SELECT file FROM application_upload JOIN person USING (email) WHERE id = ?1)",
+        )?
+        .execute([person])?;
+    }
     let filter = match is_scoped(db)? {
         true => "FROM upload WHERE subject = ?1",
         false if is_backup && has(db, "candidate_cv")? => "FROM upload WHERE ?1 = ?1",

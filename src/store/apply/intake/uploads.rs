@@ -1,4 +1,4 @@
-//! Stores a CV in parts before its owner has an account, so that a failed upload creates nobody.
+//! Stores a CV before its owner has an account, so that a failed upload creates nobody.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -12,7 +12,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
 use crate::Fault;
-use crate::apply::ApplyResult;
+use crate::apply::{ApplyResult, file_store};
 use crate::query::candidate_profile::APPLICATION_CV;
 
 /// Counts a file against the page's budget for the day.
@@ -60,13 +60,13 @@ pub(super) fn store_part(
     if stored == 0 { Err(interrupted().into()) } else { Ok(()) }
 }
 
-/// Makes the parts a file of this person.
+/// Makes an upload a file of this person.
 pub(super) fn keep(db: &Connection, at: Time, owner: PersonId, file: &NewFile) -> ApplyResult<()> {
     let kept = db
         .prepare_cached(
             "INSERT INTO file (id, owner, purpose, name, media_type, bytes, sha256, at)
              SELECT ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8
-             WHERE ?6 = (SELECT sum(length(content)) FROM file_part WHERE file = ?1)",
+             WHERE ?9 OR ?6 = (SELECT sum(length(content)) FROM file_part WHERE file = ?1)",
         )?
         .execute(params![
             file.id.to_string(),
@@ -76,7 +76,8 @@ pub(super) fn keep(db: &Connection, at: Time, owner: PersonId, file: &NewFile) -
             file.media_type,
             file.bytes as i64,
             file.sha256,
-            at.0
+            at.0,
+            file_store::end(db, file.id)?
         ])?;
     if kept == 0 { Err(interrupted().into()) } else { Ok(()) }
 }
@@ -85,6 +86,7 @@ pub(super) fn keep(db: &Connection, at: Time, owner: PersonId, file: &NewFile) -
 pub(super) fn end(db: &Connection, file: FileId) -> ApplyResult<()> {
     db.prepare_cached("DELETE FROM application_upload WHERE file = ?1")?
         .execute([file.to_string()])?;
+    file_store::end(db, file)?;
     Ok(())
 }
 

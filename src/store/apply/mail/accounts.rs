@@ -12,7 +12,7 @@ use crate::apply::{ApplyResult, people};
 use crate::audit;
 use crate::query::mail::accounts::may_request_reset;
 
-pub(super) fn approve(
+pub(in crate::apply) fn approve(
     db: &Connection,
     envelope: &Envelope,
     id: PersonId,

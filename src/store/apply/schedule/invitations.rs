@@ -136,6 +136,15 @@ fn store(db: &Connection, (interview, person): Recipient, next: &Invitation) -> 
     Ok(())
 }
 
+/// Sends a member's invitation again as an update, so that their calendar gets its new link too.
+pub(in crate::apply) fn repeat(db: &Connection, to: Recipient, now: Time) -> ApplyResult<()> {
+    let last = invitation::of(db, to.0)?.remove(&to.1);
+    let Some(last) = last.filter(|last| !last.is_cancelled()) else { return Ok(()) };
+    let (kind, sequence) = (EmailKind::Update, last.sequence + 1);
+    store(db, to, &Invitation { kind, sequence, changed_at: now, ..last })?;
+    outbox::send(db, &[delivery(to, kind, sequence, now)], now)
+}
+
 /// Queues each reminder that was not queued before.
 pub(super) fn remind(
     db: &Connection,

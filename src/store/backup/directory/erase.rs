@@ -9,7 +9,8 @@ use super::ledger::{Failure, FileVersion, Finding};
 use super::{BackupDir, BackupFile, BackupProblem};
 use crate::Fault;
 use crate::backup::lineage::Origin;
-use crate::backup::{BackupError, without};
+use crate::backup::reader::BackupReader;
+use crate::backup::{BackupError, erase_in_place, without};
 use crate::schema::hexadecimal;
 
 impl BackupDir {
@@ -68,16 +69,19 @@ impl BackupDir {
         Ok(rewritten)
     }
 
-    /// Replaces a backup if it holds any of these people, and returns whether it did.
+    /// Rewrites a backup if it holds any of these people, and returns whether it did.
     fn rewrite(
         &self,
         backup: &BackupFile,
         people: &[PersonId],
         node: u64,
     ) -> Result<bool, BackupError> {
+        if BackupReader::peek(&backup.path)?.layout.is_some() {
+            return erase_in_place::erase(&backup.path, people, &self.work, backup.verified);
+        }
         let Some(draft) = without(&backup.path, people, &self.work)? else { return Ok(false) };
         let written = self.write(draft, node, |verification| {
-            if backup.verified && !verification.ok() {
+            if backup.verified && !verification.is_restorable() {
                 return Err(BackupError::Refused(verification.failures()));
             }
             Ok(backup.path.clone())

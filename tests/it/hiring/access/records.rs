@@ -10,6 +10,7 @@ use crate::hiring::candidate_page::{column, enter, page, put_file};
 use crate::hiring::leaks::unpacked;
 use crate::hiring::{appoint, at, position};
 use crate::http::api_tokens::token;
+use crate::operations::stored_files;
 use crate::org::{Org, fresh_email, shared};
 use crate::privacy::files_with;
 
@@ -33,7 +34,7 @@ async fn a_hold_keeps_the_application_and_a_removal_keeps_its_history() {
     for reply in refused {
         assert_eq!(reply.refused(409, "conflict.state")["errors"][0]["field"], "legal_hold");
     }
-    assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 1, "nothing was stored in vain");
+    assert_eq!(stored_files(&org.node).len(), 1, "nothing was stored in vain");
     manager.api.patch(&page(&id, ""), json!({"phone": "555 0101"})).await.ok(200);
     set_status(&manager.api, &opening, &id, None).await.ok(200);
 
@@ -45,20 +46,21 @@ async fn a_hold_keeps_the_application_and_a_removal_keeps_its_history() {
 }
 
 #[tokio::test]
-async fn erasure_deletes_the_parts_of_a_cv_whose_upload_was_interrupted() {
+async fn erasure_deletes_a_cv_whose_upload_was_interrupted() {
     let (org, _office) = with_mail().await;
     let opening = position(&org.admin, None, &[]).await;
     let id = enter(&org.admin, &opening, "Guest", &fresh_email("guest")).await;
     let mut large = include_bytes!("../../../documents/one-column.pdf").to_vec();
     large.resize(5 << 20, b' ');
-    let parts = || count(&org.node, "SELECT count(*) FROM file_part JOIN upload USING (file)");
+    let begun = "SELECT count(*) FROM (SELECT file FROM pending_file UNION SELECT id FROM file)";
     let path = page(&id, "/cv");
     tokio::select! {
         _ = put_file(&org.admin.api, &path, "cv.pdf", &large) => {},
-        () = until("the first part", async || (parts() > 0).then_some(())) => {}
+        () = until("the upload", async || (count(&org.node, begun) > 0).then_some(())) => {}
     }
     org.admin.api.delete(&format!("/api/v1/people/{id}")).await.ok(204);
-    assert_eq!(count(&org.node, "SELECT count(*) FROM file_part"), 0);
+    assert_eq!(count(&org.node, begun), 0);
+    until("no file", async || stored_files(&org.node).is_empty().then_some(())).await;
 }
 
 #[tokio::test]

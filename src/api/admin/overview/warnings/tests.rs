@@ -44,13 +44,7 @@ fn healthy_facts() -> OverviewFacts {
         level: NEWEST,
         backup,
         backup_problems: Vec::new(),
-        disk: DiskFacts {
-            free: 90 << 30,
-            size: 99 << 30,
-            data: 3 << 30,
-            state: 1 << 30,
-            is_full: false,
-        },
+        disk: DiskFacts { free: 90 << 30, size: 99 << 30, state: 1 << 30, is_full: false },
         certificate: Some((NOW.plus_ms(60 * 24 * HOUR_MS), "file")),
         acme: None,
         insecure_url: None,
@@ -59,6 +53,7 @@ fn healthy_facts() -> OverviewFacts {
         clock: None,
         calibration: None,
         notices: Vec::new(),
+        recovery: RecoveryFacts::default(),
     }
 }
 

@@ -1,0 +1,53 @@
+//! Stores the bytes of uploads, and reads them back verified.
+
+use axum::http::StatusCode;
+use axum::response::{IntoResponse, Response};
+use greenroom_domain::command::{Batch, Command};
+use greenroom_domain::file::NewFile;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::operations::OperationsCommand;
+use greenroom_http::error::{ApiError, Problem};
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::query::candidate_profile::APPLICATION_CV;
+use greenroom_store::query::{Connection, uploaded_file};
+
+/// Announces a file and stores it on a majority. `subject` is whose CV it is, and `with` a command
+/// that must succeed first. Returns false, and does nothing, until the schema version allows it.
+pub(crate) async fn store<T>(
+    app: &SharedApp,
+    write: &WriteRequest<T>,
+    (file, content): (&NewFile, &[u8]),
+    subject: Option<PersonId>,
+    with: Option<Command>,
+) -> Result<bool, ApiError> {
+    if !app.replica.has_file_store().await? {
+        return Ok(false);
+    }
+    let bytes = content.len() as u32;
+    let mut main = OperationsCommand::BeginFile { file: file.id, bytes, subject }.into();
+    if let Some(first) = with {
+        main = Command::Batch(Box::new(Batch { before: vec![first], main, after: Vec::new() }));
+    }
+    write.prepare(app, main).await?;
+    app.replica.store_file(file.into(), content.into()).await?;
+    Ok(true)
+}
+
+/// Repairs a person's files on this node, for code that reads them there.
+pub(crate) async fn repair_all_of(app: &SharedApp, person: PersonId) -> Result<(), ApiError> {
+    for purpose in [uploaded_file::CV, APPLICATION_CV] {
+        let read = move |db: &Connection| uploaded_file::all_of(db, person, purpose);
+        for file in app.replica.read(read).await? {
+            app.replica.read_file((&file).into()).await?;
+        }
+    }
+    Ok(())
+}
+
+/// The response for a file of which no intact copy can be reached.
+pub(crate) fn damaged() -> Response {
+    let detail = "this file is damaged on the server, and no intact copy is available right now; \
+         try again later, or upload it again";
+    Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "file.damaged", detail).into_response()
+}

@@ -1,0 +1,187 @@
+//! Stores uploaded files on a majority, and reads them from wherever an intact copy is.
+
+use std::io;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures_util::future::BoxFuture;
+use greenroom_domain::file::FileRef;
+use greenroom_domain::id::FileId;
+use greenroom_store::query::{stored_files, uploaded_file};
+use greenroom_store::{Fault, backup};
+use openraft::async_runtime::watch::WatchReceiver;
+
+use super::async_runtime::on_disk;
+use super::error::Unavailable;
+use super::file_replication::{self, FileNetwork, Lookup};
+use super::peer_connection::transfer_timeout;
+use super::replica::Replica;
+use super::wire_protocol::{self, RpcKind};
+
+/// How long a node waits for the command that announces a file which has already arrived.
+const ANNOUNCEMENT_TIMEOUT: Duration = Duration::from_secs(5);
+
+impl Replica {
+    /// Whether new files are stored beside the database. They are not before the schema upgrade,
+    /// or while it is being undone.
+    pub async fn has_file_store(&self) -> Result<bool, Fault> {
+        let is_held = self.inner.directory.schema_version_hold().exists();
+        Ok(!is_held && self.read(stored_files::known).await?)
+    }
+
+    /// Stores a file on a majority. The state must already name it.
+    pub fn store_file(
+        &self,
+        file: FileRef,
+        content: Arc<[u8]>,
+    ) -> BoxFuture<'_, Result<(), Unavailable>> {
+        Box::pin(async move {
+            let config = self.inner.raft.metrics().borrow_watched().membership_config.clone();
+            let members = (self.node(), config.membership());
+            if file_replication::store_on_majority(self, members, &file, &content).await {
+                return Ok(());
+            }
+            let is_full = self.is_nearly_full() || self.has_full_majority();
+            Err(if is_full { Unavailable::Full } else { Unavailable::Unknown })
+        })
+    }
+
+    /// A file's bytes, verified. If this node's copy is damaged or missing, it is repaired from
+    /// another node or a backup. `None` if no intact copy can be reached.
+    pub fn read_file(&self, file: FileRef) -> BoxFuture<'_, Result<Option<Vec<u8>>, Fault>> {
+        Box::pin(async move {
+            if let Some(content) = self.own_copy(file.clone()).await? {
+                return Ok(Some(content));
+            }
+            Ok(match self.repair_file(&file).await {
+                Lookup::Found(content) => Some(content),
+                Lookup::Absent | Lookup::Unreachable => None,
+            })
+        })
+    }
+
+    /// The files of which this node has found no intact copy, up to [`crate::LOST_FILES_MAX`].
+    pub fn lost_files(&self) -> Vec<FileId> {
+        self.inner.files.lock().lost.keys().copied().collect()
+    }
+
+    /// Looks for an intact copy elsewhere, and keeps it.
+    pub(super) async fn repair_file(&self, file: &FileRef) -> Lookup {
+        let mut found = file_replication::fetch(self, &self.responsive_peers(), file).await;
+        if !matches!(found, Lookup::Found(_))
+            && let Some(content) = self.copy_in_backups(file.clone()).await
+        {
+            found = Lookup::Found(content);
+        }
+        match &found {
+            Lookup::Found(content) => {
+                let content = content.as_slice().into();
+                if self.accept_file(file.clone(), content).await.is_ok() {
+                    self.inner.files.lock().lost.remove(&file.id);
+                }
+            }
+            Lookup::Absent => self.note_lost_unless_deleted(file).await,
+            Lookup::Unreachable => {}
+        }
+        found
+    }
+
+    /// Serves [`RpcKind::PutFile`].
+    pub(super) async fn receive_file(&self, body: &[u8]) -> io::Result<Vec<u8>> {
+        let [head, content] = wire_protocol::split(body)?[..] else {
+            return Err(io::Error::other("the call has no file"));
+        };
+        let file: FileRef = serde_json::from_slice(head)?;
+        // Subscribe before checking, so that no applied entry is missed.
+        let mut applied = self.inner.raft.data_metrics();
+        let announced = async {
+            let id = file.id;
+            while self.read(move |db| stored_files::is_named(db, id)).await.is_ok_and(|it| !it)
+                && applied.changed().await.is_ok()
+            {}
+        };
+        let _ = tokio::time::timeout(ANNOUNCEMENT_TIMEOUT, announced).await;
+        self.accept_file(file, content.into()).await.map_err(Fault::into_io)?;
+        Ok(Vec::new())
+    }
+
+    /// Serves [`RpcKind::GetFile`].
+    pub(super) async fn send_file(&self, body: &[u8]) -> io::Result<Vec<u8>> {
+        let found = self.own_copy(serde_json::from_slice(body)?).await.map_err(Fault::into_io)?;
+        found.ok_or_else(|| io::Error::other("this node has no intact copy"))
+    }
+
+    /// This node's copy of a file, if it is intact.
+    pub(super) async fn own_copy(&self, file: FileRef) -> Result<Option<Vec<u8>>, Fault> {
+        self.read(move |db| uploaded_file::intact_content(db, &file)).await
+    }
+
+    async fn accept_file(&self, file: FileRef, content: Arc<[u8]>) -> Result<(), Fault> {
+        // The last of the disk is for the journal.
+        if self.is_nearly_full() {
+            return Err(Fault::plain("the disk is nearly full"));
+        }
+        let state = self.inner.state.clone();
+        let accepted = on_disk(move || state.accept_file(&file, &content)).await;
+        self.inner.files.note_write(accepted.is_ok());
+        let accepted =
+            accepted.inspect_err(|fault| tracing::warn!(%fault, "cannot store a file"))?;
+        accepted.then_some(()).ok_or_else(|| Fault::plain("this node does not know the file"))
+    }
+
+    async fn copy_in_backups(&self, file: FileRef) -> Option<Vec<u8>> {
+        let folder = self.inner.extras.backup_folder.clone()?;
+        let search = move || {
+            let mut backups = std::fs::read_dir(folder).ok()?.flatten();
+            backups.find_map(|entry| {
+                entry
+                    .file_type()
+                    .ok()?
+                    .is_file()
+                    .then(|| backup::find_file(&entry.path(), &file))?
+            })
+        };
+        tokio::task::spawn_blocking(search).await.ok()?
+    }
+
+    /// A node that is behind may look for a file that the others have just deleted.
+    async fn note_lost_unless_deleted(&self, file: &FileRef) {
+        let id = file.id;
+        if self.is_caught_up()
+            && self.read(move |db| stored_files::by_id(db, id)).await.is_ok_and(|it| it.is_some())
+        {
+            self.inner.files.note_lost(file);
+        }
+    }
+
+    async fn push_file(self, node: u64, file: FileRef, content: Arc<[u8]>) -> io::Result<bool> {
+        if node == self.node() {
+            return Ok(self.accept_file(file, content).await.is_ok());
+        }
+        let body = wire_protocol::join([&serde_json::to_vec(&file)?[..], &content])?;
+        let timeout = ANNOUNCEMENT_TIMEOUT + transfer_timeout(file.bytes);
+        Ok(self.inner.calls.call(node, RpcKind::PutFile, &body, timeout).await?.is_ok())
+    }
+}
+
+impl FileNetwork for Replica {
+    async fn put(&self, node: u64, file: &FileRef, content: &Arc<[u8]>) -> bool {
+        let permit = self.inner.files.transfers_to(node).acquire_owned().await;
+        let push = self.clone().push_file(node, file.clone(), content.clone());
+        let transfer = tokio::spawn(async move {
+            let _permit = permit;
+            push.await
+        });
+        matches!(transfer.await, Ok(Ok(true)))
+    }
+
+    async fn get(&self, node: u64, file: &FileRef) -> Lookup {
+        let Ok(body) = serde_json::to_vec(file) else { return Lookup::Unreachable };
+        let timeout = transfer_timeout(file.bytes);
+        match self.inner.calls.call(node, RpcKind::GetFile, &body, timeout).await {
+            Ok(Ok(content)) => Lookup::Found(content),
+            Ok(Err(_)) => Lookup::Absent,
+            Err(_) => Lookup::Unreachable,
+        }
+    }
+}

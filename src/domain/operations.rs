@@ -1,0 +1,127 @@
+//! The commands that keep an installation running: files, replica checks, off-site backups, alerts
+//! for admins, and links after a restore.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::id::{FileId, PersonId};
+use crate::offsite::{OffsiteCopy, OffsiteSettings};
+
+/// The files that one command moves into or out of the database.
+pub const MOVED_FILES_MAX: usize = 32;
+
+/// Their bytes, unless the first alone is larger. It keeps other writes waiting for milliseconds.
+pub const MOVED_BYTES_MAX: u64 = 2 << 20;
+
+/// One person's unfinished uploads. A further one ends the oldest.
+pub const PENDING_FILES_MAX: usize = 64;
+
+/// The links that one command sends again.
+pub const RESENT_LINKS_MAX: usize = 100;
+
+/// The start of an alert email's reference if it is about the installation.
+pub const SYSTEM_ALERT_PREFIX: &str = "system.";
+
+/// A command on the installation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum OperationsCommand {
+    /// Lets the nodes accept a file's bytes. The command that attaches the file follows once a
+    /// majority has them.
+    BeginFile {
+        /// The file.
+        file: FileId,
+        /// Its size, for the uploader's quota.
+        bytes: u32,
+        /// Whose CV it is, so that their erasure deletes it.
+        subject: Option<PersonId>,
+    },
+    /// Forgets uploads that were begun over an hour ago.
+    DropAbandonedFiles {},
+    /// Deletes the parts of files that a majority has stored beside the database.
+    MoveFilesOut {
+        /// The files.
+        files: Vec<FileId>,
+    },
+    /// Stores files as parts again, before a downgrade.
+    MoveFilesBack {
+        /// Each file with its bytes in base64.
+        files: Vec<(FileId, String)>,
+    },
+    /// Changes nothing. Every node computes the checksum of its state at this log position.
+    CheckState {},
+    /// Sets up off-site copies, or turns them off.
+    SetOffsite {
+        /// The settings.
+        settings: Option<OffsiteSettings>,
+    },
+    /// Records a complete off-site copy.
+    RecordOffsiteCopy {
+        /// The destination's location when the copy began.
+        location: String,
+        /// The keys to which it is encrypted.
+        recipients: Vec<String>,
+        /// The copy.
+        copy: OffsiteCopy,
+    },
+    /// Emails the admins about a problem, unless that was done already.
+    RaiseAlert {
+        /// The warning's id, with the node that it is about.
+        key: String,
+        /// What is wrong. It names no person.
+        what: String,
+        /// The next step.
+        fix: String,
+    },
+    /// Forgets a problem, so that it sends an email if it returns.
+    ClearAlert {
+        /// As in `RaiseAlert`.
+        key: String,
+    },
+    /// Emails new links for the next of those that a restore ended.
+    ResendLinks {},
+    /// Forgets the links that a restore ended.
+    DismissLinks {},
+}
+
+/// What an ended link was for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum EndedLinkKind {
+    /// Choosing an interview time.
+    Booking,
+    /// Joining or moving a scheduled interview.
+    Interview,
+    /// Choosing a password.
+    Invitation,
+    /// Joining an interview without a time. Greenroom has no email for it.
+    Unscheduled,
+}
+
+impl EndedLinkKind {
+    /// The name in the API and the database.
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            EndedLinkKind::Booking => "booking",
+            EndedLinkKind::Interview => "interview",
+            EndedLinkKind::Invitation => "invitation",
+            EndedLinkKind::Unscheduled => "unscheduled",
+        }
+    }
+}
+
+impl OperationsCommand {
+    /// Whether the command requires a signed-in person. The destination receives all data, and a
+    /// new invitation gives access.
+    pub(crate) fn is_personal(&self) -> bool {
+        matches!(self, Self::SetOffsite { .. } | Self::ResendLinks {})
+    }
+
+    /// Whether it is accepted on a nearly full disk, of which the admins have to be told.
+    pub(crate) fn is_vital(&self) -> bool {
+        matches!(
+            self,
+            Self::RaiseAlert { .. } | Self::DropAbandonedFiles {} | Self::RecordOffsiteCopy { .. }
+        )
+    }
+}

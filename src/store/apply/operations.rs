@@ -1,0 +1,80 @@
+//! Applies the commands on the installation.
+
+use greenroom_domain::command::{CommandOutcome, Envelope};
+use greenroom_domain::mail::QueuedEmail;
+use greenroom_domain::offsite::OffsiteSettings;
+use greenroom_domain::operations::{OperationsCommand, SYSTEM_ALERT_PREFIX};
+use greenroom_domain::tasks::ALERT_EVENT;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use super::{ApplyResult, ended_links, file_store, mail};
+use crate::audit;
+use crate::query::{offsite, system_alerts};
+
+pub(super) fn apply(
+    db: &Connection,
+    envelope: &Envelope,
+    step: &OperationsCommand,
+) -> ApplyResult<CommandOutcome> {
+    match step {
+        OperationsCommand::BeginFile { file, subject, .. } => {
+            file_store::begin(db, envelope, *file, *subject)?;
+        }
+        OperationsCommand::DropAbandonedFiles {} => file_store::drop_abandoned(db, envelope.at)?,
+        OperationsCommand::MoveFilesOut { files } => file_store::move_out(db, files)?,
+        OperationsCommand::MoveFilesBack { files } => file_store::move_back(db, files)?,
+        // The state machine's adapter does the work.
+        OperationsCommand::CheckState {} => {}
+        OperationsCommand::SetOffsite { settings } => set_offsite(db, envelope, settings.as_ref())?,
+        OperationsCommand::RecordOffsiteCopy { location, recipients, copy } => {
+            // An admin may have changed the settings during the upload.
+            if offsite::of(db)?.is_some_and(|offsite::Offsite { settings, .. }| {
+                settings.destination.location() == *location && settings.recipients == *recipients
+            }) {
+                db.execute(
+                    "UPDATE offsite_backup SET newest = ?1",
+                    [serde_json::to_string(copy)?],
+                )?;
+            }
+        }
+        OperationsCommand::RaiseAlert { key, what, fix } => raise(db, envelope.at, key, what, fix)?,
+        OperationsCommand::ClearAlert { key } => {
+            db.execute("DELETE FROM system_alert WHERE key = ?1", [key])?;
+        }
+        OperationsCommand::ResendLinks {} => ended_links::resend(db, envelope)?,
+        OperationsCommand::DismissLinks {} => ended_links::dismiss(db, envelope)?,
+    }
+    Ok(CommandOutcome::Done)
+}
+
+fn set_offsite(
+    db: &Connection,
+    envelope: &Envelope,
+    settings: Option<&OffsiteSettings>,
+) -> ApplyResult<()> {
+    let before = offsite::of(db)?;
+    db.execute("DELETE FROM offsite_backup", [])?;
+    let Some(settings) = settings else {
+        return Ok(audit::record(db, envelope, "backup.offsite_off", "")?);
+    };
+    let same = before.filter(|before| before.settings.shares_copies_with(settings));
+    let newest = same.and_then(|before| before.newest);
+    let newest = newest.as_ref().map(serde_json::to_string).transpose()?;
+    let row = params![serde_json::to_string(settings)?, newest];
+    db.execute("INSERT INTO offsite_backup VALUES (1, ?1, ?2)", row)?;
+    Ok(audit::record(db, envelope, "backup.offsite", &settings.destination.location())?)
+}
+
+/// Records the alert together with its emails, so that a new leader does not repeat them.
+fn raise(db: &Connection, at: Time, key: &str, what: &str, fix: &str) -> ApplyResult<()> {
+    let insert = "INSERT OR IGNORE INTO system_alert VALUES (?1, ?2, ?3, ?4)";
+    if db.execute(insert, params![key, what, fix, at.0])? == 0 {
+        return Ok(());
+    }
+    for admin in system_alerts::recipients(db)? {
+        let reference = format!("{SYSTEM_ALERT_PREFIX}{key}");
+        mail::queue(db, at, &QueuedEmail { reference, ..QueuedEmail::new(ALERT_EVENT, admin) })?;
+    }
+    Ok(())
+}

@@ -1,0 +1,153 @@
+//! A drill contacts nobody. A real restore lists the links that it ends, and sends new ones.
+
+use std::fs;
+
+use hyper::Method;
+use serde_json::json;
+
+use super::{all_sent, cli_ok, emails_with, mail_server, start_restored, task};
+use crate::api::{Api, items, text};
+use crate::deadline::until;
+use crate::http::delivery::smtp_server::SmtpServer;
+use crate::node::Node;
+use crate::org::Org;
+
+const LINKS: &str = "/api/v1/admin/ended-links";
+const GUEST: &str = "guest@example.org";
+const BOOKER: &str = "booker@example.org";
+const COLLEAGUE: &str = "colleague@example.org";
+
+/// Emails an interview link, a booking link and an invitation, and returns a backup's path.
+async fn send_links_and_back_up(org: &Org, smtp: &SmtpServer) -> String {
+    let admin = &org.admin.api;
+    let round = json!({"id": "first", "title": "Screen", "minutes": 30,
+        "interviewers": [org.admin.id]});
+    let position = json!({"title": "Porter", "rounds": [round]});
+    let position = admin.post("/api/v1/positions", position).await.ok(201);
+    let position = format!("/api/v1/positions/{}", text(&position["id"]));
+    let people = [GUEST, BOOKER].map(|email| json!({"email": email, "name": email}));
+    admin.post(&format!("{position}/candidates"), json!({"candidates": people})).await.ok(200);
+    let people = items(&admin.get(&format!("{position}/pipeline")).await.ok(200));
+    let row = |email: &str| people.iter().find(|row| row.to_string().contains(email)).unwrap();
+    let id = |email: &str| &row(email)["person_id"];
+    let interview = json!({"candidate": id(GUEST), "round": "first",
+        "starts_at": "2035-06-15T10:00:00Z", "time_zone": "UTC"});
+    admin.post(&format!("{position}/interviews"), interview).await.ok(201);
+    let weekly: Vec<_> =
+        (1..=7).map(|day| json!({"day": day, "from": "09:00", "to": "17:00"})).collect();
+    admin
+        .put("/api/v1/me/availability", json!({"time_zone": "Etc/UTC", "weekly": weekly}))
+        .await
+        .ok(200);
+    let day = (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(7 * 24))
+        .strftime("%F")
+        .to_string();
+    let link = json!({"round": "first", "from": day, "until": day, "candidate": id(BOOKER)});
+    admin.post(&format!("{position}/booking-links"), link).await.ok(201);
+    let colleague = json!({"email": COLLEAGUE, "display_name": "Cy", "role": "interviewer"});
+    admin.post("/api/v1/people", colleague).await.ok(201);
+    for to in [GUEST, BOOKER, COLLEAGUE] {
+        emails_with(smtp, to, "http").await;
+    }
+    all_sent(&org.node).await;
+    text(&admin.post("/api/v1/admin/backups", json!({})).await.ok(201)["path"])
+}
+
+/// The token in the newest link to an address.
+fn newest_token(smtp: &SmtpServer, to: &str) -> String {
+    let email = smtp.emails_to(to).pop().unwrap().replace("=\r\n", "").replace("=\n", "");
+    let link = email.split_whitespace().find(|word| word.starts_with("http") && word.contains('#'));
+    link.unwrap().rsplit_once('#').unwrap().1.to_owned()
+}
+
+async fn opens(node: &Api, path: &str, token: &str) -> bool {
+    node.post(path, json!({"token": token})).await.status == 200
+}
+
+#[tokio::test]
+async fn a_restore_lists_the_ended_links_and_one_action_sends_working_ones() {
+    let org = Org::start().await;
+    let smtp = mail_server(&org.admin.api).await;
+    let backup = send_links_and_back_up(&org, &smtp).await;
+    let mut node = Node::on(|_| {});
+    let output = cli_ok(node.command(), &["backup", "restore", &backup]).await;
+    assert!([GUEST, BOOKER, COLLEAGUE].iter().all(|to| output.contains(to)), "{output}");
+    let admin = start_restored(&mut node).await;
+    assert!(text(&task(&admin, "restore.links").await["what"]).contains("3 links"));
+    assert!(cli_ok(node.command(), &["backup", "links"]).await.contains(BOOKER));
+    let checks = [(BOOKER, "/api/v1/booking/slots"), (COLLEAGUE, "/api/v1/auth/invite")];
+    for (to, path) in checks {
+        assert!(!opens(&node.api(), path, &newest_token(&smtp, to)).await, "{to}");
+    }
+    let old = newest_token(&smtp, GUEST);
+
+    cli_ok(node.command(), &["backup", "links", "--send"]).await;
+    for to in [GUEST, BOOKER, COLLEAGUE] {
+        assert_eq!(emails_with(&smtp, to, "For technical reasons").await, 1);
+    }
+    for (to, path) in checks {
+        assert!(opens(&node.api(), path, &newest_token(&smtp, to)).await, "{to}");
+    }
+    assert_ne!(newest_token(&smtp, GUEST), old);
+    for is_replayed in [false, true] {
+        let reply = admin.call(Method::POST, &format!("{LINKS}/send")).key("k").send().await;
+        assert_eq!((&reply.ok(200)["total"], reply.is_replayed()), (&json!(0), is_replayed));
+    }
+}
+
+#[tokio::test]
+async fn a_drill_contacts_nobody_touches_no_backup_and_says_so_on_every_page() {
+    let org = Org::start().await;
+    let smtp = mail_server(&org.admin.api).await;
+    let backup = send_links_and_back_up(&org, &smtp).await;
+    let (folder, sent) = (org.node.data_dir().join("backups"), smtp.received().len());
+    let backups = || {
+        let files = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
+        files
+            .map(|path| (fs::read(&path).unwrap(), path))
+            .collect::<std::collections::BTreeSet<_>>()
+    };
+    let (mut node, before) = (Node::on(|_| {}), backups());
+    cli_ok(node.command(), &["backup", "restore", &backup, "--drill"]).await;
+    node.set_wrapper(&["env", &format!("GREENROOM_BACKUP_DIR={}", folder.display())]);
+    let admin = start_restored(&mut node).await;
+
+    for page in ["/", "/signin", "/backups", "/help", "/help/backup"] {
+        assert!(node.api().get(page).await.text().contains("Restore drill."), "{page}");
+        assert!(!org.node.api().get(page).await.text().contains("drill-banner\""), "{page}");
+    }
+    let invited = json!({"email": "new@example.org", "display_name": "New", "role": "manager"});
+    admin.post("/api/v1/people", invited).await.ok(201);
+    let server = json!({"host": "127.0.0.1", "port": smtp.port, "security": "none",
+        "from": "rooms@example.org"});
+    assert!(admin.post("/api/v1/admin/mail/test", server).await.text().contains("restore drill"));
+    for path in
+        [&format!("{LINKS}/send"), "/api/v1/admin/offsite/copy", "/api/v1/admin/cluster/tokens"]
+    {
+        admin.post(path, json!({})).await.refused(409, "conflict.state");
+    }
+    let guest = text(&items(&admin.get(LINKS).await.ok(200))[0]["person_id"]);
+    admin.delete(&format!("/api/v1/people/{guest}")).await.ok(204);
+    until("the cleanup", async || node.stderr().find("erased data has been removed")).await;
+    assert_eq!(admin.get(LINKS).await.ok(200)["total"], 2, "the erasure reached the list");
+    admin.post("/api/v1/admin/backups", json!({})).await.ok(201);
+    assert_eq!(node.terminate(), 0);
+    assert_eq!(smtp.received().len(), sent);
+    assert!(backups() == before);
+}
+
+#[tokio::test]
+async fn a_failed_backup_raises_a_task_for_admins_only_and_an_email() {
+    let org = Org::start().await;
+    org.wait_for_backup().await;
+    let (smtp, manager) = (mail_server(&org.admin.api).await, org.person("manager").await);
+    // This waits for the scheduled backup, and a file in the folder's place fails the next one.
+    org.admin.api.post("/api/v1/admin/backups", json!({})).await.ok(201);
+    let work = org.node.data_dir().join("backup-work");
+    fs::remove_dir_all(&work).unwrap();
+    fs::write(&work, "").unwrap();
+    assert!(org.admin.api.post("/api/v1/admin/backups", json!({})).await.status >= 500);
+    task(&org.admin.api, "backup.failed").await;
+    assert_eq!(emails_with(&smtp, crate::org::ADMIN, "The last backup failed").await, 1);
+    assert!(manager.api.get("/api/v1/me/today").await.ok(200)["system"].is_null());
+}
