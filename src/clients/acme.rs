@@ -5,25 +5,40 @@ mod error;
 mod transport;
 
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub use certificate::ServerCertificate;
 pub use error::AcmeError;
 use greenroom_config::acme::AcmeSettings;
-use greenroom_domain::acme::{AcmeCertificate, AcmeChallenge, FailureCause, KeyText};
+use greenroom_domain::acme::{AcmeCertificate, AcmeChallenge, FailureCause, KeyText, PendingOrder};
 use greenroom_domain::time::Time;
 use instant_acme::{
     Account, AccountBuilder, AuthorizationStatus, ChallengeStatus, ChallengeType, Error,
     ExternalAccountKey, Identifier, NewAccount, NewOrder, Order, OrderStatus, RetryPolicy,
 };
+use rcgen::{CertificateParams, DistinguishedName, KeyPair};
 use transport::Transport;
 
 use crate::http::TrustRoots;
 
 /// The polling for validation and for issuance. Some issuers take minutes.
 const POLLING: RetryPolicy = RetryPolicy::new().backoff(1.5).timeout(Duration::from_secs(240));
+
+/// The polling for a certificate whose order is stored, and can therefore be resumed.
+const RESUMABLE_POLLING: RetryPolicy = POLLING.timeout(Duration::from_secs(15));
+
+/// The pause before an order is resumed, unless the issuer names one.
+const RESUME_AFTER: Duration = Duration::from_secs(30);
+
+/// The state of a finalised order.
+pub enum Issuance {
+    /// The certificate chain.
+    Issued(String),
+    /// The issuer is still working, and is to be asked again after this time.
+    Processing(Duration),
+}
 
 /// The configured issuer. Opening it contacts nothing.
 pub struct AcmeIssuer {
@@ -131,6 +146,19 @@ impl AcmeAccount {
         order.map(AcmeOrder).map_err(AcmeError::of_new_order)
     }
 
+    /// Opens an order that was validated earlier; `None` if the issuer has dropped it.
+    pub async fn resume(&self, url: &str) -> Result<Option<AcmeOrder>, AcmeError> {
+        use OrderStatus::{Processing, Ready, Valid};
+        match self.0.order(url.to_owned()).await {
+            Ok(mut order) => {
+                let is_alive = matches!(order.state().status, Ready | Processing | Valid);
+                Ok(is_alive.then_some(AcmeOrder(order)))
+            }
+            Err(Error::Api(problem)) if !matches!(problem.status, Some(429 | 500..)) => Ok(None),
+            Err(error) => Err(error.into()),
+        }
+    }
+
     /// The suggested renewal window; `None` if the issuer offers none.
     pub async fn renewal_window(
         &self,
@@ -183,6 +211,30 @@ impl AcmeOrder {
         let challenges = &authorization.refresh().await?.challenges;
         let problem = challenges.iter().find_map(|challenge| challenge.error.clone());
         Err(problem.map_or(error, |problem| Error::Api(problem).into()))
+    }
+
+    /// What to store so that [`AcmeAccount::resume`] can continue, with a new key.
+    pub fn to_pending(&self, at: Time) -> Result<PendingOrder, AcmeError> {
+        let key = KeyPair::generate().map_err(AcmeError::other)?.serialize_pem();
+        Ok(PendingOrder { url: self.0.url().to_owned(), key: KeyText(key), at })
+    }
+
+    /// Requests the certificate for this key unless that was done, and waits a little for it.
+    pub async fn issue(mut self, domain: &str, key: &KeyText) -> Result<Issuance, AcmeError> {
+        if self.0.state().status == OrderStatus::Ready {
+            let request = CertificateParams::new([domain.to_owned()]).and_then(|mut params| {
+                params.distinguished_name = DistinguishedName::new();
+                params.serialize_request(&KeyPair::from_pem(&key.0)?)
+            });
+            self.0.finalize_csr(request.map_err(AcmeError::other)?.der()).await?;
+        }
+        match self.0.poll_certificate(&RESUMABLE_POLLING).await {
+            Ok(chain) => Ok(Issuance::Issued(chain)),
+            Err(Error::Timeout(next)) => Ok(Issuance::Processing(
+                next.map_or(RESUME_AFTER, |next| next.saturating_duration_since(Instant::now())),
+            )),
+            Err(error) => Err(error.into()),
+        }
     }
 
     /// Generates a key, and returns the certificate chain for it with that key.

@@ -3,9 +3,12 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use greenroom_clients::acme::{AcmeAccount, AcmeError, ServerCertificate};
+use greenroom_clients::acme::{AcmeAccount, AcmeError, Issuance, ServerCertificate};
 use greenroom_cluster::LeaderLocation;
-use greenroom_domain::acme::{AcmeCertificate, AcmeCommand, AcmeState};
+use greenroom_domain::acme::{
+    AcmeCertificate, AcmeCommand, AcmeRequest, AcmeState, KeyText, PendingOrder,
+};
+use greenroom_store::query;
 use sha2::{Digest, Sha256};
 
 use super::{Acme, POLL_INTERVAL, status};
@@ -19,7 +22,13 @@ const CHECK_INTERVAL_MIN: Duration = Duration::from_secs(60);
 /// The longest one. An issuer may give only a day's notice of a revocation.
 const CHECK_INTERVAL_MAX: Duration = Duration::from_secs(6 * 60 * 60);
 
-/// Works while this node leads. Losing leadership abandons a running order.
+/// An order that is processed for longer is reported to the admins.
+const PROCESSING_MS_MAX: i64 = 24 * 60 * 60 * 1_000;
+
+/// An older order is placed again. By then it no longer counts against a weekly limit.
+const RESUMED_MS_MAX: i64 = 7 * PROCESSING_MS_MAX;
+
+/// Works while this node leads. The next leader resumes an order that was validated.
 pub(super) async fn run(acme: Arc<Acme>) {
     let mut leader = acme.replica.watch_leader_location();
     while leader.wait_for(|at| *at == LeaderLocation::Here).await.is_ok() {
@@ -70,10 +79,7 @@ async fn attempt(acme: &Acme, state: &AcmeState) -> Result<(), AcmeError> {
     let result = tokio::time::timeout(ORDER_TIMEOUT, order(acme, state)).await;
     let now = acme.replica.now();
     let step = match result.unwrap_or_else(|_| Err(AcmeError::other("the order timed out"))) {
-        Ok(certificate) => {
-            let retry_at = now.plus_ms(certificate.replacement_delay_ms());
-            AcmeCommand::StoreCertificate { certificate, retry_at }
-        }
+        Ok(step) => step,
         Err(AcmeError { failure, retry_after }) => {
             let backoff_ms = state.backoff_ms(state.attempts.saturating_add(1));
             let retry_at = now.plus_ms(backoff_ms.max(retry_after.as_millis() as i64));
@@ -86,22 +92,63 @@ async fn attempt(acme: &Acme, state: &AcmeState) -> Result<(), AcmeError> {
     acme.propose(step).await
 }
 
-async fn order(acme: &Acme, state: &AcmeState) -> Result<AcmeCertificate, AcmeError> {
-    let domain = acme.request.domain.clone();
+/// Resumes the stored order or places a new one. Returns the step that records the result.
+async fn order(acme: &Acme, state: &AcmeState) -> Result<AcmeCommand, AcmeError> {
+    let (domain, now) = (&acme.request.domain, acme.replica.now());
     let account = account(acme, state).await?;
-    let mut order = account.order(&domain, state.renewable_certificate()).await?;
+    let stored = state.order.as_ref().filter(|order| now < order.at.plus_ms(RESUMED_MS_MAX));
+    if let Some(pending) = stored
+        && let Some(order) = account.resume(&pending.url).await?
+    {
+        tracing::info!(domain, "resuming the order");
+        match order.issue(domain, &pending.key).await? {
+            Issuance::Processing(wait) => return postpone(acme, pending, wait),
+            Issuance::Issued(chain) => match store(acme, chain, pending.key.clone()) {
+                Ok(step) => return Ok(step),
+                Err(error) => tracing::warn!(%error, "the issued certificate is unusable"),
+            },
+        }
+    }
+    let mut order = account.order(domain, state.renewable_certificate()).await?;
     if let Some(challenge) = order.challenge().await? {
         acme.propose(AcmeCommand::PublishChallenge(challenge)).await?;
         order.validate().await?;
     }
-    let (chain, key) = order.finalize().await?;
+    if !acme.replica.read(query::stored_files::known).await.map_err(AcmeError::other)? {
+        // The schema version cannot store an order yet.
+        let (chain, key) = order.finalize().await?;
+        return store(acme, chain, key);
+    }
+    let pending = order.to_pending(acme.replica.now())?;
+    acme.propose(AcmeCommand::StoreOrder(pending.clone())).await?;
+    match order.issue(domain, &pending.key).await? {
+        Issuance::Issued(chain) => store(acme, chain, pending.key),
+        Issuance::Processing(wait) => postpone(acme, &pending, wait),
+    }
+}
+
+fn store(acme: &Acme, chain: String, key: KeyText) -> Result<AcmeCommand, AcmeError> {
+    let (AcmeRequest { domain, directory, .. }, now) = (acme.request.clone(), acme.replica.now());
     let ServerCertificate { not_before, not_after, .. } =
         ServerCertificate::parse(&domain, &chain, &key)?;
-    if not_after <= acme.replica.now().max(not_before) {
+    if not_after <= now.max(not_before) {
         return Err(AcmeError::other("the new certificate has already expired; check the clock"));
     }
-    let directory = acme.request.directory.clone();
-    Ok(AcmeCertificate { domain, directory, chain, key, not_before, not_after })
+    let certificate = AcmeCertificate { domain, directory, chain, key, not_before, not_after };
+    let retry_at = now.plus_ms(certificate.replacement_delay_ms());
+    Ok(AcmeCommand::StoreCertificate { certificate, retry_at })
+}
+
+fn postpone(acme: &Acme, order: &PendingOrder, wait: Duration) -> Result<AcmeCommand, AcmeError> {
+    let now = acme.replica.now();
+    if now > order.at.plus_ms(PROCESSING_MS_MAX) {
+        let mut error = AcmeError::other("the issuer has been processing the order for over a day");
+        error.retry_after = wait;
+        return Err(error);
+    }
+    let retry_at = now.plus_ms((wait.as_millis() as i64).min(PROCESSING_MS_MAX));
+    tracing::info!(%retry_at, "the issuer is still processing the order");
+    Ok(AcmeCommand::Postpone { retry_at })
 }
 
 /// The stored account, or else a new one.

@@ -2,6 +2,7 @@
 
 mod orders;
 mod pebble;
+mod resuming;
 mod settings;
 
 use std::path::Path;
