@@ -30,6 +30,7 @@ const PAGES: Record<Route['page'], Loader> = {
   kit: () => import('./pages/KitEditor.svelte'),
   kits: () => import('./pages/KitsPage.svelte'),
   missing: () => import('./pages/NotFound.svelte'),
+  backups: () => import('./pages/BackupsPage.svelte'),
   operation: () => import('./pages/Operation.svelte'),
   people: () => import('./pages/PeoplePage.svelte'),
   position: () => import('./pages/Pipeline.svelte'),

@@ -41,6 +41,7 @@ const PAGES = [
   'agreement',
   'fairness',
   'operation',
+  'backups',
   'services',
   'book',
   'candidates',

@@ -8,7 +8,13 @@
   import Values from '../ui/Values.svelte';
   import BackUp from './BackUp.svelte';
 
-  let { overview, ondone }: { overview: Overview; ondone: () => void } = $props();
+  interface Props {
+    overview: Overview;
+    // Leaves out the off-site copies, on the page that shows them.
+    local?: boolean;
+    ondone: () => void;
+  }
+  let { overview, local = false, ondone }: Props = $props();
   const s = operation.safety;
   let { backup, cluster } = $derived(overview);
 
@@ -17,7 +23,7 @@
   }
 </script>
 
-<Section title={s.title} about={cluster.nodes.length > 1 ? s.several(overview.node) : ''}>
+<Section title={local ? s.local : s.title} about={cluster.nodes.length > 1 ? s.several(overview.node) : ''}>
   <!-- The server's timestamps sort as text. -->
   {#if backup.newest_at && backup.newest_at > (backup.verified_at ?? '')}
     <Notice kind="warn" text={s.unchecked(dateTime(backup.newest_at))} />
@@ -27,10 +33,11 @@
       [s.backup, backup.verified_at ? age(backup.verified_at) : s.none],
       [s.next, backup.next_at ? dateTime(backup.next_at) : s.off],
       [s.folder, backup.dir],
+      ...(backup.offsite_at && !local ? [[s.offsite, age(backup.offsite_at)] as const] : []),
     ]}
   />
   <div class="row apart">
     <BackUp {ondone} />
-    {#if backup.dir}<a class="small" href="/help/backup#on-another-disk">{s.besideHow}</a>{/if}
+    {#if !local && !backup.offsite_at}<a class="small" href="/backups">{s.besideHow}</a>{/if}
   </div>
 </Section>

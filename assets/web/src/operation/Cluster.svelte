@@ -4,6 +4,7 @@
   import { ApiError } from '../api/client.ts';
   import type { ClusterNode, Overview } from '../api/types.ts';
   import { number } from '../formats.ts';
+  import { nodeHealth } from '../strings/nodeHealth.ts';
   import { operation } from '../strings/operation.ts';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
   import Badge, { type Tone } from '../ui/Badge.svelte';
@@ -12,7 +13,7 @@
   import ListItem from '../ui/ListItem.svelte';
   import Section from '../ui/Section.svelte';
   import { toast } from '../ui/toast.svelte.ts';
-  import { type Stand, standOf, strengthOf } from './nodes.ts';
+  import { isOut, type Stand, standOf, strengthOf } from './nodes.ts';
 
   interface Props {
     overview: Overview;
@@ -37,7 +38,8 @@
     return known.lost > 0 ? s.spareStill(known.spare) : s.spare(known.spare);
   });
 
-  function detail({ address, last_contact_ms: ms, lag, version }: ClusterNode, state: Stand) {
+  function detail(node: ClusterNode, state: Stand) {
+    const { address, last_contact_ms: ms, lag, version, files_missing: missing } = node;
     const responds = state === 'answers' || state === 'learns';
     const parts = [
       address,
@@ -45,6 +47,7 @@
       state === 'silent' && (ms === null ? s.silentSince(leader ?? 0) : s.silent(ms / 1000)),
       responds && ms !== null && s.heard(number(ms / 1000)),
       responds && lag !== null && s.lag(lag),
+      missing > 0 && nodeHealth.filesMissing(number(missing)),
       version && s.release(version),
     ];
     return parts.filter(Boolean).join(' · ');
@@ -79,7 +82,10 @@
         data-stand={state}
       >
         {#if nodes.length > 1}
-          <Badge tone={TONES[state] ?? 'neutral'}>{s.stands[state]}</Badge>
+          {#if node.state && node.state !== 'healthy'}
+            <Badge tone={node.state === 'fetching_files' ? 'info' : 'bad'}>{nodeHealth.states[node.state]}</Badge>
+          {/if}
+          {#if !isOut(node)}<Badge tone={TONES[state] ?? 'neutral'}>{s.stands[state]}</Badge>{/if}
           <ActionMenu name={s.actions(node.id)} actions={actions(node, state)} />
         {/if}
       </ListItem>

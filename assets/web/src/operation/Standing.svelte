@@ -97,8 +97,10 @@
               </div>
             {:else if one.id === 'certificate.acme' && overview.certificate.acme}
               <CertificateRetry acme={overview.certificate.acme} primary={isFirst} {ondone} />
+            {:else if one.id.startsWith('offsite.') || one.id === 'restore.links'}
+              <div><a class="button" class:primary={isFirst} href="/backups">{s.safety.open}</a></div>
             {:else if one.command}
-              <CopyField label={s.command} value={one.command} plain second={!isFirst} />
+              <CopyField label={one.node ? s.commandThere : s.command} value={one.command} plain second={!isFirst} />
             {/if}
           </div>
         </li>

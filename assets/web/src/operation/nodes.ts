@@ -14,11 +14,17 @@ export interface Strength {
   spare: number;
 }
 
+// Whether the server reports that a node does not count.
+export function isOut({ state }: ClusterNode): boolean {
+  return ['unreachable', 'reverted', 'cloned', 'diverged'].includes(state ?? '');
+}
+
 export function standOf(node: ClusterNode, { cluster, node: teller }: Overview): Stand {
   if (node.role === 'leader') return 'leads';
   if (node.role === 'outside') return 'awaited';
   // Only the leader hears from the others.
   if (teller !== cluster.leader) return 'untold';
+  if (isOut(node)) return 'silent';
   if (node.last_contact_ms === null || node.last_contact_ms >= SILENT_MS) return 'silent';
   return node.role === 'learner' ? 'learns' : 'answers';
 }

@@ -3,6 +3,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { api } from '../api/admin.ts';
+  import DamagedFiles from '../operation/DamagedFiles.svelte';
   import Features from '../operation/Features.svelte';
   import { exactClock } from '../operation/figures.ts';
   import History from '../operation/History.svelte';
@@ -59,6 +60,7 @@
       oninvite={() => (inviting = true)}
       ondone={ask}
     />
+    <DamagedFiles {overview} />
     <Unowned />
     <Features onoff={(names) => (featuresOff = names)} />
     <Models />

@@ -86,10 +86,11 @@ const ADMINISTRATION: Place = {
   href: '/people',
   label: s.administration,
   icon: Settings,
-  pages: ['people', 'operation', 'services', 'privacy', 'calibrations', 'audit'],
+  pages: ['people', 'operation', 'backups', 'services', 'privacy', 'calibrations', 'audit'],
   tabs: [
     { href: '/people', label: t.nav.people, command: t.keys.people, keys: ['g', 'p'] },
     { href: '/operation', label: t.nav.operation, command: t.keys.operation },
+    { href: '/backups', label: s.backups },
     { href: '/services', label: s.integrations },
     { href: '/privacy', label: t.nav.privacy },
     { href: '/calibrations', label: t.nav.calibrations, command: t.keys.calibrations },

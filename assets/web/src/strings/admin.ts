@@ -51,7 +51,7 @@ export const admin = {
           'Interviews with other candidates. Any that no one else can lead are ended now.',
           'Their kits, positions, submitted scorecards and decisions, without their name.',
           'An ID without a name, in the audit log and on the receipt.',
-          'Backup copies that you store elsewhere, and backups that System status warns about.',
+          'Off-site copies until they expire, backups that you store elsewhere, and those that System status warns about.',
         ],
       },
       named: (name: string): string => `Erase ${name}`,

@@ -29,6 +29,7 @@ export const BY_CODE: Readonly<Record<string, string>> = {
   'precondition.failed': 'Someone else changed this in the meantime. Reload and try again.',
   'conflict.state':
     'This cannot be done right now: something has changed, or a limit has been reached. ' + RELOAD,
+  'file.damaged': 'This file is damaged on the server. Try again later, or upload it again.',
   'idempotency.mismatch': `This request conflicts with an earlier one. ${RELOAD}`,
   'idempotency.in_flight': 'This is still being processed. Wait a moment, then reload the page.',
   'rate.limited': 'Too many requests. Wait a moment and try again.',
@@ -195,6 +196,11 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /admin/holds': 'The limit on legal holds has been reached. Release one first.',
     'POST /admin/backups':
       'The backup could not be created. Run greenroom doctor on the server to find the cause.',
+    'PUT /admin/offsite':
+      'Off-site copies cannot be set up in a restore drill, or before an upgrade is finalized.',
+    'POST /admin/offsite/copy': 'No copy can be made: this is a restore drill, or copies are off.',
+    'POST /admin/ended-links/send':
+      'No email can be sent. Set up a mail server under Integrations. A restore drill sends nothing.',
     'POST /admin/cluster/tokens':
       'There are too many unused join tokens. Use one, or wait until they expire.',
     'POST /admin/cluster/stepdown': 'No other node can take over. Add a node first.',

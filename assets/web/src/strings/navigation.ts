@@ -10,6 +10,7 @@ export const navigation = {
   insights: 'Insights',
   agreement: 'Agreement',
   administration: 'Administration',
+  backups: 'Backups',
   integrations: 'Integrations',
   help: 'Help',
   more: 'More',

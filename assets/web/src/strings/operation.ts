@@ -27,6 +27,7 @@ export const operation = {
   levels: { fail: 'Critical', warn: 'Warning' } satisfies Record<Warning['level'], string>,
   mended: 'Resolved.',
   command: 'Run this on a node',
+  commandThere: 'Run this on that machine',
   noNews: (time: string): string => `No response from the server since ${time}`,
   silent:
     'The server is not responding. Check your own connection first. If other sites load, run ' +
@@ -160,6 +161,9 @@ export const operation = {
 
   safety: {
     title: 'Backups',
+    open: 'Open Backups',
+    local: 'On this server',
+    offsite: 'Newest off-site copy',
     backup: 'Last verified backup',
     ago: (seconds: number, when: string): string => `${lasting(seconds)} ago, ${when}`,
     none: 'None yet',

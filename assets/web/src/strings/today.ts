@@ -17,6 +17,7 @@ export const todayText = {
   empty: 'You’re all caught up',
   emptyForManagers: 'New applicants, requests and decisions in your positions appear here.',
   emptyForInterviewers: 'Your interviews and scorecards appear here.',
+  toBackups: 'Open Backups',
   toSystemStatus: 'Open System status',
   toPositions: 'Go to positions',
   toHours: 'Set your interview hours',

@@ -22,7 +22,7 @@
   let dialog = $state.raw<TaskDialog | null>(null);
   let { soon, understaffed, groups, finished, later } = $derived(sectionsOf(today, today.now));
   let first = $derived(
-    soon[0] ?? today.certificate ?? today.alerts[0] ?? understaffed[0] ?? groups[0] ?? finished[0],
+    soon[0] ?? today.system[0] ?? today.certificate ?? today.alerts[0] ?? understaffed[0] ?? groups[0] ?? finished[0],
   );
 
   // A finished task takes its button, and so the focus, with it.
@@ -65,10 +65,26 @@
 
 <div bind:this={root} class="list" tabindex="-1" data-tasks={today.count}>
   {@render interviews(s.sections.soon, soon)}
-  {#if today.certificate !== null || today.alerts.length + understaffed.length > 0}
+  {#if today.certificate !== null || today.system.length + today.alerts.length + understaffed.length > 0}
     <section aria-label={s.sections.urgent}>
       <h2>{s.sections.urgent}</h2>
       <ul>
+        {#each today.system as task, n (n)}
+          {@const isBackup = /^(backup|offsite|restore)\./.test(task.id)}
+          <TaskRow
+            kind="system"
+            icon={ShieldAlert}
+            title={task.what}
+            facts={[task.fix]}
+            action={isBackup
+              ? { label: s.toBackups, href: '/backups' }
+              : { label: s.toSystemStatus, href: '/operation' }}
+            urgent
+            primary={task === first}
+          >
+            {#if task.command}<code class="small">{task.command}</code>{/if}
+          </TaskRow>
+        {/each}
         {#if today.certificate}
           <TaskRow
             kind="certificate"

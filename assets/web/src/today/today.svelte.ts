@@ -24,8 +24,9 @@ class TodayState {
   tasks = $derived(this.withoutSnoozed(this.all?.tasks));
   waiting = $derived(this.withoutSnoozed(this.all?.waiting));
   certificate = $derived(this.all?.certificate ?? null);
+  system = $derived(this.all?.system ?? []);
   count = $derived(
-    this.alerts.length + this.tasks.length + this.waiting.length + (this.certificate ? 1 : 0),
+    this.system.length + this.alerts.length + this.tasks.length + this.waiting.length + (this.certificate ? 1 : 0),
   );
   canShowMore = $derived(this.limit < ITEMS_MAX);
 

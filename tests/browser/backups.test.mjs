@@ -1,0 +1,115 @@
+// The Backups page: off-site copies with a recovery key, a drill, and new links after a restore.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { Browser } from './browser.mjs';
+import { MailServer } from './mail-server.mjs';
+import { Server } from './server.mjs';
+
+const LOGIN = { email: 'admin@example.org', password: 'a quiet river at dawn' };
+const folder = mkdtempSync(join(tmpdir(), 'greenroom-backups-'));
+const [copies, key] = [join(folder, 'copies'), join(folder, 'key.txt')];
+const mail = new MailServer();
+const opened = [];
+
+before(() => mail.start());
+after(async () => {
+  for (const { server, browser } of opened) {
+    await browser.close();
+    await server.remove();
+  }
+  mail.stop();
+  rmSync(folder, { recursive: true });
+});
+
+// Starts a server, after `backup restore` with these arguments if there are any.
+async function start(...restore) {
+  const server = new Server();
+  const args = ['--data-dir', server.data, 'backup', 'restore', ...restore];
+  if (restore.length > 0) execFileSync(server.binary, args, { env: {}, stdio: 'pipe' });
+  await server.start();
+  opened.push({ server, browser: await Browser.open(server.url) });
+  return opened.at(-1);
+}
+
+async function call(server, method, path, body, token = '') {
+  const headers = { 'Content-Type': 'application/json' };
+  if (token) headers.Authorization = `Bearer ${token}`;
+  const response = await fetch(`${server.url}/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
+  assert.ok(response.ok, `${path}: ${response.status}`);
+  return response.json();
+}
+
+async function signIn({ server, browser }, path) {
+  const page = await browser.person();
+  await page.goto(`${server.url}/signin?next=${path}`);
+  await page.getByLabel(/^E-?mail/).fill(LOGIN.email);
+  await page.getByLabel('Password', { exact: true }).fill(LOGIN.password);
+  await button(page, 'Sign in').click();
+  return page;
+}
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+test('an admin sets up off-site copies, saves the key, and sees why a copy fails', async () => {
+  const { server, browser } = await start();
+  const setup = { token: server.setupLink().split('#').at(-1), organisation: 'Lighthouse', display_name: 'Admin' };
+  const { access_token: admin } = await call(server, 'POST', '/setup', { ...setup, ...LOGIN });
+  const smtp = { host: '127.0.0.1', port: Number(mail.port), security: 'none', from: 'rooms@example.org' };
+  await call(server, 'PUT', '/admin/mail', smtp, admin);
+  await call(server, 'POST', '/people', { email: 'noor@example.org', display_name: 'Noor Haddad', role: 'manager' }, admin);
+
+  const page = await signIn({ server, browser }, '/backups');
+  await button(page, 'Set up off-site copies').click();
+  await browser.look(page, 'backups-setup');
+  await page.getByRole('radio', { name: 'Folder' }).check();
+  await page.getByRole('textbox', { name: 'Folder' }).fill(copies);
+  await button(page, 'Test and save').click();
+  await page.getByText('Download the recovery key, store it safely').waitFor();
+  const download = page.waitForEvent('download');
+  await button(page, 'Download recovery key').click();
+  await (await download).saveAs(key);
+  await page.getByRole('checkbox', { name: 'I have stored the key' }).check();
+  await button(page, 'Test and save').click();
+  await page.getByText('create the folder or mount its disk').waitFor();
+  await browser.look(page, 'backups-refused');
+  mkdirSync(copies);
+  await button(page, 'Test and save').click();
+  await page.getByRole('region', { name: 'Off-site copies' }).getByText(/ago, /).waitFor();
+  await browser.look(page, 'backups');
+
+  renameSync(copies, `${copies}.away`);
+  await button(page, 'Copy now').click();
+  await page.getByText('The off-site copy failed').waitFor();
+  renameSync(`${copies}.away`, copies);
+  await server.kill();
+});
+
+test('a drill from the copy says so on the app and in the handbook', async () => {
+  const drill = await start(copies, '--identity', key, '--drill');
+  const page = await signIn(drill, '/operation');
+  await page.getByRole('heading', { name: 'System status' }).waitFor();
+  await page.getByText('This is a test copy').waitFor();
+  await drill.browser.look(page, 'backups-drill');
+  await page.goto(`${drill.server.url}/help/backup`);
+  await page.getByText('This is a test copy').waitFor();
+  await drill.browser.look(page, 'backups-drill-help');
+});
+
+test('after a restore, a task leads to the button that emails new links', async () => {
+  const restored = await start(copies, '--identity', key);
+  const page = await signIn(restored, '/backups');
+  await page.getByText('noor@example.org · Invitation').waitFor();
+  await restored.browser.look(page, 'backups-links');
+  const open = page.getByRole('link', { name: /^Open Backups/ });
+  do await page.goto(restored.server.url, { waitUntil: 'networkidle' });
+  while ((await open.count()) === 0);
+  await restored.browser.look(page, 'backups-task');
+  await open.click();
+  await button(page, 'Email 1 new link').click();
+  await page.getByRole('region', { name: 'Notification' }).getByText('1 new link will be emailed now.').waitFor();
+  assert.equal(await page.getByText('noor@example.org').count(), 0);
+});
