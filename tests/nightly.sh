@@ -11,6 +11,8 @@
 #   call-network         calls over port 443 and on a slow line; needs root or sudo, and Firefox
 #   call-failover        a call across packet loss and a killed leader; needs root or sudo
 #   technical-interview  a whole interview on three nodes; needs root or sudo, and Firefox
+#   faults               200 seeded faults on three nodes, then a restore from S3; needs root or sudo
+#   files                erasure, backup, restore and join with 20,000 CVs
 #   accuracy             the accuracy measurements, with the real models
 #   benchmarks           the Rust benchmarks
 #   pages                server time of the hiring pages with 20,000 candidates
@@ -25,9 +27,10 @@ cd "$(dirname "$0")/.."
 . tests/browser/chromium.sh
 
 binary_steps=(traefik pad-network call-network call-failover technical-interview accuracy pages etcd)
+binary_steps+=(faults files)
 steps=(advisories benchmarks "${binary_steps[@]}")
 logs=target/nightly strict=yes
-export PATH="$PATH:$PWD/target/tools/bin:$PWD/target/traefik/bin"
+export PATH="$PATH:$PWD/target/tools/bin"
 # Node 20 has a WebSocket client only with this flag.
 scenario=(node --experimental-websocket --test-reporter=spec)
 
@@ -65,12 +68,7 @@ step_advisories() {
 }
 
 step_traefik() {
-  local conda
-  if ! has traefik; then
-    conda=$(command -v micromamba || command -v conda) ||
-      fail "Traefik is not installed; put traefik, micromamba or conda on PATH"
-    "$conda" create -qy --prefix "$PWD/target/traefik" --override-channels -c conda-forge traefik
-  fi
+  install_conda traefik traefik
   use_chromium
   install_commands openssl:openssl curl:curl nginx:nginx-light caddy:caddy apache2:apache2-bin
   WITH_TRAEFIK=1 GREENROOM_BIN=$binary "${scenario[@]}" tests/browser/proxy.test.mjs
@@ -98,6 +96,23 @@ step_technical_interview() {
   in_namespaces tests/browser/technical-interview.mjs
 }
 
+step_faults() {
+  local sudo=()
+  install_commands ip:iproute2 nft:nftables
+  install_conda weed seaweedfs
+  if ! is_root; then sudo=(sudo); fi
+  "${sudo[@]}" env "PATH=$PATH" PYTHONDONTWRITEBYTECODE=1 unshare --net --mount \
+    python3 tests/chaos/run.py "$binary" --logs "$logs"
+}
+
+# Full-size CVs need 40 GB, which a hosted runner does not have.
+step_files() {
+  local kilobytes=200
+  if [ "$(df --output=avail -BG target | tr -dc 0-9)" -lt 45 ]; then kilobytes=20; fi
+  echo "CVs of $kilobytes kB"
+  python3 tests/bench/files.py "$binary" --kilobytes "$kilobytes"
+}
+
 step_accuracy() { bash tests/eval/accuracy.sh "$binary"; }
 
 step_benchmarks() {
@@ -120,7 +135,7 @@ esac
 selected=("$@")
 check_selection "${steps[@]}"
 checks=(rust compiler node python chromium_setting)
-if wanted call-network call-failover technical-interview; then checks+=(root); fi
+if wanted call-network call-failover technical-interview faults; then checks+=(root); fi
 require "${checks[@]}"
 if [ -z "$binary" ] && wanted "${binary_steps[@]}"; then
   binary=$PWD/target/release/greenroom
