@@ -52,7 +52,7 @@ about you, questions that were not asked yet, and backups, which hold the same d
 Times are UTC. Numbers that end in _ms are milliseconds.
 ";
 
-/// Stands in for an uploaded file of which there is no intact copy.
+/// The placeholder for an uploaded file of which there is no intact copy.
 const DAMAGED: &str = "This file is damaged on the server, so it could not be included.\n";
 
 /// Builds exports, with a limit on concurrency.
