@@ -7,6 +7,7 @@ use std::fs::{File, OpenOptions, TryLockError};
 use std::io::Write;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 
 use rustix::fs::Access;
 use rustix::io::Errno;
@@ -164,6 +165,9 @@ impl DataDir {
 
     /// Atomically writes a file that only the operator can read.
     pub fn write_secret(&self, path: &Path, text: &str) -> Result<(), Fault> {
+        // Writers of one path share its temporary file, so one could empty what another renames.
+        static WRITING: Mutex<()> = Mutex::new(());
+        let _turn = WRITING.lock().unwrap_or_else(PoisonError::into_inner);
         let write = || -> std::io::Result<()> {
             let fresh = path.with_extension("new");
             let mut file = File::create(&fresh)?;
@@ -295,6 +299,23 @@ mod tests {
         assert!(matches!(DataDir::open(dir.path()), Err(DirectoryError::InUse(_))));
         drop(first);
         DataDir::open(dir.path()).unwrap();
+    }
+
+    #[test]
+    fn concurrent_writers_of_a_file_all_succeed_and_leave_it_whole() {
+        let dir = tempfile::tempdir().unwrap();
+        let (directory, path) = (&DataDir::open(dir.path()).unwrap(), &dir.path().join("marker"));
+        let texts = ["short", "a longer text", "the longest of the texts"];
+        std::thread::scope(|scope| {
+            for text in texts {
+                scope.spawn(move || {
+                    for _ in 0..20 {
+                        directory.write_secret(path, text).unwrap();
+                        assert!(texts.contains(&std::fs::read_to_string(path).unwrap().as_str()));
+                    }
+                });
+            }
+        });
     }
 
     #[test]
