@@ -40,7 +40,9 @@ impl OffsiteStore {
         self.put(TEST_FILE, 0, Box::new(|out| out.write_all(b"This file can be deleted.\n")))
             .await?;
         let listed = self.list().await;
-        let _ = self.delete(TEST_FILE).await;
+        if let Err(error) = self.delete(TEST_FILE).await {
+            tracing::info!(%error, file = TEST_FILE, "the test file stays at the destination");
+        }
         listed.map(drop)
     }
 

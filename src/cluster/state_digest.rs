@@ -39,7 +39,8 @@ impl StateDigests {
             let newest = computed.ok().map(|sha256| StateDigest { index, sha256 });
             *digests.lock() = Progress { newest, took: started.elapsed(), is_running: false };
         };
-        if std::thread::Builder::new().name("state-digest".to_owned()).spawn(compute).is_err() {
+        if let Err(error) = std::thread::Builder::new().name("state-digest".into()).spawn(compute) {
+            tracing::warn!(%error, "cannot start comparing this node's data with the others'");
             self.lock().is_running = false;
         }
     }

@@ -105,8 +105,10 @@ test('after a restore, a task leads to the button that emails new links', async 
   await page.getByText('noor@example.org · Invitation').waitFor();
   await restored.browser.look(page, 'backups-links');
   const open = page.getByRole('link', { name: /^Open Backups/ });
-  do await page.goto(restored.server.url, { waitUntil: 'networkidle' });
-  while ((await open.count()) === 0);
+  for (let loads = 0; (await open.count()) === 0; loads++) {
+    assert.ok(loads < 100, 'Today never showed the task');
+    await page.goto(restored.server.url, { waitUntil: 'networkidle' });
+  }
   await restored.browser.look(page, 'backups-task');
   await open.click();
   await button(page, 'Email 1 new link').click();

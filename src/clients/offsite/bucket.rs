@@ -87,9 +87,11 @@ impl BucketStore {
         let part_bytes = (expected_bytes / PARTS_MAX).max(PART_BYTES_MIN) as usize;
         let sent = self.send_parts((&key, created.upload_id()), part_bytes, content).await;
         if sent.is_err() {
-            // If this fails too, a lifecycle rule of the bucket has to free the parts.
             let abort = self.bucket.abort_multipart_upload(by, &key, created.upload_id());
-            let _ = self.call(Method::DELETE, abort.sign(SIGNATURE_TIME), Bytes::new()).await;
+            let aborted = self.call(Method::DELETE, abort.sign(SIGNATURE_TIME), Bytes::new()).await;
+            if let Err(error) = aborted {
+                tracing::warn!(%error, "cannot abort an upload; a lifecycle rule must free its parts");
+            }
         }
         sent
     }

@@ -25,10 +25,12 @@
 
   const reload = (): Promise<void> => list.load().then(refreshToday);
   async function send(): Promise<void> {
+    // Another tab may have sent them since this one loaded.
+    await list.load();
     const count = sendable;
     await backupsApi.sendLinks();
     await reload();
-    toast.show(s.sent(count));
+    toast.show(count > 0 ? s.sent(count) : s.noneLeft);
   }
 </script>
 

@@ -76,6 +76,7 @@ export const backups = {
     byHand: 'Copy a new link from the interview',
     send: (count: number): string => `Email ${plural(count, 'new link')}`,
     sent: (count: number): string => `${plural(count, 'new link')} will be emailed now.`,
+    noneLeft: 'No links were left to send.',
     dismiss: 'Dismiss',
     dismissTitle: 'Dismiss this list?',
     dismissAbout: 'These people get no new link unless you send one from their page.',
