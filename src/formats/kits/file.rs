@@ -12,6 +12,7 @@ mod tree;
 
 mod cells;
 mod columns;
+mod markdown;
 mod spreadsheet;
 mod toml_parser;
 mod yaml_parser;
@@ -65,14 +66,15 @@ impl KitFormat {
             _ => {}
         }
         let mut lines = text.trim_start_matches('\u{FEFF}').split(['\n', '\r']).map(str::trim);
-        let first = lines.find(|line| !line.is_empty() && !line.starts_with('#')).unwrap_or("");
+        // Three dashes begin a YAML document, but are also a rule in Markdown.
+        let first =
+            lines.find(|line| !matches!(*line, "" | "---") && !line.starts_with('#')).unwrap_or("");
         let is_key = |c: char| c.is_alphanumeric() || "_-.\"'".contains(c);
         let after_key = first.trim_start_matches(is_key).trim_start();
         if first.starts_with('[') || after_key.starts_with('=') && !first.starts_with("sep=") {
             KitFormat::Toml
-        } else if ["---", "{", "- "].iter().any(|start| first.starts_with(start))
-            || after_key == ":"
-            || after_key.starts_with(": ")
+        } else if ["---", "{"].iter().any(|start| first.starts_with(start))
+            || (after_key == ":" || after_key.starts_with(": ")) && !text.contains("\n1. ")
         {
             KitFormat::Yaml
         } else {

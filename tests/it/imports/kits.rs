@@ -1,12 +1,14 @@
 //! Kits from uploaded files, and two people editing one kit.
 
 use futures_util::future::join_all;
+use greenroom_formats::kits::file::{KitFormat, draft};
 use hyper::Method;
 use serde_json::{Value, json};
 
 use super::form;
 use super::workbooks::{formatted_xlsx, rows};
 use crate::api::{Api, Reply};
+use crate::durability::Rng;
 use crate::org::shared;
 
 const READ: &str = "/api/v1/kits/read";
@@ -32,6 +34,49 @@ async fn a_kit_is_read_from_a_workbook_or_from_legacy_text() {
     let yaml = ("kit.txt", &b"title: B\xe4cker\r\n"[..]);
     let read = form(&author, READ, yaml, Value::Null).send().await.ok(200);
     assert_eq!((&read["format"], &read["kit"]["title"]), (&json!("yaml"), &json!("Bäcker")));
+}
+
+#[tokio::test]
+async fn a_list_loses_its_markers_and_its_headings_become_competencies() {
+    let author = shared().await.person("interviewer").await.api;
+    for list in [
+        "# Nurse\n\n## Safety\n\n1. What, if anything,\n   went wrong?\n   - Why?\n\n---\n\
+         ## Teamwork\n\n- Describe a **dispute**.",
+        "# Nurse\n## Safety\n- What, if anything, went wrong?\n\t* Why?\n\
+         ## Teamwork\n### 2. Describe a dispute.",
+        "Nurse\r\nSafety:\r\n1)\tWhat, if anything, went wrong?\r\n  a. Why?\r\n\
+         **Teamwork**\r\n• Describe a dispute.",
+    ] {
+        let read = author.post(READ, json!({"text": list})).await.ok(200);
+        let parts = |one: &Value| json!([one["text"], one["competency"], one["probes"][0]]);
+        let found: Value = read["kit"]["questions"].as_array().unwrap().iter().map(parts).collect();
+        let expected = json!([
+            ["What, if anything, went wrong?", "safety", "Why?"],
+            ["Describe a dispute.", "teamwork", null],
+        ]);
+        assert_eq!((&read["kit"]["title"], found), (&json!("Nurse"), expected), "{list}");
+    }
+}
+
+#[test]
+fn a_random_list_keeps_every_question_in_order() {
+    let mut rng = Rng::new();
+    let mut pick = |all: &[&'static str]| all[rng.below(all.len() as u64) as usize];
+    for _ in 0..200 {
+        let mut list = "# Porter\n".to_owned();
+        let mut expected = Vec::new();
+        for n in 0..6 {
+            let question = format!("Why {} {n}?", pick(&["é, ü", "C#", "a; b", "\"x\"", "1. 夜"]));
+            list += pick(&["", "\n", "## Care\n", "---\n"]);
+            list += pick(&["- ", "* ", "•\t", "12. ", "(3) ", "- [ ] "]);
+            list += &question;
+            list += pick(&["\n", "\r\n", "\n    - And then?\n"]);
+            expected.push(question);
+        }
+        let kit = draft(KitFormat::detect("", &list), &list).0.expect(&list);
+        let found: Vec<String> = kit.questions.into_iter().map(|one| one.text).collect();
+        assert_eq!(found, expected, "{list}");
+    }
 }
 
 fn kit(title: &str) -> Value {

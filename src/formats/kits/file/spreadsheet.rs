@@ -10,6 +10,7 @@ use greenroom_domain::kit::essential::EssentialPoints;
 
 use super::cells::{cell_text, exact};
 use super::columns::{self, ESSENTIAL, FOLLOW_UPS, HEADINGS, KIT, NAME, SheetColumn, SheetLayout};
+use super::markdown;
 use super::tree::{FileLocation, KitFileError, TreeNode, TreeValue, plain};
 use crate::tables::{Row, delimited};
 
@@ -42,6 +43,9 @@ type RowCells = Vec<(&'static str, TreeNode)>;
 pub(super) fn read(text: &str) -> Result<(TreeNode, Vec<KitFileError>), KitFileError> {
     let parsed = delimited::read(text, columns::rating);
     let parsed = parsed.map_err(|detail| KitFileError::new(FileLocation::default(), detail))?;
+    if markdown::is_list(text, &parsed.rows) {
+        return Ok(markdown::read(text));
+    }
     if let Some((row, detail)) = parsed.misquoted {
         return Err(KitFileError::new(FileLocation::row(row), detail));
     }
