@@ -18,6 +18,7 @@ pub mod model_training;
 mod name_candidates;
 mod tagger;
 mod title_employer_pairing;
+mod untitled;
 mod vocabulary;
 mod word_gap;
 

@@ -86,6 +86,21 @@ async fn invalid_career_is_rejected_with_field_errors() {
 }
 
 #[tokio::test]
+async fn a_job_without_a_title_is_kept_and_asks_for_a_check() {
+    let api = &shared().await.person("candidate").await.api;
+    let cv = "Mira Tolland\nEmployment History\nFieldflow (Sep. 2022 — Jun. 2025)\n\
+        As an Office Manager, I ran the front office and looked after the supplier contracts.\n\
+        Kettle (Apr. 2017 — Aug. 2022)\n\
+        As the first hire in the back office, I set up the invoice routine.\n\
+        Norvale (Jan. 2015 — Mar. 2017)\nI looked after visitors and bookings at a busy depot.";
+    with_cv(api, cv).await;
+    let read = api.get(PROFILE).await.ok(200);
+    let employers = [0, 1, 2].map(|n| &read["cv"]["stages"][n]["employer"]["text"]);
+    assert_eq!(employers, ["Fieldflow", "Kettle", "Norvale"]);
+    assert_eq!(read["cv"]["needs_check"], true);
+}
+
+#[tokio::test]
 async fn europass_and_linkedin_exports_are_read_without_doubt() {
     let api = &shared().await.person("candidate").await.api;
     upload(api, "cv.pdf", "", include_bytes!("../../documents/europass.pdf")).send().await.ok(200);

@@ -8,7 +8,7 @@ use greenroom_domain::career::CareerStageKind;
 use super::doubts::{Doubt, Evidence};
 use super::layout::{CvLine, CvPage, Gap};
 use super::layout_job::{LayoutJob, period_of};
-use super::{CareerEntry, MODELS, europass, linkedin};
+use super::{CareerEntry, MODELS, europass, linkedin, untitled};
 use crate::text::{Document, cut};
 
 /// The entries of a CV with what is uncertain about them.
@@ -41,6 +41,7 @@ pub(crate) fn read(document: &Document) -> History {
     let evidence = Evidence { page: &page, scores: &scores, entries: &tagged };
     let others = tagged.iter().filter(|entry| !is_replaced(entry));
     all.extend(others.map(|entry| (entry.clone(), evidence.doubts(entry))));
+    untitled::complete(&page, &mut all);
     all.sort_by_key(|(entry, _)| entry.place.start);
     let (entries, doubts): (Vec<_>, _) = all.into_iter().unzip();
     let unread = page.lines.iter().filter(|line| is_unread(&page, line, &entries));
