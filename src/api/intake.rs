@@ -1,11 +1,13 @@
 //! Handlers for application pages, imported CVs and the list of candidates.
 
 pub(crate) mod applications;
+mod budgets;
 pub(crate) mod candidate_list;
+pub(crate) mod careers_page;
 pub(crate) mod cv_import;
 pub(crate) mod job_posting;
 mod link_email;
 pub(crate) mod openings;
 pub(crate) mod page;
+mod prose;
 mod snippet;
-mod upload;

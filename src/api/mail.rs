@@ -1,5 +1,6 @@
-//! Handlers for the mail server, email templates and password resets.
+//! Handlers for the mail server, email templates, password resets and readers' time zones.
 
 pub(crate) mod password_reset;
 pub(crate) mod server;
 pub(crate) mod templates;
+pub(crate) mod time_zone;

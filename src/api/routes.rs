@@ -19,6 +19,7 @@ mod recovery;
 mod room;
 mod schedule;
 mod services;
+mod staffing;
 mod tasks;
 mod transcripts;
 
@@ -62,6 +63,7 @@ pub(crate) fn table() -> Vec<Route> {
     table.extend(booking::table());
     table.extend(mail::table());
     table.extend(tasks::table());
+    table.extend(staffing::table());
     table.extend(imports::table());
     table.extend(services::table());
     table.extend(calls::table());
@@ -83,6 +85,7 @@ pub(super) const BODIES: &[&[greenroom_http::router::reply::AddSchema]] = &[
     booking::BODIES,
     mail::BODIES,
     tasks::BODIES,
+    staffing::BODIES,
     imports::BODIES,
     services::BODIES,
     calls::BODIES,

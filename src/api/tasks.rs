@@ -1,7 +1,7 @@
 //! The Today page: everything that needs the caller, and their next interviews.
 
 pub(crate) mod alerts;
-mod interviews;
+pub(crate) mod interviews;
 mod waiting;
 
 use axum::Json;
@@ -35,6 +35,9 @@ pub(crate) struct TodayResponse {
     tasks: Vec<interviews::InterviewTask>,
     /// Candidates who wait, by position and stage.
     waiting: Vec<waiting::WaitingGroup>,
+    /// Closed positions that still have active candidates. Absent if there is none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    closings: Vec<waiting::ClosingTask>,
     /// The caller's next interviews, soonest first.
     upcoming: Vec<interviews::TodayInterview>,
     /// Whether a larger `limit` may return more.
@@ -75,11 +78,14 @@ pub(crate) async fn today(
         let mut waiting = waiting::list(db, viewer.id, &own, now, limit + 1)?;
         let mut upcoming = interviews::upcoming(db, viewer.id, now, limit + 1)?;
         let (tasks, more_tasks) = interviews::tasks(db, &viewer, &own, now, limit)?;
-        let more = more_tasks || alerts.len().max(waiting.len()).max(upcoming.len()) > limit;
+        let mut closings = waiting::closings(db, viewer.id, now)?;
+        let longest = alerts.len().max(waiting.len()).max(upcoming.len()).max(closings.len());
+        let more = more_tasks || longest > limit;
+        closings.truncate(limit);
         alerts.truncate(limit);
         waiting.truncate(limit);
         upcoming.truncate(limit);
-        Ok(TodayResponse { alerts, tasks, waiting, upcoming, more, certificate, system })
+        Ok(TodayResponse { alerts, tasks, waiting, closings, upcoming, more, certificate, system })
     };
     Ok(Json(app.replica.read(read).await?))
 }

@@ -6,6 +6,7 @@
 //! addresses and attempts have separate stores, and each evicts its least recently seen keys.
 
 pub mod applications;
+pub mod daily_usage;
 
 use std::cell::Cell;
 use std::collections::HashMap;
@@ -77,6 +78,7 @@ pub struct Limiter {
     addresses: Mutex<BucketStore<(RequesterId, RateClass)>>,
     attempts: Mutex<BucketStore<AuthAttempt>>,
     applications: Mutex<BucketStore<ApplicationLimit>>,
+    daily_usage: Mutex<daily_usage::DailyUsage>,
 }
 
 /// A bounded key store with two generations: when the young one is full, the old one is dropped.
@@ -165,6 +167,7 @@ impl Limiter {
             people: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             addresses: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
             attempts: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
+            daily_usage: Mutex::default(),
             applications: Mutex::new(BucketStore::new(limit::RATE_KEYS_MAX)),
         }
     }

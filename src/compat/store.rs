@@ -158,7 +158,10 @@ pub mod query {
     }
     pub mod hiring_todos {
         pub use greenroom_store::query::hiring_todos::{
-            PendingInterview, UnderstaffedInterview, is_moot, owes_card, pending, understaffed,
+            PendingInterview, is_moot, owes_card, pending,
+        };
+        pub use greenroom_store::query::staffing::vacancies::{
+            UnderstaffedInterview, understaffed,
         };
     }
     pub mod idempotency {

@@ -1,6 +1,7 @@
 //! The hosts from which interviewers' calendars may be read.
 
 use std::fmt;
+use std::net::IpAddr;
 
 use super::value;
 
@@ -36,6 +37,23 @@ impl CalendarHost {
             is_wildcard: domain.is_some(),
             port: port.filter(|port| *port != 443),
         })
+    }
+
+    /// Like [`Self::parse`], for an admin's entry. Only the operator can allow a top-level domain,
+    /// a range of addresses, or a link-local address.
+    pub fn parse_narrow(text: &str) -> Result<CalendarHost, String> {
+        let invalid = || format!("“{text}” is not one server; enter a host like cloud.example.org");
+        let host = Self::parse(text).map_err(|_| invalid())?;
+        let address =
+            host.name.trim_matches(['[', ']']).parse().map(|ip: IpAddr| ip.to_canonical());
+        let is_domain = |(_, top): (&str, &str)| top.starts_with(char::is_alphabetic);
+        let is_narrow = match address {
+            _ if host.is_wildcard => host.name.rsplit_once('.').is_some_and(is_domain),
+            Ok(IpAddr::V4(ip)) => !ip.is_link_local() && !ip.is_unspecified(),
+            Ok(IpAddr::V6(ip)) => !ip.is_unicast_link_local() && !ip.is_unspecified(),
+            Err(_) => true,
+        };
+        is_narrow.then_some(host).ok_or_else(invalid)
     }
 
     /// Whether it allows the host of a normalised URL. `port` is `None` for the default one.

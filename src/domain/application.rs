@@ -72,6 +72,10 @@ pub enum ApplicationEventKind {
     Applied,
     /// They were returned to the candidates who have not been screened.
     MarkedNew,
+    /// They were moved to a round, whose title is the entry's reason.
+    MovedToRound,
+    /// They skipped a round, whose title is the entry's reason.
+    SkippedRound,
     /// They passed screening.
     Shortlisted,
     /// They accepted an offer.
@@ -141,6 +145,8 @@ impl ApplicationEventKind {
             Self::RemovedFromInterview => "removed_from_interview",
             Self::Applied => "applied",
             Self::MarkedNew => "marked_new",
+            Self::MovedToRound => "moved_to_round",
+            Self::SkippedRound => "skipped_round",
             Self::Shortlisted => "shortlisted",
             Self::Hired => "hired",
             Self::OfferDeclined => "offer_declined",
@@ -159,4 +165,10 @@ pub fn held(what: &str, change: &str) -> Refusal {
         "a legal hold covers this {what}, so it cannot be {change} until an admin releases the hold"
     );
     Refusal::conflict(detail).about("legal_hold")
+}
+
+/// The refusal for a change to an application whose history is full.
+pub fn history_full() -> Refusal {
+    let detail = format!("an application can be changed {HISTORY_MAX} times, and this one was");
+    Refusal::conflict(detail)
 }

@@ -5,7 +5,10 @@ mod hours;
 mod local_time;
 pub mod periods;
 
-pub use calendar::{BusyTimes, CalendarProblem, CalendarSummary, FEED_BYTES_MAX};
+pub use calendar::{
+    BusyTimes, CALENDAR_HOSTS_MAX, CalendarProblem, CalendarSummary, FEED_BYTES_MAX,
+    FEED_SECONDS_MAX, FEED_TEXT_BYTES_MAX, GZIP_MAGIC,
+};
 pub use hours::{Availability, BookedInterview, DailyHours, FreeTime, HoursException, WeeklyHours};
 pub use local_time::{DAY_MS, MINUTE_MS, TimeOfDay, Zone, local_days, weekday};
 pub use periods::Period;
@@ -63,12 +66,19 @@ pub enum AvailabilityCommand {
         /// The cause.
         problem: CalendarProblem,
     },
+    /// Changes the hosts that calendars may be read from, besides those in the settings.
+    ChangeCalendarHosts {
+        /// Normalised hosts to add.
+        allow: Vec<String>,
+        /// Normalised hosts to remove.
+        remove: Vec<String>,
+    },
 }
 
 impl AvailabilityCommand {
     /// Whether the command requires a signed-in person, and is refused to API tokens.
     pub(crate) fn is_personal(&self) -> bool {
-        // The feed's owner would control the person's free time after the token is revoked.
-        matches!(self, Self::ConnectCalendar { .. })
+        // A feed's control of a person's free time, and an allowed host, would outlast the token.
+        matches!(self, Self::ConnectCalendar { .. } | Self::ChangeCalendarHosts { .. })
     }
 }

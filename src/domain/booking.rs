@@ -1,5 +1,8 @@
 //! Booking links: what staff offer, and the commands with which a candidate responds.
 
+pub mod lifecycle;
+pub mod standing;
+
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -59,7 +62,7 @@ pub enum BookingState {
     Booked,
     /// The candidate withdrew their application here.
     Withdrawn,
-    /// It has ended for another reason, which the candidate must hear from staff.
+    /// It has ended for another reason.
     Ended,
 }
 

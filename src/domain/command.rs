@@ -13,12 +13,14 @@ mod payloads;
 mod pipeline;
 mod priority;
 mod recruiting;
+mod rounds;
 mod schedule;
 mod transcript_import;
 mod variants;
 
 pub use application::ApplicationCommand;
 pub use kit_precondition::KitPrecondition;
+pub use rounds::RoundCommand;
 pub use transcript_import::{ImportedLine, TranscriptFileCommand, TranscriptImport};
 pub use variants::Command;
 pub use {access::AccessCommand, envelope::*, hiring::*, outcome::*, payloads::*};

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 
 use crate::file::NewFile;
 use crate::id::{FileId, PersonId, PositionId};
-use crate::refusal::Refusal;
+use crate::refusal::{Refusal, RefusalCode};
 use crate::text_validation::Email;
 use crate::time::Time;
 
@@ -26,6 +26,12 @@ pub const SOURCE_CHARS_MAX: usize = 40;
 
 /// How long the emailed link works: a weekend, for a person whose CV is on another device.
 pub const LINK_DAYS: i64 = 3;
+
+/// The same in milliseconds.
+pub const LINK_MS: i64 = LINK_DAYS * 24 * 60 * 60 * 1_000;
+
+/// The logo travels in one command, and loads with every public page.
+pub const LOGO_BYTES_MAX: usize = crate::limit::FILE_PART_BYTES;
 
 /// What applicants may upload to one position in a day: a thousand typical CVs, or fifty of the
 /// largest. Every node stores them.
@@ -48,6 +54,26 @@ pub struct ApplicationPage {
     pub questions: Vec<ApplicationQuestion>,
     /// The organisation's addition to the standard notice; may be empty.
     pub privacy_notice: String,
+}
+
+/// Where an application page is advertised, and where the work is. Countries are ISO 3166-1 codes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JobListing {
+    /// Whether it is advertised. Until staff choose, the careers page omits a restricted position.
+    pub listed: Option<bool>,
+    /// The country of the workplace; may be empty.
+    pub country: String,
+    /// Where applicants may live if they work remotely. Empty if they cannot.
+    pub remote_countries: Vec<String>,
+}
+
+/// The organisation's logo.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Logo {
+    /// Detected from the content.
+    pub media_type: String,
+    /// Its bytes in base64.
+    pub content: String,
 }
 
 /// A question on an application page.
@@ -141,13 +167,44 @@ pub enum IntakeCommand {
     },
     /// Adds more applications to the search index, after an upgrade or a large import.
     ContinueIndexing {},
+    /// Replaces a position's listing.
+    SetListing {
+        /// The position.
+        position: PositionId,
+        /// The listing.
+        listing: JobListing,
+    },
+    /// Replaces or removes the organisation's logo.
+    SetLogo {
+        /// `None` removes it.
+        logo: Option<Logo>,
+    },
+    /// Changes the name that pages and emails show.
+    RenameOrganisation {
+        /// The new name.
+        name: String,
+    },
 }
 
 impl IntakeCommand {
+    /// Whether the command needs the schema version of the careers page.
+    pub(crate) fn is_about_careers_page(&self) -> bool {
+        matches!(
+            self,
+            Self::SetListing { .. } | Self::SetLogo { .. } | Self::RenameOrganisation { .. }
+        )
+    }
+
     /// Whether the command requires a signed-in person, and is refused to API tokens.
     pub(crate) fn is_personal(&self) -> bool {
         false
     }
+}
+
+/// The refusal of a used link, which does not say what became of its application.
+pub fn used_link() -> Refusal {
+    let detail = "this link has been used; to apply again, request another on the application page";
+    Refusal::new(RefusalCode::NotFound, detail).about("used_token")
 }
 
 /// The one refusal for a page that is off, a closed position and an unknown id.

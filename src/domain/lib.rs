@@ -3,6 +3,7 @@
 //! **Invariant:** nothing here uses a disk, socket, clock or random source. Times and ids are
 //! passed in, so the same journal produces the same state on every node.
 
+pub mod budget;
 pub mod limit;
 
 pub mod fixed_point;
@@ -55,6 +56,8 @@ pub mod booking;
 pub mod intake;
 pub mod mail;
 pub mod revision;
+pub mod rounds;
+pub mod staffing;
 pub mod tasks;
 
 pub mod offsite;
@@ -65,6 +68,8 @@ pub mod permission;
 pub mod command;
 pub mod legacy_import;
 pub mod schema_version;
+
+pub mod application_lifecycle;
 
 pub mod compat;
 pub mod toml_depth;

@@ -1,8 +1,12 @@
 //! Queued emails, and the commands on email settings, templates and account emails.
 
+mod delivery;
+pub mod lifecycle;
+pub mod pacing;
 mod server;
 mod template;
 
+pub use delivery::{DeliveryCommand, OUTBOX};
 use serde::{Deserialize, Serialize};
 pub use server::{MailEncryption, MailLogin, MailSettings};
 pub use template::{EmailTemplate, TemplateText, TemplateValues};
@@ -66,7 +70,7 @@ pub enum EmailState {
     Waiting,
     /// The mail server accepted it.
     Sent,
-    /// The mail server refused it, or could not be reached for a week.
+    /// It was refused, could not be built, or could not be sent in time.
     Failed,
     /// It was no longer needed.
     Skipped,

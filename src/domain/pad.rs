@@ -82,6 +82,14 @@ pub struct PadDraft {
     pub changes: Vec<TextChange>,
 }
 
+/// Masks a person's code in the next few pads. It precedes an erasure that would otherwise delay
+/// all other writes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MaskCode {
+    /// The person who is about to be erased.
+    pub person: PersonId,
+}
+
 impl Default for Pad {
     fn default() -> Pad {
         Pad { language: "python".to_owned(), text: String::new(), version: 0, question_id: None }
@@ -187,6 +195,20 @@ pub fn apply_changes(text: &str, changes: &[TextChange]) -> Result<String, Field
     Ok(result + rest)
 }
 
+/// Applies changes whose offsets were checked before they were stored, to a text in UTF-16 units.
+/// It copies only from the first change on.
+pub fn apply_stored(text: &mut Vec<u16>, changes: &[TextChange]) {
+    let start = changes.first().map_or(usize::MAX, |change| change.0).min(text.len());
+    let rest = text.split_off(start);
+    let mut offset = 0;
+    for (from, to, insert) in changes {
+        text.extend_from_slice(rest.get(offset..from.saturating_sub(start)).unwrap_or_default());
+        text.extend(insert.encode_utf16());
+        offset = to.saturating_sub(start);
+    }
+    text.extend_from_slice(rest.get(offset..).unwrap_or_default());
+}
+
 /// The one change that turns a text into another. It leaves their common start and end alone, so
 /// that the cursors of other members stay in place.
 pub fn difference(old: &str, new: &str) -> Option<TextChange> {
@@ -238,6 +260,9 @@ mod tests {
         let texts: Vec<_> = pairs.flat_map(|ab| letters.map(|c| format!("{ab}{c}"))).collect();
         for (old, new) in texts.iter().flat_map(|old| texts.iter().map(move |new| (old, new))) {
             assert_eq!(&apply_changes(old, difference(old, new).as_slice()).unwrap(), new);
+            let mut units = old.encode_utf16().collect();
+            apply_stored(&mut units, difference(old, new).as_slice());
+            assert_eq!(&String::from_utf16_lossy(&units), new);
         }
         assert_eq!(difference("x = 1\n", "x = 22\n"), Some((4, 5, "22".to_owned())));
     }

@@ -10,6 +10,10 @@ use super::id::{InterviewId, PersonId, PositionId};
 use super::limit;
 use super::refusal::{FieldError, Refusal};
 
+/// The earlier versions of one text that a legal hold keeps: hours of corrections while typing.
+/// After that the text can only be added to.
+pub const HELD_VERSIONS_MAX: u32 = 1_000;
+
 /// The replacement for erased text.
 pub const ERASED_TEXT: &str = "[erased]";
 

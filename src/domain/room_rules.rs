@@ -2,6 +2,8 @@
 
 use super::room::{Room, RoomCommand};
 use crate::analysis::Analysis;
+use crate::budget::Exhausted;
+use crate::budget::room::RoomBudget;
 use crate::event::EventKind;
 use crate::id::{AnswerId, PersonId, QuestionId};
 use crate::interview::{
@@ -19,10 +21,25 @@ pub fn declined() -> Refusal {
     )
 }
 
-/// The events that a command produces, or its refusal. `by` is `None` for the server itself.
+/// [`events_of`], for a room that has no reserve of events.
+pub fn decide(
+    room: &Room,
+    by: Option<PersonId>,
+    room_command: &RoomCommand,
+) -> Result<Vec<EventKind>, Refusal> {
+    let events = events_of(room, by, room_command)?;
+    let fits = RoomBudget::Events.budget().has_spare(room.last_seq, events.len() as u64);
+    if fits || is_free(room_command) {
+        return Ok(events);
+    }
+    Err(RoomBudget::Events.refusal(Exhausted::Total))
+}
+
+/// The events that a command produces, or its refusal. `by` is `None` for the server itself. The
+/// store checks that they fit into the caller's share.
 ///
 /// A note produces no event.
-pub fn decide(
+pub fn events_of(
     room: &Room,
     by: Option<PersonId>,
     room_command: &RoomCommand,
@@ -80,7 +97,6 @@ pub fn decide(
         RoomCommand::Chat { text } => vec![EventKind::Chat { text: text.clone() }],
         RoomCommand::RecordRun { run } => vec![EventKind::CodeRan(run.clone())],
     };
-    check_capacity(room, room_command, events.len())?;
     Ok(events)
 }
 
@@ -94,14 +110,10 @@ pub fn acting_as(room: &Room, by: PersonId, room_command: &RoomCommand) -> Perso
     if is_shared && on_panel && room.part(room.plan.owner).is_some() { room.plan.owner } else { by }
 }
 
-fn check_capacity(
-    room: &Room,
-    room_command: &RoomCommand,
-    new_events: usize,
-) -> Result<(), Refusal> {
-    // Commands that end a room or remove a member are accepted even when it is full. Only a few can
-    // follow, and without them the room would stay open forever.
-    let ends = matches!(
+/// Commands that end a room or remove a member are accepted even when it is full. Only a few can
+/// follow, and without them the room would stay open forever.
+pub fn is_free(room_command: &RoomCommand) -> bool {
+    matches!(
         room_command,
         RoomCommand::Finish {}
             | RoomCommand::MarkHeld { .. }
@@ -109,15 +121,7 @@ fn check_capacity(
             | RoomCommand::Lapse { .. }
             | RoomCommand::RemoveMember { .. }
             | RoomCommand::ReportReady { .. }
-    );
-    if !ends && room.last_seq + new_events as u64 > limit::EVENTS_PER_INTERVIEW_MAX {
-        let detail = format!(
-            "this interview has reached its limit of {} events; finish it and start another one",
-            limit::EVENTS_PER_INTERVIEW_MAX
-        );
-        return Err(Refusal::new(RefusalCode::RoomFull, detail));
-    }
-    Ok(())
+    )
 }
 
 /// Checks the caller's permission, regardless of state.

@@ -91,6 +91,10 @@ pub const EVIDENCE: u32 = 23;
 /// backups, alerts for admins and resumable certificate orders.
 pub const FILE_STORE: u32 = 24;
 
+/// The schema version that moves the hiring rules from triggers to state machines, and adds changes
+/// of plan, fair shares and the organisation's logo.
+pub const PLAN_CHANGES: u32 = 25;
+
 /// The schema version that a command needs. There is no catch-all, so a new command must name one.
 pub fn needed_by(command: &Command) -> u32 {
     match command {
@@ -174,6 +178,7 @@ fn needed_by_kit(kit: &Kit) -> u32 {
 }
 
 fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
+    use super::availability::AvailabilityCommand::ChangeCalendarHosts;
     use super::command::PipelineCommand::SetStatus;
     use super::pipeline::CandidateStatus::{Hired, New, OfferDeclined};
     match step {
@@ -188,12 +193,18 @@ fn needed_by_recruiting(step: &RecruitingCommand) -> u32 {
         | RecruitingCommand::Kit(_)
         | RecruitingCommand::Transcript(_) => RECRUITING,
         RecruitingCommand::Application(_) => APPLICATIONS,
+        RecruitingCommand::Round(_) => PLAN_CHANGES,
+        RecruitingCommand::Intake(step) if step.is_about_careers_page() => PLAN_CHANGES,
+        RecruitingCommand::Availability(ChangeCalendarHosts { .. }) => PLAN_CHANGES,
         RecruitingCommand::Intake(_)
         | RecruitingCommand::Availability(_)
         | RecruitingCommand::Booking(_)
         | RecruitingCommand::Mail(_)
         | RecruitingCommand::Task(_)
         | RecruitingCommand::Revision(_) => BOOKING,
+        RecruitingCommand::MaskCode(_) => PLAN_CHANGES,
+        RecruitingCommand::Staffing(_) => PLAN_CHANGES,
+        RecruitingCommand::Delivery(_) => PLAN_CHANGES,
         RecruitingCommand::TranscriptFile(_) => CERTIFICATES,
         RecruitingCommand::Outline(_)
         | RecruitingCommand::Quote(_)

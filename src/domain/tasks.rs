@@ -15,7 +15,7 @@ pub const ALERT_EVENT: &str = "task.alert";
 pub enum AlertKind {
     /// A candidate requested an adjustment.
     Adjustment,
-    /// The mail server refused an email for good.
+    /// An email failed, or is stuck in the queue while an interview depends on it.
     Bounce,
     /// None of the offered times works for a candidate.
     NoTime,
@@ -27,6 +27,23 @@ pub enum AlertKind {
     Hours,
     /// A candidate wrote in the chat before their interview started.
     Message,
+    /// An interviewer declined. It is listed as the task to replace them, not as an alert.
+    Declined,
+    /// An interviewer has left. It is listed in the same way.
+    Vacancy,
+    /// The open booking links of a round have no interviewer left.
+    Unstaffed,
+    /// A candidate's interview changed while email was off, so they must be told in another way.
+    Changed,
+    /// The same for an interview that was cancelled.
+    Cancelled,
+}
+
+impl AlertKind {
+    /// Whether it ends only with a change to the panel, and cannot be marked as done.
+    pub fn is_about_panel(self) -> bool {
+        matches!(self, Self::Declined | Self::Vacancy)
+    }
 }
 
 /// The email about one alert.

@@ -3,12 +3,17 @@
 //!
 //! **Invariant:** no uploaded file is parsed in the node's own process.
 
+mod doc;
 mod docx;
+pub mod file_format;
+mod html;
+mod image;
 mod odt;
 mod parser_process;
 mod pdf;
 mod rtf;
 mod spreadsheet;
+mod tables;
 pub mod uploads;
 
 use greenroom_domain::limit;
@@ -192,6 +197,10 @@ pub fn text_of(kind: DocumentKind, bytes: &[u8]) -> Result<ExtractedText, String
         DocumentKind::Rtf => rtf::read(bytes),
     };
     read.and_then(fit)
+}
+
+fn contains(bytes: &[u8], mark: &[u8]) -> bool {
+    bytes.windows(mark.len()).any(|window| window == mark)
 }
 
 /// Normalises the text, and refuses it if it is empty, garbled or too long.

@@ -13,7 +13,7 @@ use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{Room, RoomCommand};
-use greenroom_domain::room_rules::decide;
+use greenroom_domain::room_rules::events_of;
 use greenroom_domain::schema_version::RUBRICS;
 use greenroom_insight::{AnswerInput, Engine, StopSignal};
 use greenroom_runtime::telemetry::metrics::Metrics;
@@ -92,7 +92,7 @@ impl AnswerAnalyser {
         command: RoomCommand,
     ) -> Result<RoomCommand, PrepareError> {
         // Do not analyse an answer that will be refused.
-        decide(room, Some(by), &command).map_err(PrepareError::Refused)?;
+        events_of(room, Some(by), &command).map_err(PrepareError::Refused)?;
         let RoomCommand::Answer { answer_id, question_id, text, words, duration_s, .. } = command
         else {
             return Ok(command);

@@ -19,6 +19,7 @@ use greenroom_runtime::pool::{Requester, RequesterId};
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection, availability};
 use tokio::sync::watch;
+use tokio::task::JoinSet;
 
 use crate::app::SharedApp;
 
@@ -32,6 +33,9 @@ pub const BEFORE_BOOKING_MS: i64 = 5_000;
 const WHILE_BOOKING_MS: i64 = 15 * MINUTE_MS;
 const WHILE_IDLE_MS: i64 = 6 * 60 * MINUTE_MS;
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
+
+/// The job's downloads at once. A slow feed delays no other, and half the pool is left for users.
+const JOB_DOWNLOADS: usize = 3;
 
 /// How long a candidate waits for slow providers. After that the stored busy times apply.
 const WAIT_MAX: Duration = Duration::from_secs(5);
@@ -63,11 +67,17 @@ async fn run(app: &SharedApp) {
         });
         match due.await {
             Ok(people) => {
+                let mut running = JoinSet::new();
                 for person in people {
+                    if running.len() == JOB_DOWNLOADS {
+                        running.join_next().await;
+                    }
                     if *leader.borrow() == LeaderLocation::Here {
-                        refresh(app, person).await;
+                        let app = app.clone();
+                        running.spawn(async move { refresh(&app, person).await });
                     }
                 }
+                while running.join_next().await.is_some() {}
             }
             Err(fault) => tracing::error!(%fault, "cannot list the calendars to refresh"),
         }
@@ -154,6 +164,14 @@ fn only_in(periods: &[Period], others: &[Period]) -> Vec<Period> {
     periods.iter().filter(|period| others.binary_search(period).is_err()).copied().collect()
 }
 
+/// The hosts in the settings, and those that admins have allowed.
+pub async fn allowed_hosts(app: &SharedApp) -> Result<Vec<CalendarHost>, Fault> {
+    let configured = app.calendars.hosts();
+    let stored = app.replica.read(query::calendar_hosts::all).await?;
+    let stored = stored.iter().filter_map(|host| CalendarHost::parse(host).ok());
+    Ok(configured.iter().cloned().chain(stored.filter(|host| !configured.contains(host))).collect())
+}
+
 /// Downloads a feed and returns its busy times. Nothing is stored.
 pub async fn read_feed(
     app: &SharedApp,
@@ -162,14 +180,19 @@ pub async fn read_feed(
     url: &str,
 ) -> Result<Result<BusyTimes, CalendarProblem>, Fault> {
     let _permit = app.calendars.downloads.acquire().await.map_err(Fault::busy)?;
-    let file = match greenroom_clients::calendar::download(url, app.calendars.hosts()).await {
+    let hosts = allowed_hosts(app).await?;
+    let file = match greenroom_clients::calendar::download(url, &hosts).await {
         Ok(file) => file,
         Err(problem) => return Ok(Err(problem)),
     };
     let today = app.replica.now().day().0;
     let midnight = |day: i64| Time(day * DAY_MS);
     let window = Period { from: midnight(today - DAYS_BACK), until: midnight(today + DAYS_AHEAD) };
-    let feed = CalendarFeed { time_zone, email: owner.email.as_str().to_owned(), window };
+    let person = owner.id;
+    let interviews =
+        app.replica.read(move |db| availability::latest_interviews(db, person)).await?;
+    let email = owner.email.as_str().to_owned();
+    let feed = CalendarFeed { time_zone, email, window, interviews };
     // The only refusal is that of a parser process that reached a limit.
     Ok(uploads::run_json(&feed, &file).await?.unwrap_or(Err(CalendarProblem::TooLarge)))
 }

@@ -49,7 +49,7 @@ pub struct EmailContext {
     pub values: TemplateValues,
 }
 
-/// An email, or why it is skipped. A reason that names an address or the mail server is a failure.
+/// An email, or why it is no longer needed.
 pub type Rendered = Result<EmailContent, &'static str>;
 
 /// The start of every link in an email. It never comes from the request that caused the email.

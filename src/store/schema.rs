@@ -197,6 +197,12 @@ pub(super) const STATE: &[Migration] = &[
         down: Some(include_str!("../../migrations/state/0024_file_store.down.sql")),
         about: "files beside the database, replica checks, off-site backups, tasks for admins",
     },
+    Migration {
+        name: "0025_changes_of_plan",
+        sql: include_str!("../../migrations/state/0025_changes_of_plan.sql"),
+        down: Some(include_str!("../../migrations/state/0025_changes_of_plan.down.sql")),
+        about: "handovers, declined interviews, moves between rounds, fair shares, the logo",
+    },
 ];
 
 /// For each schema version from 1, the number of journal migrations that its last release knew. An

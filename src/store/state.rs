@@ -9,6 +9,7 @@ mod account_cache;
 mod frozen_view;
 mod install;
 mod scrub;
+pub mod step_count;
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};

@@ -32,6 +32,11 @@ impl Rng {
         Rng(seed | 1)
     }
 
+    /// Spreads the bits, so that small seeds start differently.
+    pub(crate) fn seeded(seed: u64) -> Rng {
+        Rng(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
+    }
+
     /// A number below `n`.
     pub(crate) fn below(&mut self, n: u64) -> u64 {
         self.0 ^= self.0 << 13;

@@ -7,8 +7,10 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_auth::cluster_secrets::{LinkClaims, TokenPurpose};
 use greenroom_auth::password::check_strength;
+use greenroom_domain::booking::standing::LinkEndReason;
 use greenroom_domain::command::{ApplicationCommand, Command, CommandOutcome};
 use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::interview::InterviewState;
 use greenroom_domain::limit;
 use greenroom_domain::person::{BY_INTERVIEW, Person};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
@@ -22,7 +24,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::{App, SharedApp};
 use greenroom_services::guest_links::LinkAudience;
-use greenroom_store::query;
+use greenroom_store::{Fault, query};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -88,6 +90,34 @@ pub(crate) struct InviteResponse {
 pub(crate) struct InvitedInterview {
     id: InterviewId,
     title: String,
+    /// Set if it was cancelled. The link still opens it for a while.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    cancellation: Option<InterviewCancellation>,
+}
+
+/// Whom to ask about a cancelled interview.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct InterviewCancellation {
+    #[schema(required)]
+    contact_name: Option<String>,
+    #[schema(required)]
+    contact_email: Option<Email>,
+}
+
+impl InvitedInterview {
+    fn load(db: &query::Connection, (id, title): (InterviewId, String)) -> Result<Self, Fault> {
+        let room = query::room::load(db, id)?;
+        let Some(room) = room.filter(|room| room.state == InterviewState::Cancelled) else {
+            return Ok(Self { id, title, cancellation: None });
+        };
+        let position = query::position_access::position_of(db, id)?;
+        let lead = position.is_none().then_some(room.plan.owner);
+        let contact = query::mail::contact(db, lead, position)?;
+        let (contact_name, contact_email) = contact.map(|to| (to.display_name, to.email)).unzip();
+        let cancellation = Some(InterviewCancellation { contact_name, contact_email });
+        Ok(Self { id, title, cancellation })
+    }
 }
 
 /// The session that an accepted invitation opened.
@@ -117,13 +147,17 @@ pub(crate) async fn show(
             Some(guest_session::valid_until(&app, person.id, *interview).await?)
         }
     };
+    let interview = match guest_interview {
+        Some(found) => Some(app.replica.read(move |db| InvitedInterview::load(db, found)).await?),
+        None => None,
+    };
     Ok(Json(InviteResponse {
-        is_reset: person.joined && guest_interview.is_none(),
+        is_reset: person.joined && interview.is_none(),
         email: person.email,
         display_name: person.display_name,
         organisation: identity.and_then(|identity| identity.organisation),
         expires_at,
-        interview: guest_interview.map(|(id, title)| InvitedInterview { id, title }),
+        interview,
         joins,
         sets_password,
     }))
@@ -220,10 +254,11 @@ async fn resolve_link(app: &App, token: &str) -> Result<LinkGrant, ApiError> {
     let (claims, audience) = parse_token(app, token).ok_or_else(invalid_link)?;
     let (id, generation, guest_interview) = (PersonId(claims.0), claims.1, claims.2);
     let person = app.replica.read(move |db| query::person::by_id(db, id)).await?;
-    let person = person.ok_or_else(invalid_link)?;
     if let Some(interview) = guest_interview {
+        let Some(person) = person else { return ended_guest_link(app, id, interview).await };
         return resolve_guest_link(app, person, (interview, generation), audience).await;
     }
+    let person = person.ok_or_else(invalid_link)?;
     let is_valid = person.invite_generation == generation && !person.disabled;
     let is_timely = person.is_invited(app.replica.now()) || is_expected(app, token).await?;
     if !is_valid || !is_timely {
@@ -266,10 +301,10 @@ async fn resolve_guest_link(
         Ok((membership, title, query::person::is_elsewhere(db, id, interview)?))
     };
     let (Some(found), Some(title), has_other_interviews) = app.replica.read(read).await? else {
-        return Err(invalid_link().into());
+        return ended_guest_link(app, id, interview).await;
     };
     if !person.may_visit() || !guest_session::is_open(found, app.replica.now()) {
-        return Err(invalid_link().into());
+        return ended_guest_link(app, id, interview).await;
     }
     // The link holder may claim the account only if no one but this interview's owner has used it.
     let joins = person.invite_expires_at == Some(BY_INTERVIEW) && !has_other_interviews;
@@ -282,6 +317,29 @@ async fn resolve_guest_link(
         joins,
         sets_password,
     })
+}
+
+/// Refuses a genuine guest link, and says what happened and whom to ask.
+async fn ended_guest_link(
+    app: &App,
+    guest: PersonId,
+    interview: InterviewId,
+) -> Result<LinkGrant, ApiError> {
+    let read = move |db: &query::Connection| {
+        let room = query::room::load(db, interview)?;
+        let may_visit = query::person::by_id(db, guest)?.is_some_and(|one| one.may_visit());
+        let own = room.as_ref().filter(|room| may_visit && room.part(guest).is_some());
+        let reason = match own.map(|room| room.state) {
+            None => LinkEndReason::Stopped,
+            Some(InterviewState::Cancelled) => LinkEndReason::Cancelled,
+            Some(InterviewState::Finished) => LinkEndReason::Held,
+            Some(_) => LinkEndReason::Replaced,
+        };
+        let position = query::position_access::position_of(db, interview)?;
+        let lead = room.map(|room| room.plan.owner).filter(|_| position.is_none());
+        Ok(reason.not_found(query::mail::contact(db, lead, position)?))
+    };
+    Err(app.replica.read(read).await?.into())
 }
 
 fn invalid_link() -> Refusal {

@@ -31,7 +31,7 @@ pub(crate) struct ExternalCalendarBody {
 /// Your calendar, and where one may be read from.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ExternalCalendarResponse {
-    /// The `calendar.hosts` setting. If it is empty, no calendar can be connected.
+    /// Allowed by admins or by `calendar.hosts`. Without any, no calendar can be connected.
     allowed_hosts: Vec<String>,
     #[schema(required)]
     calendar: Option<ExternalCalendarStatus>,
@@ -62,7 +62,8 @@ async fn status(app: &SharedApp, person: PersonId) -> Result<Status, ApiError> {
         outdated: calendar.is_outdated(app.replica.now()),
         summary: calendar.summary,
     });
-    let allowed_hosts = app.calendars.hosts().iter().map(ToString::to_string).collect();
+    let hosts = availability::allowed_hosts(app).await?;
+    let allowed_hosts = hosts.iter().map(ToString::to_string).collect();
     Ok(Json(ExternalCalendarResponse { allowed_hosts, calendar }))
 }
 

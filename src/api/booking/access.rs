@@ -3,6 +3,8 @@
 //! **Invariant:** a token that staff could copy is never the candidate's own if the candidate can
 //! be emailed, or once one of its senders has lost access to the position.
 
+use greenroom_domain::booking::standing::LinkEndReason;
+use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::error::ApiError;
 use greenroom_services::app::App;
@@ -12,6 +14,7 @@ use greenroom_services::notify::templates::has_address;
 use greenroom_store::Fault;
 use greenroom_store::query::booking::{ActiveLink, BookingLink};
 use greenroom_store::query::{self, Connection};
+use uuid::Uuid;
 
 /// The rights of a token. Every token can book, reschedule and ask for other times.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -51,14 +54,52 @@ pub(super) async fn open(app: &App, token: &str) -> Result<(BookingLink, LinkAcc
     let sends_mail = app.post.sends_mail();
     let read = move |db: &Connection| {
         let link = query::booking::by_id(db, id)?.filter(|link| link.generation == generation);
-        let Some(link) = link else { return Ok(None) };
+        let Some(mut link) = link else { return Ok(Err(revoked(db, id)?)) };
+        link.is_emailed = audience == LinkAudience::Private;
         let access = match audience {
             LinkAudience::Private => LinkAccess::Candidate,
             LinkAudience::Staff => LinkAccess::of_copy(db, &link, sends_mail)?,
         };
-        Ok(Some((link, access)))
+        Ok(Ok((link, access)))
     };
-    Ok(app.replica.read(read).await?.ok_or_else(absent)?)
+    Ok(app.replica.read(read).await??)
+}
+
+/// The link with what its slots depend on, or a refusal that says why it has ended.
+pub(super) async fn active(app: &App, link: &BookingLink) -> Result<ActiveLink, ApiError> {
+    let link = link.clone();
+    let read = move |db: &Connection| match link.standing(db)? {
+        Ok(active) => Ok(Ok(active)),
+        Err(reason) => Ok(Err(Refusal::conflict(reason.explain(contact(db, &link)?)))),
+    };
+    Ok(app.replica.read(read).await??)
+}
+
+/// The active member of the hiring team whom a link's holder can ask.
+pub(super) fn contact(db: &Connection, link: &BookingLink) -> Result<Option<Person>, Fault> {
+    query::mail::contact(db, link.by, Some(link.position))
+}
+
+/// Whether a sender who may not decide could use a withdrawal to replace a decision. A copy ignores
+/// one while any sender owes a scorecard. The result does not depend on whether there is one.
+pub(super) fn could_lift_decision(db: &Connection, link: &BookingLink) -> Result<bool, Fault> {
+    let application = (link.position, link.person);
+    let (mut all_decide, mut any_is_blind) = (true, false);
+    for sender in link.senders().filter(|_| !link.is_emailed) {
+        all_decide &= query::position_access::may_decide(db, sender, Some(link.position))?;
+        any_is_blind |= query::application_history::owes_scorecard(db, application, sender)?;
+    }
+    Ok(any_is_blind && !all_decide)
+}
+
+fn revoked(db: &Connection, id: Uuid) -> Result<Refusal, Fault> {
+    if let Some(link) = query::booking::by_id(db, id)? {
+        let reason = if link.has_ended { LinkEndReason::Stopped } else { LinkEndReason::Replaced };
+        return Ok(reason.not_found(contact(db, &link)?));
+    }
+    let (position, reason) = query::booking::retired(db, id)?.unzip();
+    let contact = query::mail::contact(db, None, position)?;
+    Ok(reason.unwrap_or(LinkEndReason::Stopped).not_found(contact))
 }
 
 /// The refusal for a request that only the candidate may make.

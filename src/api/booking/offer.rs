@@ -73,7 +73,8 @@ impl BookingLinksBody {
             let detail = format!("choose 1 to {SELECTION_MAX} candidates");
             return Err(wrong("candidate", detail).into());
         }
-        let interviewers = distinct(self.interviewers.as_ref().unwrap_or(&round.interviewers));
+        let usual = panel::of_round(app, position.id, &round).await?;
+        let interviewers = distinct(self.interviewers.as_ref().unwrap_or(&usual));
         let members = BTreeSet::from_iter(interviewers.iter().copied());
         panel::check_size(&members)?;
         if let Some(why) = panel::unfit(app, Some(position.id), &members).await? {

@@ -4,6 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use greenroom_domain::appointment::is_link;
 use greenroom_domain::booking::BookingState;
+use greenroom_domain::booking::standing::LinkEndReason;
 use greenroom_domain::candidate_requests::Adjustments;
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::interview::MemberRole;
@@ -17,13 +18,13 @@ use greenroom_services::email_content::organisation;
 use greenroom_services::guest_links::{self, LinkAudience};
 use greenroom_services::notify::templates;
 use greenroom_store::Fault;
-use greenroom_store::query::booking::ActiveLink;
 use greenroom_store::query::booking::slots::SlotFinder;
+use greenroom_store::query::booking::{ActiveLink, BookingLink};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::access::{LinkAccess, open};
+use super::access::{LinkAccess, contact, open};
 
 /// The part of a booking link after `#`.
 #[derive(Deserialize, ToSchema)]
@@ -44,6 +45,25 @@ pub(crate) struct BookingPageResponse {
     /// Null if the link has ended.
     #[schema(required)]
     details: Option<BookingDetails>,
+    /// Null while the link is active.
+    #[schema(required)]
+    ended_reason: Option<LinkEndReason>,
+    #[schema(required)]
+    contact: Option<BookingContact>,
+}
+
+/// An active member of the hiring team whom the candidate can ask.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct BookingContact {
+    name: String,
+    email: String,
+}
+
+impl BookingContact {
+    fn of(db: &Connection, link: &BookingLink) -> Result<Option<Self>, Fault> {
+        let found = contact(db, link)?;
+        Ok(found.map(|one| Self { email: one.email.as_str().to_owned(), name: one.display_name }))
+    }
 }
 
 /// What an active booking link is for.
@@ -108,15 +128,20 @@ pub(crate) async fn show(
     request: WriteRequest<BookingTokenBody>,
 ) -> Result<Json<BookingPageResponse>, ApiError> {
     let (link, access) = open(&app, &request.body.token).await?;
-    let (active, link) = app.replica.read(move |db| Ok((link.if_active(db)?, link))).await?;
-    if let Some(active) = &active {
+    let (active, link) = app.replica.read(move |db| Ok((link.standing(db)?, link))).await?;
+    if let Ok(active) = &active {
         refresh_calendars(&app, active, availability::BEFORE_SLOTS_MS).await?;
     }
     let shared = app.clone();
     let read = move |db: &Connection| match active {
-        Some(active) => active_page(db, &shared, &base_url.0, active, access),
-        None => Ok(BookingPageResponse {
-            state: link.final_state(db)?,
+        Ok(active) => active_page(db, &shared, &base_url.0, active, access),
+        Err(reason) => Ok(BookingPageResponse {
+            state: match reason {
+                LinkEndReason::Withdrawn => BookingState::Withdrawn,
+                _ => BookingState::Ended,
+            },
+            ended_reason: Some(reason),
+            contact: BookingContact::of(db, &link)?,
             organisation: organisation(db)?,
             minutes: 0,
             slots: Vec::new(),
@@ -143,6 +168,8 @@ fn active_page(
     };
     Ok(BookingPageResponse {
         state,
+        ended_reason: None,
+        contact: BookingContact::of(db, &active.link)?,
         organisation: organisation(db)?,
         minutes: active.minutes(),
         slots: if can_choose { SlotFinder::of_link(db, &active, now)?.slots() } else { Vec::new() },

@@ -10,11 +10,10 @@ use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::NoContent;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query;
 use serde::Deserialize;
 use utoipa::ToSchema;
 
-use super::access::{LinkAccess, needs_own_link, open};
+use super::access::{LinkAccess, active, could_lift_decision, needs_own_link, open};
 
 /// A candidate's message to the hiring team.
 #[derive(Deserialize, ToSchema)]
@@ -41,7 +40,8 @@ pub(crate) async fn other_times(
     let note = optional_prose("note", write.body.note.trim(), limit::REASON_BYTES_MAX)?;
     let step = BookingCommand::RequestTimes { link: link.id, note };
     let write = write.of(&app, link.person)?;
-    Ok(write.run(&app, async || Ok(step.into())).await?.no_content())
+    let command = async || active(&app, &link).await.map(|_| step.into());
+    Ok(write.run(&app, command).await?.no_content())
 }
 
 pub(crate) async fn withdraw(
@@ -53,8 +53,10 @@ pub(crate) async fn withdraw(
     let step = BookingCommand::Withdraw { link: link.id, note };
     let write = write.of(&app, link.person)?;
     let command = async || {
-        app.replica.read(move |db| query::booking::active(db, link.id)).await??;
-        if access == LinkAccess::Candidate { Ok(step.into()) } else { Err(needs_own_link().into()) }
+        let link = active(&app, &link).await?.link;
+        let is_own = access == LinkAccess::Candidate
+            && !app.replica.read(move |db| could_lift_decision(db, &link)).await?;
+        if is_own { Ok(step.into()) } else { Err(needs_own_link().into()) }
     };
     Ok(write.run(&app, command).await?.no_content())
 }
@@ -69,7 +71,7 @@ pub(crate) async fn adjust(
     let step = BookingCommand::Adjust { link: link.id, adjustments };
     let write = write.of(&app, link.person)?;
     let command = async || {
-        let active = app.replica.read(move |db| query::booking::active(db, link.id)).await??;
+        let active = active(&app, &link).await?;
         if access.may_adjust(&active) { Ok(step.into()) } else { Err(needs_own_link().into()) }
     };
     Ok(write.run(&app, command).await?.no_content())

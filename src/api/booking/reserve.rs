@@ -23,10 +23,11 @@ use greenroom_store::query::booking::slots::SlotFinder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::access::open;
+use super::access::{active, open};
 use super::page::refresh_calendars;
 use crate::hiring::scheduling::new_interview;
 use crate::interviews::room_commands::unexpected_outcome;
+use crate::mail::time_zone;
 
 /// The time that a candidate chooses.
 #[derive(Deserialize, ToSchema)]
@@ -52,10 +53,13 @@ pub(crate) async fn book(
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {
-        let active = app.replica.read(move |db| query::booking::active(db, link)).await??;
-        active.check_unbooked()?;
+        let active = active(&app, &stored).await?;
+        active.link.check_unbooked()?;
         let slot = choose(&app, &active, &write.body).await?;
         let draft = Box::new(draft(&app, &active, &slot).await?);
+        write
+            .staged
+            .after(time_zone::chosen(&app, stored.person, write.body.time_zone.clone()).await?);
         Ok(BookingCommand::Book { link, slot, draft }.into())
     };
     respond(&write.run(&app, command).await?)
@@ -69,9 +73,12 @@ pub(crate) async fn reschedule(
     let write = write.of(&app, stored.person)?;
     let link = stored.id;
     let command = async || {
-        let active = app.replica.read(move |db| query::booking::active(db, link)).await??;
+        let active = active(&app, &stored).await?;
         active.movable(app.replica.now())?;
         let slot = choose(&app, &active, &write.body).await?;
+        write
+            .staged
+            .after(time_zone::chosen(&app, stored.person, write.body.time_zone.clone()).await?);
         Ok(BookingCommand::Reschedule { link, slot }.into())
     };
     respond(&write.run(&app, command).await?)

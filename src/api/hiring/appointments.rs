@@ -187,8 +187,8 @@ pub(crate) async fn schedule(
     let (position, body) = (&stored.position, &write.body);
     let round = position.round(&body.round);
     let round = round.ok_or_else(|| wrong("round", "is not a round of this position"))?;
-    let panel_members = body.interviewers.clone().unwrap_or_else(|| round.interviewers.clone());
-    let panel_members: BTreeSet<PersonId> = panel_members.into_iter().collect();
+    let usual = panel::of_round(&app, position.id, round).await?;
+    let panel_members = BTreeSet::from_iter(body.interviewers.clone().unwrap_or(usual));
     let input = AppointmentInput {
         interview: InterviewId(fresh()),
         starts_at: &body.starts_at,

@@ -1,5 +1,6 @@
 //! Hiring handlers: scorecards, decisions, positions, appointments and statistics.
 
+pub(super) mod agenda;
 pub(super) mod agreement;
 pub(super) mod answer_evidence;
 mod appointment_view;

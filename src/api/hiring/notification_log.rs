@@ -7,6 +7,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::command::Delivery;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
+use greenroom_domain::mail::EmailState;
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -135,7 +136,10 @@ pub(crate) async fn log(
             let rows = query::appointment::log_before(db, before, limit::PAGE_ITEMS_MAX + 1)?;
             let Some(last) = rows.last() else { break };
             before = Some(last.id);
-            for delivery in rows.into_iter().filter(|delivery| !unsent || can_retry(delivery)) {
+            for delivery in rows {
+                if unsent && !can_retry(db, &delivery)? {
+                    continue;
+                }
                 let hides = |viewer| query::log_access::hides_delivery(db, &delivery, viewer);
                 if viewer.map(hides).transpose()? != Some(true) {
                     log.push(delivery);
@@ -171,7 +175,7 @@ fn describe(
         _ => None,
     };
     Ok(DeliveryResponse {
-        can_retry: can_retry(&delivery),
+        can_retry: can_retry(db, &delivery)?,
         id: delivery.id,
         event: delivery.event,
         interview_id: delivery.interview,
@@ -189,9 +193,7 @@ fn describe(
 }
 
 /// Whether sending failed, as opposed to an email that was dropped because it was no longer needed.
-/// Only the error's text is stored, and every failure to send names the mail server or the address.
-fn can_retry(delivery: &StoredDelivery) -> bool {
-    let Some(error) = &delivery.error else { return false };
-    let is_about_sending = ["mail server", "OAuth", "address"].iter().any(|w| error.contains(w));
-    delivery.hook.is_some() || delivery.again_at.is_some() || is_about_sending
+fn can_retry(db: &query::Connection, delivery: &StoredDelivery) -> Result<bool, Fault> {
+    Ok(delivery.error.is_some()
+        && query::mail::by_id(db, delivery.id)?.is_none_or(|one| one.state != EmailState::Skipped))
 }

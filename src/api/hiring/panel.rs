@@ -8,6 +8,7 @@ use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
 use greenroom_domain::person::Person;
+use greenroom_domain::position::Round;
 use greenroom_domain::refusal::FieldError;
 use greenroom_domain::room::Room;
 use greenroom_domain::text_validation::wrong;
@@ -92,5 +93,16 @@ pub(crate) async fn unfit(
         }
         Ok(None)
     };
+    Ok(app.replica.read(read).await?)
+}
+
+/// A round's interviewers, without those who have left.
+pub(crate) async fn of_round(
+    app: &SharedApp,
+    position: PositionId,
+    round: &Round,
+) -> Result<Vec<PersonId>, ApiError> {
+    let people = round.interviewers.clone();
+    let read = move |db: &Connection| query::staffing::links::remaining(db, position, &people);
     Ok(app.replica.read(read).await?)
 }

@@ -1,7 +1,9 @@
 //! Handlers for positions: the kit, the rounds and the candidates' progress.
 
 mod access;
+pub(crate) mod closing;
 pub(crate) mod export;
+pub(crate) mod moves;
 pub(crate) mod pipeline;
 pub(crate) mod plan;
 mod responses;

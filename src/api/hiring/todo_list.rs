@@ -40,7 +40,7 @@ pub(crate) struct TasksQuery {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct TaskCursor {
     /// 0 for upcoming interviews, 1 for the person's own scorecards, 2 for other finished
-    /// interviews, 3 for panels with a disabled interviewer.
+    /// interviews, 3 for panels with a vacancy.
     group: u8,
     at: Time,
     interview: InterviewId,
@@ -60,7 +60,7 @@ pub(crate) struct TaskResponse {
 }
 
 /// An upcoming interview, the caller's scorecard, the scorecards of others, a decision, a
-/// contested passage, or a disabled interviewer to replace.
+/// contested passage, or an interviewer to replace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum TaskKind {
@@ -132,10 +132,10 @@ fn tasks(
             items.extend(of(db, viewer, &pending, now)?.map(|task| (cursor, task)));
         }
     }
-    for pending in query::hiring_todos::understaffed(db, viewer.id, now)? {
+    for pending in query::staffing::vacancies::understaffed(db, viewer.id, now)? {
         let (id, at) = (pending.interview, pending.at);
         let cursor = TaskCursor { group: 3, at, interview: id };
-        if is_wanted(cursor, items.len())? && !is_obsolete(id)? {
+        if is_wanted(cursor, items.len())? {
             let title = query::interview::named(db, id)?;
             let kind = TaskKind::ReplaceInterviewer;
             items.push((cursor, task(kind, (id, &title), at, now, &pending.names)));
@@ -193,10 +193,12 @@ pub(crate) fn of(
         let names: Vec<String> = names.into_values().collect();
         return Ok(task(TaskKind::CardsMissing, &names));
     }
-    if !open && missing.is_empty() {
+    // A position's candidate needs a next step even if no interviewer rated them.
+    if !open && missing.is_empty() && position.is_none() {
         return Ok(None);
     }
-    let decides = decided.is_none() && position_access::may_decide(db, viewer.id, position)?;
+    let is_due = decided.is_none() && !query::pipeline::is_left_behind(db, room.plan.id)?;
+    let decides = is_due && position_access::may_decide(db, viewer.id, position)?;
     Ok(decides.then(|| task(TaskKind::Decision, &[])).flatten())
 }
 

@@ -5,7 +5,7 @@
 use std::time::Instant;
 
 use axum::Json;
-use axum::extract::State;
+use axum::extract::{Query, State};
 use axum::http::{Extensions, StatusCode};
 use axum::response::IntoResponse;
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
@@ -16,7 +16,7 @@ use greenroom_cluster::fresh;
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::intake::{
     ANSWER_CHARS_MAX, ApplicationAnswer, ApplicationQuestion, CandidateWithCv, IntakeCommand,
-    LINK_DAYS, SOURCE_CHARS_MAX,
+    LINK_MS, SOURCE_CHARS_MAX, used_link,
 };
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::text_validation::{self, Email, in_one_line};
@@ -25,18 +25,18 @@ use greenroom_http::error::{ApiError, Problem};
 use greenroom_http::router::reply::{Created, Reply};
 use greenroom_http::write::{ApplicationForm, WriteRequest};
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::intake::ApplicantState;
+use greenroom_store::query::intake::{ApplicantState, used_links};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::link_email::send_link;
+use super::budgets::{charge_upload, send_link};
+use super::openings;
 use super::page::limited;
-use super::{openings, upload};
+use crate::cv_upload;
+use crate::mail::time_zone::ZoneQuery;
 
 const DEFAULT_SOURCE: &str = "Application page";
-
-const LINK_MS: i64 = LINK_DAYS * 24 * 60 * 60 * 1_000;
 
 /// Who wants to apply.
 #[derive(Deserialize, ToSchema)]
@@ -99,12 +99,9 @@ pub(crate) async fn start(
         let detail = "applications need email, which is not set up; contact the organisation";
         return Err(Refusal::conflict(detail).into());
     }
-    count(&app, ApplicationLimit::Network(ClientNetwork::of(client_ip::of(&extensions))))?;
-    count(&app, ApplicationLimit::Position(opening.id))?;
-    // A mailbox over its limit has links that still work, and a refusal would reveal that.
-    let mailbox = ApplicationLimit::Mailbox(opening.id, mailbox(&link.email));
-    if count(&app, mailbox).is_ok() && !send_link(&app, opening, &link).await? {
-        app.limiter.uncount_application(mailbox);
+    let from = ClientNetwork::of(client_ip::of(&extensions));
+    count(&app, ApplicationLimit::Network(from))?;
+    if !send_link(&app, from, opening, &link).await? {
         let detail = "the email could not be sent; try again in a few minutes";
         let problem = Problem::bare(StatusCode::SERVICE_UNAVAILABLE, "mail.unavailable", detail);
         return Ok(Reply::unchecked(problem.into_response(), false));
@@ -128,14 +125,22 @@ pub(crate) async fn read_link(
 
 pub(crate) async fn confirm(
     State(app): State<SharedApp>,
+    extensions: Extensions,
+    Query(zone): Query<ZoneQuery>,
     write: WriteRequest<ApplicationForm>,
 ) -> Result<Created<ApplicationConfirmResponse>, ApiError> {
     let link = open_link(&app, &write.body.token)?;
     let scope = format!("application:{}", hash_token(write.body.token.trim()));
     let write = write.under(&app, scope)?;
-    let command = async || Ok(prepare(&app, &write, link.clone()).await?.into());
+    let from = ClientNetwork::of(client_ip::of(&extensions));
+    let command = async || {
+        let step = prepare(&app, &write, from, link.clone()).await?;
+        write.staged.after(zone.for_applicant(&app, &step).await?);
+        Ok(step.into())
+    };
     let done = write.run(&app, command).await?;
-    let (_, cv_stored) = upload::outcome(&app, link.position, link.email, &write.body.file).await?;
+    let (_, cv_stored) =
+        cv_upload::outcome(&app, link.position, link.email, &write.body.file).await?;
     Ok(done.reply(Json(ApplicationConfirmResponse { cv_stored })))
 }
 
@@ -143,18 +148,20 @@ pub(crate) async fn confirm(
 async fn prepare(
     app: &SharedApp,
     write: &WriteRequest<ApplicationForm>,
+    from: ClientNetwork,
     link: ApplicationLink,
 ) -> Result<IntakeCommand, ApiError> {
     let opening = openings::find(app, link.position).await?;
     let answers = checked_answers(&opening.page.questions, &write.body.answers)?;
     count(app, ApplicationLimit::Uploads(mailbox(&link.email)))?;
     let cv = &write.body.file;
-    let (file, mut text) = upload::parse(cv).await?;
+    let (file, mut text) = cv_upload::parse_from(cv_upload::Sender::Candidate, cv).await?;
     if has_applied(app, link.clone()).await? {
         // The command will change nothing, so the file need not be stored.
         text.clear();
     } else {
-        upload::store(app, write, (&file, cv), link.email.clone(), Some(opening.id)).await?;
+        charge_upload(app, from, &link, cv.bytes.len()).await?;
+        cv_upload::store(app, write, (&file, cv), link.email.clone(), Some(opening.id)).await?;
     }
     let candidate = Box::new(CandidateWithCv {
         position: link.position,
@@ -205,11 +212,15 @@ fn open_link(app: &SharedApp, token: &str) -> Result<ApplicationLink, Refusal> {
         .ok_or_else(|| Refusal::new(RefusalCode::NotFound, detail).about("token"))
 }
 
+/// Refuses a used link whose application is no longer stored under its address.
 async fn has_applied(app: &SharedApp, link: ApplicationLink) -> Result<bool, ApiError> {
     let read = move |db: &Connection| {
-        query::intake::applicant_state(db, link.position, &link.email, link.issued_at)
+        if used_links::is_spent(db, link.position, &link.email, link.issued_at)? {
+            return Ok(None);
+        }
+        query::intake::applicant_state(db, link.position, &link.email, link.issued_at).map(Some)
     };
-    Ok(app.replica.read(read).await? == ApplicantState::Applied)
+    Ok(app.replica.read(read).await?.ok_or_else(used_link)? == ApplicantState::Applied)
 }
 
 fn count(app: &SharedApp, limit: ApplicationLimit) -> Result<(), ApiError> {

@@ -9,6 +9,7 @@ use greenroom_domain::intake::{CandidateWithCv, IntakeCommand};
 use greenroom_domain::limit::CV_FILE_BYTES_MAX;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::text_validation::{self, Email, optional_name};
+use greenroom_formats::documents::uploads::{self, mail_links::MailLinks};
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::Created;
 use greenroom_http::write::{JsonOrFile, Upload, WriteRequest};
@@ -16,7 +17,7 @@ use greenroom_services::app::SharedApp;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::upload;
+use crate::cv_upload;
 use crate::hiring::positions::{existing, position_id};
 
 const DEFAULT_SOURCE: &str = "CV upload";
@@ -48,6 +49,8 @@ pub(crate) struct CvImportResponse {
 pub(crate) struct CvPreviewResponse {
     /// Empty for a scan.
     text: String,
+    /// The first 20 `mailto:` URLs that a PDF, DOCX or ODT links to.
+    mail_links: Vec<String>,
 }
 
 pub(crate) async fn preview(
@@ -56,8 +59,9 @@ pub(crate) async fn preview(
     write: WriteRequest<Upload>,
 ) -> Result<Json<CvPreviewResponse>, ApiError> {
     existing(&app, write.caller.person()?, position_id(&id)?).await?;
-    let (_, text) = upload::parse(&write.body).await?;
-    Ok(Json(CvPreviewResponse { text }))
+    let (_, text) = cv_upload::parse(&write.body).await?;
+    let links = uploads::run_json::<Vec<String>>(&MailLinks, &write.body.bytes).await?;
+    Ok(Json(CvPreviewResponse { text, mail_links: links.unwrap_or_default() }))
 }
 
 pub(crate) async fn add(
@@ -82,8 +86,8 @@ pub(crate) async fn add(
         if stored.closed_at.is_some() {
             return Err(Refusal::conflict("this position is closed; reopen it first").into());
         }
-        let (file, text) = upload::parse(cv).await?;
-        upload::store(&app, &write, (&file, cv), email.clone(), None).await?;
+        let (file, text) = cv_upload::parse(cv).await?;
+        cv_upload::store(&app, &write, (&file, cv), email.clone(), None).await?;
         let candidate = Box::new(CandidateWithCv {
             position,
             new_id: PersonId(fresh()),
@@ -98,6 +102,6 @@ pub(crate) async fn add(
     };
     let done = write.run(&app, command).await?;
     let was_candidate = matches!(done.outcome, CommandOutcome::Entered { added: 0, .. });
-    let (person_id, cv_stored) = upload::outcome(&app, position, email, cv).await?;
+    let (person_id, cv_stored) = cv_upload::outcome(&app, position, email, cv).await?;
     Ok(done.reply(Json(CvImportResponse { person_id, was_candidate, cv_stored })))
 }

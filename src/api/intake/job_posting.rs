@@ -1,4 +1,4 @@
-//! Adds a position's title and schema.org `JobPosting` data to the HTML of its application page,
+//! Adds titles and schema.org `JobPosting` data to the careers and application pages,
 //! because link previews and most crawlers run no scripts.
 
 use axum::body::{Body, to_bytes};
@@ -9,12 +9,15 @@ use greenroom_domain::id::PositionId;
 use greenroom_domain::limit;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_http::error::ApiError;
+use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_services::app::SharedApp;
 use greenroom_store::Fault;
 use greenroom_store::query::intake::Opening;
 use greenroom_store::query::{self, Connection};
-use serde_json::json;
+use serde_json::{Value, json};
 
+use super::careers_page;
+use super::prose::{self, escape};
 use crate::assets;
 
 /// What a link preview shows of the description.
@@ -23,15 +26,12 @@ const SUMMARY_CHARS: usize = 200;
 /// The fallback handler. Any other path is served as [`assets::serve`] does.
 pub(crate) async fn serve(
     State(app): State<SharedApp>,
+    base_url: BaseUrl,
     uri: Uri,
     headers: HeaderMap,
 ) -> Result<Response, ApiError> {
-    let id: Option<PositionId> = uri.path().strip_prefix("/apply/").and_then(|id| id.parse().ok());
-    let opening = match id {
-        Some(id) => app.replica.read(move |db: &Connection| query::intake::opening(db, id)).await?,
-        None => None,
-    };
-    if opening.is_none() && !(app.is_drill && assets::is_page(&uri)) {
+    let head = head(&app, &base_url, uri.path().trim_end_matches('/')).await?;
+    if head.is_none() && !(app.is_drill && assets::is_page(&uri)) {
         return Ok(assets::serve(uri, headers).await);
     }
     // Without `Accept-Encoding`, the page is not compressed.
@@ -39,8 +39,8 @@ pub(crate) async fn serve(
     let page = to_bytes(body, limit::BODY_BYTES_MAX).await;
     let page = page.map_err(|error| Fault::new("cannot read the web app's page", error))?;
     let mut page = String::from_utf8_lossy(&page).into_owned();
-    if let Some(opening) = opening {
-        page = page.replacen("<title>Greenroom</title>", &head(&opening), 1);
+    if let Some(head) = head {
+        page = page.replacen("<title>Greenroom</title>", &head, 1);
     }
     if app.is_drill {
         assets::add_drill_banner(&mut page);
@@ -48,29 +48,72 @@ pub(crate) async fn serve(
     Ok(Response::from_parts(parts, Body::from(page)))
 }
 
-fn head(opening: &Opening) -> String {
-    let description =
-        if opening.description.is_empty() { &opening.title } else { &opening.description };
-    let mut posting = json!({
-        "@context": "https://schema.org", "@type": "JobPosting",
-        "title": opening.title, "datePosted": opening.published_at,
-        "description": escape(description).replace('\n', "<br>"),
-        "hiringOrganization": {"@type": "Organization", "name": opening.organisation},
-    });
-    if !opening.page.location.is_empty() {
-        posting["jobLocation"] = json!({"@type": "Place", "address": opening.page.location});
+/// What replaces the `title` element, if the path is that of a public page.
+async fn head(app: &SharedApp, base_url: &BaseUrl, path: &str) -> Result<Option<String>, ApiError> {
+    let id: Option<PositionId> = path.strip_prefix("/apply/").and_then(|id| id.parse().ok());
+    if id.is_none() && path != careers_page::PATH {
+        return Ok(None);
     }
-    // No text can then end the script element.
-    let posting = posting.to_string().replace('<', "\\u003c");
-    let title = escape(&format!("{} · {}", opening.title, opening.organisation));
-    let summary = escape(&in_one_line(description).chars().take(SUMMARY_CHARS).collect::<String>());
-    format!(
-        "<title>{title}</title><meta property=\"og:title\" content=\"{title}\" />\
-         <meta property=\"og:description\" content=\"{summary}\" />\
-         <script type=\"application/ld+json\">{posting}</script>"
-    )
+    let organisation = careers_page::organisation(app, base_url).await?;
+    let logo = organisation.logo_url.map(|path| format!("{}{path}", base_url.0));
+    let logo = logo.as_deref();
+    let Some(id) = id else {
+        return Ok(organisation.name.map(|name| preview("Open positions", &name, logo)));
+    };
+    let read = move |db: &Connection| query::intake::opening(db, id);
+    let Some(opening) = app.replica.read(read).await? else { return Ok(None) };
+    let source = if opening.description.is_empty() { &opening.title } else { &opening.description };
+    let description = prose::render(source).await;
+    let summary: String = in_one_line(&description.plain).chars().take(SUMMARY_CHARS).collect();
+    let mut head = preview(&opening.title, &opening.organisation, logo);
+    head.push_str(&property("og:description", &summary));
+    if opening.listing.listed == Some(false) {
+        head.push_str("<meta name=\"robots\" content=\"noindex\" />");
+    } else {
+        // No text can then end the script element.
+        let data = posting(&opening, &description.html, logo).to_string().replace('<', "\\u003c");
+        head.push_str(&format!("<script type=\"application/ld+json\">{data}</script>"));
+    }
+    Ok(Some(head))
 }
 
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+fn preview(title: &str, organisation: &str, logo: Option<&str>) -> String {
+    let title = format!("{title} · {organisation}");
+    let image = logo.map(|url| property("og:image", url)).unwrap_or_default();
+    format!("<title>{}</title>{}{image}", escape(&title), property("og:title", &title))
+}
+
+fn property(name: &str, content: &str) -> String {
+    format!("<meta property=\"{name}\" content=\"{}\" />", escape(content))
+}
+
+/// Google lists a posting only with a country, or with `TELECOMMUTE` and where applicants may live.
+fn posting(opening: &Opening, description: &str, logo: Option<&str>) -> Value {
+    let Opening { listing, page, .. } = opening;
+    let mut posting = json!({
+        "@context": "https://schema.org", "@type": "JobPosting",
+        "title": opening.title, "datePosted": opening.published_at, "description": description,
+        "identifier": {"@type": "PropertyValue", "name": opening.organisation, "value": opening.id},
+        "hiringOrganization": {"@type": "Organization", "name": opening.organisation},
+    });
+    if let Some(logo) = logo {
+        posting["hiringOrganization"]["logo"] = json!(logo);
+    }
+    let is_remote = !listing.remote_countries.is_empty();
+    if is_remote {
+        let country = |code: &String| json!({"@type": "Country", "name": code});
+        posting["jobLocationType"] = json!("TELECOMMUTE");
+        posting["applicantLocationRequirements"] =
+            listing.remote_countries.iter().map(country).collect();
+    }
+    if !listing.country.is_empty() {
+        let mut address = json!({"@type": "PostalAddress", "addressCountry": listing.country});
+        if !page.location.is_empty() {
+            address["addressLocality"] = json!(page.location);
+        }
+        posting["jobLocation"] = json!({"@type": "Place", "address": address});
+    } else if !is_remote && !page.location.is_empty() {
+        posting["jobLocation"] = json!({"@type": "Place", "address": page.location});
+    }
+    posting
 }

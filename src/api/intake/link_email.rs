@@ -1,31 +1,38 @@
 //! Emails the link that confirms an applicant's address. The email is not stored.
 
+use std::sync::LazyLock;
 use std::time::Duration;
 
 use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
 use greenroom_domain::intake::LINK_DAYS;
+use greenroom_domain::limit::pools;
 use greenroom_domain::mail::{EmailTemplate, TemplateValues};
+use greenroom_runtime::pool::Pool;
 use greenroom_services::app::App;
 use greenroom_services::email_content::{EmailContent, base_url};
 use greenroom_services::notify::emails::send_now;
 use greenroom_store::Fault;
 use greenroom_store::query::Connection;
 use greenroom_store::query::intake::Opening;
-use tokio::sync::Semaphore;
 
-/// The connections that strangers can make us open. Mail servers refuse more than a few.
-static CONNECTIONS: Semaphore = Semaphore::const_new(3);
+static CONNECTIONS: LazyLock<Pool> = LazyLock::new(|| Pool::new(pools::LINK_EMAILS));
 
 /// Less than a request may take, so that the applicant learns of a failure.
 const SEND_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// Emails the link. Returns false if the mail server is unavailable. A refused recipient counts as
-/// sent, because the difference would reveal which mailboxes the organisation has.
-pub(super) async fn send_link(
+/// What the mail server did with an email.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sending {
+    Accepted,
+    Refused,
+    Unavailable,
+}
+
+pub(super) async fn send(
     app: &App,
     opening: Opening,
     link: &ApplicationLink,
-) -> Result<bool, Fault> {
+) -> Result<Sending, Fault> {
     // Without the applicant's name: a stranger could put any text there.
     let values = TemplateValues {
         position: opening.title,
@@ -41,18 +48,18 @@ pub(super) async fn send_link(
         "This link works for {LINK_DAYS} days. If you did not apply, ignore this email."
     ));
     let send = async {
-        let _permit = CONNECTIONS.acquire().await;
-        send_now(app, ("", link.email.as_str()), content).await
+        let _permit = CONNECTIONS.acquire().await.ok()?;
+        Some(send_now(app, ("", link.email.as_str()), content).await)
     };
-    let why = match tokio::time::timeout(SEND_TIMEOUT, send).await.ok().transpose()? {
+    let why = match tokio::time::timeout(SEND_TIMEOUT, send).await.ok().flatten().transpose()? {
         Some(Err(error)) if error.is_transient => error.why,
         Some(Err(error)) => {
             tracing::info!(why = error.why, "the mail server refused an applicant's link");
-            return Ok(true);
+            return Ok(Sending::Refused);
         }
-        Some(Ok(())) => return Ok(true),
+        Some(Ok(())) => return Ok(Sending::Accepted),
         None => "the mail server is too slow".to_owned(),
     };
     tracing::warn!(why, "cannot email an applicant's link");
-    Ok(false)
+    Ok(Sending::Unavailable)
 }

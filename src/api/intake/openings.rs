@@ -11,10 +11,12 @@ use greenroom_http::extract::base_url::BaseUrl;
 use greenroom_http::extract::pagination::{Page, Paging, page};
 use greenroom_http::router::reply::Reply;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::intake::Opening;
+use greenroom_store::query::intake::{Audience, Opening};
 use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
+
+use super::prose;
 
 /// A position that takes applications.
 #[derive(Serialize, ToSchema)]
@@ -25,12 +27,24 @@ pub(crate) struct OpeningResponse {
     organisation: String,
     title: String,
     location: String,
-    /// Plain text.
+    /// The workplace's ISO 3166-1 code; may be empty.
+    country: String,
+    /// Where applicants may live if they work remotely.
+    remote_countries: Vec<String>,
+    /// Markdown or plain text, as it was typed.
     description: String,
+    /// The description as safe HTML. Lists omit it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    description_html: Option<String>,
     published_at: Time,
     questions: Vec<ApplicationQuestion>,
     /// The organisation's addition to the standard notice.
     privacy_notice: String,
+    /// That addition as safe HTML. Lists omit it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    privacy_notice_html: Option<String>,
     /// Days after the position closes until applications are deleted.
     #[schema(required)]
     retention_days: Option<u32>,
@@ -44,7 +58,11 @@ impl OpeningResponse {
             organisation: opening.organisation,
             title: opening.title,
             location: opening.page.location,
+            country: opening.listing.country,
+            remote_countries: opening.listing.remote_countries,
             description: opening.description,
+            description_html: None,
+            privacy_notice_html: None,
             published_at: opening.published_at,
             questions: opening.page.questions,
             privacy_notice: opening.page.privacy_notice,
@@ -61,7 +79,7 @@ pub(crate) async fn list(
 ) -> Result<Reply<Page<OpeningResponse>>, ApiError> {
     let limit = paging.limit()?;
     let after: Option<PositionId> = paging.cursor()?;
-    let read = move |db: &Connection| query::intake::openings(db, after, limit);
+    let read = move |db: &Connection| query::intake::openings(db, Audience::Api, after, limit);
     let found = app.replica.read(read).await?;
     let items: Vec<_> = found.into_iter().map(|one| OpeningResponse::of(one, &base_url)).collect();
     let mut reply = Reply::new(page(items, limit, |last| last.id.to_string()));
@@ -75,7 +93,10 @@ pub(crate) async fn show(
     Path(id): Path<String>,
 ) -> Result<Json<OpeningResponse>, ApiError> {
     let opening = find(&app, id.parse().map_err(|_| no_page())?).await?;
-    Ok(Json(OpeningResponse::of(opening, &base_url)))
+    let mut response = OpeningResponse::of(opening, &base_url);
+    response.description_html = Some(prose::render(&response.description).await.html.clone());
+    response.privacy_notice_html = Some(prose::render(&response.privacy_notice).await.html.clone());
+    Ok(Json(response))
 }
 
 pub(super) async fn find(app: &SharedApp, position: PositionId) -> Result<Opening, ApiError> {

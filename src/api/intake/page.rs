@@ -1,5 +1,7 @@
 //! Handlers with which a hiring team sets up its application page and reads the answers.
 
+mod listing;
+
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_domain::command::{Command, PipelineCommand};
@@ -10,6 +12,7 @@ use greenroom_domain::intake::{
 };
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{FieldError, Refusal};
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::text_validation::{in_one_line, optional_prose, wrong};
 use greenroom_domain::time::Time;
 use greenroom_http::auth::caller::Caller;
@@ -19,7 +22,7 @@ use greenroom_http::extract::pagination::Page;
 use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
-use greenroom_store::query::intake::{StoredForm, StoredPage};
+use greenroom_store::query::intake::{StoredForm, StoredPage, careers_page};
 use greenroom_store::query::{self, Connection};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -31,9 +34,15 @@ use crate::hiring::positions::{existing, position_id};
 #[serde(deny_unknown_fields)]
 pub(crate) struct ApplicationPageBody {
     enabled: bool,
-    /// The position's job description.
+    /// The position's job description, in Markdown or plain text.
     description: Option<String>,
     location: Option<String>,
+    /// The workplace's ISO 3166-1 code, or empty.
+    pub(super) country: Option<String>,
+    /// Where applicants may live if they work remotely. Empty if they cannot.
+    pub(super) remote_countries: Option<Vec<String>>,
+    /// False keeps it out of the careers page, the list of openings and search engines.
+    pub(super) listed: Option<bool>,
     /// At most five.
     questions: Option<Vec<ApplicationQuestion>>,
     /// Shown after the standard notice.
@@ -49,6 +58,12 @@ pub(crate) struct ApplicationPageResponse {
     enabled: bool,
     description: String,
     location: String,
+    country: String,
+    remote_countries: Vec<String>,
+    /// The valid country codes. Empty while the schema version cannot store countries or `listed`.
+    country_choices: Vec<String>,
+    /// Whether the careers page shows it while it is published.
+    listed: bool,
     questions: Vec<ApplicationQuestion>,
     privacy_notice: String,
     revision: u32,
@@ -92,6 +107,12 @@ pub(crate) async fn save(
             write
                 .staged
                 .after([Command::from(PipelineCommand::Describe { position, description })]);
+        }
+        let read = move |db: &Connection| careers_page::listing(db, position);
+        let before = app.replica.read(read).await?;
+        let listing = listing::changed(before.clone(), &write.body)?;
+        if listing != before {
+            write.staged.after([Command::from(IntakeCommand::SetListing { position, listing })]);
         }
         let base_revision = write.body.base_revision;
         Ok(IntakeCommand::SetPage { position, page, base_revision }.into())
@@ -166,14 +187,23 @@ async fn view(
     position: PositionId,
 ) -> Result<Json<ApplicationPageResponse>, ApiError> {
     let read = move |db: &Connection| {
-        Ok((query::intake::page(db, position)?, query::position::description(db, position)?))
+        let description = query::position::description(db, position)?;
+        let listing = careers_page::listing(db, position)?;
+        let is_restricted = query::position_access::settings(db, position)?.restricted;
+        Ok((query::intake::page(db, position)?, description, listing, is_restricted))
     };
-    let (StoredPage { page, revision, .. }, description) = app.replica.read(read).await?;
+    let (StoredPage { page, revision, .. }, description, listing, is_restricted) =
+        app.replica.read(read).await?;
+    let choices = if app.has_schema(PLAN_CHANGES).await? { listing::COUNTRIES } else { "" };
     Ok(Json(ApplicationPageResponse {
         url: format!("{}/apply/{position}", base_url.0),
         enabled: page.enabled,
         description,
         location: page.location,
+        country: listing.country,
+        remote_countries: listing.remote_countries,
+        country_choices: choices.split_whitespace().map(str::to_owned).collect(),
+        listed: listing.listed.unwrap_or(!is_restricted),
         questions: page.questions,
         privacy_notice: page.privacy_notice,
         revision,

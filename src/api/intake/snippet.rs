@@ -11,6 +11,13 @@ const CHARS_BEFORE: usize = 30;
 /// About one line of the list.
 const CHARS_MAX: usize = 150;
 
+/// A line is searched in parts of this size, which is several times what is shown.
+const PART_BYTES: usize = 1 << 10;
+
+/// The folded text that each step of the search reads: ten pages. Folding can make a text eleven
+/// times as long, so the size of a CV does not bound it.
+const FOLDED_BYTES_MAX: usize = 32 << 10;
+
 /// A piece of a passage.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct SnippetPart {
@@ -31,29 +38,69 @@ pub(super) fn of(text: &str, words: &[String], by_prefix: bool) -> Vec<SnippetPa
             })
         })
     };
-    let may_match = |line: &&str| {
-        let folded = fold(line);
-        words.iter().any(|word| folded.contains(word.as_str()))
-    };
-    for line in text.lines().filter(may_match) {
-        let pieces = pieces(line.trim());
-        let Some(first) = pieces.iter().position(|piece| is_match(piece)) else { continue };
-        let start = first - fitting(pieces[..first].iter().rev(), CHARS_BEFORE);
-        let end = (start + fitting(pieces[start..].iter(), CHARS_MAX)).max(first + 1);
-        let shown =
-            (start > 0).then_some("…").into_iter().chain(pieces[start..end].iter().copied());
-        let mut parts: Vec<SnippetPart> = Vec::new();
-        for piece in shown.chain((end < pieces.len()).then_some("…")) {
-            let matches = is_match(piece);
-            let chars = piece.chars().take(CHARS_MAX);
-            match parts.last_mut() {
-                Some(last) if last.matches == matches => last.text.extend(chars),
-                _ => parts.push(SnippetPart { text: chars.collect(), matches }),
+    let Some((line, at)) = first_match(text, words, is_match) else { return Vec::new() };
+    let before = pieces(&line[line.floor_char_boundary(at.saturating_sub(PART_BYTES))..at]);
+    let first = before.len();
+    let pieces = [before, pieces(&line[at..line.floor_char_boundary(at + PART_BYTES)])].concat();
+    let start = first - fitting(pieces[..first].iter().rev(), CHARS_BEFORE);
+    let end = (start + fitting(pieces[start..].iter(), CHARS_MAX)).max(first + 1);
+    let shown = (start > 0).then_some("…").into_iter().chain(pieces[start..end].iter().copied());
+    let mut parts: Vec<SnippetPart> = Vec::new();
+    for piece in shown.chain((end < pieces.len()).then_some("…")) {
+        let matches = is_match(piece);
+        let chars = piece.chars().take(CHARS_MAX);
+        match parts.last_mut() {
+            Some(last) if last.matches == matches => last.text.extend(chars),
+            _ => parts.push(SnippetPart { text: chars.collect(), matches }),
+        }
+    }
+    parts
+}
+
+/// The line and offset of the first matching piece. Beyond [`FOLDED_BYTES_MAX`], only words without
+/// accents are found.
+fn first_match<'a>(
+    text: &'a str,
+    words: &[String],
+    is_match: impl Fn(&str) -> bool,
+) -> Option<(&'a str, usize)> {
+    let (mut folded_bytes, mut split_bytes) = (0, 0);
+    for line in text.lines().map(str::trim) {
+        for (mut at, part) in parts_of(line) {
+            let plain =
+                if folded_bytes < FOLDED_BYTES_MAX { fold(part) } else { part.to_lowercase() };
+            folded_bytes += plain.len().max(part.len());
+            if !words.iter().any(|word| plain.contains(word.as_str())) {
+                continue;
+            }
+            for piece in pieces(part) {
+                if is_match(piece) {
+                    return Some((line, at));
+                }
+                at += piece.len();
+            }
+            split_bytes += fold(part).len().max(part.len());
+            if split_bytes > FOLDED_BYTES_MAX {
+                return None;
             }
         }
-        return parts;
     }
-    Vec::new()
+    None
+}
+
+/// The parts of a line with their offsets. Each ends at a space, if it has one.
+fn parts_of(line: &str) -> impl Iterator<Item = (usize, &str)> {
+    let mut end = 0;
+    std::iter::from_fn(move || {
+        let start = end;
+        end = line.floor_char_boundary(start + PART_BYTES);
+        if end < line.len()
+            && let Some(space) = line[start..end].rfind(' ')
+        {
+            end = start + space + 1;
+        }
+        (start < end).then(|| (start, &line[start..end]))
+    })
 }
 
 /// Splits a line into words and single separators. A character of a script without spaces is a

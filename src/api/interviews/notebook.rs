@@ -13,7 +13,7 @@ use greenroom_http::router::reply::Reply;
 use greenroom_http::write::WriteRequest;
 use greenroom_services::app::SharedApp;
 use greenroom_store::query;
-use greenroom_store::query::notebook::NotebookEntry;
+use greenroom_store::query::notebook::{HeldNotes, NotebookEntry};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -43,6 +43,10 @@ pub(crate) struct NotebookBody {
 #[derive(Serialize, ToSchema)]
 pub(crate) struct NotebookResponse {
     items: Vec<NotebookEntry>,
+    /// The original of each entry that was changed under a legal hold: your own and, once you can
+    /// read the scorecards, all others.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    held: Vec<HeldNotes>,
 }
 
 pub(crate) async fn list(
@@ -59,7 +63,9 @@ pub(crate) async fn list(
     }
     let mut items = app.replica.read(move |db| query::notebook::entries(db, interview)).await?;
     items.retain(|entry| entry.by == reader.id || entry.shared || reads_all.is_ok());
-    Ok(Json(NotebookResponse { items }))
+    let mut held = app.replica.read(move |db| query::notebook::held(db, interview)).await?;
+    held.retain(|notes| notes.by == reader.id || reads_all.is_ok());
+    Ok(Json(NotebookResponse { items, held }))
 }
 
 pub(crate) async fn save(

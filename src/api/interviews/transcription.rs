@@ -2,11 +2,13 @@
 
 use axum::Json;
 use axum::extract::{Path, State};
+use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::Room;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::spoken_language::LanguageCommand;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
@@ -89,11 +91,15 @@ async fn describe(
     let interview = room.plan.id;
     let language = SpokenLanguage::of(app, interview).await?;
     let read = move |db: &query::Connection| query::spoken_language::chosen_for(db, interview);
+    let events_max = match app.replica.read(query::schema_version::current).await? {
+        PLAN_CHANGES.. => RoomBudget::Events.budget().total(),
+        _ => limit::EVENTS_PER_INTERVIEW_MAX,
+    };
     let state = app.speech.state();
     let problem = match state {
         TranscriberState::Missing => Some(TranscriptionProblem::NoModel),
         TranscriberState::Broken(_) => Some(TranscriptionProblem::Failing),
-        _ if room.last_seq >= limit::EVENTS_PER_INTERVIEW_MAX => Some(TranscriptionProblem::Full),
+        _ if room.last_seq >= events_max => Some(TranscriptionProblem::Full),
         _ => (!language.is_supported).then_some(TranscriptionProblem::UnsupportedLanguage),
     };
     Ok(Json(InterviewTranscriptionResponse {

@@ -57,6 +57,10 @@ pub(crate) struct MeResponse {
     /// The LLM that reviews practice answers, if any.
     #[schema(required)]
     careful_reader: Option<String>,
+    /// The time zone that the caller last reported, or empty. Omitted below schema version 25.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    time_zone: Option<String>,
     /// In a guest session, the only interview that it opens.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -83,9 +87,12 @@ pub(crate) async fn show(
     let person = caller.person()?;
     let id = person.id;
     let read = move |db: &query::Connection| {
-        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, query::totp::of(db, id)?))
+        let zone = query::mail::zones::reported(db, id)?.unwrap_or_default();
+        let zone = query::mail::has_lifecycle(db)?.then_some(zone);
+        let totp = query::totp::of(db, id)?;
+        Ok((query::cluster::identity(db)?, query::practice::purpose(db)?, totp, zone))
     };
-    let (identity, purpose, totp) = app.replica.read(read).await?;
+    let (identity, purpose, totp, time_zone) = app.replica.read(read).await?;
     let reviewer = app.chat.as_ref().filter(|llm| llm.reads);
     Ok(Json(MeResponse {
         account: sign_in::view(person),
@@ -94,6 +101,7 @@ pub(crate) async fn show(
         second_factor: totp.is_some_and(|totp| totp.confirmed),
         model_answers: app.chat.is_some(),
         careful_reader: reviewer.map(|llm| llm.model.clone()),
+        time_zone,
         interview: caller.guest_interview(),
     }))
 }

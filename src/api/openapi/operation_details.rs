@@ -4,7 +4,8 @@
 use serde_json::{Value, json};
 
 /// The paginated lists.
-const LISTS: [&str; 20] = [
+const LISTS: &[&str] = &[
+    "/api/v1/organisation/openings",
     "/api/v1/interviews",
     "/api/v1/interviews/{id}/notes",
     "/api/v1/interviews/{id}/readings",
@@ -43,7 +44,11 @@ pub(crate) fn other_responses(
         ("GET", "/api/docs/viewer.css") => &[(200, &["text/css"])],
         ("GET", "/api/v1/admin/backup") => &[(200, &["application/octet-stream"])],
         ("GET", "/api/v1/me/export") => &[(200, &["application/zip"])],
-        ("GET", "/api/v1/me/cv" | "/api/v1/candidates/{id}/cv") => &[(
+        ("GET", "/api/v1/organisation/logo") => &[(200, &["image/*"])],
+        ("GET", "/api/v1/candidates/{id}/cv") => {
+            &[(200, &greenroom_formats::documents::file_format::MEDIA_TYPES)]
+        }
+        ("GET", "/api/v1/me/cv") => &[(
             200,
             &[
                 "application/pdf",
@@ -82,6 +87,7 @@ pub(crate) fn other_responses(
 pub(crate) fn file(path: &str) -> Value {
     let media_type = match path {
         "/api/v1/speech" => "audio/wav",
+        "/api/v1/admin/organisation/logo" => "image/png",
         _ => "text/plain",
     };
     json!({"type": "string", "contentMediaType": media_type})
@@ -212,6 +218,7 @@ fn hiring_parameters(method: &str, path: &str) -> Vec<(&'static str, &'static st
             ("to", "Ended on this day or earlier", text),
             stale,
         ],
+        ("POST", "/api/v1/applications/confirm") => vec![("time_zone", "For emails (IANA)", text)],
         ("GET", "/api/v1/admin/deliveries") => vec![
             ("limit", "The maximum number of items", number),
             ("cursor", "The `next` value of the previous page", text),
@@ -232,6 +239,10 @@ fn recruiting_parameters(method: &str, path: &str) -> Vec<(&'static str, &'stati
     let stale = ("stale", "`ok` allows a possibly stale read from this node", text.clone());
     match (method, path) {
         ("GET", "/api/v1/me/today") => vec![limit, stale],
+        ("GET", "/api/v1/people/{id}/handover") => {
+            let id = json!({"type": "string", "format": "uuid"});
+            vec![("interviewer", "The colleague whose time to check", id), stale]
+        }
         ("GET", "/api/v1/positions") => {
             let states = json!({"type": "string", "enum": ["open", "closed"]});
             let cursor = ("cursor", "The `next` value of the previous page", text);
@@ -254,6 +265,7 @@ fn recruiting_parameters(method: &str, path: &str) -> Vec<(&'static str, &'stati
         ("GET", "/api/v1/me/availability/week") => {
             vec![("from", "The first date. Defaults to this week's Monday", text)]
         }
+        ("GET", "/api/v1/agenda") => crate::hiring::agenda::query_parameters(),
         ("GET", "/api/v1/funnel") => vec![
             ("position_id", "Only candidates of this position", text.clone()),
             ("since", "Only applications since this month in UTC, such as `2027-03`", text),

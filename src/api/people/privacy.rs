@@ -9,6 +9,7 @@ use axum::response::{IntoResponse, Response};
 use greenroom_cluster::fresh;
 use greenroom_domain::command::{AuditedAction, Command, CommandOutcome};
 use greenroom_domain::id::PersonId;
+use greenroom_domain::pad::MaskCode;
 use greenroom_domain::privacy::under_hold;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::RoomCommand;
@@ -114,7 +115,7 @@ async fn erase(
             Some(known) if query::person::is_last_admin(db, &known)? => Ok(Vec::new()),
             _ if query::schema_version::current(db)? < TRUST => Ok(Vec::new()),
             _ if query::privacy::is_held(db, person)? => Ok(Vec::new()),
-            _ => query::privacy::left_alone(db, person),
+            _ => query::staffing::workload::ended_by_erasure(db, person),
         };
         for interview in app.replica.read(read).await? {
             for act in [RoomCommand::Cancel {}, RoomCommand::Finish {}] {
@@ -125,6 +126,11 @@ async fn erase(
                     Err(error) => return Err(error),
                 }
             }
+        }
+        // Other writes are applied between these commands. The erasure masks the last group.
+        let groups = app.replica.read(move |db| query::pad_authors::unmasked(db, person)).await?;
+        for _ in 1..groups.len() {
+            write.prepare(app, MaskCode { person }.into()).await?;
         }
         Ok(Command::Erase { person, receipt: fresh() })
     };

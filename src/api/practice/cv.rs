@@ -15,6 +15,7 @@ use greenroom_domain::limit;
 use greenroom_domain::practice::PracticeCommand;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents;
+use greenroom_formats::documents::file_format::FileFormat;
 use greenroom_formats::documents::uploads::plain_text::PlainText;
 use greenroom_formats::documents::uploads::{self, plain_text};
 use greenroom_http::auth::caller::Caller;
@@ -88,7 +89,7 @@ pub(crate) async fn read(
 }
 
 /// The media type of a plain text or Markdown file.
-fn plain_media_type(file: &Upload) -> Result<&'static str, Refusal> {
+pub(crate) fn plain_media_type(file: &Upload) -> Result<&'static str, Refusal> {
     let media_type = media_type(file)?;
     // The download is the original file, which may be in another encoding.
     let is_utf8 = str::from_utf8(&file.bytes).is_ok() && !file.bytes.contains(&0);
@@ -188,7 +189,7 @@ pub(crate) fn name(given: &str, media_type: &str) -> String {
     let visible: String = last.chars().filter(|c| !c.is_control() && !is_bidi(c)).collect();
     let mut name =
         Some(visible.trim()).filter(|name| !name.is_empty()).unwrap_or(DEFAULT_NAME).to_owned();
-    let extensions = extensions(media_type);
+    let extensions = FileFormat::of_media_type(media_type).unwrap_or(FileFormat::Text).extensions();
     let has_extension = |name: &str| {
         let given = name.rsplit_once('.').map_or("", |(_, extension)| extension);
         extensions.iter().any(|extension| extension.eq_ignore_ascii_case(given))
@@ -201,16 +202,6 @@ pub(crate) fn name(given: &str, media_type: &str) -> String {
     }
     let excess = name.len().saturating_sub(limit::NAME_BYTES_MAX);
     name[name.ceil_char_boundary(excess)..].trim_start().to_owned()
-}
-
-/// The extensions of a type, the usual one first.
-fn extensions(media_type: &str) -> Vec<&'static str> {
-    use documents::DocumentKind::{Docx, Odt, Pdf, Rtf};
-    match [Pdf, Docx, Odt, Rtf].into_iter().find(|kind| kind.media_type() == media_type) {
-        Some(kind) => vec![kind.as_str()],
-        None if media_type.starts_with("text/markdown") => vec!["md", "markdown"],
-        None => vec!["txt", "text"],
-    }
 }
 
 /// A `Content-Disposition` with both forms of RFC 6266: `filename` for old clients, and

@@ -1,15 +1,16 @@
 //! Routes for email settings, templates and account emails.
 
-use greenroom_domain::permission::Permission::{ManageHiring, Operate, Public};
+use greenroom_domain::permission::Permission::{ManageHiring, Operate, Public, Visit};
 use greenroom_http::router::reply::{AddSchema, add_schema};
 use greenroom_http::router::{Route, delete, get, post, put};
 
-use crate::mail::{password_reset, server, templates};
+use crate::mail::{password_reset, server, templates, time_zone};
 
 /// The request bodies of these routes.
 pub(super) const BODIES: &[AddSchema] = &[
     add_schema::<crate::people::accounts::AccountLinkBody>,
     add_schema::<server::MailServerBody>,
+    add_schema::<time_zone::TimeZoneBody>,
     add_schema::<templates::EmailTemplateBody>,
     add_schema::<password_reset::ForgotPasswordBody>,
     add_schema::<password_reset::ResetLinkBody>,
@@ -32,6 +33,8 @@ pub(super) fn table() -> Vec<Route> {
         put("/api/v1/email-templates/{name}", ManageHiring, templates::save, "Edit a template")
             .takes("EmailTemplateBody")
             .in_person(),
+        put("/api/v1/me/time-zone", Visit, time_zone::report, "Set the time zone of your emails")
+            .takes("TimeZoneBody"),
         post("/api/v1/auth/forgot-password", Public, password_reset::forgot, "Email a reset link")
             .takes("ForgotPasswordBody")
             .unkeyed("the caller is unknown, and emails to one account are limited")

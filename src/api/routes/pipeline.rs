@@ -1,15 +1,19 @@
 //! Routes for a position's pipeline.
 
-use greenroom_domain::permission::Permission::ManageHiring;
+use greenroom_domain::permission::Permission::{CreateLive, ManageHiring};
 use greenroom_http::router::reply::{AddSchema, add_schema};
 use greenroom_http::router::{Route, get, post, put};
 
-use crate::hiring::funnel;
-use crate::hiring::positions::{self, export, pipeline, plan, status};
+use crate::hiring::positions::{self, closing, export, moves, pipeline, plan, status};
+use crate::hiring::{agenda, funnel};
 
 /// The request bodies of these routes.
-pub(super) const BODIES: &[AddSchema] =
-    &[add_schema::<status::CandidateStatusBody>, add_schema::<plan::KitVersionBody>];
+pub(super) const BODIES: &[AddSchema] = &[
+    add_schema::<status::CandidateStatusBody>,
+    add_schema::<plan::KitVersionBody>,
+    add_schema::<moves::RoundChangeBody>,
+    add_schema::<closing::ClosingBody>,
+];
 
 pub(super) fn table() -> Vec<Route> {
     vec![
@@ -42,5 +46,36 @@ pub(super) fn table() -> Vec<Route> {
         )
         .takes("KitVersionBody"),
         post("/api/v1/positions/{id}/reopen", ManageHiring, positions::reopen, "Reopen a position"),
+        post(
+            "/api/v1/positions/{id}/pipeline/move",
+            ManageHiring,
+            moves::move_to,
+            "Move candidates to a round",
+        )
+        .takes("RoundChangeBody")
+        .in_person(),
+        post(
+            "/api/v1/positions/{id}/pipeline/skip",
+            ManageHiring,
+            moves::skip,
+            "Let candidates skip a round",
+        )
+        .takes("RoundChangeBody")
+        .in_person(),
+        get(
+            "/api/v1/positions/{id}/closing",
+            ManageHiring,
+            closing::show,
+            "List the candidates whom closing a position affects",
+        ),
+        post(
+            "/api/v1/positions/{id}/closing",
+            ManageHiring,
+            closing::conclude,
+            "Close a position, and reject and email its active candidates",
+        )
+        .takes("ClosingBody")
+        .in_person(),
+        get("/api/v1/agenda", CreateLive, agenda::list, "List the interviews of a period"),
     ]
 }

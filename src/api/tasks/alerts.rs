@@ -23,6 +23,9 @@ use greenroom_store::query::{self, Connection, position_access};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+/// The other candidates that an alert counts. Each costs a look at their application.
+const OTHERS_MAX: usize = 100;
+
 /// The new state of an alert.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -59,6 +62,9 @@ pub(crate) struct AlertResponse {
     /// What the candidate wrote, or the mail server's reply.
     #[schema(required)]
     note: Option<String>,
+    /// For the kind `bounce`, whether the email is still queued and may yet arrive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    queued: Option<bool>,
     /// The event of the email that bounced.
     #[schema(required)]
     event: Option<String>,
@@ -66,6 +72,12 @@ pub(crate) struct AlertResponse {
     adjustments: Option<Adjustments>,
     /// The interviews concerned, soonest first.
     appointments: Vec<AlertAppointment>,
+    /// For the kind `unstaffed`, the title of the round. The person is its first candidate.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    round_title: Option<String>,
+    /// For that kind, how many more candidates cannot book; counted up to 100.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    others: Option<usize>,
 }
 
 /// An interview that an alert concerns.
@@ -121,7 +133,7 @@ fn not_found() -> Refusal {
 async fn visible(app: &SharedApp, viewer: &Person, id: String) -> Result<AlertResponse, ApiError> {
     let viewer = viewer.clone();
     let read = move |db: &Connection| match alerts::by_id(db, &id)? {
-        Some(alert) if alerts::is_for(db, &alert, &viewer)? => {
+        Some(alert) if !alert.kind.is_about_panel() && alerts::is_for(db, &alert, &viewer)? => {
             describe(db, viewer.id, alert).map(Some)
         }
         _ => Ok(None),
@@ -130,7 +142,14 @@ async fn visible(app: &SharedApp, viewer: &Person, id: String) -> Result<AlertRe
 }
 
 fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResponse, Fault> {
-    let person = alert.person;
+    let (mut person, mut round_title, mut others) = (alert.person, None, None);
+    if let (AlertKind::Unstaffed, Some(position)) = (alert.kind, alert.position) {
+        let stranded = query::tasks::alerts::stranded(db, &alert, viewer, OTHERS_MAX + 1)?;
+        person = stranded.first().copied().unwrap_or(person);
+        others = stranded.len().checked_sub(1);
+        let mut rounds = query::position::rounds(db, position)?.into_iter();
+        round_title = rounds.find(|one| alert.round.as_ref() == Some(&one.id)).map(|one| one.title);
+    }
     let mut interviews = Vec::from_iter(alert.interview);
     let wanted = match (alert.kind, alert.position, alert.interview) {
         (AlertKind::Adjustment, Some(position), _) => {
@@ -152,6 +171,7 @@ fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResp
         display_name: account.map(|one| one.display_name).unwrap_or_default(),
         is_candidate: applies.transpose()?.unwrap_or(false),
         title: alerts::title(db, &alert)?,
+        queued: query::mail::is_queued(db, &alert.id)?,
         note: alerts::note(db, &alert)?,
         id: alert.id,
         kind: alert.kind,
@@ -164,6 +184,8 @@ fn describe(db: &Connection, viewer: PersonId, alert: Alert) -> Result<AlertResp
         event: alert.event,
         adjustments: wanted,
         appointments,
+        round_title,
+        others,
     })
 }
 

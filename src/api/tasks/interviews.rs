@@ -5,12 +5,14 @@ use greenroom_domain::interview::MemberRole;
 use greenroom_domain::person::Person;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
+use greenroom_store::query::staffing::{self, vacancies};
 use greenroom_store::query::tasks::interviews;
 use greenroom_store::query::tasks::positions::OwnPosition;
-use greenroom_store::query::{self, Connection, hiring_todos, position_access};
+use greenroom_store::query::{self, Connection};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use crate::colleague::VacancyResponse;
 use crate::hiring::todo_list::{self, TaskKind};
 use crate::interview_context::scorecards::names;
 
@@ -30,6 +32,10 @@ pub(crate) struct TodayInterview {
     minutes: Option<u32>,
     /// Whether the caller is going to interview a candidate who requested adjustments.
     has_adjustments: bool,
+    /// Whether the caller has declined it. Absent if they cannot decline it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    declined: Option<bool>,
 }
 
 /// Something that an interview needs from the caller.
@@ -39,6 +45,9 @@ pub(crate) struct InterviewTask {
     interview: TodayInterview,
     /// The names of those whose scorecards are missing, or who must be replaced.
     people: Vec<String>,
+    /// Why they must be replaced. Only for the kind `replace_interviewer`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    vacancies: Vec<VacancyResponse>,
 }
 
 pub(super) fn upcoming(
@@ -52,7 +61,10 @@ pub(super) fn upcoming(
         let mut item = describe(db, next.interview, next.at)?;
         match next.part {
             MemberRole::Interviewer => {
-                for person in interviews::candidates(db, next.interview)? {
+                if next.is_ahead && item.minutes.is_some() && staffing::known(db)? {
+                    item.declined = Some(vacancies::has_declined(db, next.interview, viewer)?);
+                }
+                for person in query::interview::candidates(db, next.interview)? {
                     let wanted = query::guest_request::adjustments(db, next.interview, person)?;
                     item.has_adjustments |= !wanted.is_empty();
                 }
@@ -78,32 +90,36 @@ pub(super) fn tasks(
     if !viewer.can_interview() {
         return Ok((items, false));
     }
-    let mut more = false;
-    for found in hiring_todos::understaffed(db, viewer.id, now)? {
-        if position_access::hides_interview(db, found.interview, viewer.id)?
-            || hiring_todos::is_moot_for(db, found.interview, Some(viewer.id))?
-        {
-            continue;
-        }
-        if items.len() == items_max {
-            more = true;
-            break;
-        }
-        let interview = describe(db, found.interview, Some(found.at))?;
-        let kind = TaskKind::ReplaceInterviewer;
-        items.push(InterviewTask { kind, interview, people: found.names });
+    let panels = vacancies::tasks_of(db, viewer, now, items_max + 1)?;
+    let mut more = panels.len() > items_max;
+    for panel in panels.iter().take(items_max) {
+        items.push(InterviewTask {
+            kind: TaskKind::ReplaceInterviewer,
+            interview: describe(db, panel.room.plan.id, Some(panel.appointment.starts_at))?,
+            people: panel.absent_names(),
+            vacancies: panel.vacancies.iter().map(VacancyResponse::from).collect(),
+        });
     }
     more |= interviews::each_pending(db, (viewer, own), now, items_max, |pending| {
         let Some(task) = todo_list::of(db, viewer, pending, now)? else { return Ok(false) };
         let interview = describe(db, pending.interview, Some(pending.at))?;
-        items.push(InterviewTask { kind: task.kind, interview, people: task.people });
+        items.push(InterviewTask {
+            kind: task.kind,
+            interview,
+            people: task.people,
+            vacancies: Vec::new(),
+        });
         Ok(true)
     })?;
     items.sort_by_key(|task| (task.interview.at, task.interview.interview_id));
     Ok((items, more))
 }
 
-fn describe(db: &Connection, id: InterviewId, at: Option<Time>) -> Result<TodayInterview, Fault> {
+pub(crate) fn describe(
+    db: &Connection,
+    id: InterviewId,
+    at: Option<Time>,
+) -> Result<TodayInterview, Fault> {
     let appointment = query::appointment::of(db, id)?.map(|stored| stored.appointment);
     let minutes = appointment.as_ref().map(|one| one.minutes);
     let mut round = None;
@@ -114,9 +130,10 @@ fn describe(db: &Connection, id: InterviewId, at: Option<Time>) -> Result<TodayI
         interview_id: id,
         title: interviews::title(db, id)?,
         round: round.map(|round| round.title),
-        candidates: names(db, interviews::candidates(db, id)?)?.into_values().collect(),
+        candidates: names(db, query::interview::candidates(db, id)?)?.into_values().collect(),
         at,
         minutes,
         has_adjustments: false,
+        declined: None,
     })
 }

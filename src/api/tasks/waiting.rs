@@ -14,9 +14,10 @@ const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
 
 /// The days after which a stage is a task. It is one at once where the next step is the team's.
 /// Scorecards and decisions have tasks of their own.
-const STAGES: [(PipelineStage, i64); 6] = [
+const STAGES: [(PipelineStage, i64); 7] = [
     (PipelineStage::New, 0),
     (PipelineStage::ToSchedule, 0),
+    (PipelineStage::NoShow, 0),
     (PipelineStage::Passed, 0),
     (PipelineStage::ChoosingTime, 3),
     (PipelineStage::Offer, 7),
@@ -43,6 +44,29 @@ pub(crate) struct WaitingGroup {
     /// When the longest wait began. Null during an upgrade.
     #[schema(required)]
     since: Option<Time>,
+}
+
+/// A closed position whose active candidates have not been told.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ClosingTask {
+    position_id: PositionId,
+    title: String,
+    count: usize,
+    closed_at: Time,
+}
+
+pub(super) fn closings(
+    db: &Connection,
+    viewer: PersonId,
+    now: Time,
+) -> Result<Vec<ClosingTask>, Fault> {
+    let found = query::closing::unfinished(db, viewer, now)?.into_iter().map(|one| ClosingTask {
+        position_id: one.position,
+        title: one.title,
+        count: one.candidates,
+        closed_at: one.closed_at,
+    });
+    Ok(found.collect())
 }
 
 pub(super) fn list(

@@ -1,6 +1,6 @@
 //! The rate limits of applications, with which anyone can cause emails, parsing and indexing.
 
-use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::id::PersonId;
 use greenroom_domain::rate_policy::RatePolicy;
 use greenroom_domain::text_validation::Email;
 use greenroom_runtime::pool::ClientNetwork;
@@ -11,10 +11,6 @@ use sha2::{Digest, Sha256};
 pub enum ApplicationLimit {
     /// Links that one network requests: a job fair shares one address.
     Network(ClientNetwork),
-    /// Links for one position to one mailbox.
-    Mailbox(PositionId, [u8; 32]),
-    /// Links for one position, which protects the mail server's reputation.
-    Position(PositionId),
     /// Files from one mailbox, each of which is parsed.
     Uploads([u8; 32]),
     /// Changes to one applicant's account that index their CVs again, while other writes wait.
@@ -32,8 +28,6 @@ impl ApplicationLimit {
     pub(super) const fn policy(self) -> RatePolicy {
         let (requests, hours) = match self {
             Self::Network(_) => (60, 2),
-            Self::Mailbox(..) => (5, 24),
-            Self::Position(_) => (2_000, 24),
             Self::Uploads(_) => (20, 1),
             Self::Renames(_) => (5, 24),
         };

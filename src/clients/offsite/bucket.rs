@@ -90,7 +90,7 @@ impl BucketStore {
             let abort = self.bucket.abort_multipart_upload(by, &key, created.upload_id());
             let aborted = self.call(Method::DELETE, abort.sign(SIGNATURE_TIME), Bytes::new()).await;
             if let Err(error) = aborted {
-                tracing::warn!(%error, "cannot abort an upload; a lifecycle rule must free its parts");
+                tracing::warn!(%error, "cannot abort an upload, so its parts stay in the bucket");
             }
         }
         sent

@@ -14,8 +14,8 @@ pub(super) const HOSTS: Setting = Setting {
     brief: "Hosts from which interviewers' calendar feeds may be read",
     long: "Each entry is a host such as `calendar.google.com`, or all subdomains as in \
          `*.icloud.com`, with `:PORT` unless that is 443. Redirects must stay on these hosts. \
-         Without any, no calendar is read. Set the same on every node. In the environment, \
-         separate them with commas. See /help/availability.",
+         Admins can allow more under Integrations. Set the same on every node. In the \
+         environment, separate them with commas. See /help/availability.",
     set: |settings, value| {
         let entries = value.list()?.iter().map(|entry| CalendarHost::parse(entry));
         settings.calendar_hosts = entries.collect::<Result<_, _>>()?;

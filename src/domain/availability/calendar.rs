@@ -6,8 +6,20 @@ use utoipa::ToSchema;
 use super::periods::Period;
 use crate::time::Time;
 
-/// The largest feed. Google's contain every past event, at about 1 kB each.
-pub const FEED_BYTES_MAX: usize = 20 << 20;
+/// The largest feed. Google's contain every past event with its guests, at about 3 kB each.
+pub const FEED_TEXT_BYTES_MAX: usize = 256 << 20;
+
+/// The largest feed after compression, which is how a node holds it in memory.
+pub const FEED_BYTES_MAX: usize = 32 << 20;
+
+/// The time for a whole download. Proton decrypts every event before it responds.
+pub const FEED_SECONDS_MAX: u64 = 90;
+
+/// The hosts that admins may allow. An organisation uses a few providers.
+pub const CALENDAR_HOSTS_MAX: usize = 50;
+
+/// The first bytes of a compressed feed (RFC 1952).
+pub const GZIP_MAGIC: [u8; 2] = [0x1f, 0x8b];
 
 /// The busy times of a calendar.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,7 +47,7 @@ pub struct CalendarSummary {
 pub enum CalendarProblem {
     /// The address is not an `https` or `webcal` URL.
     InvalidAddress,
-    /// `calendar.hosts` does not list its host.
+    /// Neither an admin nor `calendar.hosts` allows its host.
     HostNotAllowed,
     /// It redirects to a host that is not listed, or too often.
     Redirected,
@@ -55,9 +67,9 @@ impl CalendarProblem {
         match self {
             Self::InvalidAddress => "must start with https:// or webcal://, without a user name",
             Self::HostNotAllowed => {
-                "its host is not allowed; an admin can add it to calendar.hosts"
+                "its host is not allowed; an admin can allow it under Integrations"
             }
-            Self::Redirected => "it redirects too often, or to a host outside calendar.hosts",
+            Self::Redirected => "it redirects too often, or to a host that is not allowed",
             Self::Unreachable => "the calendar's server did not respond; try again later",
             Self::Refused => "the calendar's server refused it; copy the private address again",
             Self::NotACalendar => "it is not a complete calendar; use the iCal (ICS) address",

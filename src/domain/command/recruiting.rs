@@ -2,18 +2,20 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::rounds::RoundCommand;
 use super::{
     ApplicationCommand, Command, OutboxCommand, PipelineCommand, ProfileCommand, ScheduleCommand,
 };
 use crate::availability::AvailabilityCommand;
 use crate::booking::BookingCommand;
 use crate::intake::IntakeCommand;
-use crate::mail::MailCommand;
+use crate::mail::{DeliveryCommand, MailCommand};
 use crate::outline::OutlineCommand;
-use crate::pad::PadDraft;
+use crate::pad::{MaskCode, PadDraft};
 use crate::quote::QuoteCommand;
 use crate::revision::RevisionCommand;
 use crate::spoken_language::LanguageCommand;
+use crate::staffing::StaffingCommand;
 use crate::tasks::TaskCommand;
 
 /// A command for day-to-day recruiting.
@@ -42,8 +44,14 @@ pub enum RecruitingCommand {
     Booking(BookingCommand),
     /// Email settings, templates and account emails.
     Mail(MailCommand),
+    /// The results of sending emails, and their readers' time zones.
+    Delivery(DeliveryCommand),
     /// Tasks and the emails about urgent ones.
     Task(TaskCommand),
+    /// Owners, substitutes and handovers.
+    Staffing(StaffingCommand),
+    /// Moves between rounds, and the end of a closed position's applications.
+    Round(RoundCommand),
     /// Stale saves and reopened positions.
     Revision(RevisionCommand),
     /// Removed transcripts and unfinished recordings.
@@ -54,6 +62,8 @@ pub enum RecruitingCommand {
     Quote(QuoteCommand),
     /// The spoken language of a position or an interview.
     Language(LanguageCommand),
+    /// A part of an erasure's work on code pads.
+    MaskCode(MaskCode),
     /// Typed code that could not become an edit of the pad.
     PadDraft(PadDraft),
 }
@@ -71,8 +81,11 @@ impl RecruitingCommand {
             Self::Booking(step) => step.is_personal(),
             Self::Mail(step) => step.is_personal(),
             Self::Task(step) => step.is_personal(),
+            Self::Staffing(step) => step.is_personal(),
+            Self::Round(_) => true,
             Self::Revision(step) => step.is_personal(),
-            Self::Kit(_) => false,
+            Self::MaskCode(_) => true,
+            Self::Kit(_) | Self::Delivery(_) => false,
             Self::Transcript(_) | Self::TranscriptFile(_) => false,
             Self::Outline(_) | Self::Quote(_) | Self::Language(_) | Self::PadDraft(_) => false,
         }
@@ -84,7 +97,9 @@ impl RecruitingCommand {
             Self::Pipeline(step) => step.is_vital(),
             Self::Schedule(step) => step.is_vital(),
             Self::Outbox(step) => step.is_vital(),
+            Self::Delivery(step) => step.is_vital(),
             Self::Application(step) => step.is_vital(),
+            Self::MaskCode(_) => true,
             // The change that it guards decides.
             Self::Kit(_) | Self::Revision(_) => true,
             Self::Transcript(_)
@@ -93,9 +108,11 @@ impl RecruitingCommand {
             | Self::Quote(_)
             | Self::Language(_)
             | Self::PadDraft(_)
+            | Self::Round(_)
             | Self::Intake(_)
             | Self::Availability(_)
             | Self::Booking(_)
+            | Self::Staffing(_)
             | Self::Mail(_)
             | Self::Task(_) => false,
         }
@@ -115,6 +132,8 @@ macro_rules! into_command {
 pub(crate) use into_command;
 
 into_command! {
+    Round(RoundCommand),
+    MaskCode(MaskCode),
     Profile(ProfileCommand),
     Pipeline(PipelineCommand),
     Schedule(ScheduleCommand),
@@ -124,7 +143,9 @@ into_command! {
     Availability(AvailabilityCommand),
     Booking(BookingCommand),
     Mail(MailCommand),
+    Delivery(DeliveryCommand),
     Task(TaskCommand),
+    Staffing(StaffingCommand),
     Revision(RevisionCommand),
     TranscriptFile(super::TranscriptFileCommand),
     Outline(OutlineCommand),

@@ -67,7 +67,7 @@ pub const KIT_BYTES_MAX: usize = 256 << 10;
 /// loads the list of kits, so one account must not be able to bloat it.
 pub const KITS_OF_PERSON_BYTES_MAX: usize = 4 << 20;
 
-/// Stored emails and webhook calls; completed ones are evicted first.
+/// Completed emails and webhook calls in the delivery log. `mail::OUTBOX` limits the waiting ones.
 pub const DELIVERIES_MAX: usize = 10_000;
 
 /// The fewest candidates whose totals may be kept after their data is deleted; a smaller total

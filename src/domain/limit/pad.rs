@@ -12,6 +12,10 @@ pub const PAD_EDITS_MAX: u64 = 50_000;
 /// The total size of an interview's edits. An hour of typing makes about 200 kB.
 pub const PAD_HISTORY_BYTES_MAX: u64 = 8 << 20;
 
+/// The edits that one command of an erasure replays, unless a single pad has more: well under a
+/// second, in which no other write is applied.
+pub const PAD_EDITS_MASKED_MAX: u64 = 20_000;
+
 /// One member's drafts in an interview. A change of question while they type makes one.
 pub const PAD_DRAFTS_MAX: usize = 50;
 

@@ -3,8 +3,11 @@
 
 use calcard::icalendar::{ICalendar, ICalendarComponent};
 use calcard::{Entry, Parser};
+use greenroom_domain::availability::CalendarProblem;
 
-use crate::tables::encoding;
+use super::event::TRAVEL;
+use super::lines;
+use super::zones::UNNAMED;
 
 /// The prefixes of the lines that affect busy times.
 const NEEDED: [&str; 16] = [
@@ -31,6 +34,8 @@ const NEEDED: [&str; 16] = [
 pub(super) struct Components {
     /// The calendar's name.
     pub(super) name: String,
+    /// The zone of times without one (`X-WR-TIMEZONE`).
+    pub(super) time_zone: Option<String>,
     zones: Vec<String>,
     events: Vec<String>,
 }
@@ -47,41 +52,49 @@ impl Components {
     }
 }
 
-/// `None` if the file is not a calendar, or is cut off and so may lack events.
-pub(super) fn split(file: &[u8]) -> Option<Components> {
-    // A stray control byte in a description must not cost the whole calendar.
-    let lossy = |_| String::from_utf8_lossy(file).into_owned();
-    let mut text = encoding::decode(file).map_or_else(lossy, |decoded| decoded.text);
-    text = text.replace('\r', if text.contains('\n') { "" } else { "\n" });
-    text = text.replace("\n ", "").replace("\n\t", "");
+/// Fails if the file is not a calendar, or is cut off and so may lack events.
+pub(super) fn split(file: &[u8]) -> Result<Components, CalendarProblem> {
     let mut feed = Components::default();
     let mut is_complete = false;
-    let mut current: Option<&mut String> = None;
-    for line in text.lines().map(str::trim) {
+    let mut is_in_zone = false;
+    lines::read(file, |line| {
         let is = |expected: &str| line.eq_ignore_ascii_case(expected);
         let starts = |prefix: &str| {
             line.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
         };
+        let value = || line.split_once(':').map_or("", |(_, value)| value).to_owned();
         if is("BEGIN:VEVENT") || is("BEGIN:VFREEBUSY") {
-            is_complete = false;
+            (is_complete, is_in_zone) = (false, false);
             feed.events.push(String::new());
-            current = feed.events.last_mut();
         } else if is("BEGIN:VTIMEZONE") {
+            is_in_zone = true;
             feed.zones.push(String::new());
-            current = feed.zones.last_mut();
         } else if starts("END:VCALENDAR") {
             is_complete = true;
-        } else if let Some(name) = line.strip_prefix("X-WR-CALNAME:") {
-            feed.name = name.to_owned();
+        } else if starts("X-WR-CALNAME") {
+            feed.name = value();
+        } else if starts("X-WR-TIMEZONE") {
+            feed.time_zone = Some(value()).filter(|name| !name.is_empty());
         }
-        if let Some(component) = &mut current
-            && (NEEDED.into_iter().any(starts) || starts("ATTENDEE") && line.contains("DECLINED"))
-        {
-            component.push_str(line);
+        let is_absent = || line.contains("DECLINED") || line.contains("DELEGATED");
+        // The parser drops an empty name, and needs the type of a vendor's property.
+        let kept = if is("TZID:") {
+            format!("TZID:{UNNAMED}")
+        } else if starts(TRAVEL) {
+            format!("{TRAVEL};VALUE=DURATION:{}", value())
+        } else if NEEDED.into_iter().any(starts) || starts("ATTENDEE") && is_absent() {
+            let unnamed = line.split_once(";TZID=:").or_else(|| line.split_once(";TZID=\"\":"));
+            unnamed.map_or(line.to_owned(), |(name, time)| format!("{name};TZID={UNNAMED}:{time}"))
+        } else {
+            return;
+        };
+        let current = if is_in_zone { feed.zones.last_mut() } else { feed.events.last_mut() };
+        if let Some(component) = current {
+            component.push_str(&kept);
             component.push('\n');
         }
-    }
-    is_complete.then_some(feed)
+    })?;
+    is_complete.then_some(feed).ok_or(CalendarProblem::NotACalendar)
 }
 
 /// Parses the first component of a text.

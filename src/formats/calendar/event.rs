@@ -11,6 +11,9 @@ use greenroom_domain::time::Time;
 use super::recurrence::{local_ms, offset_ms};
 use super::zones::{FeedZone, Zones};
 
+/// Apple's property for the time that it takes to get to an event.
+pub(super) const TRAVEL: &str = "X-APPLE-TRAVEL-DURATION";
+
 /// A date or a time, with its zone.
 #[derive(Clone)]
 pub(super) struct EventTime {
@@ -44,6 +47,8 @@ impl EventTime {
 pub(super) struct Length {
     local_ms: i64,
     exact_ms: i64,
+    /// The travel time before its start.
+    travel_ms: i64,
 }
 
 impl Length {
@@ -52,14 +57,14 @@ impl Length {
         let minutes = i64::from(duration.hours) * 60 + i64::from(duration.minutes);
         let seconds = minutes * 60 + i64::from(duration.seconds);
         let sign = if duration.neg { -1 } else { 1 };
-        Length { local_ms: sign * days * DAY_MS, exact_ms: sign * seconds * 1_000 }
+        Length { local_ms: sign * days * DAY_MS, exact_ms: sign * seconds * 1_000, travel_ms: 0 }
     }
 
     fn between(start: &EventTime, end: &EventTime) -> Length {
         if start.zone.instant(end.local) == end.instant() {
-            Length { local_ms: end.local - start.local, exact_ms: 0 }
+            Length { local_ms: end.local - start.local, ..Length::default() }
         } else {
-            Length { local_ms: 0, exact_ms: end.instant().0 - start.instant().0 }
+            Length { exact_ms: end.instant().0 - start.instant().0, ..Length::default() }
         }
     }
 
@@ -76,7 +81,7 @@ impl Length {
         if until <= from && self.local_ms > 0 {
             until = from.plus_ms(self.nominal_ms());
         }
-        Period { from: from.min(until), until: from.max(until) }
+        Period { from: from.min(until).plus_ms(-self.travel_ms), until: from.max(until) }
     }
 }
 
@@ -104,10 +109,13 @@ impl Event {
         zones: &mut Zones,
         owner: &[&str],
     ) -> Option<Event> {
-        let own_zone = zones.own.clone();
         let property = |name| component.property(&name).filter(|entry| !entry.values.is_empty());
         let original = property(Property::RecurrenceId);
-        let start = EventTime::of(property(Property::Dtstart).or(original)?, zones, &own_zone)?;
+        let start = property(Property::Dtstart).or(original)?;
+        let value = start.values.first()?.as_partial_date_time()?;
+        let is_floating = value.has_time() && value.tz_hour.is_none() && start.tz_id().is_none();
+        let zone = if is_floating { zones.floating() } else { zones.own.clone() };
+        let start = EventTime::of(start, zones, &zone)?;
         let duration = property(Property::Duration).and_then(|entry| entry.values.first());
         let mut length = match (property(Property::Dtend), duration) {
             (Some(end), _) => Length::between(&start, &EventTime::of(end, zones, &start.zone)?),
@@ -117,6 +125,11 @@ impl Event {
         };
         if start.is_date && length.nominal_ms() == 0 {
             length.local_ms = DAY_MS;
+        }
+        let travel = property(Property::Other(TRAVEL.to_owned())).filter(|_| !start.is_date);
+        if let Some(ICalendarValue::Duration(travel)) = travel.and_then(|it| it.values.first()) {
+            // Series are expanded one day beyond the window.
+            length.travel_ms = Length::of(travel).nominal_ms().min(DAY_MS);
         }
         let sequence = property(Property::Sequence).and_then(|it| it.values.first()?.as_integer());
         let mut event = Event {
@@ -220,11 +233,18 @@ fn makes_free(entry: &ICalendarEntry, owner: &[&str]) -> bool {
     match &entry.name {
         Property::Status => text.eq_ignore_ascii_case("CANCELLED"),
         Property::Transp => text.eq_ignore_ascii_case("TRANSPARENT"),
-        Property::Other(name) => name == "X-MICROSOFT-CDO-BUSYSTATUS" && text == "FREE",
+        Property::Other(name) => {
+            name == "X-MICROSOFT-CDO-BUSYSTATUS" && matches!(text, "FREE" | "WORKINGELSEWHERE")
+        }
         Property::Attendee => {
-            let address = entry.calendar_address().filter(|address| address.contains('@'));
-            address.is_some_and(|address| owner.iter().any(|own| own.eq_ignore_ascii_case(address)))
-                && has_parameter(entry, &Parameter::Partstat, "DECLINED")
+            // iCloud's value is an account's path, and the address is a parameter.
+            let is_attendee = |own: &&str| {
+                entry.calendar_address().is_some_and(|address| own.eq_ignore_ascii_case(address))
+                    || has_parameter(entry, &Parameter::Email, own)
+            };
+            let has_status = |status: &str| has_parameter(entry, &Parameter::Partstat, status);
+            owner.iter().filter(|own| own.contains('@')).any(is_attendee)
+                && (has_status("DECLINED") || has_status("DELEGATED"))
         }
         _ => false,
     }

@@ -14,6 +14,19 @@ use super::recurrence::{self, local_ms, offset_ms};
 const UNKNOWN_MAX: usize = 10;
 const NAME_CHARS_MAX: usize = 80;
 
+/// Stands for the empty name that Exchange gives some zones.
+pub(super) const UNNAMED: &str = "Unnamed";
+
+/// The Windows zones for which `calcard`'s table differs from CLDR 49.
+const NEWER_WINDOWS_ZONES: [(&str, &str); 6] = [
+    ("Alberta Standard Time", "America/Edmonton"),
+    ("British Columbia Standard Time", "America/Vancouver"),
+    ("Central Asia Standard Time", "Asia/Bishkek"),
+    ("Manitoba Standard Time", "America/Winnipeg"),
+    ("Mountain Standard Time (Mexico)", "America/Mazatlan"),
+    ("South Sudan Standard Time", "Africa/Juba"),
+];
+
 /// How local times convert to instants.
 #[derive(Clone)]
 pub(super) enum FeedZone {
@@ -43,6 +56,7 @@ pub(super) struct Zones {
     pub(super) own: FeedZone,
     /// Names that could not be resolved.
     pub(super) unknown: Vec<String>,
+    floating: Option<String>,
     definitions: BTreeMap<String, ICalendar>,
     resolved: BTreeMap<String, FeedZone>,
     window: Period,
@@ -51,6 +65,7 @@ pub(super) struct Zones {
 impl Zones {
     pub(super) fn new(
         own: Zone,
+        floating: Option<String>,
         defined: impl Iterator<Item = ICalendar>,
         window: Period,
     ) -> Zones {
@@ -61,9 +76,18 @@ impl Zones {
         Zones {
             own: FeedZone::Iana(own),
             unknown: Vec::new(),
+            floating,
             definitions: defined.filter_map(with_key).collect(),
             resolved: BTreeMap::new(),
             window,
+        }
+    }
+
+    /// The zone of a time without one: the feed's, or else the owner's.
+    pub(super) fn floating(&mut self) -> FeedZone {
+        match self.floating.clone() {
+            Some(name) => self.resolve(&name),
+            None => self.own.clone(),
         }
     }
 
@@ -78,8 +102,10 @@ impl Zones {
             .filter(|_| name.contains('/'))
             .or_else(|| from_definition(self.definitions.get(&key(name))?, self.window))
             .or_else(|| iana(name))
-            .or_else(|| iana(&region_of(name)?));
-        if found.is_none() && self.unknown.len() < UNKNOWN_MAX {
+            .or_else(|| iana(&region_of(name)?))
+            // Outlook numbers the versions of a zone: "Eastern Standard Time 1".
+            .or_else(|| iana(&region_of(name.strip_suffix(char::is_numeric)?.strip_suffix(' ')?)?));
+        if found.is_none() && name != UNNAMED && self.unknown.len() < UNKNOWN_MAX {
             self.unknown.push(name.chars().take(NAME_CHARS_MAX).collect());
         }
         let zone = found.unwrap_or_else(|| self.own.clone());
@@ -88,10 +114,18 @@ impl Zones {
     }
 }
 
-/// The region of a vendor's zone name. An offset guessed from the name would miss summer time.
+/// The IANA name of a vendor's zone.
 fn region_of(name: &str) -> Option<String> {
+    if name.eq_ignore_ascii_case("tzone://Microsoft/Utc") {
+        return Some("UTC".to_owned());
+    }
+    if let Some((_, region)) = NEWER_WINDOWS_ZONES.iter().find(|(windows, _)| *windows == name) {
+        return Some((*region).to_owned());
+    }
     let region = name.parse::<Tz>().ok()?.name()?;
-    (!region.starts_with("Etc/")).then(|| region.into_owned())
+    // An offset that is guessed from a label such as "(UTC+01:00) Office" would miss summer time.
+    let is_fixed = name.starts_with("UTC") || name == "Dateline Standard Time";
+    (is_fixed || !region.starts_with("Etc/")).then(|| region.into_owned())
 }
 
 /// Programs quote and escape a name differently in its definition and where they use it.

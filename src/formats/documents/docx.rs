@@ -1,8 +1,11 @@
 //! The text of a DOCX: a ZIP archive with the document as XML in it.
 
+mod chunks;
+pub(super) mod links;
 mod styles;
 
 use std::borrow::Cow;
+use std::collections::HashMap;
 use std::io::{BufReader, Cursor, Read};
 
 use quick_xml::Reader;
@@ -10,6 +13,7 @@ use quick_xml::events::{BytesRef, BytesStart, Event};
 use styles::DocxStyles;
 use zip::ZipArchive;
 
+use super::tables::{DEPTH_MAX, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
 
 /// Entries of an archive; a word processor writes some dozens.
@@ -17,9 +21,6 @@ const ENTRIES_MAX: usize = 2_000;
 
 /// A part's uncompressed XML: a hundred times the text limit.
 pub(super) const XML_BYTES_MAX: u64 = 20 << 20;
-
-/// The XML nesting depth; nested tables reach 40.
-pub(super) const DEPTH_MAX: usize = 256;
 
 /// The relationships file, which names the main document part.
 const PARTS: &str = "_rels/.rels";
@@ -34,7 +35,14 @@ const PARTS_AFTER_BODY: [&str; 2] = ["word/footnotes", "word/endnotes"];
 /// Parts read of each kind: a section has three headers, and a CV a few sections.
 const PARTS_PER_KIND_MAX: usize = 9;
 
+/// How deeply one document may include others: merged files that were themselves generated.
+const NESTING_MAX: usize = 2;
+
 pub(super) fn read(bytes: &[u8]) -> ExtractResult {
+    read_nested(bytes, NESTING_MAX)
+}
+
+fn read_nested(bytes: &[u8], depth: usize) -> ExtractResult {
     let mut archive = ZipArchive::new(Cursor::new(bytes))
         .map_err(|_| damaged_message("is damaged or incomplete"))?;
     if archive.len() > ENTRIES_MAX {
@@ -49,6 +57,7 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
         Some(xml) => DocxStyles::read(&xml).map_err(|what| damaged_message(&what))?,
         None => DocxStyles::default(),
     };
+    let chunks = chunks::read(&mut archive, document, depth)?;
     let mut texts: Vec<String> = Vec::new();
     let numbered = |kind: &'static str| {
         let numbers = (1..=PARTS_PER_KIND_MAX).map(move |number| format!("{kind}{number}.xml"));
@@ -57,7 +66,8 @@ pub(super) fn read(bytes: &[u8]) -> ExtractResult {
     let names = PARTS_BEFORE_BODY.into_iter().flat_map(numbered).chain([document.to_owned()]);
     for name in names.chain(PARTS_AFTER_BODY.into_iter().flat_map(numbered)) {
         let Some(xml) = part(&mut archive, &name)? else { continue };
-        let text = PartParser { styles: Some(&styles), ..PartParser::default() };
+        let chunks = (name == document).then_some(&chunks);
+        let text = PartParser { styles: Some(&styles), chunks, ..PartParser::default() };
         let text = text.read(&xml).map_err(|what| damaged_message(&what))?;
         // The header of the first page and that of the others are often the same.
         if !texts.contains(&text) {
@@ -88,7 +98,10 @@ fn damaged_message(what: &str) -> String {
 }
 
 /// The XML of a part, if the archive has it.
-fn part(archive: &mut ZipArchive<Cursor<&[u8]>>, name: &str) -> Result<Option<Vec<u8>>, String> {
+pub(super) fn part(
+    archive: &mut ZipArchive<Cursor<&[u8]>>,
+    name: &str,
+) -> Result<Option<Vec<u8>>, String> {
     let Ok(entry) = archive.by_name(name) else { return Ok(None) };
     if entry.size() > XML_BYTES_MAX {
         return Err(damaged_message("is too large when it is unpacked"));
@@ -132,6 +145,8 @@ fn is_on(element: &BytesStart<'_>) -> bool {
 #[derive(Debug, Default)]
 struct PartParser<'a> {
     styles: Option<&'a DocxStyles>,
+    /// The text of the files that the part includes.
+    chunks: Option<&'a HashMap<String, String>>,
     /// The text so far of the part, and of each open cell and text box.
     frames: Vec<String>,
     /// The cells of each row that is open.
@@ -250,6 +265,10 @@ impl PartParser<'_> {
             "br" | "cr" => self.push("\n"),
             // In paragraph properties, `tab` defines a tab stop.
             "tab" | "ptab" if !self.in_properties => self.push("\t"),
+            "altChunk" => {
+                let text = self.chunks.and_then(|all| all.get(&*attribute(element, "id")?));
+                self.push(text.map_or("", String::as_str));
+            }
             "noBreakHyphen" => self.push("-"),
             // Outside paragraph properties, `del` deletes text or a table row.
             "del" => self.joined |= self.in_properties,
@@ -313,23 +332,4 @@ impl PartParser<'_> {
     fn close(&mut self) -> String {
         if self.frames.len() > 1 { self.frames.pop().unwrap_or_default() } else { String::new() }
     }
-}
-
-/// Joins the cells of a row. If one cell has several lines, such as duties beside dates, its first
-/// line joins the other cells. If several have, they are columns and follow each other.
-pub(super) fn join_cells(row: &[String]) -> String {
-    let cells: Vec<&str> = row.iter().map(|cell| cell.trim_matches('\n')).collect();
-    if cells.iter().filter(|cell| cell.contains('\n')).count() > 1 {
-        return cells.join("\n") + "\n";
-    }
-    let split = |cell: &&str| -> (String, String) {
-        let (first, rest) = cell.split_once('\n').unwrap_or((cell, ""));
-        (first.to_owned(), rest.to_owned())
-    };
-    let (first, rest): (Vec<String>, Vec<String>) = cells.iter().map(split).unzip();
-    let mut text = first.join("\t") + "\n";
-    rest.iter()
-        .filter(|rest| !rest.is_empty())
-        .for_each(|rest| text.push_str(&(rest.clone() + "\n")));
-    text
 }

@@ -8,7 +8,8 @@ use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
 
-use super::docx::{DEPTH_MAX, XML_BYTES_MAX, attribute, entity, join_cells};
+use super::docx::{XML_BYTES_MAX, attribute, entity};
+use super::tables::{DEPTH_MAX, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
 
 /// Elements whose text is not on the page: deletions, comments, footnote marks, descriptions of

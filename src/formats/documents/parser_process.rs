@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 use std::time::Duration;
 
 use bytes::Bytes;
+use greenroom_domain::availability::FEED_BYTES_MAX;
 use greenroom_domain::limit::{self, pools};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_runtime::Fault;
@@ -23,8 +24,9 @@ pub const COMMAND: &str = "read-document";
 const CPU_SECONDS: u64 = 15;
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The largest upload with its options.
-const INPUT_BYTES_MAX: usize = limit::RECORDING_BYTES_MAX + 2 * limit::BODY_BYTES_MAX;
+/// The largest file, which is a calendar feed, with its options.
+const INPUT_BYTES_MAX: usize = FEED_BYTES_MAX + 2 * limit::BODY_BYTES_MAX;
+const _: () = assert!(limit::RECORDING_BYTES_MAX <= FEED_BYTES_MAX);
 
 /// The most that one result may have.
 const OUTPUT_BYTES_MAX: usize = pools::PARSER_RESULTS.person;

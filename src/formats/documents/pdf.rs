@@ -4,6 +4,7 @@
 mod accents;
 mod font_changes;
 mod headers_footers;
+pub(super) mod links;
 mod reading_order;
 mod right_to_left;
 

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use encoding_rs::{Encoding, WINDOWS_1252};
 
-use super::docx::{DEPTH_MAX, join_cells};
+use super::tables::{DEPTH_MAX, join_cells};
 use super::{ExtractResult, ExtractedText, INSTEAD};
 
 /// Groups that have no text for the page. Unknown groups that start with `\*` have none either.

@@ -3,10 +3,14 @@
 //! The child gets one line with those options as JSON, and then the file. It responds with one byte
 //! that says whether the rest is the result or a refusal.
 
+pub mod application_cv;
 pub mod calendar;
 pub mod calibration;
 pub mod kit;
 pub mod list;
+pub mod logo;
+pub mod mail_links;
+pub mod markdown;
 pub mod plain_text;
 pub mod transcript;
 pub mod wav;
@@ -73,10 +77,14 @@ pub async fn decode<T: DeserializeOwned + Send + 'static>(json: Bytes) -> Result
 /// The child's side of [`run`].
 pub(super) fn parse(kind: &str, input: &[u8]) -> io::Result<Vec<u8>> {
     match kind {
+        application_cv::ApplicationCv::KIND => respond::<application_cv::ApplicationCv>(input),
         calendar::CalendarFeed::KIND => respond::<calendar::CalendarFeed>(input),
         calibration::CalibrationFile::KIND => respond::<calibration::CalibrationFile>(input),
         kit::KitFile::KIND => respond::<kit::KitFile>(input),
         list::ListFile::KIND => respond::<list::ListFile>(input),
+        mail_links::MailLinks::KIND => respond::<mail_links::MailLinks>(input),
+        logo::LogoFile::KIND => respond::<logo::LogoFile>(input),
+        markdown::Markdown::KIND => respond::<markdown::Markdown>(input),
         plain_text::PlainText::KIND => respond::<plain_text::PlainText>(input),
         transcript::TranscriptFile::KIND => respond::<transcript::TranscriptFile>(input),
         wav::WavFile::KIND => respond::<wav::WavFile>(input),

@@ -27,6 +27,9 @@ const SLOW: &str = "/api/v1/admin/backup";
 /// The route whose duration grows with the length of a recording.
 const SPEECH: &str = "/api/v1/speech";
 
+/// The routes that wait for a calendar provider.
+const CALENDAR: &str = "/api/v1/me/availability/calendar";
+
 const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id");
 
 /// Forbids inline scripts and styles, other origins and being framed. The code runner is a frame.
@@ -147,6 +150,9 @@ impl RequestRecord {
 fn timeout_for(route: Option<&str>) -> Duration {
     Duration::from_secs(match route {
         Some(route) if route.starts_with(SLOW) => limit::BACKUP_SECONDS,
+        Some(route) if route.starts_with(CALENDAR) => {
+            greenroom_domain::availability::FEED_SECONDS_MAX + limit::REQUEST_SECONDS
+        }
         Some(SPEECH) => limit::RECORDING_ANSWER_SECONDS,
         _ => limit::REQUEST_SECONDS,
     })

@@ -1,6 +1,6 @@
 //! Passes each applied command on to the open rooms that it affects.
 
-use greenroom_domain::command::RecruitingCommand::{Booking, Schedule};
+use greenroom_domain::command::RecruitingCommand::{Booking, Schedule, Staffing};
 use greenroom_domain::command::{AccessCommand, Command, CommandOutcome, Envelope, HiringCommand};
 use greenroom_domain::event::EventKind;
 use greenroom_domain::id::{InterviewId, PersonId, SessionId};
@@ -113,6 +113,7 @@ impl Hub {
             }
             Command::Recruit(step) => match &**step {
                 Schedule(step) if step.changes_panel() => self.reload_rooms(None),
+                Staffing(step) if step.changes_panel() => self.reload_rooms(None),
                 Booking(step) if step.changes_appointment() => self.reload_rooms(None),
                 _ => {}
             },

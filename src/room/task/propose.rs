@@ -8,7 +8,7 @@ use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
-use greenroom_domain::room_rules::{acting_as, decide};
+use greenroom_domain::room_rules::{acting_as, events_of};
 use greenroom_domain::schema_version;
 use greenroom_domain::time::Time;
 use greenroom_store::{query, schema};
@@ -77,8 +77,11 @@ impl RoomLoop {
     /// Such a refusal costs no log entry. A replay of an applied command is not refused.
     fn check_and_propose(&mut self, waiting: QueuedRequest, act: RoomCommand) {
         let by = acting_as(&self.room, waiting.by, &act);
-        let refused =
-            if self.proposing.is_empty() { decide(&self.room, Some(by), &act).err() } else { None };
+        let refused = if self.proposing.is_empty() {
+            events_of(&self.room, Some(by), &act).err()
+        } else {
+            None
+        };
         match refused {
             None => self.propose(waiting, act),
             Some(refusal) => self.prepare_unless_replayed(waiting, async move {

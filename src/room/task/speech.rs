@@ -4,7 +4,7 @@ use greenroom_domain::id::{ConnectionId, PersonId, QuestionId};
 use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::RoomCommand;
-use greenroom_domain::room_rules::{decide, declined};
+use greenroom_domain::room_rules::{declined, events_of};
 use tokio::sync::oneshot;
 
 use super::RoomLoop;
@@ -53,7 +53,7 @@ impl RoomLoop {
     ) -> Result<SpeakingPermit, Refusal> {
         let words =
             RoomCommand::Say { question_id: on, text: String::new(), words: None, spoken: None };
-        decide(&self.room, Some(by), &words)?;
+        events_of(&self.room, Some(by), &words)?;
         if self.declined.contains(&by) {
             return Err(declined());
         }

@@ -9,7 +9,7 @@ use greenroom_domain::limit::pools::PoolLimits;
 use greenroom_runtime::pool::Pool;
 use tokio::sync::watch;
 
-/// Feeds in memory, at up to 20 MiB each. This reads a usual panel's calendars at once.
+/// Feeds in memory, at up to 32 MiB each. This reads a usual panel's calendars at once.
 const DOWNLOADS: PoolLimits =
     PoolLimits { units: 6, reserve: 0, person: 1, network: 1, waiting: 2 };
 

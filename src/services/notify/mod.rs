@@ -7,3 +7,4 @@ pub mod mail_server;
 pub mod outbox;
 pub mod reminders;
 pub mod templates;
+mod unsent;

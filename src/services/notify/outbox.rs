@@ -13,12 +13,16 @@ use std::time::Duration;
 use greenroom_clients::notifications::{DeliveryError, WebhookPayload};
 use greenroom_cluster::LeaderLocation;
 use greenroom_domain::command::{Command, CommandOutcome, Envelope, HiringCommand};
+use greenroom_domain::id::PersonId;
 use greenroom_domain::limit;
+use greenroom_domain::mail::DeliveryCommand;
+use greenroom_domain::mail::lifecycle::Attempt;
 use greenroom_domain::time::Time;
 use greenroom_store::Fault;
 use greenroom_store::query;
 use greenroom_store::query::appointment::StoredDelivery;
 
+use super::unsent::Unsent;
 use crate::app::{App, SharedApp};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(limit::DELIVERY_LOOK_SECONDS);
@@ -31,6 +35,9 @@ const EMAIL_QUEUE_MS: i64 = 7 * 24 * 60 * 60 * 1_000;
 
 /// The longest `Retry-After` of a webhook that is honoured in full: the schedule's longest pause.
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(24 * 60 * 60);
+
+/// Retries of an email whose data cannot be read. A fault that lasts minutes will not pass.
+const UNREADABLE_RETRIES_MAX: u32 = 2;
 
 /// A webhook's name, or `None` for the mail server.
 type DeliveryTarget = Option<String>;
@@ -81,19 +88,15 @@ async fn dispatch_due(app: &SharedApp, busy: &ActiveTargets, is_first: bool) -> 
     let in_progress = busy.lock().clone();
     let now = app.replica.now();
     let until = now.plus_ms(if is_first { EMAIL_WAIT_MS_MAX } else { 0 });
-    let is_due = |queued: &StoredDelivery| {
-        queued.again_at <= Some(now) || queued.hook.is_none() && queued.error.is_some()
+    let read = move |db: &query::Connection| {
+        query::outbox::next_due(db, (now, until), limit::DELIVERIES_A_LOOK)
     };
-    // Read all due deliveries, so that a slow target's backlog cannot hide the others.
-    let read =
-        move |db: &query::Connection| query::appointment::due(db, until, limit::DELIVERIES_MAX);
     let mut queues: BTreeMap<DeliveryTarget, Vec<StoredDelivery>> = BTreeMap::new();
-    for queued in app.replica.read(read).await?.into_iter().filter(is_due) {
+    for queued in app.replica.read(read).await? {
         queues.entry(queued.hook.clone()).or_default().push(queued);
     }
     queues.retain(|target, _| !in_progress.contains(target));
-    for (target, mut queue) in queues {
-        queue.truncate(limit::DELIVERIES_A_LOOK);
+    for (target, queue) in queues {
         tokio::spawn(deliver_all(app.clone(), queue, busy.take(target)));
     }
     Ok(())
@@ -106,26 +109,46 @@ async fn deliver_all(app: SharedApp, queue: Vec<StoredDelivery>, _guard: TargetG
         if !is_leader(&app) {
             return;
         }
-        // Repeating a refused login for every queued email could lock the account.
-        if outage.is_some() {
-            record_result(&app, &queued, outage.clone()).await;
-            continue;
-        }
         let result = match (&queued.hook, queued.person) {
-            (Some(hook), _) => Ok(send_webhook(&app, hook, &queued).await),
-            (None, Some(person)) => super::emails::send(&app, person, &queued).await,
-            (None, None) => Ok(Err(DeliveryError::permanent("the delivery has no recipient"))),
+            (Some(hook), _) => send_webhook(&app, hook, &queued).await.map_err(Unsent::Error),
+            (None, Some(person)) => send_email(&app, person, &queued, &mut outage).await,
+            (None, None) => Err(Unsent::Obsolete("the delivery has no recipient")),
         };
-        match result {
-            Ok(result) => {
-                outage = result.clone().err().filter(|error| error.is_outage);
-                record_result(&app, &queued, result.err()).await;
-            }
-            Err(fault) => {
-                tracing::error!(delivery = %queued.id, %fault, "cannot prepare an email");
-                return;
-            }
+        record_result(&app, &queued, attempt(&queued, result, app.replica.now())).await;
+    }
+}
+
+async fn send_email(
+    app: &SharedApp,
+    to: PersonId,
+    queued: &StoredDelivery,
+    outage: &mut Option<DeliveryError>,
+) -> Result<(), Unsent> {
+    let email = super::emails::prepare(app, to, queued).await.map_err(|fault| {
+        tracing::error!(delivery = %queued.id, %fault, "cannot prepare an email");
+        let error =
+            DeliveryError::permanent("cannot build the email; the server's log has the cause");
+        let is_transient = queued.attempts < UNREADABLE_RETRIES_MAX;
+        Unsent::Error(DeliveryError { is_transient, ..error })
+    })??;
+    // Repeating a refused login for every queued email could lock the account.
+    let result = match outage.take() {
+        Some(error) => Err(error),
+        None => email.send(app, queued.id).await,
+    };
+    *outage = result.clone().err().filter(|error| error.is_outage);
+    result.map_err(Unsent::Error)
+}
+
+fn attempt(queued: &StoredDelivery, result: Result<(), Unsent>, now: Time) -> Attempt {
+    match result {
+        Ok(()) => Attempt::Accepted {},
+        Err(Unsent::Error(error)) => {
+            let why = error.why.chars().take(limit::DELIVERY_ERROR_CHARS_MAX).collect();
+            Attempt::new(Some(why), next_attempt(queued, &error, now))
         }
+        Err(Unsent::Missed) => Attempt::Missed { error: super::emails::TOO_LATE.to_owned() },
+        Err(Unsent::Obsolete(why)) => Attempt::Obsolete { error: why.to_owned() },
     }
 }
 
@@ -141,14 +164,10 @@ async fn send_webhook(app: &App, hook: &str, queued: &StoredDelivery) -> Result<
 
 /// Records the result, retrying until that succeeds or leadership is lost. The target stays blocked
 /// meanwhile; otherwise a full disk would resend the delivery every two seconds.
-async fn record_result(app: &App, queued: &StoredDelivery, problem: Option<DeliveryError>) {
-    let again_at =
-        problem.as_ref().and_then(|error| next_attempt(queued, error, app.replica.now()));
-    let error = problem.map(|problem| {
-        problem.why.chars().take(limit::DELIVERY_ERROR_CHARS_MAX).collect::<String>()
-    });
+async fn record_result(app: &App, queued: &StoredDelivery, attempt: Attempt) {
+    let (delivery, error, again_at) = (queued.id, attempt.error(), attempt.again_at());
     let to = queued.hook.as_deref().unwrap_or("the mail server");
-    match &error {
+    match error {
         None => tracing::debug!(delivery = %queued.id, to, "delivery sent"),
         Some(why) if again_at.is_some() => {
             tracing::warn!(delivery = %queued.id, to, why, "delivery failed; will retry");
@@ -156,8 +175,14 @@ async fn record_result(app: &App, queued: &StoredDelivery, problem: Option<Deliv
         Some(why) => tracing::warn!(delivery = %queued.id, to, why, "delivery failed permanently"),
     }
     loop {
-        let sent = HiringCommand::Sent { delivery: queued.id, error: error.clone(), again_at };
-        let command = Command::Hire(Box::new(sent));
+        let is_typed = queued.hook.is_none()
+            && app.replica.read(query::mail::has_lifecycle).await.unwrap_or(true);
+        let command = if is_typed {
+            DeliveryCommand::Record { delivery, attempt: attempt.clone() }.into()
+        } else {
+            let error = error.map(str::to_owned);
+            Command::Hire(Box::new(HiringCommand::Sent { delivery, error, again_at }))
+        };
         match app.replica.propose_command(Envelope::own(app.replica.now(), command)).await {
             Ok(CommandOutcome::Done) => return,
             Ok(outcome) => tracing::warn!(?outcome, "cannot record a delivery result yet"),

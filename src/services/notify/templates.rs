@@ -21,6 +21,7 @@ use greenroom_domain::time::Time;
 use greenroom_export::icalendar::{self, CalendarInvite};
 use greenroom_store::Fault;
 use greenroom_store::query::appointment::StoredAppointment;
+pub use greenroom_store::query::mail::has_address;
 use greenroom_store::query::{self, Connection};
 use uuid::{Builder, Uuid};
 
@@ -61,6 +62,14 @@ pub struct InvitationData {
     pub(crate) round: String,
     /// The person who scheduled it, while they can receive replies.
     scheduler: Option<Person>,
+    /// Without a scheduler, who receives the host's replies, and all others if there is no host.
+    stand_in: Option<Person>,
+    /// The time zones of the members who have one. The others read the appointment's.
+    zones: BTreeMap<PersonId, String>,
+    /// Whether the schema version lets interviewers decline.
+    can_decline: bool,
+    /// Whether it was cancelled because its candidate moved to another round or skipped this one.
+    is_outdated: bool,
     /// The candidate's templates that were edited.
     edited: Vec<(EmailTemplate, TemplateText)>,
     /// The current generation of each member's guest link.
@@ -84,7 +93,9 @@ pub fn invitation_data_for(
     let Some(room) = query::room::load(db, interview)? else { return Ok(None) };
     let Some(appointed) = query::appointment::of(db, interview)? else { return Ok(None) };
     let (mut people, mut link_generations) = (Vec::new(), BTreeMap::new());
+    let mut zones = BTreeMap::new();
     for (id, part) in &room.members {
+        zones.extend(query::mail::zones::of(db, *id, *part)?.map(|zone| (*id, zone)));
         link_generations.insert(*id, query::guest_session::link_generation(db, interview, *id)?);
         people.extend(query::person::by_id(db, *id)?.map(|person| (person, *part)));
     }
@@ -102,31 +113,43 @@ pub fn invitation_data_for(
     {
         scheduler = None;
     }
-    Ok(Some(InvitationData {
+    let mut data = InvitationData {
+        is_outdated: is_outdated(db, &room)?,
         room,
         stored: appointed,
         people,
         organisation: titles.organisation,
         round: titles.round,
         scheduler,
+        stand_in: None,
+        can_decline: query::staffing::known(db)?,
+        zones,
         edited,
         link_generations,
         sent_invitations: query::appointment::invitation::of(db, interview)?,
-    }))
+    };
+    if data.scheduler.is_none() && data.room.plan.kind == InterviewKind::Live {
+        data.stand_in = query::mail::contact(db, None, position)?;
+    }
+    Ok(Some(data))
+}
+
+fn is_outdated(db: &Connection, room: &Room) -> Result<bool, Fault> {
+    if !room.state.is_over() {
+        return Ok(false);
+    }
+    let position = query::position_access::position_of(db, room.plan.id)?;
+    let candidate = room.members.iter().find(|(_, part)| **part == MemberRole::Candidate);
+    let Some((position, (person, _))) = position.zip(candidate) else { return Ok(false) };
+    let application = query::pipeline::application(db, position, *person)?;
+    Ok(application.is_some_and(|one| one.outdates(room.plan.id)))
 }
 
 /// This person, if they can receive replies.
-pub(crate) fn reachable(db: &Connection, id: Option<PersonId>) -> Result<Option<Person>, Fault> {
+fn reachable(db: &Connection, id: Option<PersonId>) -> Result<Option<Person>, Fault> {
     let person = id.map(|id| query::person::by_id(db, id)).transpose()?.flatten();
     let is_person = |person: &Person| !person.disabled && person.role != Role::Service;
     Ok(person.filter(|person| is_person(person) && has_address(person)))
-}
-
-/// Whether a person has a real email address. An account from single sign-on or an import may have
-/// a placeholder in the reserved domain `invalid` (RFC 2606).
-pub fn has_address(person: &Person) -> bool {
-    let domain = person.email.as_str().trim_end_matches('.').rsplit(['.', '@']).next();
-    domain != Some("invalid")
 }
 
 /// The cancellation emails for all members of an upcoming interview, at schema versions whose state
@@ -177,9 +200,14 @@ impl InvitationData {
         self.stored.appointment.ends_at() <= now
     }
 
-    /// The person who receives replies: the one who scheduled, or else the host.
+    /// The person who receives replies: the one who scheduled, or else the host or a stand-in.
     pub(crate) fn contact(&self) -> Option<&Person> {
-        self.scheduler.as_ref().or_else(|| self.host())
+        self.scheduler.as_ref().or_else(|| self.host()).or(self.stand_in.as_ref())
+    }
+
+    /// The person who receives one reader's replies.
+    pub(crate) fn contact_for(&self, reader: PersonId) -> Option<&Person> {
+        self.contact().into_iter().chain(&self.stand_in).find(|person| person.id != reader)
     }
 
     /// The lead, or another interviewer if the lead cannot receive email.

@@ -75,7 +75,7 @@ struct EventData {
 }
 
 impl Transcript {
-    /// Reads the events page by page. There are at most [`limit::EVENTS_PER_INTERVIEW_MAX`].
+    /// Reads the events page by page. The room's budget of events bounds them.
     pub(super) fn load(db: &Connection, room: &Room) -> Result<Transcript, Fault> {
         let mut read = Transcript { roles: room.members.clone(), ..Transcript::default() };
         let mut after = 0;

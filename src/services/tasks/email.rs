@@ -3,9 +3,11 @@
 //! **Invariant:** it has nothing that a candidate wrote or requested, which may concern their
 //! health. A mailbox is outside erasure and retention.
 
+use greenroom_domain::id::PersonId;
 use greenroom_domain::operations::SYSTEM_ALERT_PREFIX;
 use greenroom_domain::person::Role;
 use greenroom_domain::tasks::AlertKind;
+use greenroom_export::icalendar::in_zone;
 use greenroom_store::Fault;
 use greenroom_store::query::tasks::alerts;
 use greenroom_store::query::{self, Connection};
@@ -28,11 +30,44 @@ pub(crate) fn render(db: &Connection, app: &App, email: &EmailContext) -> Result
         AlertKind::Calendar => ("Check your calendar", "/availability"),
         AlertKind::Hours => ("Set your hours", "/availability"),
         AlertKind::Message => ("Read the message", "/"),
+        AlertKind::Declined | AlertKind::Vacancy => ("Choose a replacement", "/"),
         _ => ("Open your tasks", "/"),
     };
     let text = format!("Hello {},\n\n{text}", email.to.display_name);
     let content = EmailContent::new(subject, text).about(&email.values);
+    let content = with_staffing_details(db, content, &alert, email.to.id)?;
     Ok(Ok(content.button(label, format!("{}{path}", base_url(app)))))
+}
+
+/// Adds the round, the candidate and the time of what needs an interviewer.
+fn with_staffing_details(
+    db: &Connection,
+    mut content: EmailContent,
+    alert: &alerts::Alert,
+    reader: PersonId,
+) -> Result<EmailContent, Fault> {
+    if !alert.kind.is_about_panel() && alert.kind != AlertKind::Unstaffed {
+        return Ok(content);
+    }
+    let stored = alert.interview.map_or(Ok(None), |id| query::appointment::of(db, id))?;
+    let appointment = stored.map(|stored| stored.appointment);
+    let round = appointment.as_ref().map_or(&alert.round, |one| &one.round).as_ref();
+    let rounds = alert.position.map_or(Ok(Vec::new()), |id| query::position::rounds(db, id))?;
+    if let Some(round) = rounds.into_iter().find(|one| round == Some(&one.id)) {
+        content = content.detail("Round", round.title);
+    }
+    if let Some(absent) = query::person::by_id(db, alert.person)?.filter(|one| !one.id.0.is_nil()) {
+        content = content.detail("To replace", absent.display_name);
+    }
+    let Some(appointment) = appointment else { return Ok(content) };
+    for candidate in query::interview::candidates(db, appointment.interview)? {
+        let name = query::person::by_id(db, candidate)?.map(|one| one.display_name);
+        content = content.detail("Candidate", name.unwrap_or_default());
+    }
+    let zone =
+        query::mail::zones::of(db, reader, greenroom_domain::interview::MemberRole::Interviewer)?
+            .unwrap_or(appointment.time_zone);
+    Ok(content.detail("When", in_zone(appointment.starts_at, &zone)))
 }
 
 fn about_system(
@@ -65,6 +100,10 @@ fn wording(kind: AlertKind, name: &str) -> (String, &'static str) {
             "They have not received it. Please check their email address, or contact them in \
              another way.",
         ),
+        AlertKind::Changed | AlertKind::Cancelled => (
+            format!("Tell {name} about a change to their interview"),
+            "Email was off at the time, so neither they nor the interviewers have been told.",
+        ),
         AlertKind::NoTime => (
             format!("None of the times works for {name}"),
             "The candidate is waiting for you to offer other interview times.",
@@ -77,6 +116,21 @@ fn wording(kind: AlertKind, name: &str) -> (String, &'static str) {
             format!("{name} sent a message before their interview"),
             "The candidate wrote in the interview's chat, and may be waiting for a reply. For \
              their privacy, the message is not in this email.",
+        ),
+        AlertKind::Declined => (
+            format!("{name} declined an interview"),
+            "Please choose a colleague to take their place. Your tasks show who is free. The \
+             candidate has not been told, and keeps their time and link.",
+        ),
+        AlertKind::Vacancy => (
+            "An interview needs another interviewer".to_owned(),
+            "One of its interviewers is no longer available. Your tasks list every interview that \
+             this affects, and who is free. Candidates keep their time and link.",
+        ),
+        AlertKind::Unstaffed => (
+            "Candidates cannot book: no interviewer is left".to_owned(),
+            "Please add an interviewer to this round. The booking links that were sent then offer \
+             times again.",
         ),
         AlertKind::Calendar => (
             "Your calendar cannot be read".to_owned(),

@@ -1,4 +1,4 @@
-//! Adds to the history of an application, and changes its status together with it.
+//! Adds to the history of an application.
 //!
 //! **Invariant:** only erasure and retention delete history.
 
@@ -6,13 +6,10 @@ use greenroom_domain::application::{ApplicationEventKind, HISTORY_MAX, not_a_dec
 use greenroom_domain::command::Envelope;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
-use greenroom_domain::pipeline::CandidateStatus;
-use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{Room, RoomCommand};
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, pipeline_index};
-use crate::query::application_history::hides_rejection;
+use super::ApplyResult;
 use crate::query::{self, position_access};
 
 type Application = (PositionId, PersonId);
@@ -43,20 +40,15 @@ pub(super) fn record(
     Ok(())
 }
 
-/// Refuses a change to an application whose history is full.
-pub(super) fn check_space(db: &Connection, application: Application) -> ApplyResult<()> {
-    if has_events(db, application, HISTORY_MAX)? {
-        let detail = format!("an application can be changed {HISTORY_MAX} times, and this one was");
-        return Err(Refusal::conflict(detail).into());
+/// The number of entries.
+pub(super) fn len(db: &Connection, (position, person): Application) -> ApplyResult<usize> {
+    if !position_access::known(db)? {
+        return Ok(0);
     }
-    Ok(())
-}
-
-fn has_events(db: &Connection, (position, person): Application, least: usize) -> ApplyResult<bool> {
-    let sql =
-        "SELECT 1 FROM application_event WHERE person = ?1 AND position = ?2 AND number >= ?3";
-    let key = params![person.to_string(), position.to_string(), least as i64];
-    Ok(position_access::known(db)? && db.prepare_cached(sql)?.exists(key)?)
+    let sql = "SELECT max(number) FROM application_event WHERE person = ?1 AND position = ?2";
+    let key = [person.to_string(), position.to_string()];
+    let last: Option<u32> = db.prepare_cached(sql)?.query_row(key, |row| row.get(0))?;
+    Ok(last.unwrap_or(0) as usize)
 }
 
 /// Refuses the author if the position has enforced decision makers and they are not one.
@@ -69,54 +61,6 @@ pub(super) fn check_decider(
         Some(by) if !position_access::may_decide(db, by, position)? => Err(not_a_decider().into()),
         _ => Ok(()),
     }
-}
-
-/// Checks and records a change of status. Returns whether it takes effect: a rejection that the
-/// author cannot see is not theirs to clear, and a refusal would reveal it.
-pub(super) fn change_status(
-    db: &Connection,
-    envelope: &Envelope,
-    application @ (position, person): Application,
-    (status, reason): (Option<CandidateStatus>, &str),
-) -> ApplyResult<bool> {
-    let Some(by) = envelope.by else { return Ok(true) };
-    if !position_access::known(db)? {
-        return Ok(true);
-    }
-    let stored = query::applicant_status::of(db, position, person)?.map(|stored| stored.status);
-    let seen = if hides_rejection(db, application, by)? { None } else { stored };
-    if seen.into_iter().chain(status).any(CandidateStatus::is_decision) {
-        check_decider(db, envelope, Some(position))?;
-    }
-    let is_hidden = seen != stored;
-    if (seen.is_none() && status.is_none()) || (is_hidden && status == Some(CandidateStatus::New)) {
-        return Ok(false);
-    }
-    check_space(db, application)?;
-    record(db, envelope, application, ApplicationEventKind::between(seen, status), reason)?;
-    Ok(true)
-}
-
-/// Scheduling returns a candidate to the pipeline. It lifts a rejection only for a person who can
-/// see it and could clear it.
-pub(super) fn reinstate(
-    db: &Connection,
-    envelope: &Envelope,
-    application @ (position, person): Application,
-) -> ApplyResult<()> {
-    let Some(stored) = query::applicant_status::of(db, position, person)? else { return Ok(()) };
-    if stored.status.is_decision() && position_access::known(db)? {
-        let Some(by) = envelope.by else { return Ok(()) };
-        let may_lift = position_access::manages(db, by, Some(position))?
-            && position_access::may_decide(db, by, Some(position))?;
-        if !may_lift || hides_rejection(db, application, by)? {
-            return Ok(());
-        }
-    }
-    db.prepare_cached("DELETE FROM applicant_status WHERE person = ?1 AND position = ?2")?
-        .execute([person.to_string(), position.to_string()])?;
-    pipeline_index::mark_person(db, person)?;
-    record(db, envelope, application, ApplicationEventKind::between(Some(stored.status), None), "")
 }
 
 /// The application, if a command adds its candidate to one of the position's interviews or removes
@@ -141,7 +85,7 @@ pub(super) fn of_member_change(
     // An interviewer must not be able to fill the history, and so block the hiring team. The
     // interview's own events and the audit log keep the rest.
     let is_recorded = query::position::has_applicant(db, position, person)?
-        && !has_events(db, (position, person), HISTORY_MAX / 2)?;
+        && len(db, (position, person))? < HISTORY_MAX / 2;
     Ok(is_recorded.then_some(((position, person), kind)))
 }
 

@@ -4,8 +4,10 @@ use greenroom_domain::availability::{Availability, AvailabilityCommand, Period};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::tasks::AlertKind;
 use rusqlite::{Connection, params};
 
+use super::alerts::{self, NewAlert};
 use super::{Applied, ApplyResult, RoomCache};
 use crate::{audit, query};
 
@@ -30,6 +32,9 @@ pub(super) fn apply(
             change_busy_times(db, &key, &[], &busy.periods)?;
             audit::record(db, envelope, "calendar.connect", &key)?;
         }
+        AvailabilityCommand::ChangeCalendarHosts { allow, remove } => {
+            super::calendar_hosts::change(db, envelope, allow, remove)?;
+        }
         AvailabilityCommand::DisconnectCalendar { person } => {
             let key = person.to_string();
             if disconnect(db, &key)? {
@@ -45,10 +50,16 @@ pub(super) fn apply(
                 params![key, previous_check.0, now, serde_json::to_string(summary)?],
             )?;
             if updated > 0 {
+                alerts::clear(db, AlertKind::Calendar, person)?;
                 change_busy_times(db, &key, removed, added)?;
             }
         }
         AvailabilityCommand::RecordCalendarFailure { person, previous_check, problem } => {
+            let worked = "SELECT 1 FROM external_calendar
+                          WHERE person = ?1 AND checked_at = ?2 AND failing_since IS NULL";
+            if db.prepare_cached(worked)?.exists(params![person.to_string(), previous_check.0])? {
+                alerts::raise(db, envelope.at, &NewAlert::personal(AlertKind::Calendar, *person))?;
+            }
             let problem = serde_json::to_value(problem)?;
             db.execute(
                 "UPDATE external_calendar
@@ -83,11 +94,15 @@ fn set_hours(
         "INSERT OR REPLACE INTO availability VALUES (?1, ?2, ?3, ?4)",
         params![key, revision.saturating_add(1), hours.has_hours(), serde_json::to_string(hours)?],
     )?;
+    if hours.has_hours() {
+        alerts::clear(db, AlertKind::Hours, person)?;
+    }
     Ok(())
 }
 
 /// Returns whether the person had a calendar.
 fn disconnect(db: &Connection, person: &str) -> ApplyResult<bool> {
+    alerts::clear(db, AlertKind::Calendar, person)?;
     db.execute("DELETE FROM busy_time WHERE person = ?1", [person])?;
     Ok(db.execute("DELETE FROM external_calendar WHERE person = ?1", [person])? > 0)
 }

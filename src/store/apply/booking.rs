@@ -2,20 +2,19 @@
 
 mod reserve;
 
-use greenroom_domain::booking::{BookingCommand, BookingOffer, LINK_EMAIL};
+use greenroom_domain::application_lifecycle::ApplicationChange;
+use greenroom_domain::booking::BookingCommand;
+use greenroom_domain::booking::lifecycle::{CandidateAction, Sending};
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::mail::QueuedEmail;
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::RoomCommand;
-use greenroom_domain::time::Time;
-use rusqlite::{Connection, params};
-use uuid::Uuid;
+use rusqlite::Connection;
 
-use super::{Applied, ApplyResult, RoomCache, application_history, mail, pipeline, rooms, tasks};
+use super::{Applied, ApplyResult, RoomCache, application_state, booking_links, rooms, tasks};
 use crate::audit;
-use crate::query::booking::{BookingLink, active};
+use crate::query::booking::{ActiveLink, active};
 use crate::query::{self, booking};
 
 pub(super) fn apply(
@@ -42,10 +41,16 @@ fn run(
             check_open(db, *position, round)?;
             for &(person, new_id) in links {
                 let application = (*position, person);
-                let id = store(db, envelope, (application, round), (offer, *expires_at), new_id)?;
-                if *send_email {
-                    queue_email(db, envelope, (application, round), id)?;
-                }
+                let sending = Sending {
+                    new_id,
+                    by: admit(db, envelope, application)?,
+                    offer,
+                    expires_at: *expires_at,
+                    interview: booking::upcoming_interview(db, application, round, envelope.at)?,
+                    by_email: *send_email,
+                };
+                booking_links::send(db, envelope.at, (application, round), sending)?;
+                audit::record(db, envelope, "booking.send", &format!("{person} in {position}"))?;
             }
         }
         BookingCommand::Book { link, slot, draft } => {
@@ -56,12 +61,12 @@ fn run(
             outcome = reserve::reschedule(db, cache, &acting_as(None), &active(db, *link)??, slot)?;
         }
         BookingCommand::RequestTimes { link, note } => {
-            active(db, *link)??;
-            db.prepare_cached(
-                "UPDATE booking_link SET no_time_at = coalesce(no_time_at, ?2), no_time_note = ?3
-                 WHERE id = ?1",
-            )?
-            .execute(params![link.to_string(), envelope.at.0, note])?;
+            booking_links::act(
+                db,
+                envelope.at,
+                &active(db, *link)??,
+                CandidateAction::RequestTimes(note),
+            )?;
         }
         BookingCommand::Adjust { link, adjustments } => {
             let link = active(db, *link)??.link;
@@ -73,8 +78,8 @@ fn run(
             )?;
         }
         BookingCommand::Withdraw { link, note } => {
-            let link = active(db, *link)??.link;
-            return withdraw(db, cache, &acting_as(Some(link.person)), &link, note);
+            let active = active(db, *link)??;
+            return withdraw(db, cache, &acting_as(Some(active.link.person)), &active, note);
         }
     }
     Ok(Applied { outcome: Some(outcome), events: None })
@@ -89,16 +94,12 @@ fn check_open(db: &Connection, position: PositionId, round: &str) -> ApplyResult
     Ok(())
 }
 
-/// Stores one candidate's link and returns its id. If they have an upcoming interview in the round,
-/// the link moves that one instead of adding a second.
-fn store(
+/// Checks that the author can send this candidate a link, and returns the author.
+fn admit(
     db: &Connection,
     envelope: &Envelope,
-    (application, round): ((PositionId, PersonId), &str),
-    (offer, expires_at): (&BookingOffer, Time),
-    new_id: Uuid,
-) -> ApplyResult<Uuid> {
-    let (position, person) = application;
+    application @ (_, person): (PositionId, PersonId),
+) -> ApplyResult<PersonId> {
     let sender = envelope.by.ok_or_else(|| Refusal::denied("only a person can do this"))?;
     if !booking::is_in_pipeline(db, application, sender)? {
         let detail = format!(
@@ -106,66 +107,23 @@ fn store(
         );
         return Err(Refusal::field("candidate", detail).into());
     }
-    application_history::reinstate(db, envelope, application)?;
-    let interview = booking::upcoming_interview(db, application, round, envelope.at)?;
-    let earlier = booking::of_round(db, application, round)?;
-    let in_use = earlier.filter(|link| !link.has_ended && link.interview == interview);
-    let id = in_use.map_or(new_id, |link| link.id);
-    db.prepare_cached(
-        "INSERT INTO booking_link
-         (person, position, round, id, by, sent_at, expires_at, offer, interview)
-         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
-         ON CONFLICT (person, position, round) DO UPDATE SET id = ?4, by = ?5, sent_at = ?6,
-         expires_at = ?7, offer = ?8, interview = ?9, booked_at = NULL, moves = 0, ended_at = NULL,
-         no_time_at = NULL, withdrawn_at = NULL",
-    )?
-    .execute(params![
-        person.to_string(),
-        position.to_string(),
-        round,
-        id.to_string(),
-        sender.to_string(),
-        envelope.at.0,
-        expires_at.0,
-        serde_json::to_string(offer)?,
-        interview.map(|id| id.to_string())
-    ])?;
-    audit::record(db, envelope, "booking.send", &format!("{person} in {position}"))?;
-    Ok(id)
-}
-
-fn queue_email(
-    db: &Connection,
-    envelope: &Envelope,
-    ((position, person), round): ((PositionId, PersonId), &str),
-    link: Uuid,
-) -> ApplyResult<()> {
-    let email = QueuedEmail {
-        position: Some(position),
-        round: Some(round.to_owned()),
-        candidate: Some(person),
-        reference: link.to_string(),
-        by: envelope.by,
-        ..QueuedEmail::new(LINK_EMAIL, person)
-    };
-    mail::queue(db, envelope.at, &email)
+    application_state::change(db, envelope, application, ApplicationChange::Schedule)?;
+    Ok(sender)
 }
 
 fn withdraw(
     db: &Connection,
     cache: &mut RoomCache,
     envelope: &Envelope,
-    link: &BookingLink,
+    active: &ActiveLink,
     note: &str,
 ) -> ApplyResult<Applied> {
-    let status = CandidateStatus::Withdrawn;
-    pipeline::set_status(db, envelope, (link.position, link.person), Some(status), note)?;
-    db.prepare_cached(
-        "UPDATE booking_link SET withdrawn_at = ?2, no_time_at = NULL WHERE id = ?1",
-    )?
-    .execute(params![link.id.to_string(), envelope.at.0])?;
+    let link = &active.link;
+    let change = ApplicationChange::Withdraw(note);
+    application_state::change(db, envelope, (link.position, link.person), change)?;
+    booking_links::act(db, envelope.at, active, CandidateAction::Withdraw)?;
     let mut interviews = query::position::round_interviews_of(db, link.position, link.person)?;
-    interviews.retain(|one| status.cancels(one.state));
+    interviews.retain(|one| CandidateStatus::Withdrawn.cancels(one.state));
     interviews.sort_by_key(|one| one.starts_at);
     // A command reports the events of one room: the next one, where people may be waiting.
     let mut events = None;

@@ -7,6 +7,7 @@ use greenroom_domain::refusal::Refusal;
 use rusqlite::Connection;
 
 use super::access_policies::{set_rate_limits, sign_in_external};
+use super::held_versions::preserving;
 use super::{Applied, ApplyError, ApplyResult, Fault, RoomCache};
 use super::{
     calibrations, candidate_profile, clock_rewind, content_checks, credentials, cv_corrections,
@@ -25,7 +26,7 @@ pub(super) fn dispatch(
     let applied = match &envelope.command {
         // The savepoint rolls back the rows, but cached rooms may reflect earlier parts.
         Command::Batch(all) => batch(db, rooms, envelope, all).inspect_err(|_| rooms.clear()),
-        _ => single(db, rooms, envelope),
+        _ => preserving(db, rooms, envelope, single),
     }?;
     schedule::invitations::reconcile(db, envelope).inspect_err(|_| rooms.clear())?;
     Ok(applied)
@@ -117,7 +118,7 @@ fn batch(
             from: envelope.from.clone(),
             ..Envelope::own(envelope.at, command.clone())
         };
-        let Applied { outcome, events } = single(db, rooms, &part)?;
+        let Applied { outcome, events } = preserving(db, rooms, &part, single)?;
         if n == all.before.len() {
             applied.outcome = outcome;
         }
@@ -161,10 +162,14 @@ fn recruiting(
         RecruitingCommand::Pipeline(step) => pipeline::apply(db, rooms, envelope, step),
         RecruitingCommand::Schedule(step) => schedule::apply(db, rooms, envelope, step),
         RecruitingCommand::Outbox(step) => outbox::apply(db, rooms, envelope, step),
+        RecruitingCommand::Delivery(step) => super::mail::apply_delivery(db, envelope.at, step),
         RecruitingCommand::Outline(step) => super::outlines::apply(db, envelope, step),
+        RecruitingCommand::Staffing(step) => super::staffing::apply(db, rooms, envelope, step),
+        RecruitingCommand::Round(step) => super::rounds::apply(db, envelope, step),
         RecruitingCommand::Quote(step) => super::quotes::apply(db, envelope, step),
         RecruitingCommand::Language(step) => super::spoken_language::apply(db, step),
         RecruitingCommand::PadDraft(draft) => super::pad::keep_draft(db, envelope, draft),
+        RecruitingCommand::MaskCode(step) => privacy::mask_code(db, step.person),
         RecruitingCommand::Kit(condition) => super::kit_precondition::apply(db, condition),
     };
     Ok(Applied { outcome: Some(outcome?), events: None })

@@ -9,7 +9,7 @@ use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, mail, people, schedule};
+use super::{ApplyResult, mail, outbox, people, schedule};
 use crate::query::appointment::invitation;
 use crate::query::ended_links::{self, EndedLink};
 use crate::{audit, query};
@@ -75,13 +75,13 @@ fn send(db: &Connection, envelope: &Envelope, link: &EndedLink) -> ApplyResult<(
             let Some(booking) = found.transpose()?.flatten() else { return Ok(()) };
             let email = QueuedEmail {
                 position: Some(booking.position),
-                round: Some(booking.round),
+                round: Some(booking.round.clone()),
                 candidate: Some(booking.person),
                 reference: booking.id.to_string(),
                 by: booking.by,
                 ..QueuedEmail::new(LINK_EMAIL, booking.person)
             };
-            mail::queue(db, envelope.at, &email)
+            outbox::emails::queue(db, envelope.at, &email)
         }
         EndedLinkKind::Unscheduled => Ok(()),
     }

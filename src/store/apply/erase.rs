@@ -8,7 +8,8 @@
 //! (`backup::shelf`).
 
 pub(crate) mod anonymise;
-mod code;
+pub(super) mod code;
+pub(super) mod hiring;
 pub(super) mod profiles;
 #[cfg(test)]
 mod tests;
@@ -30,7 +31,7 @@ const JOINED: &str = "SELECT id FROM interview WHERE owner = ?1
           AND json_extract(data, '$.person_id') = ?1";
 
 /// Tables with rows of one interview, in an order that satisfies the foreign keys.
-const INTERVIEW_TABLES: [&str; 41] = [
+const INTERVIEW_TABLES: [&str; 44] = [
     "outline",
     "outline_correction",
     "scorecard_quote",
@@ -41,6 +42,9 @@ const INTERVIEW_TABLES: [&str; 41] = [
     "email_log",
     "interview_scheduler",
     "pad",
+    "pad_author",
+    "room_usage",
+    "held_version",
     "pad_draft",
     "pad_edit",
     "pad_solution",
@@ -79,9 +83,13 @@ const PERSON_TABLES: &[(&str, &str)] = &[
     ("notebook", "person"),
     ("ended_link", "person"),
     ("pad_draft", "by"),
+    ("pad_author", "person"),
+    ("room_usage", "person"),
+    ("held_version", "person"),
     ("unfinished_recording", "person"),
     ("application_event", "person"),
     ("position_team", "person"),
+    ("former_owner", "person"),
     ("fairness_cutoff", "person"),
     ("candidate_comment", "by"),
     ("invitation", "person"),
@@ -116,6 +124,7 @@ const PERSON_TABLES: &[(&str, &str)] = &[
     ("email_log", "candidate"),
     ("interview_scheduler", "person"),
     ("approved_invitation", "person"),
+    ("person_zone", "person"),
     ("delivery", "person"),
     ("imported", "person"),
     ("imported_person", "person"),
@@ -140,7 +149,8 @@ pub(crate) fn person(
     }
     redact_speech(db, &id, &mut counts)?;
     if has(db, "pad")? {
-        redact_code(db, &id, &mut counts)?;
+        redact_runs(db, &id, &mut counts)?;
+        add_count(&mut counts, "pad_edit", code::mask_all(db, person, at.is_none())?);
     }
     files(db, &id, &mut counts)?;
     profiles::whole(db, person, &mut counts)?;
@@ -159,6 +169,7 @@ pub(crate) fn person(
     }
     delete(db, "member", "person", &id, &mut counts)?;
     reassign_owned_rows(db, &id)?;
+    hiring::of_person(db, &id)?;
     delete_idempotency_records(db, &format!("person:{id}"), &id)?;
     delete(db, "person", "id", &id, &mut counts)?;
     Ok(counts)
@@ -173,6 +184,7 @@ pub(crate) fn interview_rows(
     for table in INTERVIEW_TABLES {
         delete(db, table, "interview", interview, counts)?;
     }
+    hiring::of_interview(db, interview)?;
     delete(db, "member", "interview", interview, &mut DeletionCounts::new())?;
     // The idempotency records of all frames in this room.
     let (from, to) = (format!("room:{interview}:"), format!("room:{interview};"));
@@ -204,20 +216,13 @@ fn own_interviews(db: &Connection, person: &str) -> Result<Vec<String>, Fault> {
     Ok(found.collect::<Result<_, _>>()?)
 }
 
-/// Erases a person's edits and runs in interviews that are kept.
-fn redact_code(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
+/// Erases the output of a person's runs in interviews that are kept.
+fn redact_runs(db: &Connection, person: &str, counts: &mut DeletionCounts) -> Result<(), Fault> {
     let runs = format!(
         "UPDATE event SET data = json_set(data, '$.output', ?2)
          WHERE by = ?1 AND kind = 'code.ran' AND interview IN ({JOINED})"
     );
     add_count(counts, "event", db.prepare_cached(&runs)?.execute([person, ERASED_TEXT])?);
-    let pads: Vec<String> = db
-        .prepare_cached(&format!("SELECT interview FROM pad WHERE interview IN ({JOINED})"))?
-        .query_map([person], |row| row.get(0))?
-        .collect::<Result<_, _>>()?;
-    for interview in pads.iter().filter_map(|id| id.parse().ok()) {
-        add_count(counts, "pad_edit", code::mask(db, interview, person)?);
-    }
     Ok(())
 }
 
@@ -368,6 +373,7 @@ fn delete(
     counts: &mut DeletionCounts,
 ) -> Result<(), Fault> {
     if has(db, table)? {
+        super::outbox::lifecycle::before_deleting(db, table, (&format!("{column} = ?1"), id))?;
         let sql = format!("DELETE FROM {table} WHERE {column} = ?1");
         add_count(counts, table, db.prepare_cached(&sql)?.execute(params![id])?);
     }

@@ -1,12 +1,13 @@
 //! Applies hiring commands: positions, candidates, appointments, kit drafts, feeds, deliveries.
 
-use greenroom_domain::application::ApplicationEventKind::{Added, Removed};
-use greenroom_domain::application::held;
+use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::appointment::Appointment;
+use greenroom_domain::booking::lifecycle::BookingEvent;
 use greenroom_domain::command::{CommandOutcome, Envelope, HiringCommand};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
 use greenroom_domain::limit;
+use greenroom_domain::mail::lifecycle::Attempt;
 use greenroom_domain::position::{PinnedKit, Position};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::schema_version::ACCESS;
@@ -14,10 +15,12 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::super::query::{self, privacy::NOBODY};
+use super::booking_links;
 use super::outbox::send;
-use super::{ApplyResult, RoomCache, application_history, candidate_profile};
+use super::{ApplyResult, RoomCache, alerts, application_state, candidate_profile};
 use super::{guests, people, pipeline_index, scorecards};
 use crate::audit;
+use crate::query::booking::LinkScope;
 
 pub(super) fn apply(
     db: &Connection,
@@ -41,7 +44,10 @@ pub(super) fn apply(
         HiringCommand::Enter { position, people } => {
             return add_candidates(db, envelope, *position, people);
         }
-        HiringCommand::Withdraw { position, person } => withdraw(db, envelope, *position, *person)?,
+        HiringCommand::Withdraw { position, person } => {
+            let application = (*position, *person);
+            application_state::change(db, envelope, application, ApplicationChange::Remove)?;
+        }
         HiringCommand::Appoint { appointment, tell: notifications } => {
             // Cached rooms hold the scheduled time.
             rooms.clear();
@@ -67,11 +73,7 @@ pub(super) fn apply(
         }
         HiringCommand::Send { deliveries } => send(db, deliveries, at)?,
         HiringCommand::Sent { delivery, error, again_at } => {
-            db.prepare_cached(
-                "UPDATE delivery SET attempts = attempts + 1, error = ?2, again_at = ?3
-                 WHERE id = ?1 AND again_at IS NOT NULL",
-            )?
-            .execute(params![delivery.to_string(), error, again_at.map(|at| at.0)])?;
+            super::outbox::record(db, *delivery, &Attempt::new(error.clone(), *again_at), at)?;
         }
     }
     Ok(CommandOutcome::Done)
@@ -147,6 +149,13 @@ fn save_position(
         serde_json::to_string(position)?,
         envelope.at.0
     ])?;
+    if let Some(known) = known.as_ref().filter(|known| known.position.rounds != position.rounds) {
+        let (old, new) = (&known.position.rounds, &position.rounds);
+        super::round_progress::keep_places(db, envelope, position.id, old, new)?;
+        let event = BookingEvent::RoundsEdited(old, new);
+        booking_links::follow(db, envelope.at, LinkScope::Unused(position.id), event)?;
+        super::departures::review_links(db, envelope.at, position.id)?;
+    }
     let ids = |of: &Position| of.rounds.iter().map(|round| round.id.clone()).collect::<Vec<_>>();
     if known.is_some_and(|known| ids(&known.position) != ids(position)) {
         pipeline_index::mark_position(db, position.id)?;
@@ -154,13 +163,14 @@ fn save_position(
     Ok(())
 }
 
-fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyResult<()> {
+pub(super) fn close(db: &Connection, envelope: &Envelope, position: PositionId) -> ApplyResult<()> {
     let closed = db
         .prepare_cached("UPDATE position SET closed_at = ?2 WHERE id = ?1 AND closed_at IS NULL")?
         .execute(params![position.to_string(), envelope.at.0])?;
     if closed == 0 {
         return Err(Refusal::conflict("there is no such position, or it is closed").into());
     }
+    alerts::position_closed(db, position)?;
     audit::record(db, envelope, "position.close", &position.to_string())?;
     Ok(())
 }
@@ -176,44 +186,22 @@ pub(super) fn add_candidates(
     }
     let mut added = 0;
     for person in people {
-        people::existing(db, *person)?;
-        let inserted = db
-            .prepare_cached(
-                "INSERT OR IGNORE INTO applicant (position, person, at) VALUES (?1, ?2, ?3)",
-            )?
-            .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
-        if inserted > 0 {
+        let account = people::existing(db, *person)?;
+        if !query::position::has_applicant(db, position, *person)? {
             added += 1;
-            application_history::record(db, envelope, (position, *person), Added, "")?;
+            application_state::change(db, envelope, (position, *person), ApplicationChange::Add)?;
             candidate_profile::adopt_general(db, *person, position)?;
+            super::departures::applied(db, envelope.at, position, &account)?;
         }
     }
     Ok(CommandOutcome::Entered { added: added as u64, known: (people.len() - added) as u64 })
 }
 
-fn withdraw(
-    db: &Connection,
-    envelope: &Envelope,
-    position: PositionId,
-    person: PersonId,
-) -> ApplyResult<()> {
-    let deleted = db
-        .prepare_cached("DELETE FROM applicant WHERE position = ?1 AND person = ?2")?
-        .execute([position.to_string(), person.to_string()])?;
-    if deleted == 0 {
-        return Err(Refusal::not_found("candidate").into());
-    }
-    // Older nodes allow it, and all nodes must decide alike.
-    if query::position_access::known(db)? && query::privacy::is_held(db, person)? {
-        return Err(held("candidate", "removed").into());
-    }
-    application_history::check_decider(db, envelope, Some(position))?;
-    application_history::check_space(db, (position, person))?;
-    application_history::record(db, envelope, (position, person), Removed, "")?;
-    if query::schema_version::current(db)? >= ACCESS {
-        audit::record(db, envelope, "candidate.remove", &format!("{person} from {position}"))?;
-    }
-    Ok(())
+/// Changes an interview's lead. The caller clears the room cache.
+pub(super) fn set_lead(db: &Connection, interview: InterviewId, lead: PersonId) -> ApplyResult<()> {
+    db.prepare_cached("UPDATE interview SET owner = ?2 WHERE id = ?1")?
+        .execute([interview.to_string(), lead.to_string()])?;
+    Ok(alerts::lead_changed(db, interview, lead)?)
 }
 
 pub(super) fn schedule_interview(
@@ -228,6 +216,7 @@ pub(super) fn schedule_interview(
         let detail = "an interview that has started or ended cannot be rescheduled";
         return Err(Refusal::conflict(detail).into());
     }
+    update_links(db, appointment, at)?;
     db.prepare_cached(
         "INSERT INTO appointment
          (interview, starts_at, minutes, time_zone, place, position, round, sequence, changed_at)
@@ -251,6 +240,27 @@ pub(super) fn schedule_interview(
     super::tasks::adjustments::inherit(db, appointment.interview, at)
 }
 
+/// Passes an appointment that is about to be stored on to its booking links.
+fn update_links(db: &Connection, appointment: &Appointment, at: Time) -> ApplyResult<()> {
+    let interview = appointment.interview;
+    if let Some(before) = query::appointment::of(db, interview)? {
+        if before.appointment.starts_at != appointment.starts_at {
+            booking_links::follow(
+                db,
+                at,
+                LinkScope::Interview(interview),
+                BookingEvent::Rescheduled,
+            )?;
+        }
+    } else if let Some((position, round)) = appointment.position.zip(appointment.round.as_deref()) {
+        for person in query::interview::candidates(db, interview)? {
+            let scope = LinkScope::Application(position, person);
+            booking_links::follow(db, at, scope, BookingEvent::Scheduled(round))?;
+        }
+    }
+    Ok(())
+}
+
 fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) -> ApplyResult<()> {
     let Some(position) = appointment.position else { return Ok(()) };
     let members = query::room::load(db, appointment.interview)?.map(|room| room.members);
@@ -258,7 +268,8 @@ fn reinstate(db: &Connection, envelope: &Envelope, appointment: &Appointment) ->
         let is_unassigned =
             query::position_access::is_unassigned(db, appointment.interview, person)?;
         if part == MemberRole::Candidate && !is_unassigned {
-            application_history::reinstate(db, envelope, (position, person))?;
+            let application = (position, person);
+            application_state::change(db, envelope, application, ApplicationChange::Schedule)?;
         }
     }
     Ok(())

@@ -1,7 +1,9 @@
 //! Applies the commands on application pages and the applications that they receive.
 
 mod candidates;
+mod careers_page;
 mod uploads;
+mod used_links;
 
 use greenroom_domain::command::{Command, CommandOutcome, Envelope};
 use greenroom_domain::id::PositionId;
@@ -33,6 +35,7 @@ pub(super) fn apply(
             uploads::store_part(db, *file, *number, content)?;
         }
         IntakeCommand::Apply { candidate, answers, link_issued_at } => {
+            used_links::spend(db, envelope.at, candidate, *link_issued_at)?;
             candidates::apply(db, envelope, candidate, answers, *link_issued_at)?;
             uploads::end(db, candidate.file.id)?;
         }
@@ -40,13 +43,18 @@ pub(super) fn apply(
             outcome = candidates::import(db, envelope, candidate)?;
             uploads::end(db, candidate.file.id)?;
         }
+        IntakeCommand::SetListing { position, listing } => {
+            careers_page::set_listing(db, *position, listing)?;
+        }
+        IntakeCommand::SetLogo { logo } => careers_page::set_logo(db, envelope, logo.as_ref())?,
+        IntakeCommand::RenameOrganisation { name } => careers_page::rename(db, envelope, name)?,
         // `follow` does the work.
         IntakeCommand::ContinueIndexing {} => {}
     }
     Ok(Applied { outcome: Some(outcome), events: None })
 }
 
-/// Updates the search index and deletes abandoned uploads, at the end of a command.
+/// Updates the search index and deletes abandoned uploads and expired links, after a command.
 pub(super) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> {
     // These frequent commands change no application.
     let is_unrelated = matches!(
@@ -57,6 +65,7 @@ pub(super) fn follow(db: &Connection, envelope: &Envelope) -> Result<(), Fault> 
         return Ok(());
     }
     uploads::delete_abandoned(db, envelope.at)?;
+    used_links::delete_expired(db, envelope.at)?;
     search_index::refresh(db)
 }
 

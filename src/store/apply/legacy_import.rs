@@ -139,6 +139,7 @@ fn fill_in_email(
     };
     db.prepare_cached("UPDATE person SET email = ?2, display_name = ?3 WHERE id = ?1")?
         .execute([&id.to_string(), known.email.as_str(), name])?;
+    super::people::account_changes::address_changed(db, envelope.at, id)?;
     audit::record(db, envelope, "person.change", &id.to_string())?;
     Ok(())
 }

@@ -1,18 +1,17 @@
-//! Queues emails, and applies the commands on the mail server and the templates.
+//! Applies the commands on the mail server, the templates and readers' time zones.
 
 pub(super) mod accounts;
 
-use greenroom_domain::command::{CommandOutcome, Delivery, Envelope};
+use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::mail::{EmailTemplate, MailCommand, MailSettings, QueuedEmail, TemplateText};
+use greenroom_domain::mail::{
+    DeliveryCommand, EmailTemplate, MailCommand, MailSettings, TemplateText,
+};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
-use sha2::{Digest, Sha256};
-use uuid::{Builder, Uuid};
 
 use super::{Applied, ApplyResult, RoomCache, outbox};
-use crate::query::appointment::invitation;
 use crate::{audit, query};
 
 pub(super) fn apply(
@@ -37,39 +36,30 @@ pub(super) fn apply(
     Ok(Applied { outcome: Some(CommandOutcome::Done), events: None })
 }
 
-/// Queues an email, unless email is off. Its id is derived, so that every node stores the same.
-pub(super) fn queue(db: &Connection, at: Time, email: &QueuedEmail) -> ApplyResult<()> {
-    if !query::mail::known(db)? || invitation::email_enabled(db)? != Some(true) {
-        return Ok(());
-    }
-    let mut bytes = [0; 10];
-    bytes.copy_from_slice(&Sha256::digest(serde_json::to_vec(email)?)[..10]);
-    let id = Builder::from_unix_timestamp_millis(at.0.unsigned_abs(), &bytes).into_uuid();
-    db.prepare_cached(
-        "INSERT OR IGNORE INTO email_log
-         (id, event, person, position, round, interview, candidate, reference, by, at, state)
-         VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, 'waiting')",
-    )?
-    .execute(params![
-        id.to_string(),
-        email.event,
-        email.to.to_string(),
-        email.position.map(|id| id.to_string()),
-        email.round,
-        email.interview.map(|id| id.to_string()),
-        email.candidate.map(|id| id.to_string()),
-        email.reference,
-        email.by.map(|id| id.to_string()),
-        at.0
-    ])?;
-    let delivery = Delivery {
-        id,
-        interview: email.interview.unwrap_or(InterviewId(Uuid::nil())),
-        event: email.event.clone(),
-        person: Some(email.to),
-        hook: None,
-    };
-    outbox::send(db, &[delivery], at)
+pub(super) fn apply_delivery(
+    db: &Connection,
+    at: Time,
+    step: &DeliveryCommand,
+) -> ApplyResult<CommandOutcome> {
+    match step {
+        DeliveryCommand::Record { delivery, attempt } => outbox::record(db, *delivery, attempt, at),
+        DeliveryCommand::ReportZone { person, time_zone } => {
+            set_zone(db, *person, "reported", time_zone)
+        }
+        DeliveryCommand::ChooseZone { person, time_zone } => {
+            set_zone(db, *person, "booked", time_zone)
+        }
+    }?;
+    Ok(CommandOutcome::Done)
+}
+
+fn set_zone(db: &Connection, person: PersonId, column: &str, zone: &str) -> ApplyResult<()> {
+    db.prepare_cached(&format!(
+        "INSERT INTO person_zone (person, {column}) SELECT id, ?2 FROM person WHERE id = ?1
+         ON CONFLICT DO UPDATE SET {column} = ?2"
+    ))?
+    .execute([&person.to_string(), zone])?;
+    Ok(())
 }
 
 /// Records who receives the replies to an interview's emails, unless one is recorded already.

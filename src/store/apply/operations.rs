@@ -8,7 +8,7 @@ use greenroom_domain::tasks::ALERT_EVENT;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{ApplyResult, ended_links, file_store, mail};
+use super::{ApplyResult, ended_links, file_store, outbox};
 use crate::audit;
 use crate::query::{offsite, system_alerts};
 
@@ -74,7 +74,11 @@ fn raise(db: &Connection, at: Time, key: &str, what: &str, fix: &str) -> ApplyRe
     }
     for admin in system_alerts::recipients(db)? {
         let reference = format!("{SYSTEM_ALERT_PREFIX}{key}");
-        mail::queue(db, at, &QueuedEmail { reference, ..QueuedEmail::new(ALERT_EVENT, admin) })?;
+        outbox::emails::queue(
+            db,
+            at,
+            &QueuedEmail { reference, ..QueuedEmail::new(ALERT_EVENT, admin) },
+        )?;
     }
     Ok(())
 }

@@ -1,13 +1,16 @@
 //! Applies edits of the code pad, and stores its drafts and a kit's starter code.
 
+use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::pad::{self, Pad, PadCommand, PadDraft, PadEdit};
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, params};
 
+use super::room_budgets::{self, Charge};
 use super::{ApplyResult, RoomCache};
 use crate::query;
 
@@ -48,6 +51,7 @@ pub(super) fn keep_draft(
     let room = room.ok_or_else(|| Refusal::not_found("interview"))?;
     draft.check(&room, by, envelope.at)?;
     let late = pad::is_over_for(&room, limit::PAD_DRAFT_GRACE_MS, envelope.at);
+    add_author(db, draft.interview, by)?;
     let (interview, by) = (draft.interview.to_string(), by.to_string());
     let version = draft.base_version as i64;
     let others: i64 = db
@@ -87,15 +91,15 @@ fn apply_edit(
         return Err(Refusal::not_found("question").into());
     }
     let changes = serde_json::to_string(&edit.changes)?;
-    let history_bytes = history_bytes + changes.len() as u64;
-    if after.version > limit::PAD_EDITS_MAX || history_bytes > limit::PAD_HISTORY_BYTES_MAX {
-        let (edits, mib) = (limit::PAD_EDITS_MAX, limit::PAD_HISTORY_BYTES_MAX >> 20);
-        let detail = format!(
-            "this pad has reached its limit of {edits} edits or {mib} MiB of changes; continue in \
-             the chat or in another interview"
-        );
-        return Err(Refusal::new(RefusalCode::RoomFull, detail).into());
+    let charges = [
+        Charge { of: RoomBudget::PadEdits, used: before.version, amount: 1 },
+        Charge { of: RoomBudget::PadBytes, used: history_bytes, amount: changes.len() as u64 },
+    ];
+    if let Some(refusal) = room_budgets::charge(db, interview, Some(by), &charges)? {
+        return Err(refusal.into());
     }
+    let history_bytes = history_bytes + changes.len() as u64;
+    add_author(db, interview, by)?;
     if moves_on && before.version > 0 {
         keep_solution(db, interview, &before)?;
     }
@@ -126,6 +130,18 @@ fn apply_edit(
         after.text
     ])?;
     Ok(CommandOutcome::Done)
+}
+
+/// Records that a pad has code which this person's erasure must mask.
+fn add_author(db: &Connection, interview: InterviewId, by: PersonId) -> ApplyResult<()> {
+    if query::schema_version::current(db)? >= PLAN_CHANGES {
+        db.prepare_cached(
+            "INSERT INTO pad_author (person, interview) VALUES (?1, ?2)
+             ON CONFLICT DO UPDATE SET masked_edits = NULL WHERE masked_edits IS NOT NULL",
+        )?
+        .execute([by.to_string(), interview.to_string()])?;
+    }
+    Ok(())
 }
 
 /// Whether this is a resend. The edit's own row shows that, so it needs no idempotency record.

@@ -2,16 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use greenroom_domain::application::ApplicationEventKind;
+use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::command::{CommandOutcome, Envelope, PipelineCommand};
 use greenroom_domain::id::{PersonId, PositionId};
 use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::position::PinnedKit;
-use greenroom_domain::refusal::Refusal;
-use rusqlite::{Connection, params};
+use rusqlite::Connection;
 
-use super::{ApplyResult, RoomCache, application_history, hiring, pipeline_index};
-use crate::{audit, query};
+use super::{ApplyResult, RoomCache, application_state, hiring};
 
 pub(super) fn apply(
     db: &Connection,
@@ -33,73 +31,15 @@ pub(super) fn apply(
     Ok(CommandOutcome::Done)
 }
 
-/// A closed position accepts it too, because the remaining candidates are often rejected last.
 pub(super) fn set_status(
     db: &Connection,
     envelope: &Envelope,
-    (position, person): (PositionId, PersonId),
+    application: (PositionId, PersonId),
     status: Option<CandidateStatus>,
     reason: &str,
 ) -> ApplyResult<()> {
-    if !query::position::has_applicant(db, position, person)? {
-        let detail = format!("{person} is not a candidate for this position; reload the list");
-        return Err(Refusal::field("people", detail).into());
-    }
-    if status == Some(CandidateStatus::New) {
-        let application = query::pipeline::application(db, position, person)?;
-        if application.is_some_and(|application| application.has_interview()) {
-            let detail = format!("{person} has an interview, so cannot be new; reinstate them");
-            return Err(Refusal::field("status", detail).into());
-        }
-    }
-    if !application_history::change_status(db, envelope, (position, person), (status, reason))? {
-        return Ok(());
-    }
-    store_status(db, envelope, (position, person), status, reason)?;
-    // Without the status, because an admin may still owe this candidate a scorecard.
-    audit::record(db, envelope, "candidate.status", &format!("{person} in {position}"))?;
-    Ok(())
-}
-
-/// Gives a candidate who was just added the status New.
-pub(super) fn mark_new(
-    db: &Connection,
-    envelope: &Envelope,
-    application: (PositionId, PersonId),
-) -> ApplyResult<()> {
-    store_status(db, envelope, application, Some(CandidateStatus::New), "")
-}
-
-/// Records that a candidate applied. Their earlier interviews no longer determine their stage.
-pub(super) fn mark_applied(
-    db: &Connection,
-    envelope: &Envelope,
-    application: (PositionId, PersonId),
-) -> ApplyResult<()> {
-    application_history::check_space(db, application)?;
-    application_history::record(db, envelope, application, ApplicationEventKind::Applied, "")?;
-    mark_new(db, envelope, application)
-}
-
-fn store_status(
-    db: &Connection,
-    envelope: &Envelope,
-    (position, person): (PositionId, PersonId),
-    status: Option<CandidateStatus>,
-    reason: &str,
-) -> ApplyResult<()> {
-    let key = [person.to_string(), position.to_string()];
-    db.prepare_cached("DELETE FROM applicant_status WHERE person = ?1 AND position = ?2")?
-        .execute([&key[0], &key[1]])?;
-    if let Some(status) = status {
-        let by = envelope.by.map(|by| by.to_string());
-        db.prepare_cached(
-            "INSERT INTO applicant_status (person, position, status, reason, by, at)
-             VALUES (?1, ?2, ?3, ?4, ?5, ?6)",
-        )?
-        .execute(params![key[0], key[1], status.as_str(), reason, by, envelope.at.0])?;
-    }
-    Ok(pipeline_index::mark_person(db, person)?)
+    let change = ApplicationChange::SetStatus(status, reason);
+    application_state::change(db, envelope, application, change)
 }
 
 fn describe(db: &Connection, position: PositionId, description: &str) -> ApplyResult<()> {

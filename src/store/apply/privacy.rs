@@ -144,16 +144,21 @@ fn release(db: &Connection, envelope: &Envelope, hold: Uuid) -> ApplyResult<Comm
     if ended == 0 {
         return Err(Refusal::not_found("legal hold").into());
     }
+    super::held_versions::release(db)?;
     audit::record(db, envelope, "hold.release", &hold.to_string())?;
     Ok(CommandOutcome::Done)
 }
 
-fn erase_person(
-    db: &Connection,
-    envelope: &Envelope,
-    id: PersonId,
-    receipt: Uuid,
-) -> ApplyResult<CommandOutcome> {
+/// Does a bounded part of an erasure's work ahead of it.
+pub(super) fn mask_code(db: &Connection, person: PersonId) -> ApplyResult<CommandOutcome> {
+    check_erasable(db, person)?;
+    if let Some(pads) = query::pad_authors::unmasked(db, person)?.first() {
+        erase::code::mask_pads(db, person, pads)?;
+    }
+    Ok(CommandOutcome::Done)
+}
+
+fn check_erasable(db: &Connection, id: PersonId) -> ApplyResult<()> {
     let person = people::existing(db, id)?;
     if query::person::is_last_admin(db, &person)? {
         return Err(people::last_admin().into());
@@ -165,7 +170,19 @@ fn erase_person(
     {
         return Err(privacy::under_hold().into());
     }
+    Ok(())
+}
+
+fn erase_person(
+    db: &Connection,
+    envelope: &Envelope,
+    id: PersonId,
+    receipt: Uuid,
+) -> ApplyResult<CommandOutcome> {
+    check_erasable(db, id)?;
+    let departure = super::departures::Departure::of(db, &people::existing(db, id)?)?;
     let counts = erase::person(db, id, Some(envelope.at))?;
+    departure.report(db, envelope.at, None)?;
     audit::record(db, envelope, "person.erase", &id.to_string())?;
     write_receipt(db, envelope.at, receipt, Some(id), counts)
 }

@@ -1,12 +1,15 @@
 //! The checks of room commands that need earlier events, which the cached room does not have.
 
+use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::id::{InterviewId, PersonId};
-use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::{Room, RoomCommand};
+use greenroom_domain::room_rules;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::Connection;
 
 use super::ApplyResult;
+use super::room_budgets::{self, Charge};
 use crate::query;
 
 /// Why the room's earlier events rule a command out, if they do.
@@ -43,6 +46,32 @@ pub(super) fn refusal(
     }
 }
 
+/// Charges a command's events to the caller's shares, or returns why they do not fit.
+pub(super) fn charge(
+    db: &Connection,
+    room: &Room,
+    by: Option<PersonId>,
+    command: &RoomCommand,
+    events: usize,
+) -> ApplyResult<Option<Refusal>> {
+    // Undoing a start is charged, so free starts cannot fill a room.
+    let is_start = matches!(command, RoomCommand::Start {});
+    if room_rules::is_free(command)
+        || (is_start && query::schema_version::current(db)? >= PLAN_CHANGES)
+    {
+        return Ok(None);
+    }
+    let mut charges =
+        vec![Charge { of: RoomBudget::Events, used: room.last_seq, amount: events as u64 }];
+    if matches!(command, RoomCommand::RecordRun { .. }) {
+        let sql = "SELECT count(*) FROM event WHERE interview = ?1 AND kind = 'code.ran'";
+        let runs: i64 =
+            db.prepare_cached(sql)?.query_row([room.plan.id.to_string()], |row| row.get(0))?;
+        charges.push(Charge { of: RoomBudget::Runs, used: runs as u64, amount: 1 });
+    }
+    Ok(room_budgets::charge(db, room.plan.id, by, &charges)?)
+}
+
 fn has_candidate_spoken(db: &Connection, room: &Room) -> ApplyResult<bool> {
     let mut statement = db.prepare_cached(
         "SELECT 1 FROM event WHERE interview = ?1 AND (kind = 'answer.analysed'
@@ -60,10 +89,5 @@ fn run_refusal(
     if version > query::pad::current(db, interview)?.version {
         return Ok(Some(Refusal::field("version", "must be a version that the pad has had")));
     }
-    let runs: i64 = db
-        .prepare_cached("SELECT count(*) FROM event WHERE interview = ?1 AND kind = 'code.ran'")?
-        .query_row([interview.to_string()], |row| row.get(0))?;
-    let most = limit::RUNS_MAX;
-    let detail = format!("an interview keeps at most {most} runs; only you can see further ones");
-    Ok((runs as usize >= most).then(|| Refusal::new(RefusalCode::RoomFull, detail)))
+    Ok(None)
 }

@@ -7,7 +7,7 @@ use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{self, Room, RoomCommand};
-use greenroom_domain::room_rules::{self, decide};
+use greenroom_domain::room_rules::{self, events_of};
 use greenroom_domain::schema_version::RECRUITING;
 use rusqlite::{Connection, params};
 
@@ -36,7 +36,8 @@ pub(super) fn room_command(
         return Err(refusal.into());
     }
     let by = effective_actor(db, &room, envelope, command)?;
-    let kinds = match decide(&room, by, command) {
+    let with_lead = super::departures::with_erased_lead(db, &room, by)?;
+    let kinds = match events_of(with_lead.as_ref().unwrap_or(&room), by, command) {
         Ok(kinds) => kinds,
         Err(refusal) => {
             rooms.put(room);
@@ -44,7 +45,11 @@ pub(super) fn room_command(
         }
     };
     let full = query::quota_checks::of_panel(db, &room, command)?;
-    if let Some(refusal) = full.or(room_history::refusal(db, &room, by, command)?) {
+    let mut refusal = full.or(room_history::refusal(db, &room, by, command)?);
+    if refusal.is_none() {
+        refusal = room_history::charge(db, &room, envelope.by, command, kinds.len())?;
+    }
+    if let Some(refusal) = refusal {
         rooms.put(room);
         return Err(refusal.into());
     }
@@ -62,6 +67,7 @@ pub(super) fn room_command(
     }
     let (room, events) = write(db, room, envelope, command, kinds)?;
     write_side_effects(db, envelope, interview, command, events.first())?;
+    super::alerts::follow_room(db, &room, &events)?;
     super::tasks::messages::follow(db, &room, &events)?;
     rooms.put(room);
     let outcome = outcome(command, events.first());

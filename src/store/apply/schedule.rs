@@ -3,6 +3,7 @@
 pub(super) mod decision_emails;
 pub(super) mod invitations;
 mod panel;
+mod untold;
 
 use greenroom_domain::command::{CommandOutcome, Envelope, ScheduleCommand};
 use greenroom_domain::time::Time;
@@ -28,6 +29,7 @@ pub(super) fn apply(
         }
         ScheduleCommand::EnableEmail { enabled: false } => {
             db.execute("DELETE FROM email_enabled", [])?;
+            super::outbox::lifecycle::server_removed(db)?;
         }
         ScheduleCommand::Remind { starts_by, interviews, scorecards } => {
             invitations::remind(db, envelope.at, (interviews, *starts_by), scorecards)?;

@@ -2,13 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use greenroom_domain::limit::CV_BYTES_MAX;
 use greenroom_domain::person::Person;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, params};
 
 use super::ApplyResult;
 use crate::Fault;
 use crate::query::intake::terms::{self, BLOCK_ENTRIES, Field, SEGMENT_ENTRIES, TERMS_PER_COMMAND};
 use crate::query::intake::{self, search};
+use crate::query::schema_version;
+
+/// The text that counts as one term of a command's work, so that the longest CV uses all of it.
+const BYTES_PER_TERM: usize = CV_BYTES_MAX / TERMS_PER_COMMAND;
 
 const ADD_TERMS: &str =
     "INSERT INTO search_term SELECT ?1, value, ?2, ?3 FROM json_each(?4) WHERE true
@@ -69,8 +75,10 @@ pub(super) fn refresh(db: &Connection) -> Result<(), Fault> {
     while indexed < TERMS_PER_COMMAND
         && let Some(entry) = search::next_unindexed(db)?
     {
-        let terms = terms_of(db, entry)?;
-        indexed += terms.len();
+        let (terms, cv_bytes) = terms_of(db, entry)?;
+        // Older nodes count only distinct terms, of which a long text may have few.
+        let counts_text = schema_version::current(db)? >= PLAN_CHANGES;
+        indexed += terms.len().max(if counts_text { cv_bytes / BYTES_PER_TERM } else { 0 });
         let terms = serde_json::to_string(&terms)?;
         db.prepare_cached("UPDATE search_entry SET terms = ?2 WHERE id = ?1")?
             .execute(params![entry, terms])?;
@@ -124,7 +132,8 @@ fn field_terms(field: Field, text: &str) -> BTreeSet<String> {
     distinct
 }
 
-fn terms_of(db: &Connection, entry: i64) -> Result<BTreeSet<String>, Fault> {
+/// An entry's terms, and the size of its CV.
+fn terms_of(db: &Connection, entry: i64) -> Result<(BTreeSet<String>, usize), Fault> {
     let (position, name, cv): (String, String, String) = db
         .prepare_cached(
             "SELECT e.position, coalesce(p.display_name || ' ' || p.email, ''), coalesce(c.text, '')
@@ -133,9 +142,10 @@ fn terms_of(db: &Connection, entry: i64) -> Result<BTreeSet<String>, Fault> {
              WHERE e.id = ?1",
         )?
         .query_row([entry], |row| Ok((row.get(0)?, row.get(1)?, row.get(2)?)))?;
+    let cv_bytes = cv.len();
     let mut all = BTreeSet::from([Field::Position.term(&position)]);
     for (field, text) in [(Field::Name, name), (Field::Cv, cv)] {
         all.extend(field_terms(field, &text));
     }
-    Ok(all)
+    Ok((all, cv_bytes))
 }

@@ -10,7 +10,7 @@ use greenroom_domain::tasks::{ALERT_EVENT, AlertEmail, AlertKind, TaskCommand};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
-use super::{Applied, ApplyResult, RoomCache, mail};
+use super::{Applied, ApplyResult, RoomCache, outbox};
 use crate::query::tasks::alerts;
 use crate::query::tasks::messages::{emails, may_email};
 
@@ -54,5 +54,5 @@ fn notify(db: &Connection, at: Time, email: &AlertEmail) -> ApplyResult<()> {
         reference: alert.id,
         ..QueuedEmail::new(ALERT_EVENT, to)
     };
-    mail::queue(db, at, &queued)
+    outbox::emails::queue(db, at, &queued)
 }

@@ -1,13 +1,14 @@
 //! Applies the import of a transcript.
 
+use greenroom_domain::budget::room::RoomBudget;
 use greenroom_domain::command::{CommandOutcome, Envelope, TranscriptImport};
 use greenroom_domain::event::{AudioSpan, Event, EventKind};
-use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
-use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::{self, Room};
 use rusqlite::Connection;
 
+use super::room_budgets::{self, Charge};
 use super::{Applied, ApplyResult, RoomCache, rooms, transcript_files};
 use crate::{audit, query};
 
@@ -65,12 +66,12 @@ fn check(
     if query::speech::has_source(db, room.plan.id, &import.source)? {
         return Err(Refusal::conflict("this file was already imported into this interview").into());
     }
-    if room.last_seq + import.lines.len() as u64 > limit::EVENTS_PER_INTERVIEW_MAX {
-        let detail = format!(
-            "an interview has at most {} events, and this transcript does not fit any more",
-            limit::EVENTS_PER_INTERVIEW_MAX
-        );
-        return Err(Refusal::new(RefusalCode::RoomFull, detail).into());
+    let amount = import.lines.len() as u64;
+    let events = Charge { of: RoomBudget::Events, used: room.last_seq, amount };
+    if let Some(refusal) = room_budgets::charge(db, room.plan.id, envelope.by, &[events])? {
+        let detail = "this transcript does not fit into the events that are left for you in this \
+                      interview; shorten it, or import it into another interview";
+        return Err(Refusal::new(refusal.code, detail).into());
     }
     Ok(())
 }

@@ -7,12 +7,14 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use greenroom_domain::application::held;
 use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::file::NewFile;
 use greenroom_domain::id::{FileId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::person::CandidateContext;
 use greenroom_domain::refusal::Refusal;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, params};
 
@@ -58,6 +60,14 @@ pub(super) fn store_cv(
     new: &NewFile,
     text: &str,
 ) -> ApplyResult<CommandOutcome> {
+    // Older nodes replace it, and all nodes must decide alike.
+    let is_held = "SELECT 1 FROM hold WHERE ended_at IS NULL AND person = ?1";
+    if query::schema_version::current(db)? >= PLAN_CHANGES
+        && db.prepare_cached(is_held)?.exists([person.to_string()])?
+        && query::uploaded_file::of(db, person, query::uploaded_file::CV)?.is_some()
+    {
+        return Err(held("CV", "replaced or deleted").into());
+    }
     complete(db, envelope.at, person, (person, query::uploaded_file::CV), new)?;
     let context = query::person::context(db, person)?.unwrap_or_else(CandidateContext::blank);
     let context = CandidateContext { cv_text: text.to_owned(), ..context };

@@ -135,6 +135,18 @@ pub fn interviews(
     Ok(rows.collect::<Result<_, _>>()?)
 }
 
+/// The interviews whose invitations may be in a person's calendar, including cancelled ones.
+pub fn latest_interviews(db: &Connection, person: PersonId) -> Result<Vec<InterviewId>, Fault> {
+    /// Years of interviewing. The invitation to an older one counts as any other event.
+    const INTERVIEWS_MAX: u32 = 10_000;
+    let mut statement = db.prepare_cached(
+        "SELECT interview FROM member WHERE person = ?1 ORDER BY interview DESC LIMIT ?2",
+    )?;
+    let key = person.to_string();
+    let rows = statement.query_map(params![key, INTERVIEWS_MAX], |row| id(row, "interview"))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}
+
 /// A person's free periods that overlap a range; `None` if they never saved hours. The periods are
 /// not cut at the range's ends, so that slots do not move with it. `except` is being rescheduled.
 pub fn free_time(

@@ -1,25 +1,28 @@
 //! Queries for booking links, and for what each of them allows now.
 
+mod circumstances;
 pub mod slots;
 
 use std::collections::BTreeSet;
+use std::ops::Deref;
 
 use greenroom_domain::application::PositionRole;
 use greenroom_domain::appointment::Appointment;
-use greenroom_domain::booking::{BookingOffer, BookingState, MOVE_CUTOFF_MS, MOVES_MAX, period_of};
+use greenroom_domain::booking::lifecycle::{Booking, not_booked};
+use greenroom_domain::booking::standing::{Circumstances, LinkEndReason};
+use greenroom_domain::booking::{BookingOffer, period_of};
 use greenroom_domain::candidate_requests::Adjustments;
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::MemberRole;
-use greenroom_domain::pipeline::CandidateStatus;
 use greenroom_domain::position::Round;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::room::Room;
-use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
 use greenroom_domain::time::Time;
-use rusqlite::{Connection, Params, params};
+use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 use uuid::Uuid;
 
-use super::{Fault, id, optional_id, optional_time, time};
+use super::{Fault, id, optional_id, optional_time, time, word};
 use crate::query;
 
 /// The links of person `?1`, for the export of their personal data.
@@ -39,32 +42,45 @@ const CLOCK_MARGIN_MS: i64 = 60_000;
 /// A candidate's link for one round.
 #[derive(Clone, Debug)]
 pub struct BookingLink {
-    /// Its id.
-    pub id: Uuid,
-    /// Only a token with this number works.
-    pub generation: u32,
     /// The candidate.
     pub person: PersonId,
     /// The position.
     pub position: PositionId,
     /// The id of the round.
     pub round: String,
-    /// Who sent it.
-    pub by: Option<PersonId>,
-    /// When it was sent last.
-    pub sent_at: Time,
-    /// The times on offer.
-    pub offer: BookingOffer,
-    /// The interview that it booked or can move.
-    pub interview: Option<InterviewId>,
     /// Whether a time was set since it was sent.
     pub is_used: bool,
     /// The candidate's note, while their request for other times is open.
     pub times_request: Option<String>,
     /// Whether it has ended for good. A rejection or a closed position only suspends it.
     pub has_ended: bool,
-    moves: u32,
-    has_withdrawn: bool,
+    /// Whether it was opened with the emailed token, which staff never see.
+    pub is_emailed: bool,
+    state: Booking,
+}
+
+impl Deref for BookingLink {
+    type Target = Booking;
+
+    fn deref(&self) -> &Booking {
+        &self.state
+    }
+}
+
+/// The links that a change may concern.
+#[derive(Clone, Copy)]
+pub(crate) enum LinkScope {
+    Person(PersonId),
+    Application(PositionId, PersonId),
+    Interview(InterviewId),
+    /// A position's links that have neither an interview nor ended.
+    Unused(PositionId),
+    /// The links that offer an interviewer's time after an instant, in one position or in all.
+    Offering {
+        interviewer: PersonId,
+        position: Option<PositionId>,
+        after: Time,
+    },
 }
 
 /// A link that is open or booked, with what its slots depend on.
@@ -78,6 +94,11 @@ pub struct ActiveLink {
     pub booked: Option<(Room, Appointment)>,
     /// What the candidate requested for this application.
     pub adjustments: Adjustments,
+    pub(crate) circumstances: Circumstances,
+    /// The panel or pool, without those who cannot interview any more.
+    interviewers: Vec<PersonId>,
+    /// The same for the panel of the booked interview.
+    panel: Vec<PersonId>,
 }
 
 /// The link with this id.
@@ -100,40 +121,85 @@ pub fn of_interview(db: &Connection, interview: InterviewId) -> Result<Option<Bo
     Ok(select(db, "interview = ?1", [interview.to_string()])?.pop())
 }
 
+pub(crate) fn in_scope(db: &Connection, scope: LinkScope) -> Result<Vec<BookingLink>, Fault> {
+    match scope {
+        LinkScope::Person(person) => select(db, "person = ?1", [person.to_string()]),
+        LinkScope::Application(position, person) => {
+            select(db, "person = ?1 AND position = ?2", [person.to_string(), position.to_string()])
+        }
+        LinkScope::Interview(interview) => select(db, "interview = ?1", [interview.to_string()]),
+        LinkScope::Unused(position) => {
+            let filter = "position = ?1 AND interview IS NULL AND ended_at IS NULL";
+            select(db, filter, [position.to_string()])
+        }
+        LinkScope::Offering { interviewer, position, after } => select(
+            db,
+            "expires_at > ?3 AND ended_at IS NULL AND coalesce(position = ?2, 1)
+             AND ?1 IN (SELECT value FROM json_each(offer, '$.interviewers'))",
+            params![interviewer.to_string(), position.map(|id| id.to_string()), after.0],
+        ),
+    }
+}
+
+/// The position of a link that was replaced or whose candidate was removed, and which it was.
+pub fn retired(db: &Connection, link: Uuid) -> Result<Option<(PositionId, LinkEndReason)>, Fault> {
+    if query::schema_version::current(db)? < PLAN_CHANGES {
+        return Ok(None);
+    }
+    let mut statement = db.prepare_cached("SELECT * FROM retired_booking_link WHERE id = ?1")?;
+    let read = |row: &Row<'_>| Ok((id(row, "position")?, word(row, "reason")?));
+    Ok(statement.query_row([link.to_string()], read).optional()?)
+}
+
 fn select(db: &Connection, filter: &str, key: impl Params) -> Result<Vec<BookingLink>, Fault> {
     let mut links = Vec::new();
-    if query::schema_version::current(db)? < BOOKING {
-        return Ok(links);
-    }
-    let mut statement = db.prepare_cached(&format!("SELECT * FROM booking_link WHERE {filter}"))?;
+    let added = match query::schema_version::current(db)? {
+        ..BOOKING => return Ok(links),
+        BOOKING..PLAN_CHANGES => "'stopped' AS reason, '[]' AS senders",
+        _ => "ifnull(end_reason, 'stopped') AS reason, ifnull(earlier_senders, '[]') AS senders",
+    };
+    let sql = format!("SELECT *, {added} FROM booking_link WHERE {filter}");
+    let mut statement = db.prepare_cached(&sql)?;
     let mut rows = statement.query(key)?;
     while let Some(row) = rows.next()? {
-        let note: Option<String> = row.get("no_time_note")?;
+        let state = state_of(row)?;
         links.push(BookingLink {
-            id: id(row, "id")?,
-            generation: row.get("generation")?,
             person: id(row, "person")?,
             position: id(row, "position")?,
             round: row.get("round")?,
-            by: optional_id(row, "by")?,
-            sent_at: time(row, "sent_at")?,
-            offer: serde_json::from_str(&row.get::<_, String>("offer")?)?,
-            interview: optional_id(row, "interview")?,
-            is_used: optional_time(row, "booked_at")?.is_some(),
-            times_request: optional_time(row, "no_time_at")?.and(note),
-            has_ended: optional_time(row, "ended_at")?.is_some(),
-            moves: row.get("moves")?,
-            has_withdrawn: optional_time(row, "withdrawn_at")?.is_some(),
+            is_used: state.booked_at.is_some(),
+            times_request: state.no_time_at.and(state.no_time_note.clone()),
+            has_ended: state.ended.is_some(),
+            is_emailed: false,
+            state,
         });
     }
     Ok(links)
 }
 
+fn state_of(row: &Row<'_>) -> Result<Booking, Fault> {
+    Ok(Booking {
+        id: id(row, "id")?,
+        generation: row.get("generation")?,
+        by: optional_id(row, "by")?,
+        earlier_senders: serde_json::from_str(&row.get::<_, String>("senders")?)?,
+        sent_at: time(row, "sent_at")?,
+        expires_at: time(row, "expires_at")?,
+        offer: serde_json::from_str(&row.get::<_, String>("offer")?)?,
+        interview: optional_id(row, "interview")?,
+        booked_at: optional_time(row, "booked_at")?,
+        moves: row.get("moves")?,
+        ended: optional_time(row, "ended_at")?.zip(Some(word(row, "reason")?)),
+        no_time_at: optional_time(row, "no_time_at")?,
+        no_time_note: row.get("no_time_note")?,
+        withdrawn_at: optional_time(row, "withdrawn_at")?,
+    })
+}
+
 /// The link with this id if it is active, or the refusal for the candidate.
 pub fn active(db: &Connection, link: Uuid) -> Result<Result<ActiveLink, Refusal>, Fault> {
-    let found = by_id(db, link)?.map(|link| link.if_active(db)).transpose()?.flatten();
-    let detail = "this booking link is no longer active; contact the person who sent it";
-    Ok(found.ok_or_else(|| Refusal::conflict(detail)))
+    let found = by_id(db, link)?.map(|link| link.standing(db)).transpose()?;
+    Ok(found.unwrap_or(Err(LinkEndReason::Stopped)).map_err(Refusal::from))
 }
 
 /// Whether a person can be on a panel of this position.
@@ -169,7 +235,7 @@ pub fn upcoming_interview(
 impl BookingLink {
     /// Whether everyone who was shown this link is still on the position's hiring team.
     pub fn senders_have_access(&self, db: &Connection) -> Result<bool, Fault> {
-        let Some(senders) = self.senders(db)? else { return Ok(false) };
+        let Some(senders) = self.audited_senders(db)? else { return Ok(false) };
         for sender in senders {
             let is_enabled = query::person::by_id(db, sender)?.is_some_and(|one| !one.disabled);
             if !is_enabled || !query::position_access::manages(db, sender, Some(self.position))? {
@@ -180,8 +246,8 @@ impl BookingLink {
     }
 
     /// Who sent a link for this application since this one was created; `None` if that is unknown.
-    /// Sending again keeps the token and replaces `by`, so only the audit log has them all.
-    fn senders(&self, db: &Connection) -> Result<Option<BTreeSet<PersonId>>, Fault> {
+    /// Only the audit log has them all for a link from an older schema version.
+    fn audited_senders(&self, db: &Connection) -> Result<Option<BTreeSet<PersonId>>, Fault> {
         let Some(last) = self.by else { return Ok(None) };
         let created_ms = self.id.get_timestamp().map_or(0, |at| at.to_unix().0 as i64 * 1_000);
         // The request's origin follows the subject in its column.
@@ -202,52 +268,6 @@ impl BookingLink {
         }
         Ok(None)
     }
-
-    /// The state to show if the link is not active.
-    pub fn final_state(&self, db: &Connection) -> Result<BookingState, Fault> {
-        let status = query::applicant_status::of(db, self.position, self.person)?;
-        let is_out = status.is_some_and(|stored| stored.status == CandidateStatus::Withdrawn);
-        Ok(if self.has_withdrawn && is_out { BookingState::Withdrawn } else { BookingState::Ended })
-    }
-
-    /// Loads the rest, unless the link has ended or is suspended.
-    pub fn if_active(&self, db: &Connection) -> Result<Option<ActiveLink>, Fault> {
-        if self.has_ended || self.is_suspended(db)? {
-            return Ok(None);
-        }
-        let mut rounds = query::position::rounds(db, self.position)?.into_iter();
-        let Some(round) = rounds.find(|round| round.id == self.round) else { return Ok(None) };
-        let mut booked = None;
-        if let Some(interview) = self.interview {
-            let room = query::room::load(db, interview)?.filter(|room| {
-                !room.state.is_over() && room.part(self.person) == Some(MemberRole::Candidate)
-            });
-            booked = room.zip(query::appointment::of(db, interview)?.map(|one| one.appointment));
-            if booked.is_none() {
-                return Ok(None);
-            }
-        }
-        let request = query::tasks::adjustments::of_application(db, self.position, self.person)?;
-        let adjustments = request.map(|request| request.adjustments).unwrap_or_default();
-        Ok(Some(ActiveLink { link: self.clone(), round, booked, adjustments }))
-    }
-
-    /// These reasons are not stored with the link, so that undoing one restores it.
-    fn is_suspended(&self, db: &Connection) -> Result<bool, Fault> {
-        let mut statement = db.prepare_cached(
-            "SELECT 1 WHERE (SELECT closed_at FROM position WHERE id = ?2) IS NOT NULL
-             OR (SELECT disabled FROM person WHERE id = ?1)
-             OR EXISTS (SELECT 1 FROM applicant_status WHERE person = ?1 AND position = ?2)
-             OR 'decline' = (
-                 SELECT d.outcome FROM member AS m CROSS JOIN appointment AS a
-                 CROSS JOIN decision AS d
-                 WHERE m.person = ?1 AND m.part = 'candidate' AND a.interview = m.interview
-                 AND a.position = ?2 AND d.interview = m.interview AND d.at >= ?3
-                 ORDER BY d.at DESC, d.number DESC, d.interview LIMIT 1)",
-        )?;
-        let key = params![self.person.to_string(), self.position.to_string(), self.sent_at.0];
-        Ok(statement.exists(key)?)
-    }
 }
 
 impl ActiveLink {
@@ -262,11 +282,12 @@ impl ActiveLink {
     /// The offer, with the place and the panel that staff may have changed since the booking.
     pub fn offer(&self) -> BookingOffer {
         let mut offer = self.link.offer.clone();
-        let Some((room, appointment)) = &self.booked else { return offer };
+        offer.interviewers.clone_from(&self.interviewers);
+        let Some((_, appointment)) = &self.booked else { return offer };
         if self.link.is_used || offer.place.is_none() {
             offer.place.clone_from(&appointment.place);
         }
-        let panel = panel_of(room);
+        let panel = self.panel.clone();
         let is_from_pool = matches!(panel.as_slice(), [one] if offer.interviewers.contains(one));
         if self.link.is_used && !(offer.pool && is_from_pool) {
             offer.interviewers = panel;
@@ -289,25 +310,10 @@ impl ActiveLink {
         Ok(false)
     }
 
-    /// Refuses a second booking.
-    pub fn check_unbooked(&self) -> Result<(), Refusal> {
-        let detail = "this link has already booked an interview; reschedule that one";
-        if self.booked.is_none() { Ok(()) } else { Err(Refusal::conflict(detail)) }
-    }
-
     /// The interview, if the candidate may still move it.
     pub fn movable(&self, now: Time) -> Result<&Room, Refusal> {
-        let Some((room, appointment)) = &self.booked else {
-            return Err(Refusal::conflict("nothing is booked yet; book a time"));
-        };
-        let is_late = self.link.is_used && appointment.starts_at < now.plus_ms(MOVE_CUTOFF_MS);
-        let candidates = room.members.values().filter(|part| **part == MemberRole::Candidate);
-        let is_fixed = room.started_at.is_some() || candidates.count() > 1;
-        if is_late || is_fixed || self.link.moves >= MOVES_MAX {
-            let detail = "this interview can no longer be moved here; ask for another time";
-            return Err(Refusal::conflict(detail));
-        }
-        Ok(room)
+        self.link.check_movable(&self.circumstances, now)?;
+        self.booked.as_ref().map(|(room, _)| room).ok_or_else(not_booked)
     }
 }
 

@@ -132,7 +132,7 @@ pub fn of(db: &Connection, id: InterviewId) -> Result<Conversation, Fault> {
     Ok(conversation)
 }
 
-/// Reads the events page by page. An interview has at most [`limit::EVENTS_PER_INTERVIEW_MAX`].
+/// Reads the events page by page. The room's budget of events bounds them.
 fn transcript(db: &Connection, id: InterviewId) -> Result<TranscriptBuilder, Fault> {
     let (mut built, mut after) = (TranscriptBuilder::default(), 0);
     loop {

@@ -53,8 +53,12 @@ fn moot_since() -> String {
                      (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = b.round)
                    - (SELECT key FROM json_each(p.body, '$.rounds') WHERE value ->> 'id' = a.round),
                      0), b.starts_at - a.starts_at) > 0 AND ({CAN_READ} OR {ARE_ALL_IN})
-                 -- Rounds can be reordered: advancing does not end what was held afterwards.
-                 AND (d.outcome <> 'advance' OR b.starts_at >= a.starts_at)
+                 -- Rounds can be reordered or repeated. As in `pipeline::place`, a final decision
+                 -- ends what came before it, and any other what came before its interview.
+                 AND coalesce(i.started_at, a.starts_at) <= max(
+                     (SELECT coalesce(started_at, b.starts_at) FROM interview
+                      WHERE id = b.interview),
+                     iif(d.outcome IN ('offer', 'decline'), d.at, 0))
                  OR (d.outcome = 'decline' AND d.at >= i.finished_at AND d.number =
                      (SELECT max(number) FROM decision WHERE interview = b.interview)
                      AND ({CAN_READ} OR ({OVERSEES} AND {ARE_ALL_IN})))))) END
@@ -82,11 +86,14 @@ const OWN_CARDS: &str = "
     AND NOT EXISTS (SELECT 1 FROM early_look WHERE interview = m.interview AND person = ?1)";
 
 /// Interviews that the manager or admin `?1` leads, or whose position they own or are named in. An
-/// interview's owner is always one of its members.
+/// interview's owner is always one of its members. Admins stand in for a position's missing owner.
 const OVERSEEN: &str = "SELECT m.interview FROM member AS m CROSS JOIN interview AS i
     WHERE ?2 AND m.person = ?1 AND i.id = m.interview AND i.owner = ?1 AND i.kind = 'live'
     UNION ALL SELECT a.interview FROM position AS p CROSS JOIN appointment AS a
-    WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0) AND a.position = p.id";
+    WHERE ?2 AND (p.owner = ?1 OR instr(p.body, ?1) > 0
+        OR ((SELECT role FROM person WHERE id = ?1) = 'admin' AND NOT EXISTS (SELECT 1 FROM person
+            WHERE id = p.owner AND NOT disabled AND role IN ('manager', 'admin'))))
+    AND a.position = p.id";
 
 /// Those of `interviews` that are newly contested or, as far as `?1` knows, undecided.
 fn undecided(interviews: &str) -> String {
@@ -96,6 +103,7 @@ fn undecided(interviews: &str) -> String {
                     AND ({CAN_READ} OR {ARE_ALL_IN}) ORDER BY number DESC LIMIT 1)
                    < coalesce((SELECT max(at) FROM contest WHERE interview = x.interview), 0), 1)
     AND (EXISTS (SELECT 1 FROM scorecard WHERE interview = x.interview AND state = 'submitted')
+         OR EXISTS (SELECT 1 FROM appointment WHERE interview = x.interview AND position NOT NULL)
          OR EXISTS (SELECT 1 FROM member AS m WHERE m.interview = x.interview
              AND m.part = 'interviewer'
              AND NOT EXISTS (SELECT 1 FROM scorecard AS s WHERE s.interview = m.interview
@@ -263,59 +271,6 @@ pub fn owes_card(db: &Connection, interview: InterviewId, person: PersonId) -> R
         .prepare_cached(&format!("{OWN_CARDS} AND m.interview = ?2"))?
         .exists([person.to_string(), interview.to_string()])?;
     Ok(is_open && !is_moot_for(db, interview, Some(person))?)
-}
-
-/// An upcoming interview with interviewers whose accounts are disabled.
-#[derive(Clone, Debug)]
-pub struct UnderstaffedInterview {
-    /// The interview.
-    pub interview: InterviewId,
-    /// Its start.
-    pub at: Time,
-    /// The names of the disabled interviewers.
-    pub names: Vec<String>,
-}
-
-/// The interviews in which this person has to replace a disabled interviewer, earliest first. That
-/// falls to the position's owner, or else to the lead. If neither can, it falls to every admin.
-pub fn understaffed(
-    db: &Connection,
-    person: PersonId,
-    now: Time,
-) -> Result<Vec<UnderstaffedInterview>, Fault> {
-    if !has_scorecards(db)? {
-        return Ok(Vec::new());
-    }
-    let members = open_memberships(db)?;
-    let mut statement = db.prepare_cached(&format!(
-        "SELECT i.id, a.starts_at, p.display_name
-         FROM person AS p CROSS JOIN {members} AS m CROSS JOIN interview AS i
-         CROSS JOIN appointment AS a
-         WHERE p.role IN ('interviewer', 'manager', 'admin') AND p.disabled
-         AND m.person = p.id AND m.part = 'interviewer'
-         AND i.id = m.interview AND i.state IN ('scheduled', 'lobby')
-         AND a.interview = i.id AND a.starts_at + a.minutes * 60000 > ?2
-         AND coalesce(
-             (SELECT o.id FROM position AS s JOIN person AS o ON o.id = s.owner
-              WHERE s.id = a.position AND NOT o.disabled AND o.role IN ('manager', 'admin')
-              AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = s.id AND person = o.id)),
-             (SELECT id FROM person WHERE id = i.owner AND NOT disabled),
-             (SELECT id FROM person WHERE id = ?1 AND role = 'admin')) = ?1
-         ORDER BY a.starts_at, i.id, p.display_name"
-    ))?;
-    let mut rows = statement.query(params![person.to_string(), now.0])?;
-    let mut found: Vec<UnderstaffedInterview> = Vec::new();
-    while let Some(row) = rows.next()? {
-        let (interview, name) = (id(row, "id")?, row.get("display_name")?);
-        match found.last_mut() {
-            Some(last) if last.interview == interview => last.names.push(name),
-            _ => {
-                let at = time(row, "starts_at")?;
-                found.push(UnderstaffedInterview { interview, at, names: vec![name] });
-            }
-        }
-    }
-    Ok(found)
 }
 
 /// The smallest table that has every membership which may still need something from its person.

@@ -1,13 +1,15 @@
 //! Queries for application pages and the applications that they receive.
 
+pub mod careers_page;
 pub mod search;
 pub mod terms;
+pub mod used_links;
 
 use greenroom_domain::id::{PersonId, PositionId};
-use greenroom_domain::intake::{ApplicationAnswer, ApplicationPage, FORMS_MAX};
+use greenroom_domain::intake::{ApplicationAnswer, ApplicationPage, FORMS_MAX, JobListing};
 use greenroom_domain::schema_version::BOOKING;
 use greenroom_domain::text_validation::Email;
-use greenroom_domain::time::Time;
+use greenroom_domain::time::{Day, Time};
 use rusqlite::{Connection, OptionalExtension, Row, params};
 
 use super::{Fault, id, optional_time, person, pipeline, position, schema_version, time};
@@ -47,6 +49,17 @@ pub struct Opening {
     pub published_at: Time,
     /// The page's settings.
     pub page: ApplicationPage,
+    /// Where it is advertised, and where the work is.
+    pub listing: JobListing,
+}
+
+/// Who reads a list of openings. Neither gets those that staff chose not to list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience {
+    /// It shows a restricted position only if staff chose to list it.
+    CareersPage,
+    /// The organisation's own site, through the API.
+    Api,
 }
 
 /// A form that an applicant sent.
@@ -104,12 +117,13 @@ pub fn opening(db: &Connection, position: PositionId) -> Result<Option<Opening>,
     }
     let mut statement = db.prepare_cached(&format!("{OPENINGS} AND a.position = ?1"))?;
     let mut rows = statement.query([position.to_string()])?;
-    rows.next()?.map(opening_of).transpose()
+    rows.next()?.map(|row| opening_of(db, row)).transpose()
 }
 
 /// The positions that take applications, in order of their ids.
 pub fn openings(
     db: &Connection,
+    audience: Audience,
     after: Option<PositionId>,
     items_max: usize,
 ) -> Result<Vec<Opening>, Fault> {
@@ -117,14 +131,27 @@ pub fn openings(
         return Ok(Vec::new());
     }
     let after = after.map(|id| id.to_string()).unwrap_or_default();
-    db.prepare_cached(&format!("{OPENINGS} AND a.position > ?1 ORDER BY a.position LIMIT ?2"))?
-        .query_and_then(params![after, items_max as i64], opening_of)?
+    let choice = if careers_page::known(db)? {
+        "(SELECT l.body ->> 'listed' FROM job_listing AS l WHERE l.position = p.id)"
+    } else {
+        "NULL"
+    };
+    let sql = format!(
+        "{OPENINGS} AND a.position > ?1 AND coalesce({choice}, ?3 OR NOT EXISTS (
+             SELECT 1 FROM position_access AS r WHERE r.position = p.id AND r.restricted))
+         ORDER BY a.position LIMIT ?2"
+    );
+    db.prepare_cached(&sql)?
+        .query_and_then(params![after, items_max as i64, audience == Audience::Api], |row| {
+            opening_of(db, row)
+        })?
         .collect()
 }
 
-fn opening_of(row: &Row<'_>) -> Result<Opening, Fault> {
+fn opening_of(db: &Connection, row: &Row<'_>) -> Result<Opening, Fault> {
     Ok(Opening {
         id: id(row, "id")?,
+        listing: careers_page::listing(db, id(row, "id")?)?,
         organisation: row.get("organisation")?,
         title: row.get("title")?,
         description: row.get("description")?,
@@ -175,4 +202,13 @@ pub fn applicant_state(
         return Ok(ApplicantState::MayApply);
     }
     Ok(if forms.is_empty() { ApplicantState::AddedByStaff } else { ApplicantState::Applied })
+}
+
+/// What applicants have uploaded to a position on this day.
+pub fn bytes_on(db: &Connection, position: PositionId, day: Day) -> Result<u64, Fault> {
+    let bytes: Option<i64> = db
+        .prepare_cached("SELECT day_bytes FROM application_page WHERE position = ?1 AND day = ?2")?
+        .query_row(params![position.to_string(), day.0], |row| row.get(0))
+        .optional()?;
+    Ok(bytes.unwrap_or(0) as u64)
 }

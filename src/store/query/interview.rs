@@ -351,3 +351,12 @@ fn summary(row: &Row<'_>) -> Result<InterviewSummary, rusqlite::Error> {
         candidates: row.get("candidates")?,
     })
 }
+
+/// The candidates of an interview.
+pub fn candidates(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT person FROM member WHERE interview = ?1 AND part = 'candidate' ORDER BY person",
+    )?;
+    let rows = statement.query_map([interview.to_string()], |row| id(row, "person"))?;
+    Ok(rows.collect::<Result<_, _>>()?)
+}

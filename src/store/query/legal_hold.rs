@@ -45,6 +45,40 @@ pub fn blocks_erasure(db: &Connection, person: PersonId) -> Result<bool, Fault> 
     super::candidate_retention::blocks_erasure(db, person)
 }
 
+/// When the newest hold was placed that covers a person's texts in an interview, or with an empty
+/// `interview` their other texts.
+pub(crate) fn newest_on(
+    db: &Connection,
+    person: &str,
+    interview: &str,
+) -> Result<Option<Time>, Fault> {
+    let mut statement = db.prepare_cached(
+        "SELECT max(h.at) AS at FROM hold AS h WHERE h.ended_at IS NULL AND (
+             h.person = ?1 OR h.interview = ?2
+             OR EXISTS (SELECT 1 FROM member WHERE interview = ?2 AND person = h.person)
+             OR EXISTS (SELECT 1 FROM scorecard WHERE interview = ?2 AND person = h.person)
+             OR EXISTS (SELECT 1 FROM decision WHERE interview = ?2 AND by = h.person)
+             OR EXISTS (SELECT 1 FROM event INDEXED BY event_joined WHERE kind = 'member.added'
+                        AND json_extract(data, '$.person_id') = +h.person AND interview = ?2)
+             OR ?2 = '' AND EXISTS (SELECT 1 FROM member
+                        WHERE interview = h.interview AND person = ?1 AND part = 'candidate'))",
+    )?;
+    Ok(statement.query_row([person, interview], |row| optional_time(row, "at"))?)
+}
+
+/// Whether a person is a candidate of an interview, or was one before being removed.
+pub(crate) fn was_candidate(
+    db: &Connection,
+    person: PersonId,
+    interview: InterviewId,
+) -> Result<bool, Fault> {
+    let sql = format!(
+        "WITH {TOOK_PART} SELECT 1 FROM took_part
+         WHERE person = ?1 AND interview = ?2 AND is_candidate"
+    );
+    Ok(db.prepare_cached(&sql)?.exists([person.to_string(), interview.to_string()])?)
+}
+
 /// The interviews that retention must keep because a held person took part in them.
 pub(super) fn interviews(db: &Connection) -> Result<BTreeSet<InterviewId>, Fault> {
     let mut kept = BTreeSet::new();

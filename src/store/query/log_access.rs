@@ -49,7 +49,7 @@ pub fn hides_entry(db: &Connection, entry: &AuditEntry, viewer: PersonId) -> Res
             };
             hides_outcome(db, (position, person), entry.at, viewer)
         }
-        ("position.close" | "position.reopen" | "position.access", _) => {
+        ("position.close" | "position.reopen" | "position.access" | "position.owner", _) => {
             Ok(!position_access::manages(db, viewer, subject.parse().ok())?)
         }
         (action, _) => match subject.parse() {

@@ -1,16 +1,22 @@
 //! Queries for the mail server, email templates and the log of emails.
 
 pub mod accounts;
+pub(crate) mod facts;
+pub mod zones;
 
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::mail::{EmailState, EmailTemplate, MailSettings, QueuedEmail, TemplateText};
-use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::person::{Person, Role};
+use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension, Params, Row};
 use uuid::Uuid;
 
 use super::application_history::blind_since;
-use super::{Fault, id, optional_id, position_access, schema_version, time, word};
+use super::{
+    Fault, id, optional_id, person, position_access, position_access::owner, schema_version, time,
+    word,
+};
 
 /// An email that was queued.
 #[derive(Clone, Debug)]
@@ -34,6 +40,44 @@ pub struct LoggedEmail {
 /// Whether the schema has these tables.
 pub fn known(db: &Connection) -> Result<bool, Fault> {
     Ok(schema_version::current(db)? >= BOOKING)
+}
+
+/// Whether the email state machine applies. At older schema versions triggers hold its rules.
+pub fn has_lifecycle(db: &Connection) -> Result<bool, Fault> {
+    Ok(schema_version::current(db)? >= PLAN_CHANGES)
+}
+
+/// Whether a person has a real email address. An account from single sign-on or an import may have
+/// a placeholder in the reserved domain `invalid` (RFC 2606).
+pub fn has_address(person: &Person) -> bool {
+    let domain = person.email.as_str().trim_end_matches('.').rsplit(['.', '@']).next();
+    domain != Some("invalid")
+}
+
+/// Who receives replies: the sender, or else the person responsible for the position, or else an
+/// admin. A reply quotes the email's link, so it never reaches a person who has lost access.
+pub fn contact(
+    db: &Connection,
+    sender: Option<PersonId>,
+    position: Option<PositionId>,
+) -> Result<Option<Person>, Fault> {
+    let first = |people: Vec<Person>| -> Result<Option<Person>, Fault> {
+        for one in people.into_iter().filter(|one| !one.disabled && has_address(one)) {
+            if position_access::manages(db, one.id, position)? {
+                return Ok(Some(one));
+            }
+        }
+        Ok(None)
+    };
+    let sender = sender.map(|id| person::by_id(db, id)).transpose()?.flatten();
+    let owner = position.map(|id| owner::responsible(db, id)).transpose()?.flatten();
+    if let Some(found) = first(sender.into_iter().chain(owner).collect())? {
+        return Ok(Some(found));
+    }
+    let mut admins = person::staff(db)?;
+    admins.retain(|one| one.role == Role::Admin);
+    admins.sort_by_key(|one| (!one.joined, one.created_at, one.id));
+    first(admins)
 }
 
 /// The mail server that an admin set up in the browser.
@@ -69,6 +113,12 @@ pub fn scheduler(db: &Connection, interview: InterviewId) -> Result<Option<Perso
 /// The email with this id.
 pub fn by_id(db: &Connection, id: Uuid) -> Result<Option<LoggedEmail>, Fault> {
     Ok(select(db, "e.id = ?1", [id.to_string()])?.pop())
+}
+
+/// Whether the email that an alert is about is still in the queue; `None` if it is about none.
+pub fn is_queued(db: &Connection, alert: &str) -> Result<Option<bool>, Fault> {
+    let found = select(db, "e.id = (SELECT delivery FROM alert WHERE id = ?1)", [alert])?;
+    Ok(found.first().map(|logged| logged.state == EmailState::Waiting))
 }
 
 /// The emails to a candidate about a position, newest first, without those that could reveal an

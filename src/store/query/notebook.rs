@@ -1,7 +1,7 @@
 //! Reads the interviewers' notebooks. The caller decides who may see an entry.
 
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
-use greenroom_domain::schema_version::CODE_PAD;
+use greenroom_domain::schema_version::{CODE_PAD, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
 use serde::Serialize;
@@ -30,6 +30,46 @@ pub struct NotebookEntry {
     pub revision: u32,
     /// When it was last saved.
     pub saved_at: Time,
+}
+
+/// Notes as they were before their author changed them under a legal hold.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+#[schema(as = HeldNotesResponse)]
+pub struct HeldNotes {
+    /// Their author.
+    pub by: PersonId,
+    /// Null for notes on the whole interview.
+    #[schema(required)]
+    pub question_id: Option<QuestionId>,
+    /// The notes.
+    pub text: String,
+    /// When they were changed.
+    pub replaced_at: Time,
+    /// How many versions are kept. The author's data export has all of them.
+    pub versions: u32,
+}
+
+/// The first version of each entry that a legal hold keeps.
+pub fn held(db: &Connection, interview: InterviewId) -> Result<Vec<HeldNotes>, Fault> {
+    if schema_version::current(db)? < PLAN_CHANGES {
+        return Ok(Vec::new());
+    }
+    // Beside `min`, SQLite takes the other columns from the row with the minimum.
+    let mut statement = db.prepare_cached(
+        "SELECT person, nullif(replace(field, 'notes/', ''), 'general') AS question, text,
+             replaced_at, min(number), count(*) AS versions
+         FROM held_version WHERE interview = ?1 AND field GLOB 'notes/*' GROUP BY person, field",
+    )?;
+    let rows = statement.query_map([interview.to_string()], |row| {
+        Ok(HeldNotes {
+            by: id(row, "person")?,
+            question_id: optional_id(row, "question")?,
+            text: row.get("text")?,
+            replaced_at: time(row, "replaced_at")?,
+            versions: row.get("versions")?,
+        })
+    })?;
+    Ok(rows.collect::<Result<_, _>>()?)
 }
 
 /// All entries of an interview, by author and question. Its members and questions bound them.

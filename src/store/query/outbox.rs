@@ -1,10 +1,12 @@
-//! Queries for the admin's view of the outbox.
+//! Queries for the outbox worker, and for the admin's view of the outbox.
 
 use greenroom_domain::id::InterviewId;
+use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 use uuid::Uuid;
 
-use super::{Fault, id, scorecard};
+use super::appointment::{StoredDelivery, delivery_by_id};
+use super::{Fault, id, mail, scorecard};
 
 /// The deliveries to one target that failed and will be retried.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,4 +53,32 @@ pub fn labels(db: &Connection, delivery: Uuid) -> Result<(Option<String>, Option
     )?;
     let found = statement.query_row([delivery.to_string()], |row| Ok((row.get(0)?, row.get(1)?)));
     Ok(found.optional()?.unwrap_or_default())
+}
+
+/// The next deliveries for each target, oldest first. Senders take turns, and so do the kinds of
+/// one sender's emails, so bulk mail delays nothing else. Retries are due up to `retry_until`.
+pub fn next_due(
+    db: &Connection,
+    (now, retry_until): (Time, Time),
+    per_target_max: usize,
+) -> Result<Vec<StoredDelivery>, Fault> {
+    if !scorecard::known(db)? {
+        return Ok(Vec::new());
+    }
+    let sender = if mail::has_lifecycle(db)? { "sender" } else { "NULL" };
+    // A webhook's calls stay in order.
+    let sql = format!(
+        "WITH due AS (
+             SELECT id, hook, again_at, row_number() OVER (
+                 PARTITION BY hook, iif(hook IS NULL, {sender}, ''), iif(hook IS NULL, event, '')
+                 ORDER BY again_at, id) AS turn
+             FROM delivery WHERE again_at IS NOT NULL AND again_at <= ?2
+             AND (again_at <= ?1 OR hook IS NULL AND error IS NOT NULL)),
+         ranked AS (
+             SELECT *, row_number() OVER (PARTITION BY hook ORDER BY turn, again_at, id) AS place
+             FROM due)
+         SELECT id FROM ranked WHERE place <= ?3 ORDER BY again_at, id"
+    );
+    let ids = mail::facts::ids(db, &sql, [now.0, retry_until.0, per_target_max as i64])?;
+    ids.into_iter().filter_map(|id| delivery_by_id(db, id).transpose()).collect()
 }

@@ -55,13 +55,13 @@ pub struct StoredRun {
 }
 
 /// Typed changes that did not become an edit.
-pub(super) struct StoredDraft {
-    pub(super) base_version: u64,
-    pub(super) by: PersonId,
-    pub(super) at: Time,
+pub(crate) struct StoredDraft {
+    pub(crate) base_version: u64,
+    pub(crate) by: PersonId,
+    pub(crate) at: Time,
     /// Whether it arrived after the interview.
-    pub(super) late: bool,
-    pub(super) changes: Vec<TextChange>,
+    pub(crate) late: bool,
+    pub(crate) changes: Vec<TextChange>,
 }
 
 impl StoredEdit {
@@ -91,7 +91,7 @@ pub(crate) fn with_history_size(
 }
 
 /// The drafts, in the order of their versions.
-pub(super) fn drafts(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDraft>, Fault> {
+pub(crate) fn drafts(db: &Connection, interview: InterviewId) -> Result<Vec<StoredDraft>, Fault> {
     let mut found = Vec::new();
     if schema_version::current(db)? < EVIDENCE {
         return Ok(found);

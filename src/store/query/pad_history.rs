@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::limit;
-use greenroom_domain::pad::{Pad, TextChange};
+use greenroom_domain::pad::{Pad, TextChange, apply_stored};
 use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
 use rusqlite::Connection;
@@ -286,23 +286,16 @@ fn replay(
         let page = pad::edits(db, interview, version, wanted)?;
         version = page.last().map_or(until, |edit| edit.version);
         for edit in &page {
-            text = changed(&text, &edit.changes);
+            apply_stored(&mut text, &edit.changes);
             visit(edit, &text);
         }
     }
     Ok(text)
 }
 
-/// Applies changes whose offsets were checked before they were stored.
 fn changed(text: &[u16], changes: &[TextChange]) -> Units {
-    let inserted: usize = changes.iter().map(|change| change.2.len()).sum();
-    let (mut result, mut offset) = (Units::with_capacity(text.len() + inserted), 0);
-    for (from, to, insert) in changes {
-        result.extend_from_slice(text.get(offset..*from).unwrap_or_default());
-        result.extend(insert.encode_utf16());
-        offset = *to;
-    }
-    result.extend_from_slice(text.get(offset..).unwrap_or_default());
+    let mut result = text.to_vec();
+    apply_stored(&mut result, changes);
     result
 }
 

@@ -78,9 +78,11 @@ const ACCOUNT: &[(&str, &str, u32)] = &[
         20,
     ),
     ("emails", "SELECT at, subject, text FROM decision_email WHERE person = ?1 ORDER BY at", 16),
+    ("time-zones", "SELECT reported, booked FROM person_zone WHERE person = ?1", 25),
     ("availability", "SELECT body FROM availability WHERE person = ?1", 20),
     ("calendar", "SELECT read_at, problem, body FROM external_calendar WHERE person = ?1", 20),
     ("busy-times", "SELECT starts_at, ends_at FROM busy_time WHERE person = ?1 ORDER BY 2", 20),
+    ("held-versions", "SELECT * FROM held_version WHERE person = ?1 ORDER BY 2, 3, 4", 25),
     ("legal-holds", "SELECT id, at, ended_at FROM hold WHERE person = ?1 ORDER BY at", 7),
 ];
 

@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::interview::InterviewState;
 use greenroom_domain::permission::{AccessRequest, Actor, CardPermission, CardProgress, may};
 use greenroom_domain::person::Role;
-use greenroom_domain::pipeline::{InterviewFacts, PipelineStage, Placement, place};
+use greenroom_domain::pipeline::{CandidateStatus, InterviewFacts, PipelineStage, Placement};
 use greenroom_domain::position::Round;
 use greenroom_domain::room::Room;
-use greenroom_domain::schema_version::BOOKING;
+use greenroom_domain::rounds::RoundProgress;
+use greenroom_domain::schema_version::{BOOKING, PLAN_CHANGES};
+use greenroom_domain::scorecard::HiringDecision;
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, OptionalExtension};
 use uuid::Uuid;
@@ -42,6 +44,7 @@ pub struct Application {
     applied_at: Option<Time>,
     /// The round of their newest open booking link, and when it was sent.
     booking_link: Option<(String, Time)>,
+    progress: RoundProgress,
 }
 
 /// One interview of an application.
@@ -115,17 +118,8 @@ impl Application {
 
     /// The candidate's place in the pipeline, as a manager or admin sees it.
     pub fn placement_for(&self, viewer: PersonId, rounds: &[Round]) -> Placement {
-        let facts = self.interviews.iter().enumerate().map(|(n, interview)| InterviewFacts {
-            round: interview.sitting.round.as_deref(),
-            state: self.effective_state(n),
-            starts_at: interview.sitting.starts_at,
-            lacks_cards: interview.sitting.submitted < interview.sitting.due,
-            decision: interview
-                .decision_for(viewer)
-                .map(|decision| (decision.outcome, decision.at)),
-        });
         let status = self.status_for(viewer).map(|stored| stored.status);
-        let placement = place(rounds, &facts.collect::<Vec<_>>(), status);
+        let placement = self.progress.place(rounds, &self.facts_for(viewer), status);
         let Some((round, sent_at)) = &self.booking_link else { return placement };
         let is_choosing = match placement.stage {
             PipelineStage::ToSchedule | PipelineStage::Passed => true,
@@ -142,6 +136,56 @@ impl Application {
         placement
     }
 
+    /// The ids of the rounds that the candidate does not skip, as a manager or admin sees it.
+    pub fn needed_rounds(&self, viewer: PersonId, rounds: &[Round]) -> Vec<String> {
+        let needed = self.progress.needed(rounds, &self.facts_for(viewer));
+        needed.into_iter().map(|round| round.id.clone()).collect()
+    }
+
+    /// Whether a move to another round left this interview behind.
+    pub fn outdates(&self, interview: InterviewId) -> bool {
+        self.progress.outdates(interview)
+    }
+
+    pub(crate) fn progress(&self) -> &RoundProgress {
+        &self.progress
+    }
+
+    /// The progress that keeps the candidate's place when the first rounds become the second.
+    pub(crate) fn progress_after_edit(
+        &self,
+        rounds: (&[Round], &[Round]),
+        at: Time,
+    ) -> RoundProgress {
+        let mut progress = self.progress.clone();
+        // Before screening, a candidate has no place to keep.
+        if self.status.as_ref().is_none_or(|stored| stored.status != CandidateStatus::New) {
+            let advances = |decision: &&StoredDecision| decision.outcome == HiringDecision::Advance;
+            let facts = self.facts(|interview| interview.decisions.iter().find(advances));
+            let link = self.booking_link.as_ref().map(|(round, _)| round.as_str());
+            progress.keep_place(rounds, &facts, link, at);
+        }
+        progress
+    }
+
+    pub(crate) fn facts_for(&self, viewer: PersonId) -> Vec<(InterviewId, InterviewFacts<'_>)> {
+        self.facts(|interview| interview.decision_for(viewer))
+    }
+
+    fn facts(
+        &self,
+        decision: impl Fn(&ApplicationInterview) -> Option<&StoredDecision>,
+    ) -> Vec<(InterviewId, InterviewFacts<'_>)> {
+        let facts = self.interviews.iter().enumerate().map(|(n, interview)| InterviewFacts {
+            round: interview.sitting.round.as_deref(),
+            state: self.effective_state(n),
+            starts_at: interview.sitting.starts_at,
+            lacks_cards: interview.sitting.submitted < interview.sitting.due,
+            decision: decision(interview).map(|decision| (decision.outcome, decision.at)),
+        });
+        self.interviews.iter().map(|interview| interview.sitting.interview).zip(facts).collect()
+    }
+
     /// The time of the step that led to a placement, from what the viewer may see.
     pub fn waiting_since(&self, viewer: PersonId, placement: &Placement) -> Time {
         let step = match placement.stage {
@@ -155,7 +199,8 @@ impl Application {
             }
             _ => {
                 let status = self.status_for(viewer).map(|stored| stored.at);
-                status.or(self.decided_at(viewer).max(self.changed_at.iter().copied().max()))
+                let changed = self.changed_at.iter().copied().chain(self.progress.moved_at());
+                status.or(self.decided_at(viewer).max(changed.max()))
             }
         };
         step.map_or(self.added_at, |at| at.max(self.added_at))
@@ -231,14 +276,33 @@ pub fn application(
         changed_at,
         applied_at: None,
         booking_link: None,
+        progress: RoundProgress::default(),
     };
-    if schema_version::current(db)? >= BOOKING {
-        let key = [person.to_string(), position.to_string()];
+    let version = schema_version::current(db)?;
+    let key = [person.to_string(), position.to_string()];
+    if version >= BOOKING {
         application.booking_link = booking_link(db, &key)?;
         application.applied_at = applied_at(db, &key)?;
         application.added_at = application.applied_at.map_or(added_at, |at| at.max(added_at));
     }
+    if version >= PLAN_CHANGES {
+        let stored: Option<String> = db
+            .prepare_cached("SELECT progress FROM applicant WHERE person = ?1 AND position = ?2")?
+            .query_row(key, |row| row.get(0))?;
+        let stored = stored.map(|json| serde_json::from_str(&json)).transpose()?;
+        application.progress = RoundProgress::of_application(stored, application.applied_at);
+    }
     Ok(Some(application))
+}
+
+/// Whether all candidates of an interview were moved on from it, so that it needs no decision.
+pub fn is_left_behind(db: &Connection, interview: InterviewId) -> Result<bool, Fault> {
+    let sql = "SELECT coalesce(min(instr(coalesce(p.progress -> 'outdated', ''), ?1)), 0) > 0
+               FROM appointment AS a CROSS JOIN interview_candidate AS c CROSS JOIN applicant AS p
+               WHERE a.interview = ?1 AND c.interview = ?1
+               AND p.position = a.position AND p.person = c.person";
+    Ok(schema_version::current(db)? >= PLAN_CHANGES
+        && db.prepare_cached(sql)?.query_row([interview.to_string()], |row| row.get(0))?)
 }
 
 /// Whether a candidate's application is over, so that they can start a new one. Not while a rater

@@ -1,6 +1,8 @@
 //! Decides who has access to a position and to its interviews. Pages, search, exports, statistics,
 //! warnings, emails, tasks, tickets and sockets all follow [`role`].
 
+pub mod owner;
+
 use std::collections::BTreeSet;
 
 use greenroom_domain::application::{PositionAccess, PositionRole};
@@ -72,7 +74,8 @@ pub fn may_decide(
          WHERE a.position = ?2 AND a.deciders_only AND p.id = ?2 AND NOT {IS_DECIDER}"
     );
     Ok(!known(db)?
-        || !db.prepare_cached(&sql)?.exists([viewer.to_string(), position.to_string()])?)
+        || !db.prepare_cached(&sql)?.exists([viewer.to_string(), position.to_string()])?
+        || owner::decides_instead(db, position, viewer)?)
 }
 
 /// A position's access settings.

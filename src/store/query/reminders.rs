@@ -29,7 +29,8 @@ pub fn interview_reminders(
         // A candidate is never reminded of an interview that is going to be cancelled.
         let part = person::visit(db, member, interview)?.map(|(part, _)| part);
         let viewer = (part != Some(MemberRole::Candidate)).then_some(member);
-        Ok(!hiring_todos::is_moot_for(db, interview, viewer)?)
+        Ok(!hiring_todos::is_moot_for(db, interview, viewer)?
+            && !super::staffing::vacancies::has_declined(db, interview, member)?)
     })
 }
 

@@ -5,8 +5,16 @@ use rusqlite::Connection;
 
 use super::{DowngradeLoss, Fault, STATE, columns, current_version, opened, raise_state};
 
-/// The prefixes of tables that are derived from others, so that nothing is lost with them.
-const DERIVED: [&str; 4] = ["pipeline_", "funnel_", "search_", "open_member"];
+/// The prefixes of `table.column` for derived data and counters, with which nothing is lost.
+const DERIVED: &[&str] = &[
+    "pipeline_",
+    "funnel_",
+    "search_",
+    "open_member",
+    "pad_author",
+    "room_usage",
+    "delivery.sender",
+];
 
 /// The data that a lower schema version cannot store, and that a downgrade would delete.
 pub(crate) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fault> {
@@ -40,10 +48,15 @@ pub(crate) fn losses(db: &Connection, to: u32) -> Result<Vec<DowngradeLoss>, Fau
             add(format!("applicant_status.{status}"), count)?;
         }
     }
+    if (to + 1..=current_version(db)?).contains(&greenroom_domain::schema_version::PLAN_CHANGES) {
+        let count = "SELECT count(*) FROM alert WHERE kind = 'declined' AND NOT done";
+        add("alert.declined".to_owned(), count.to_owned())?;
+    }
     let mut gone: Option<String> = None;
     // An outline's matching is derived too, but its corrections are not.
-    let is_source = |(table, _): &(String, String)| {
-        table != "outline" && !DERIVED.iter().any(|prefix| table.starts_with(prefix))
+    let is_source = |(table, column): &(String, String)| {
+        let name = format!("{table}.{column}");
+        table != "outline" && !DERIVED.iter().any(|prefix| name.starts_with(prefix))
     };
     for (table, column) in columns(db)?.into_iter().filter(is_source) {
         if !kept.iter().any(|(known, _)| *known == table) {

@@ -10,7 +10,8 @@ use libfuzzer_sys::fuzz_target;
 fuzz_target!(|bytes: &[u8]| {
     let window = Period { from: Time(1_805_000_000_000), until: Time(1_808_000_000_000) };
     let time_zone = "Europe/Berlin".to_owned();
-    let feed = CalendarFeed { time_zone, email: "ann@example.org".to_owned(), window };
+    let email = "ann@example.org".to_owned();
+    let feed = CalendarFeed { time_zone, email, window, interviews: Vec::new() };
     if let Ok(busy) = feed.busy_times(bytes) {
         assert!(busy.periods.iter().all(|period| period.overlaps(window)));
         assert!(busy.periods.is_sorted_by(|earlier, later| earlier.until < later.from));

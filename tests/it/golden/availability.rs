@@ -9,7 +9,7 @@ use greenroom_domain::id::PersonId;
 use greenroom_domain::time::{Day, Time};
 
 /// The number of variants.
-pub(super) const KINDS: usize = 5;
+pub(super) const KINDS: usize = 6;
 
 pub(super) fn variant_index(step: &AvailabilityCommand) -> usize {
     match step {
@@ -18,6 +18,7 @@ pub(super) fn variant_index(step: &AvailabilityCommand) -> usize {
         AvailabilityCommand::DisconnectCalendar { .. } => 2,
         AvailabilityCommand::UpdateCalendar { .. } => 3,
         AvailabilityCommand::RecordCalendarFailure { .. } => 4,
+        AvailabilityCommand::ChangeCalendarHosts { .. } => 5,
     }
 }
 
@@ -50,6 +51,10 @@ pub(super) fn commands() -> Vec<Command> {
         AvailabilityCommand::DisconnectCalendar { person },
         AvailabilityCommand::UpdateCalendar { person, previous_check, removed, added, summary },
         AvailabilityCommand::RecordCalendarFailure { person, previous_check, problem },
+        AvailabilityCommand::ChangeCalendarHosts {
+            allow: vec!["*.example.org".to_owned()],
+            remove: vec!["cloud.example.org:8443".to_owned()],
+        },
     ];
     steps.into_iter().map(Command::from).collect()
 }

@@ -22,6 +22,7 @@ use greenroom_domain::person::{CandidateContext, Role, Session};
 use greenroom_domain::privacy::{self, HoldSubject, RetentionKind};
 use greenroom_domain::rate_policy::{RateClass, RateRule, RateTier};
 use greenroom_domain::room::RoomCommand;
+use greenroom_domain::schema_version::{FILE_STORE, needed_by};
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
 
@@ -330,6 +331,10 @@ fn speech_commands() -> [RoomCommand; 2] {
     [say, RoomCommand::Correct { seq: 7, text: text("caf\u{e9}s") }]
 }
 
+fn mask_code() -> Command {
+    greenroom_domain::pad::MaskCode { person: id(1) }.into()
+}
+
 fn career() -> Career {
     let stage = CareerStage {
         kind: career::CareerStageKind::Study,
@@ -416,20 +421,23 @@ fn all_commands() -> Vec<Command> {
     commands.push(super::kit_precondition::command());
     commands.push(super::transcript_import::command());
     commands.extend(super::candidate_profile::commands());
-    commands.extend(super::pipeline::commands());
+    commands.extend(super::pipeline::commands().into_iter().chain(super::rounds::commands()));
     commands.extend(super::schedule::commands().into_iter().chain(super::outbox::commands()));
+    commands.extend(super::delivery::commands());
     commands.extend(super::application::commands());
     commands.extend(super::practices::commands().into_iter().chain(super::code_pad::commands()));
     commands.extend(super::variants::of_version_20().into_iter().chain(super::acme::commands()));
     commands.extend(super::transcript_import::file_commands().map(Command::from));
-    commands.extend(super::coaching::commands());
-    commands.extend(super::evidence::commands().into_iter().chain(super::operations::commands()));
+    commands.extend(super::coaching::commands().into_iter().chain(super::evidence::commands()));
+    commands.extend(super::operations::commands().into_iter().chain([mask_code()]));
     commands
 }
 
 #[test]
 fn every_command_matches_its_golden_serialisation() {
-    let commands = all_commands();
+    let mut commands = all_commands();
+    // An envelope depends on its position, so newer samples must not move the earlier ones.
+    commands.sort_by_key(|command| needed_by(command).max(FILE_STORE));
     let indices: BTreeSet<usize> = commands.iter().map(variant_index).collect();
     assert!(indices.into_iter().eq(0..super::variants::KINDS), "one of each command at least");
     let once =

@@ -4,6 +4,7 @@ use greenroom_domain::command::Command;
 use greenroom_domain::file::NewFile;
 use greenroom_domain::intake::{
     ApplicationAnswer, ApplicationPage, ApplicationQuestion, CandidateWithCv, IntakeCommand,
+    JobListing, Logo,
 };
 use greenroom_domain::text_validation::Email;
 use greenroom_domain::time::Time;
@@ -11,7 +12,7 @@ use greenroom_domain::time::Time;
 use super::id;
 
 /// The number of variants.
-pub(super) const KINDS: usize = 6;
+pub(super) const KINDS: usize = 9;
 
 pub(super) fn variant_index(step: &IntakeCommand) -> usize {
     match step {
@@ -21,6 +22,9 @@ pub(super) fn variant_index(step: &IntakeCommand) -> usize {
         IntakeCommand::Apply { .. } => 3,
         IntakeCommand::ImportCv { .. } => 4,
         IntakeCommand::ContinueIndexing {} => 5,
+        IntakeCommand::SetListing { .. } => 6,
+        IntakeCommand::SetLogo { .. } => 7,
+        IntakeCommand::RenameOrganisation { .. } => 8,
     }
 }
 
@@ -49,6 +53,12 @@ pub(super) fn commands() -> Vec<Command> {
         text: "Baker".into(),
     });
     let answers = vec![ApplicationAnswer { question: "When?".into(), answer: "In May".into() }];
+    let listing = JobListing {
+        listed: Some(true),
+        country: "PT".into(),
+        remote_countries: vec!["ES".into()],
+    };
+    let logo = Some(Logo { media_type: "image/png".into(), content: "iVBORw==".into() });
     let steps = [
         IntakeCommand::SetPage { position: id(9), page, base_revision: Some(1) },
         IntakeCommand::BeginUpload { file: id(7), email, bytes: 5, page: Some(id(9)) },
@@ -56,6 +66,9 @@ pub(super) fn commands() -> Vec<Command> {
         IntakeCommand::Apply { candidate: candidate.clone(), answers, link_issued_at: Time(1_000) },
         IntakeCommand::ImportCv { candidate },
         IntakeCommand::ContinueIndexing {},
+        IntakeCommand::SetListing { position: id(9), listing },
+        IntakeCommand::SetLogo { logo },
+        IntakeCommand::RenameOrganisation { name: "Harbour Lane".into() },
     ];
     steps.map(Command::from).into()
 }

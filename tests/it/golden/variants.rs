@@ -14,7 +14,8 @@ use super::{
 
 const PROFILE: usize = 102;
 const PIPELINE: usize = PROFILE + candidate_profile::KINDS;
-const SCHEDULE: usize = PIPELINE + pipeline::KINDS;
+const ROUNDS: usize = PIPELINE + pipeline::KINDS;
+const SCHEDULE: usize = ROUNDS + super::rounds::KINDS;
 const OUTBOX: usize = SCHEDULE + schedule::KINDS;
 const APPLICATION: usize = OUTBOX + outbox::KINDS;
 const PRACTICE: usize = APPLICATION + application::KINDS;
@@ -23,13 +24,16 @@ const INTAKE: usize = PAD + code_pad::KINDS;
 const AVAILABILITY: usize = INTAKE + intake::KINDS;
 const BOOKING: usize = AVAILABILITY + availability::KINDS;
 const MAIL: usize = BOOKING + booking::KINDS;
-const TASKS: usize = MAIL + mail::KINDS;
-const ACME: usize = TASKS + tasks::KINDS;
+const DELIVERY: usize = MAIL + mail::KINDS;
+const TASKS: usize = DELIVERY + super::delivery::KINDS;
+const STAFFING: usize = TASKS + tasks::KINDS;
+const ACME: usize = STAFFING + super::staffing::KINDS;
 const TRANSCRIPT_FILE: usize = ACME + super::acme::KINDS;
 const REVISION: usize = TRANSCRIPT_FILE + super::transcript_import::KINDS;
 const COACHING: usize = REVISION + revision::KINDS;
 const EVIDENCE: usize = COACHING + super::coaching::KINDS;
-const OPERATIONS: usize = EVIDENCE + super::evidence::KINDS;
+const MASK_CODE: usize = EVIDENCE + super::evidence::KINDS;
+const OPERATIONS: usize = MASK_CODE + 1;
 
 /// The number of kinds of command.
 pub(super) const KINDS: usize = OPERATIONS + super::operations::KINDS;
@@ -122,11 +126,14 @@ fn index_of_recruiting(step: &RecruitingCommand) -> usize {
         }
         RecruitingCommand::Profile(step) => PROFILE + candidate_profile::variant_index(step),
         RecruitingCommand::Pipeline(step) => PIPELINE + pipeline::variant_index(step),
+        RecruitingCommand::Round(step) => ROUNDS + super::rounds::variant_index(step),
         RecruitingCommand::Schedule(step) => SCHEDULE + schedule::variant_index(step),
         RecruitingCommand::Intake(step) => INTAKE + intake::variant_index(step),
         RecruitingCommand::Availability(step) => AVAILABILITY + availability::variant_index(step),
         RecruitingCommand::Booking(step) => BOOKING + booking::variant_index(step),
         RecruitingCommand::Mail(step) => MAIL + mail::variant_index(step),
+        RecruitingCommand::Staffing(step) => STAFFING + super::staffing::variant_index(step),
+        RecruitingCommand::Delivery(step) => DELIVERY + super::delivery::variant_index(step),
         RecruitingCommand::Task(step) => TASKS + tasks::variant_index(step),
         RecruitingCommand::Revision(step) => REVISION + revision::variant_index(step),
         RecruitingCommand::Outbox(step) => OUTBOX + outbox::variant_index(step),
@@ -138,6 +145,7 @@ fn index_of_recruiting(step: &RecruitingCommand) -> usize {
         RecruitingCommand::Language(LanguageCommand::Position { .. }) => EVIDENCE + 4,
         RecruitingCommand::Language(LanguageCommand::Interview { .. }) => EVIDENCE + 5,
         RecruitingCommand::PadDraft(_) => EVIDENCE + 6,
+        RecruitingCommand::MaskCode(_) => MASK_CODE,
     }
 }
 
@@ -172,6 +180,7 @@ pub(super) fn of_version_20() -> Vec<Command> {
         booking::commands(),
         mail::commands(),
         tasks::commands(),
+        super::staffing::commands(),
         revision::commands(),
     ]
     .concat()

@@ -1,9 +1,12 @@
 //! Booking links and the times that candidates choose.
 
 mod copies;
+mod decision_makers;
+mod hidden_decisions;
 mod lifecycle;
 mod races;
 mod slots;
+mod staffing;
 
 use std::sync::LazyLock;
 

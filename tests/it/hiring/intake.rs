@@ -1,6 +1,10 @@
 //! Application pages, candidates from CV files, and the search in CVs.
 
 mod applying;
+mod budgets;
+mod careers_page;
+mod cv_files;
+mod markdown;
 mod renaming;
 mod search;
 
@@ -14,12 +18,17 @@ use crate::org::Org;
 
 /// A multipart request with these fields and a text file.
 fn form(api: &Api, path: &str, fields: &[(&str, &str)], cv: &str) -> Call {
+    file_form(api, path, fields, ("cv.txt", cv.as_bytes()))
+}
+
+fn file_form(api: &Api, path: &str, fields: &[(&str, &str)], (name, bytes): (&str, &[u8])) -> Call {
     let part = "--edge\r\nContent-Disposition: form-data; name=";
     let mut body = String::new();
     for (name, value) in fields {
         body += &format!("{part}\"{name}\"\r\n\r\n{value}\r\n");
     }
-    body += &format!("{part}\"file\"; filename=\"cv.txt\"\r\n\r\n{cv}\r\n--edge--\r\n");
+    body += &format!("{part}\"file\"; filename=\"{name}\"\r\n\r\n");
+    let body = [body.as_bytes(), bytes, b"\r\n--edge--\r\n"].concat();
     api.call(Method::POST, path).text("multipart/form-data; boundary=edge", body)
 }
 

@@ -109,7 +109,7 @@ fn response_text(reply: &Reply) -> String {
 }
 
 /// The files of an archive by their names.
-pub(super) fn unpacked(reply: &Reply) -> BTreeMap<String, String> {
+pub(crate) fn unpacked(reply: &Reply) -> BTreeMap<String, String> {
     let mut archive = zip::ZipArchive::new(std::io::Cursor::new(reply.body.to_vec())).unwrap();
     let mut files = BTreeMap::new();
     for n in 0..archive.len() {

@@ -1,6 +1,7 @@
 //! Setting up email in the browser, templates and account emails, against a mock SMTP server.
 
 mod accounts;
+mod outbox;
 mod templates;
 
 use serde_json::{Value, json};

@@ -1,5 +1,8 @@
 //! A position's pipeline: stages, statuses, filters, blind decisions and the export.
 
+mod agenda;
+mod closing;
+mod rounds;
 mod stages;
 
 use std::io::Cursor;
@@ -113,6 +116,9 @@ async fn the_stage_follows_interviews_decisions_rounds_and_statuses() {
     let call = json!({"id": "call", "title": "Call", "minutes": 20, "interviewers": [ann.id]});
     let body = json!({"title": "Baker", "rounds": [call, job["rounds"][0]]});
     let job = max.api.put(&at(&job, ""), body.clone()).await.ok(200);
+    assert_eq!(stage(&max, &job).await, "passed");
+    let back = json!({"people": [noor], "round": "call"});
+    max.api.post(&at(&job, "/pipeline/move"), back).await.ok(200);
     assert_eq!(stage(&max, &job).await, "to_schedule");
     let row = page(&max, &job, "round=call").await["items"][0].clone();
     let held = &row["interviews"][1];

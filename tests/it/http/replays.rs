@@ -486,6 +486,9 @@ async fn answered_case(org: &Org, step: &str) -> Case {
 }
 
 async fn hiring_case(org: &Org, path: &str) -> Option<Case> {
+    if let Some(case) = super::replays_of_staffing::case(org, path).await {
+        return Some(case);
+    }
     if let Some(case) = super::replays_of_booking::case(org, path).await {
         return Some(case);
     }

@@ -66,6 +66,16 @@ async fn position_case(org: &Org, rest: &str) -> Option<Case> {
     let case = |body| Case::new(&manager, &at, body).watch(&position);
     Some(match rest {
         "/{id}/close" => case(json!({})),
+        "/{id}/closing" | "/{id}/pipeline/move" | "/{id}/pipeline/skip" => {
+            let noor = org.person("candidate").await;
+            let list = json!({"candidates": [{"email": noor.email}]});
+            manager.post(&format!("{position}/candidates"), list).await.ok(200);
+            let body = match rest {
+                "/{id}/closing" => json!({"people": [noor.id], "message": null}),
+                _ => json!({"people": [noor.id], "round": "interview"}),
+            };
+            case(body).watch(&format!("/api/v1/candidates/{}", noor.id))
+        }
         "/{id}/reopen" => {
             manager.post(&format!("{position}/close"), json!({})).await.ok(200);
             case(json!({}))

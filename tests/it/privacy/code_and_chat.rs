@@ -96,3 +96,27 @@ async fn retention_deletes_code_chat_and_notes_unless_a_hold_keeps_them() {
         assert!(owner.get(&path(&held.live, rest)).await.text().contains("Heldword"), "{rest}");
     }
 }
+
+#[tokio::test]
+async fn erasure_follows_short_lines_drafts_and_undone_deletions_into_a_colleagues_edits() {
+    let org = Org::start().await;
+    let (panel, erased) = (Panel::new(&org).await, org.person("candidate").await);
+    let member = json!({"person_id": erased.id, "part": "candidate"});
+    panel.owner.api.post(&path(&panel.live, "/members"), member).await.ok(201);
+    panel.step("/start").await;
+    panel.ask(0).await;
+    let code = "Vorpal\nVorpal = '\u{1f35e}'\n";
+    panel.open(&erased, 0, code).await;
+    panel.ask(1).await;
+    panel.open(&panel.owner, 1, "# Sort it").await;
+    erased.api.post(&path(&panel.live, "/pad/drafts"), draft(1, "# Vorpal too\n")).await.ok(204);
+    panel.open(&panel.owner, 0, &format!("# Vorpal too\n{code}")).await;
+    panel.write(&panel.candidate, "").await;
+    panel.write(&panel.candidate, code).await;
+    panel.owner.api.delete(&path(&panel.live, &format!("/members/{}", erased.id))).await.ok(204);
+    org.admin.api.delete(&format!("/api/v1/people/{}", erased.id)).await.ok(204);
+    let edits = panel.read("/pad/edits").await.to_string();
+    assert!(!edits.contains("Vorpal") && edits.contains("# Sort it"), "{edits}");
+    assert_eq!(panel.read("/pad").await["text"], "******\n****** * ****\n");
+    gone_from_files(&org, "Vorpal").await;
+}

@@ -5,6 +5,7 @@ mod code_and_chat;
 mod consent;
 mod erasure;
 mod export;
+mod holds;
 mod retention;
 
 use std::path::Path;

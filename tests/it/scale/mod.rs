@@ -1,6 +1,7 @@
 //! Large organisations and long histories: no list is cut off silently, no refused request leaves
 //! anything behind, no task outlives its purpose, and no personal request reads everybody's rows.
 
+mod budgets;
 mod lists;
 mod memory;
 mod refusals;
@@ -9,6 +10,7 @@ pub(crate) mod seed;
 mod slots;
 mod tasks;
 mod today;
+mod work;
 
 use serde_json::Value;
 

@@ -71,7 +71,7 @@ async fn a_full_position_refuses_new_candidates_as_a_whole_and_takes_known_ones(
     let team = Team::new(&org).await;
     edit(&mut org, |db| {
         for person in add_accounts(db, "candidate", limit::CANDIDATES_MAX - 2) {
-            let sql = "INSERT INTO applicant VALUES (?1, ?2, 0)";
+            let sql = "INSERT INTO applicant (position, person, at) VALUES (?1, ?2, 0)";
             db.execute(sql, [&team.position, &person]).unwrap();
         }
     });

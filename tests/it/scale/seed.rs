@@ -72,7 +72,7 @@ pub(crate) async fn multiply(org: &mut Org, copies: usize, shared: &[&str]) {
     .await;
     let admin = org.admin.id.clone();
     let shared = [shared, &[admin.as_str()]].concat();
-    edit(org, |db| TABLES.split(' ').for_each(|table| copy_rows(db, table, copies, &shared)));
+    edit(org, |db| copy_all(db, copies, &shared));
     // The next write derives the rows of all copies, which can outlast its timeout.
     org.admin.api.put("/api/v1/admin/purpose", json!({"purpose": "both"})).await;
     let db = Connection::open(org.node.data_dir().join("state.db")).unwrap();
@@ -90,6 +90,11 @@ pub(crate) fn edit(org: &mut Org, change: impl FnOnce(&Connection)) {
     drop(db);
     org.node.restart();
     org.admin.api = org.admin.api.at(org.node.address());
+}
+
+/// Adds copies of all rows under new ids, except for the `shared` ids.
+pub(super) fn copy_all(db: &Connection, copies: usize, shared: &[&str]) {
+    TABLES.split(' ').for_each(|table| copy_rows(db, table, copies, shared));
 }
 
 fn copy_rows(db: &Connection, table: &str, copies: usize, shared: &[&str]) {

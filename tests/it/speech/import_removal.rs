@@ -7,6 +7,7 @@ use super::room::transcriber;
 use super::transcript_import::form;
 use crate::api::{Api, text};
 use crate::fixtures;
+use crate::http::api_tokens::token;
 use crate::node::Node;
 use crate::org::{Org, shared};
 use crate::socket::Socket;
@@ -114,4 +115,19 @@ async fn a_recording_that_a_restart_lost_is_reported_to_its_uploader_until_it_is
     admin.delete(&format!("{imports}/{id}")).await.ok(204);
     let events = fixtures::events(admin, &live).await;
     assert_eq!(events.iter().filter(|event| event["kind"] == "transcript.final").count(), 1);
+}
+
+#[tokio::test]
+async fn an_api_token_removes_only_its_own_accounts_import() {
+    let org = shared().await;
+    let (owner, colleague) = (org.person("interviewer").await, org.person("interviewer").await);
+    let live = interview_with(&owner.api, &colleague.id, "interviewer").await;
+    let path = fixtures::path(&live, "/transcript");
+    form(&owner.api, &path, OTHER, &json!({"Ada": owner.id})).send().await.ok(201);
+    let imports = owner.api.get(&format!("{path}/imports")).await.ok(200);
+    for (person, status) in [(colleague, 403), (owner, 204)] {
+        let (program, _) = token(&person.api, "/api/v1/me/tokens", json!({})).await;
+        let reply = program.delete(&format!("{path}/imports/{}", imports["items"][0]["id"])).await;
+        assert_eq!(reply.status, status);
+    }
 }

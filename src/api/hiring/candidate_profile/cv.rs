@@ -4,18 +4,16 @@ use axum::Json;
 use axum::extract::{Path, Query, State};
 use axum::http::header;
 use axum::response::{IntoResponse, Response};
-use greenroom_cluster::fresh;
 use greenroom_domain::application::{ProfileScope, held};
 use greenroom_domain::command::{ApplicationCommand, ProfileCommand};
-use greenroom_domain::file::NewFile;
-use greenroom_domain::id::{FileId, InterviewId, PersonId};
+use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewKind, MemberRole};
 use greenroom_domain::permission::{AccessRequest, RoomPermission, may};
 use greenroom_domain::person::Person;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::Room;
 use greenroom_domain::schema_version::{self, APPLICATIONS, RECRUITING};
-use greenroom_formats::documents::DocumentKind;
+use greenroom_formats::documents::file_format::FileFormat;
 use greenroom_http::auth::caller::Caller;
 use greenroom_http::error::ApiError;
 use greenroom_http::router::reply::{NoContent, Reply};
@@ -29,6 +27,7 @@ use serde::Deserialize;
 
 use super::responses::{CandidateCv, CandidateResponse, InterviewCv, InterviewCvsResponse};
 use super::{ApplicationQuery, Visible, managed, removed, scoped, view, visible};
+use crate::cv_upload::{Sender, parse_from};
 use crate::interview_context::scorecards::names;
 use crate::interview_context::{interview_id, room_for, room_of};
 use crate::practice::cv as files;
@@ -38,12 +37,16 @@ use crate::practice::cv as files;
 const INLINE_PDF_POLICY: &str = "default-src 'none'; object-src 'self'; frame-src 'self'; \
     style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
 
+/// Browsers also wrap a picture in a page with an inline style.
+const INLINE_IMAGE_POLICY: &str =
+    "sandbox; default-src 'none'; img-src 'self'; style-src 'unsafe-inline'";
+
 /// Selects a CV and how it is served.
 #[derive(Deserialize)]
 pub(crate) struct DownloadQuery {
     /// The CV that this interview shows.
     interview_id: Option<InterviewId>,
-    /// Whether a PDF is shown in the browser. Other formats are always downloads.
+    /// Whether a PDF or a photo is shown in the browser. Other formats are always downloads.
     #[serde(default)]
     inline: bool,
 }
@@ -73,10 +76,15 @@ pub(crate) async fn download(
     };
     let mut disposition = files::disposition(&file.name, &file.media_type);
     let mut framing = None;
-    if inline && file.media_type == DocumentKind::Pdf.media_type() {
+    let policy = match FileFormat::of_media_type(&file.media_type) {
+        Some(FileFormat::Pdf) => Some(INLINE_PDF_POLICY),
+        Some(format) if format.is_web_image() => Some(INLINE_IMAGE_POLICY),
+        _ => None,
+    };
+    if inline && let Some(policy) = policy {
         disposition = disposition.replacen("attachment", "inline", 1);
         framing = Some([
-            (header::CONTENT_SECURITY_POLICY, INLINE_PDF_POLICY),
+            (header::CONTENT_SECURITY_POLICY, policy),
             (header::X_FRAME_OPTIONS, "SAMEORIGIN"),
         ]);
     }
@@ -260,14 +268,8 @@ async fn store(
     let uploader = write.caller.person()?.id;
     let command = async || {
         check_upload(app, &write.caller, person, scopes.clone()).await?;
-        let (media_type, text) = text_of(&write.body).await?;
-        let file = NewFile {
-            id: FileId(fresh()),
-            name: files::name(&write.body.name, media_type),
-            media_type: media_type.to_owned(),
-            bytes: write.body.bytes.len() as u64,
-            sha256: files::sha256(&write.body.bytes),
-        };
+        let sender = if interview.is_some() { Sender::Candidate } else { Sender::Staff };
+        let (file, text) = parse_from(sender, &write.body).await?;
         if !crate::files::store(app, write, (&file, &write.body.bytes), Some(person), None).await? {
             let label = ApplicationCommand::LabelUpload { file: file.id, person };
             let label = app.has_schema(APPLICATIONS).await?.then(|| label.into());
@@ -276,19 +278,4 @@ async fn store(
         scoped(app, &scopes, ProfileCommand::SetCv { person, file, text, interview }).await
     };
     write.run(app, command).await
-}
-
-/// The file's media type and text. A PDF without readable text is accepted, because people can
-/// still read a scan.
-pub(crate) async fn text_of(file: &Upload) -> Result<(&'static str, String), ApiError> {
-    match files::read(file).await {
-        Ok((media_type, extracted)) => Ok((media_type, extracted.text)),
-        Err(ApiError::Refused(refusal))
-            if refusal.code == RefusalCode::InputUnreadable
-                && DocumentKind::of(&file.bytes) == Some(DocumentKind::Pdf) =>
-        {
-            Ok((DocumentKind::Pdf.media_type(), String::new()))
-        }
-        Err(error) => Err(error),
-    }
 }

@@ -164,7 +164,7 @@ pub(crate) struct CandidateEvent {
     /// The title of the position or interview.
     #[schema(required)]
     pub(super) subject: Option<String>,
-    /// The reason that was given for a status.
+    /// The reason that was given for a status. For a move or a skip, the title of the round.
     #[schema(required)]
     pub(super) reason: Option<String>,
     /// Present for the kind `email`.
@@ -218,6 +218,8 @@ pub(crate) enum CandidateEventKind {
     Hired,
     OfferDeclined,
     Email,
+    MovedToRound,
+    SkippedRound,
 }
 
 /// The CVs of an interview's candidates. A candidate gets only their own.
@@ -276,6 +278,8 @@ impl From<ApplicationEventKind> for CandidateEventKind {
             ApplicationEventKind::Shortlisted => Self::Shortlisted,
             ApplicationEventKind::Hired => Self::Hired,
             ApplicationEventKind::OfferDeclined => Self::OfferDeclined,
+            ApplicationEventKind::MovedToRound => Self::MovedToRound,
+            ApplicationEventKind::SkippedRound => Self::SkippedRound,
         }
     }
 }

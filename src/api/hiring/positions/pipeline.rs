@@ -97,6 +97,8 @@ pub(crate) struct PipelineCandidate {
     /// The id of the round that the stage refers to.
     #[schema(required)]
     round: Option<String>,
+    /// The ids of the rounds that they do not skip, held or not.
+    needed_rounds: Vec<String>,
     /// The interview that the stage refers to.
     #[schema(required)]
     interview_id: Option<InterviewId>,
@@ -247,6 +249,7 @@ pub(super) fn candidate(
         source: query::candidate_profile::details_in(db, person, scope)?.source,
         stage: placement.stage,
         round: placement.round,
+        needed_rounds: found.needed_rounds(viewer, &position.rounds),
         interview_id: current.map(|item| item.sitting.interview),
         added_at: found.added_at,
         status,

@@ -266,10 +266,12 @@ fn only_round(kit: Option<&Kit>) -> Round {
     }
 }
 
-/// Returns an error for each interviewer or decider who lacks the required role.
+/// Returns an error for each new interviewer or decider who lacks the required role. One who has
+/// lost it must not keep the position from being saved.
 fn role_errors(db: &Connection, position: &Position) -> Result<Vec<FieldError>, Fault> {
     let mut found = Vec::new();
-    let mut check_roles = |field: String, people: &[PersonId], roles: &[Role], what: &str| {
+    let stored = query::position::by_id(db, position.id)?.map(|stored| stored.position);
+    let mut check_roles = |field: String, people: Vec<&PersonId>, roles: &[Role], what: &str| {
         for id in people {
             let fits =
                 query::person::by_id(db, *id)?.is_some_and(|item| roles.contains(&item.role));
@@ -282,9 +284,14 @@ fn role_errors(db: &Connection, position: &Position) -> Result<Vec<FieldError>, 
     for (n, round) in position.rounds.iter().enumerate() {
         let roles = [Role::Interviewer, Role::Manager, Role::Admin];
         let what = "is not an interviewer";
-        check_roles(format!("rounds[{n}].interviewers"), &round.interviewers, &roles, what)?;
+        let old = stored.as_ref().and_then(|stored| stored.round(&round.id));
+        let is_new = |id: &&PersonId| old.is_none_or(|old| !old.interviewers.contains(id));
+        let added = round.interviewers.iter().filter(is_new).collect();
+        check_roles(format!("rounds[{n}].interviewers"), added, &roles, what)?;
     }
     let what = "is not a manager or admin, and so cannot decide";
-    check_roles("deciders".to_owned(), &position.deciders, &[Role::Manager, Role::Admin], what)?;
+    let is_new = |id: &&PersonId| stored.as_ref().is_none_or(|old| !old.deciders.contains(id));
+    let added = position.deciders.iter().filter(is_new).collect();
+    check_roles("deciders".to_owned(), added, &[Role::Manager, Role::Admin], what)?;
     Ok(found)
 }

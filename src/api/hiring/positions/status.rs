@@ -103,7 +103,7 @@ pub(crate) async fn set(
 /// Only a decision maker may replace a decision, also a hidden one. An author who owes a scorecard
 /// is refused whether or not there is one, because the response would otherwise reveal it.
 ///
-/// The state machine cannot check this: older nodes and journals accept such a command.
+/// The state machine checks this only from schema version 25, and cannot name the candidate.
 fn check_replaceable(
     db: &Connection,
     position: PositionId,

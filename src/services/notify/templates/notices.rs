@@ -5,19 +5,24 @@ use greenroom_domain::id::InterviewId;
 use greenroom_domain::person::Person;
 use greenroom_domain::text_validation::in_one_line;
 use greenroom_export::icalendar::{self, CalendarInvite};
+use greenroom_store::Fault;
+use greenroom_store::query::Connection;
+use greenroom_store::query::mail::zones;
 
 use crate::email_content::EmailContent;
 
 /// The cancellation, with its calendar file, for a person who was removed from an interview that
-/// `goes_on`, or whose interview was erased. It names no other person, and not the interview.
+/// goes ahead, or whose interview was erased. It names no other person, and not the interview.
 pub(crate) fn cancellation_notice(
+    db: &Connection,
     interview: InterviewId,
     (to, invitation): (&Person, &Invitation),
     (organisation, sender): (&str, &str),
     still_scheduled: bool,
-) -> (EmailContent, String) {
+) -> Result<(EmailContent, String), Fault> {
     let details = &invitation.details;
-    let when = icalendar::in_zone(details.starts_at, &details.time_zone);
+    let zone = zones::of(db, to.id, details.part)?;
+    let when = icalendar::in_zone(details.starts_at, zone.as_ref().unwrap_or(&details.time_zone));
     let message = if still_scheduled {
         format!("You are no longer taking part in the interview on {when}.")
     } else {
@@ -40,7 +45,7 @@ pub(crate) fn cancellation_notice(
     let file =
         if still_scheduled { icalendar::uninvite(&event) } else { icalendar::invite(&event) };
     let subject = format!("Cancelled: Interview on {when}");
-    (EmailContent::new(subject, format!("Hello {},\n\n{message}", to.display_name)), file)
+    Ok((EmailContent::new(subject, format!("Hello {},\n\n{message}", to.display_name)), file))
 }
 
 /// The reminder of an overdue scorecard.

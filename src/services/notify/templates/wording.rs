@@ -19,6 +19,11 @@ pub(super) const TEMPLATES: [EmailTemplate; 4] = [
 
 const PREPARATION: &str = "Open the link beforehand to see what information is kept, or to request \
     extra time or other adjustments. For anything else, reply to this email.";
+const DECLINING: &str = "If you cannot attend, decline on the Today page in Greenroom. Declining \
+    in your calendar does not tell the hiring team.";
+/// Without it, a candidate who moves forward reads the cancellation as a rejection.
+const PLAN_CHANGED: &str = "The plan for your interviews has changed, so this one is no longer \
+    needed. We will contact you about your next step.";
 const PERSONAL_LINK: &str = "You need no account. The link is personal, so please do not share it.";
 
 impl InvitationData {
@@ -40,15 +45,20 @@ impl InvitationData {
         let appointment = &self.stored.appointment;
         let content = EmailContent::new(subject, text);
         let content = if appointment.position.is_some() { content.about(&values) } else { content };
-        let when = icalendar::in_zone(appointment.starts_at, &appointment.time_zone);
+        let zone = self.zones.get(&person.id).unwrap_or(&appointment.time_zone);
+        let when = icalendar::in_zone(appointment.starts_at, zone);
         let content = content.detail("When", when);
         if self.is_cancelled() {
-            return content;
+            let explains = is_candidate && self.is_outdated;
+            return if explains { content.note(PLAN_CHANGED) } else { content };
         }
         let panel =
             if part == MemberRole::Interviewer { "Other interviewers" } else { "Interviewers" };
-        let notes =
-            [link.is_personal.then_some(PERSONAL_LINK), is_candidate.then_some(PREPARATION)];
+        let notes = [
+            link.is_personal.then_some(PERSONAL_LINK),
+            is_candidate.then_some(PREPARATION),
+            (part == MemberRole::Interviewer && self.can_decline).then_some(DECLINING),
+        ];
         content
             .detail("Duration", format!("{} minutes", appointment.minutes))
             .detail(panel, self.names(MemberRole::Interviewer, Some(person.id)))

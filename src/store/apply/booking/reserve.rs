@@ -5,6 +5,7 @@
 
 use greenroom_domain::appointment::Appointment;
 use greenroom_domain::availability::Period;
+use greenroom_domain::booking::lifecycle::CandidateAction;
 use greenroom_domain::booking::{
     ChosenSlot, EligibleInterviewer, InterviewDraft, not_free, period_of,
 };
@@ -12,9 +13,9 @@ use greenroom_domain::command::{CommandOutcome, Envelope};
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::interview::{InterviewPlan, Member, MemberRole};
 use greenroom_domain::room::RoomCommand;
-use rusqlite::{Connection, params};
+use rusqlite::Connection;
 
-use crate::apply::{ApplyResult, RoomCache, hiring, interviews, mail, rooms};
+use crate::apply::{ApplyResult, RoomCache, booking_links, hiring, interviews, mail, rooms};
 use crate::audit;
 use crate::query::availability;
 use crate::query::booking::{ActiveLink, can_interview, panel_of};
@@ -29,7 +30,8 @@ pub(super) fn book(
     active: &ActiveLink,
     (slot, draft): (&ChosenSlot, &InterviewDraft),
 ) -> ApplyResult<CommandOutcome> {
-    active.check_unbooked()?;
+    // This comes first, because a new appointment ends the round's unused link.
+    booking_links::act(db, envelope.at, active, CandidateAction::Book(draft.plan.id))?;
     let panel = choose_panel(db, active, slot)?;
     let (&owner, others) = panel.split_first().ok_or_else(not_free)?;
     let plan = InterviewPlan { owner, ..draft.plan.clone() };
@@ -52,6 +54,7 @@ pub(super) fn reschedule(
     slot: &ChosenSlot,
 ) -> ApplyResult<CommandOutcome> {
     let room = active.movable(envelope.at)?;
+    booking_links::act(db, envelope.at, active, CandidateAction::Reschedule)?;
     let interview = room.plan.id;
     let before = panel_of(room);
     let panel = choose_panel(db, active, slot)?;
@@ -62,8 +65,7 @@ pub(super) fn reschedule(
     }
     if !panel.contains(&room.plan.owner) {
         cache.clear();
-        db.prepare_cached("UPDATE interview SET owner = ?2 WHERE id = ?1")?
-            .execute([interview.to_string(), first.to_string()])?;
+        hiring::set_lead(db, interview, first)?;
     }
     for &person in before.iter().filter(|person| !panel.contains(person)) {
         rooms::room_command(db, cache, envelope, interview, &RoomCommand::RemoveMember { person })?;
@@ -79,12 +81,6 @@ fn set_time(
     (active, interview): (&ActiveLink, InterviewId),
     slot: &ChosenSlot,
 ) -> ApplyResult<CommandOutcome> {
-    // This comes first, because a new appointment ends the round's unused link.
-    db.prepare_cached(
-        "UPDATE booking_link SET interview = ?2, moves = moves + (booked_at IS NOT NULL),
-         booked_at = ?3, no_time_at = NULL WHERE id = ?1",
-    )?
-    .execute(params![active.link.id.to_string(), interview.to_string(), envelope.at.0])?;
     let appointment = Appointment {
         interview,
         starts_at: slot.starts_at,

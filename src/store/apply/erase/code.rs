@@ -3,112 +3,109 @@
 //! Later edits refer to offsets, so the text is masked instead of removed. The pad and the final
 //! code of each question are then rebuilt from the edits.
 
-use std::collections::BTreeMap;
+mod before_25;
+mod replay;
 
-use greenroom_domain::id::InterviewId;
+use std::collections::BTreeSet;
+
+use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
-use greenroom_domain::pad::{TextChange, apply_changes};
-use greenroom_domain::schema_version::EVIDENCE;
+use greenroom_domain::schema_version::PLAN_CHANGES;
 use rusqlite::{Connection, params};
 
+use self::replay::Replay;
+use super::JOINED;
 use crate::{Fault, query};
 
 /// Shorter lines, such as a closing brace, are anyone's.
 const COPIED_LINE_BYTES_MIN: usize = 8;
 
-/// The masked lines that are remembered: sixteen full pads.
-const COPIED_BYTES_MAX: usize = 1 << 20;
+/// Masks what is left of a person's code. Returns the number of edits, with those masked ahead.
+pub(super) fn mask_all(db: &Connection, person: PersonId, is_backup: bool) -> Result<usize, Fault> {
+    let key = person.to_string();
+    if query::schema_version::current(db)? >= PLAN_CHANGES {
+        mask_pads(db, person, &query::pad_authors::unmasked(db, person)?.concat())?;
+        let sql = "SELECT coalesce(sum(masked_edits), 0) FROM pad_author WHERE person = ?1";
+        return Ok(db.query_row(sql, [&key], |row| row.get::<_, i64>(0))? as usize);
+    }
+    let pads: Vec<String> = db
+        .prepare_cached(&format!("SELECT interview FROM pad WHERE interview IN ({JOINED})"))?
+        .query_map([&key], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    // A backup has no peers that it must agree with.
+    let mask_one =
+        |id| if is_backup { mask(db, id, person) } else { before_25::mask(db, id, &key) };
+    pads.iter().filter_map(|id| id.parse().ok()).map(mask_one).sum()
+}
 
-/// Follows the person's lines into the edits that load them again, as going back to a question or
-/// restoring a version does. Those edits may be another member's.
-#[derive(Default)]
-struct Copies {
-    /// The pad's text before the erasure.
-    original: String,
-    masks: BTreeMap<String, String>,
-    bytes: usize,
+/// Masks a person's code in these pads, and records that they are done.
+pub(in crate::apply) fn mask_pads(
+    db: &Connection,
+    person: PersonId,
+    pads: &[InterviewId],
+) -> Result<(), Fault> {
+    for interview in pads {
+        let edits = mask(db, *interview, person)? as i64;
+        db.prepare_cached(
+            "UPDATE pad_author SET masked_edits = ?3 WHERE person = ?1 AND interview = ?2",
+        )?
+        .execute(params![person.to_string(), interview.to_string(), edits])?;
+    }
+    Ok(())
 }
 
 /// Masks the person's edits in one interview, and returns how many there were.
-pub(super) fn mask(db: &Connection, interview: InterviewId, person: &str) -> Result<usize, Fault> {
+fn mask(db: &Connection, interview: InterviewId, person: PersonId) -> Result<usize, Fault> {
     let key = interview.to_string();
-    let typed = "SELECT 1 FROM pad_edit WHERE interview = ?1 AND by = ?2";
-    if !db.prepare_cached(typed)?.exists([&key, person])? {
-        return Ok(0);
-    }
-    let candidate =
-        "SELECT 1 FROM member WHERE interview = ?1 AND person = ?2 AND part = 'candidate'";
-    let is_candidate = db.prepare_cached(candidate)?.exists([&key, person])?;
-    let (mut text, mut version, mut masked) = (String::new(), 0, 0);
-    // Older logs must replay to the same rows.
-    let mut copies = (query::schema_version::current(db)? >= EVIDENCE).then(Copies::default);
+    let is_candidate = query::legal_hold::was_candidate(db, person, interview)?;
+    let solutions: BTreeSet<i64> = db
+        .prepare_cached("SELECT version FROM pad_solution WHERE interview = ?1")?
+        .query_map([&key], |row| row.get(0))?
+        .collect::<Result<_, _>>()?;
+    let drafts = query::pad::drafts(db, interview)?;
+    let mut drafts = drafts.into_iter().filter(|draft| draft.by == person).peekable();
+    let (mut replay, mut version, mut author, mut masked) = (Replay::default(), 0, person, 0);
     // Bounded by the edits that a pad can have.
     loop {
-        let page = query::pad::edits(db, interview, version, limit::EVENTS_PAGE_MAX)?;
+        let page = query::pad::edits(db, interview, version as u64, limit::EVENTS_PAGE_MAX)?;
         if page.is_empty() {
             break;
         }
-        for mut edit in page {
-            version = edit.version;
-            let loads = edit.question_id.is_some();
-            let has_copy = copies.as_mut().is_some_and(|c| c.mask(&text, &mut edit.changes, loads));
-            // Opening a question loads the kit's code or the candidate's, not the interviewer's.
-            let is_theirs = edit.by.to_string() == person && (is_candidate || !loads);
-            if is_theirs {
-                edit.changes.iter_mut().for_each(|change| change.2 = asterisks(&change.2));
+        for edit in page {
+            while let Some(draft) = drafts.next_if(|draft| draft.base_version < edit.version) {
+                replay.add_draft(&draft.changes);
             }
-            if is_theirs || has_copy {
+            if edit.question_id.is_some() || edit.by != author {
+                replay.checkpoint();
+            }
+            (version, author) = (edit.version as i64, edit.by);
+            // Opening a question loads the kit's code or the candidate's, not the interviewer's.
+            let loads = edit.question_id.is_some()
+                && (edit.language.is_some() || replay.is_replaced_by(&edit.changes));
+            let is_theirs = author == person && (is_candidate || !loads);
+            let changes = replay.edit(&edit.changes, is_theirs);
+            if is_theirs || changes != edit.changes {
                 db.prepare_cached(
                     "UPDATE pad_edit SET changes = ?3, id = ''
                      WHERE interview = ?1 AND version = ?2",
                 )?
                 .execute(params![
                     key,
-                    version as i64,
-                    serde_json::to_string(&edit.changes)?
+                    version,
+                    serde_json::to_string(&changes)?
                 ])?;
                 masked += 1;
             }
-            // Masking keeps every offset valid. A fault here would stop all nodes.
-            text = apply_changes(&text, &edit.changes).unwrap_or_default();
-            db.prepare_cached(
-                "UPDATE pad_solution SET text = ?3 WHERE interview = ?1 AND version = ?2",
-            )?
-            .execute(params![key, version as i64, text])?;
-        }
-    }
-    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", [&key, &text])?;
-    Ok(masked)
-}
-
-impl Copies {
-    /// Takes the next edit and the masked text before it. Returns whether it masked a copy.
-    fn mask(&mut self, masked: &str, changes: &mut [TextChange], loads: bool) -> bool {
-        if changes.iter().any(|(from, to, _)| to.saturating_sub(*from) >= COPIED_LINE_BYTES_MIN) {
-            self.remember(masked);
-        }
-        self.original = apply_changes(&self.original, changes).unwrap_or_default();
-        let mut has_copy = false;
-        for (_, _, text) in changes.iter_mut().filter(|_| loads) {
-            let lines = text.split('\n').map(|line| self.masks.get(line).map_or(line, |m| &**m));
-            let result = lines.collect::<Vec<_>>().join("\n");
-            has_copy |= result != *text;
-            *text = result;
-        }
-        has_copy
-    }
-
-    fn remember(&mut self, masked: &str) {
-        for (line, mask) in self.original.split('\n').zip(masked.split('\n')) {
-            if line != mask
-                && line.trim().len() >= COPIED_LINE_BYTES_MIN
-                && self.bytes < COPIED_BYTES_MAX
-                && self.masks.insert(line.to_owned(), mask.to_owned()).is_none()
-            {
-                self.bytes += line.len();
+            if solutions.contains(&version) {
+                db.prepare_cached(
+                    "UPDATE pad_solution SET text = ?3 WHERE interview = ?1 AND version = ?2",
+                )?
+                .execute(params![key, version, replay.text()])?;
             }
         }
     }
+    db.execute("UPDATE pad SET text = ?2 WHERE interview = ?1", [&key, &replay.text()])?;
+    Ok(masked)
 }
 
 /// A text of the same length in UTF-16 units, and with the same lines and indentation.

@@ -4,6 +4,7 @@
 //! that is still being considered.
 
 use greenroom_domain::application::ProfileScope;
+use greenroom_domain::application_lifecycle::ApplicationChange;
 use greenroom_domain::candidate_profile::ImportedProfile;
 use greenroom_domain::command::{CommandOutcome, Envelope, NewPerson, ProfileCommand};
 use greenroom_domain::id::PersonId;
@@ -15,7 +16,9 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::uploads;
-use crate::apply::{ApplyResult, candidate_profile, erase, hiring, mail, people, pipeline};
+use crate::apply::{
+    ApplyResult, application_state, candidate_profile, erase, hiring, outbox, people,
+};
 use crate::query::intake::ApplicantState;
 use crate::query::{self, candidate_profile::cv_in};
 
@@ -47,7 +50,7 @@ pub(super) fn apply(
         // A returning applicant is listed among the newest. The history keeps the first date.
         db.prepare_cached("UPDATE applicant SET at = ?3 WHERE position = ?1 AND person = ?2")?
             .execute(params![position.to_string(), person.to_string(), envelope.at.0])?;
-        pipeline::mark_applied(db, &envelope, (position, person))?;
+        application_state::change(db, &envelope, (position, person), ApplicationChange::Apply)?;
     } else {
         add_cv_if_missing(db, &envelope, person, candidate)?;
     }
@@ -69,7 +72,7 @@ pub(super) fn apply(
         candidate: Some(person),
         ..QueuedEmail::new("application.receipt", person)
     };
-    mail::queue(db, envelope.at, &receipt)
+    outbox::emails::queue(db, envelope.at, &receipt)
 }
 
 pub(super) fn import(
@@ -82,7 +85,8 @@ pub(super) fn import(
     add_cv_if_missing(db, envelope, person, candidate)?;
     if !is_known {
         enter(db, envelope, person, candidate)?;
-        pipeline::mark_new(db, envelope, (candidate.position, person))?;
+        let application = (candidate.position, person);
+        application_state::change(db, envelope, application, ApplicationChange::Import)?;
     }
     touch_profile(db, envelope.at, person, candidate)?;
     Ok(CommandOutcome::Entered { added: u64::from(!is_known), known: u64::from(is_known) })

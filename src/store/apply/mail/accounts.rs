@@ -7,7 +7,7 @@ use greenroom_domain::person::Person;
 use greenroom_domain::refusal::Refusal;
 use rusqlite::{Connection, params};
 
-use super::queue;
+use crate::apply::outbox::emails::queue;
 use crate::apply::{ApplyResult, people};
 use crate::audit;
 use crate::query::mail::accounts::may_request_reset;

@@ -1,16 +1,19 @@
 //! What follows from a change to an account: links, shares and passwords that must end with it.
 
+use greenroom_domain::booking::lifecycle::BookingEvent;
 use greenroom_domain::id::{InterviewId, PersonId};
 use greenroom_domain::limit;
 use greenroom_domain::permission::{AccessRequest, Permission, may};
 use greenroom_domain::person::{BY_INTERVIEW, Person, Role};
-use greenroom_domain::schema_version::ACCESS;
+use greenroom_domain::schema_version::{ACCESS, PLAN_CHANGES};
 use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use super::{existing, revoke_all};
 use crate::apply::ApplyResult;
+use crate::apply::booking_links;
 use crate::query;
+use crate::query::booking::LinkScope;
 
 /// Follows up a change to an account. Returns the account as it is afterwards.
 pub(in crate::apply) fn account_changed(
@@ -22,10 +25,17 @@ pub(in crate::apply) fn account_changed(
     if !is_tracked(db)? {
         return Ok(after);
     }
+    crate::apply::departures::account_changed(db, at, (before, &after))?;
     let id = after.id.to_string();
     let hires = |person: &Person| may(person, AccessRequest::In(Permission::ManageHiring)).is_ok();
     if hires(before) && !hires(&after) {
         db.execute("UPDATE person SET demoted_at = ?2 WHERE id = ?1", params![id, at.0])?;
+    }
+    if before.email != after.email {
+        address_changed(db, at, after.id)?;
+    }
+    if before.disabled && !after.disabled {
+        owe_missed_invitations(db, at, after.id)?;
     }
     // Links that were sent to the old address may be in a stranger's mailbox.
     if before.email != after.email && !after.joined {
@@ -46,6 +56,35 @@ pub(in crate::apply) fn account_changed(
         revoke_all(db, after.id, at)?;
     }
     existing(db, after.id)
+}
+
+/// A disabled account gets no emails. This forgets what it was not told, so that the comparison
+/// after the command sends the invitation or the cancellation.
+fn owe_missed_invitations(db: &Connection, at: Time, person: PersonId) -> ApplyResult<()> {
+    if query::schema_version::current(db)? < PLAN_CHANGES {
+        return Ok(());
+    }
+    let missed = "person = ?1 AND starts_at > ?2 AND NOT EXISTS (
+        SELECT 1 FROM delivery AS d WHERE d.interview = invitation.interview AND d.person = ?1
+        AND d.event = invitation.event AND d.at >= invitation.changed_at
+        AND (d.error IS NULL OR d.again_at IS NOT NULL))";
+    for change in [
+        "INSERT OR IGNORE INTO stale_invitation SELECT interview FROM invitation",
+        "UPDATE invitation SET event = 'appointment', email = iif(event = 'cancelled', email, '')",
+    ] {
+        db.execute(&format!("{change} WHERE {missed}"), params![person.to_string(), at.0])?;
+    }
+    Ok(())
+}
+
+/// Follows up a new email address.
+pub(in crate::apply) fn address_changed(
+    db: &Connection,
+    at: Time,
+    person: PersonId,
+) -> ApplyResult<()> {
+    crate::apply::outbox::lifecycle::address_changed(db, person, at)?;
+    booking_links::follow(db, at, LinkScope::Person(person), BookingEvent::AddressChanged)
 }
 
 /// Ends a person's share links and calendar feed, after their account was disabled or reset.
@@ -104,6 +143,12 @@ pub(in crate::apply) fn replace_links(
     )?
     .execute(params![id.to_string(), only.map(|id| id.to_string())])?;
     let Some(interview) = only else { return revoke_all(db, id, at) };
+    booking_links::follow(
+        db,
+        at,
+        LinkScope::Person(id),
+        BookingEvent::GuestLinkReplaced(interview),
+    )?;
     if !query::position_access::known(db)? {
         return revoke_all(db, id, at);
     }

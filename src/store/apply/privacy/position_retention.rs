@@ -63,6 +63,7 @@ pub(crate) fn expire(
     crate::apply::schedule::decision_emails::expire(db, position, counts)?;
     let out = db.prepare_cached("DELETE FROM applicant WHERE position = ?1")?.execute([&key])?;
     *counts.entry("applicant".to_owned()).or_default() += out as u64;
+    erase::hiring::of_position(db, &key)?;
     erase::profiles::of_position(db, &key, counts)?;
     for person in people {
         if !erase_if_unused(db, at, receipt, person)?

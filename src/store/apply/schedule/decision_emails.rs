@@ -14,7 +14,7 @@ use crate::{audit, query};
 /// Emails to one candidate about one position: one for each of many rounds, and corrections.
 const PER_CANDIDATE_MAX: usize = 50;
 
-pub(super) fn queue(
+pub(in crate::apply) fn queue(
     db: &Connection,
     envelope: &Envelope,
     position: PositionId,
@@ -72,10 +72,12 @@ pub(in crate::apply) fn expire(
             continue;
         }
         // A hold on a person who was removed from the position does not stop its retention.
-        let sql = format!(
-            "DELETE FROM {table} WHERE position = ?1 AND NOT EXISTS
+        let expired = format!(
+            "position = ?1 AND NOT EXISTS
              (SELECT 1 FROM hold WHERE ended_at IS NULL AND person = {table}.{candidate})"
         );
+        outbox::lifecycle::before_deleting(db, table, (&expired, &position.to_string()))?;
+        let sql = format!("DELETE FROM {table} WHERE {expired}");
         let deleted = db.execute(&sql, [position.to_string()])?;
         if deleted > 0 {
             *counts.entry(table.to_owned()).or_default() += deleted as u64;

@@ -24,11 +24,19 @@ use crate::query::appointment::invitation::Recipient;
 /// How long after its start a cancelled invitation is kept: longer than any interview lasts.
 const CANCELLED_KEPT_MS: i64 = 24 * 60 * 60 * 1_000;
 
-/// Queues the emails that the command just applied calls for.
+/// An email about a change, with the interview's start if only its length changed.
+type Notice = (Delivery, Option<Time>);
+
+/// Queues the emails that the command just applied calls for, and accounts for all that it queued.
 pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
     if is_unrelated(&envelope.command) || !invitation::is_tracked(db)? {
         return Ok(());
     }
+    announce_changes(db, envelope)?;
+    outbox::capacity::settle(db, envelope)
+}
+
+fn announce_changes(db: &Connection, envelope: &Envelope) -> ApplyResult<()> {
     let stale = invitation::stale(db)?;
     if stale.is_empty() {
         return Ok(());
@@ -42,9 +50,18 @@ pub(in crate::apply) fn reconcile(db: &Connection, envelope: &Envelope) -> Apply
     db.prepare_cached("DELETE FROM invitation WHERE starts_at < ?1 AND event = 'cancelled'")?
         .execute([envelope.at.plus_ms(-CANCELLED_KEPT_MS).0])?;
     match invitation::email_enabled(db)? {
-        Some(true) => outbox::send(db, &emails, envelope.at),
-        _ => Ok(()),
+        Some(true) => send(db, &emails, envelope.at),
+        _ => Ok(emails.iter().try_for_each(|(one, _)| super::untold::raise(db, envelope, one))?),
     }
+}
+
+fn send(db: &Connection, notices: &[Notice], now: Time) -> ApplyResult<()> {
+    let emails: Vec<Delivery> = notices.iter().map(|(email, _)| email.clone()).collect();
+    outbox::send(db, &emails, now)?;
+    for (email, paced_until) in notices {
+        outbox::series::follow_appointment(db, email, *paced_until, now)?;
+    }
+    Ok(())
 }
 
 /// Records the author of a command that schedules an interview.
@@ -71,7 +88,7 @@ fn is_unrelated(command: &Command) -> bool {
 }
 
 /// Brings one interview's invitations up to date, and returns the emails that announce it.
-fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec<Delivery>> {
+fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec<Notice>> {
     let room = query::room::load(db, interview)?;
     if room.as_ref().is_some_and(|room| {
         room.state == InterviewState::Finished || room.plan.kind == InterviewKind::Practice
@@ -97,17 +114,24 @@ fn update(db: &Connection, interview: InterviewId, now: Time) -> ApplyResult<Vec
                 time_zone: stored.appointment.time_zone.clone(),
                 place: stored.appointment.place.clone(),
             };
+            let is_paced = last.as_ref().is_some_and(|last| {
+                let resized =
+                    InvitationDetails { minutes: details.minutes, ..last.details.clone() };
+                !last.is_cancelled() && resized == details
+            });
             let next = Invitation::next(last.as_ref(), details, stored.sequence, now);
-            changes.extend(next.map(|next| (id, next)));
+            changes.extend(next.map(|next| (id, next, is_paced)));
         }
     }
-    changes.extend(sent.iter().filter_map(|(id, last)| Some((*id, last.cancellation(now)?))));
+    changes
+        .extend(sent.iter().filter_map(|(id, last)| Some((*id, last.cancellation(now)?, false))));
     let mut emails = Vec::new();
-    for (person, next) in changes {
+    for (person, next, is_paced) in changes {
         store(db, (interview, person), &next)?;
         let is_active = query::person::by_id(db, person)?.is_some_and(|person| !person.disabled);
         if is_active && next.is_timely(now) {
-            emails.push(delivery((interview, person), next.kind, next.sequence, now));
+            let email = delivery((interview, person), next.kind, next.sequence, now);
+            emails.push((email, is_paced.then_some(next.details.starts_at)));
         }
     }
     Ok(emails)
@@ -142,7 +166,7 @@ pub(in crate::apply) fn repeat(db: &Connection, to: Recipient, now: Time) -> App
     let Some(last) = last.filter(|last| !last.is_cancelled()) else { return Ok(()) };
     let (kind, sequence) = (EmailKind::Update, last.sequence + 1);
     store(db, to, &Invitation { kind, sequence, changed_at: now, ..last })?;
-    outbox::send(db, &[delivery(to, kind, sequence, now)], now)
+    send(db, &[(delivery(to, kind, sequence, now), None)], now)
 }
 
 /// Queues each reminder that was not queued before.

@@ -30,6 +30,9 @@ pub(super) fn change(
         return Err(Refusal::conflict(detail).into());
     }
     let old_lead = room.plan.owner;
+    // Older nodes refuse any change after the lead was erased, and all nodes must decide alike.
+    let needs_lead = room.part(old_lead).is_none() && query::staffing::known(db)?;
+    let lead = lead.or(add.first().copied().filter(|_| needs_lead));
     let join = |person| RoomCommand::AddMember { person, part: MemberRole::Interviewer };
     // Removals come first, so that a full panel has space. The lead must hand over before leaving.
     for &person in remove.iter().filter(|person| **person != old_lead) {
@@ -42,8 +45,7 @@ pub(super) fn change(
             return Err(Refusal::field("lead", "must be one of the interviewers").into());
         }
         cache.clear();
-        db.prepare_cached("UPDATE interview SET owner = ?2 WHERE id = ?1")?
-            .execute([interview.to_string(), lead.to_string()])?;
+        crate::apply::hiring::set_lead(db, interview, lead)?;
         audit::record(db, envelope, "interview.members", &interview.to_string())?;
     }
     if remove.contains(&old_lead) {

@@ -32,6 +32,7 @@ pub(in crate::apply) fn request(
     let key = [person.to_string(), position.to_string()];
     if wanted.is_empty() {
         db.execute("DELETE FROM adjustment_request WHERE person = ?1 AND position = ?2", key)?;
+        db.execute("DELETE FROM alert WHERE id = ?1", [alert_id(person, position)])?;
     } else {
         db.execute(
             "INSERT INTO adjustment_request (person, position, body, at) VALUES (?1, ?2, ?3, ?4)
@@ -81,7 +82,7 @@ pub(in crate::apply) fn inherit(
     let new = query::appointment::of(db, interview)?.filter(|stored| stored.sequence == 0);
     let Some(appointment) = new.map(|stored| stored.appointment) else { return Ok(()) };
     let mut planned = None;
-    for person in query::tasks::interviews::candidates(db, interview)? {
+    for person in query::interview::candidates(db, interview)? {
         let Some(position) = application_of(db, interview, person)? else { continue };
         let Some(found) = adjustments::of_application(db, position, person)? else { continue };
         store(db, at, (interview, person), &found.adjustments)?;

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use greenroom_domain::availability::{FreeTime, Period, local_days, periods};
+use greenroom_domain::availability::{FreeTime, Period, TimeOfDay, Zone, local_days, periods};
 use greenroom_domain::booking::{BookingOffer, EligibleInterviewer, period_of};
 use greenroom_domain::id::{InterviewId, PersonId, PositionId};
 use greenroom_domain::time::Time;
@@ -17,7 +17,7 @@ const MINUTE_MS: i64 = 60_000;
 const DAY_MS: i64 = 24 * 60 * MINUTE_MS;
 
 /// The distance between slots within a free period.
-const STEP_MS: usize = 30 * 60_000;
+const STEP_MS: i64 = 30 * MINUTE_MS;
 
 /// An offer with the free time of its interviewers.
 pub struct SlotFinder {
@@ -86,18 +86,16 @@ impl SlotFinder {
         Ok(SlotFinder { offer, minutes, earliest, interviewers, taken: Vec::new(), current: None })
     }
 
-    /// All start times, in order. The start of a free period is always one.
+    /// All start times, in order: the start of each free period, then full and half hours.
     pub fn slots(&self) -> Vec<Time> {
-        let groups = self.groups();
-        let starts: BTreeSet<Time> = groups.iter().flat_map(|free| self.starts(free)).collect();
+        let starts: BTreeSet<Time> =
+            self.panels().flat_map(|(panel, free)| self.starts(panel, &free)).collect();
         starts.into_iter().collect()
     }
 
     /// How many interviews fit if candidates leave no gaps.
     pub fn capacity(&self) -> usize {
-        let size = if self.offer.pool { 1 } else { self.interviewers.len().max(1) };
-        let groups = self.interviewers.chunks(size).zip(self.groups());
-        groups.map(|(panel, free)| self.pack(panel, &free)).sum()
+        self.panels().map(|(panel, free)| self.pack(panel, &free)).sum()
     }
 
     /// Who can take an interview at this time; empty if it cannot be booked. A free time on five
@@ -129,11 +127,23 @@ impl SlotFinder {
         }
     }
 
-    fn starts(&self, free: &[Period]) -> Vec<Time> {
+    /// Each of [`Self::groups`] with its interviewers.
+    fn panels(&self) -> impl Iterator<Item = (&[FreeInterviewer], Vec<Period>)> {
+        let size = if self.offer.pool { 1 } else { self.interviewers.len().max(1) };
+        self.interviewers.chunks(size).zip(self.groups())
+    }
+
+    fn starts(&self, panel: &[FreeInterviewer], free: &[Period]) -> Vec<Time> {
         let mut starts = self.offer.times.clone();
         if starts.is_empty() {
-            let steps = |period: &Period| (period.from.0..period.until.0).step_by(STEP_MS);
-            starts.extend(free.iter().flat_map(steps).map(Time));
+            let zone = panel.iter().find_map(|one| Zone::named(&one.rules.as_ref()?.time_zone));
+            let zone = zone.unwrap_or(Zone::UTC);
+            for &Period { from, until } in free {
+                let midnight = zone.at(zone.date_of(from), TimeOfDay(0));
+                let round = from.0 + STEP_MS - (from.0 - midnight.0).rem_euclid(STEP_MS);
+                starts.push(from);
+                starts.extend((round..until.0).step_by(STEP_MS as usize).map(Time));
+            }
         }
         starts.retain(|at| self.allows(*at) && covers(free, period_of(*at, self.minutes)));
         starts
@@ -148,7 +158,7 @@ impl SlotFinder {
         let rules = || panel.iter().filter_map(|one| one.rules.as_ref());
         let buffer = rules().map(|rules| rules.buffer_minutes).max().unwrap_or(0);
         let mut packed: Vec<Time> = Vec::new();
-        for slot in self.starts(free) {
+        for slot in self.starts(panel, free) {
             let ready = packed.last().map(|last| period_of(*last, self.minutes + buffer).until);
             // The end of an interview starts a free period, and so becomes a slot.
             let at = ready.filter(|_| self.offer.times.is_empty()).map_or(slot, |at| at.max(slot));

@@ -1,4 +1,4 @@
-//! Queries for alerts. Triggers raise and clear most of them, whichever command caused it.
+//! Queries for alerts.
 //!
 //! **Invariant:** the list, the actions and the emails all ask [`is_for`].
 
@@ -12,9 +12,11 @@ use rusqlite::{Connection, OptionalExtension, Params, Row, params};
 
 use super::positions::OwnPosition;
 use crate::Fault;
+use crate::query::booking::is_in_pipeline;
+use crate::query::staffing::{links, vacancies};
 use crate::query::{
     application_history, id, optional_id, person, pipeline, position, position_access,
-    schema_version, time, word,
+    position_access::owner, schema_version, time, word,
 };
 
 /// How long a calendar feed must have failed before its owner gets an email. Most outages are
@@ -71,12 +73,21 @@ pub fn open(
     let mut found = Vec::new();
     for (column, key) in sources.chain([("assignee", viewer.id.to_string())]) {
         let condition = format!("{column} = ?1 AND NOT done ORDER BY at DESC");
-        found.extend(select(db, &condition, [key], items_max, |alert| needs(db, alert, viewer))?);
+        let keep = |alert: &Alert| {
+            let is_theirs = column == "position" || assignee(db, alert)?.is_some();
+            Ok(is_theirs && !alert.kind.is_about_panel() && needs(db, alert, viewer)?)
+        };
+        found.extend(select(db, &condition, [key], items_max, keep)?);
     }
     let messages = "interview IN (SELECT interview FROM open_member WHERE person = ?1)
         AND kind = 'message' AND NOT done ORDER BY at DESC";
     let key = [viewer.id.to_string()];
     found.extend(select(db, messages, key, items_max, |alert| needs(db, alert, viewer))?);
+    if viewer.role == Role::Admin {
+        let outside = "position IS NULL AND NOT done AND +interview IS NOT NULL ORDER BY at DESC";
+        let keep = |alert: &Alert| Ok(!alert.kind.is_about_panel() && needs(db, alert, viewer)?);
+        found.extend(select(db, outside, [], items_max, keep)?);
+    }
     found.sort_by(|a, b| (b.at, &b.id).cmp(&(a.at, &a.id)));
     found.dedup_by(|a, b| a.id == b.id);
     found.truncate(items_max);
@@ -87,6 +98,9 @@ pub fn open(
 pub fn is_for(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fault> {
     if !viewer.can_interview() {
         return Ok(false);
+    }
+    if let Some(interview) = alert.interview.filter(|_| alert.kind.is_about_panel()) {
+        return Ok(vacancies::task(db, interview, viewer)?.is_some());
     }
     if let Some(position) = alert.position {
         if alert.event.as_deref() == Some("decision.email") && alert.assignee != Some(viewer.id) {
@@ -107,13 +121,23 @@ pub fn is_for(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, F
         }
         None => alert.person == viewer.id || viewer.role != Role::Interviewer,
     };
-    Ok(may_see && (is_for_panel || alert.assignee == Some(viewer.id)))
+    let is_theirs = is_for_panel || alert.assignee == Some(viewer.id);
+    Ok(may_see && (is_theirs || (viewer.role == Role::Admin && is_left_behind(db, alert)?)))
+}
+
+/// Whether an alert is about an interview, and its assignee can no longer act on it.
+fn is_left_behind(db: &Connection, alert: &Alert) -> Result<bool, Fault> {
+    let account = alert.assignee.map(|id| person::by_id(db, id)).transpose()?.flatten();
+    Ok(alert.interview.is_some() && account.is_none_or(|one| one.disabled))
 }
 
 /// Whether an alert is for this person and, as far as they can know, still matters.
 pub fn needs(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fault> {
     if alert.done || !is_for(db, alert, viewer)? {
         return Ok(false);
+    }
+    if alert.kind == AlertKind::Unstaffed {
+        return Ok(!stranded(db, alert, viewer.id, 1)?.is_empty());
     }
     let (AlertKind::Adjustment | AlertKind::NoTime, Some(id)) = (alert.kind, alert.position) else {
         return Ok(true);
@@ -123,19 +147,34 @@ pub fn needs(db: &Connection, alert: &Alert, viewer: &Person) -> Result<bool, Fa
     Ok(application.is_some_and(|one| !one.placement_for(viewer.id, &rounds).stage.is_archived()))
 }
 
-/// Who gets an alert's email: its assignee, or else the position's owner, or else an admin.
+/// The assignee, unless they have handed the position over. The email about a decision stays with
+/// its author, because the new owner may not know of it yet.
+fn assignee(db: &Connection, alert: &Alert) -> Result<Option<PersonId>, Fault> {
+    let has_handed_over = match alert.position.zip(alert.assignee) {
+        Some(_) if alert.event.as_deref() == Some("decision.email") => false,
+        Some((position, person)) => owner::is_former(db, position, person)?,
+        None => false,
+    };
+    Ok(alert.assignee.filter(|_| !has_handed_over))
+}
+
+/// Who gets an alert's email: its assignee, or else the person responsible for its position, or
+/// else its interview's lead, or else an admin.
 pub fn recipient(db: &Connection, alert: &Alert) -> Result<Option<PersonId>, Fault> {
+    let responsible = alert.position.map_or(Ok(None), |id| owner::responsible(db, id))?;
+    let first = [assignee(db, alert)?, responsible.map(|one| one.id)];
     let mut statement = db.prepare_cached(
-        "SELECT owner AS id, 0 AS rank FROM position WHERE id = ?1
+        "SELECT owner AS id, 0 AS rank FROM interview WHERE id = ?1
          UNION ALL SELECT id, created_at FROM person WHERE role = 'admin' ORDER BY rank",
     )?;
-    let position = alert.position.map(|id| id.to_string());
-    let others = statement.query_map([position], |row| id::<PersonId>(row, "id"))?;
-    for candidate in alert.assignee.map(Ok).into_iter().chain(others) {
+    let interview = alert.interview.map(|id| id.to_string());
+    let others = statement.query_map([interview], |row| id::<PersonId>(row, "id"))?;
+    for candidate in first.into_iter().flatten().map(Ok).chain(others) {
         let Some(account) = person::by_id(db, candidate?)? else { continue };
         if is_for(db, alert, &account)? {
-            let is_reachable = alert.kind != AlertKind::Bounce || account.id != alert.person;
-            return Ok((is_reachable && needs(db, alert, &account)?).then_some(account.id));
+            let is_own = matches!(alert.kind, AlertKind::Bounce | AlertKind::Declined)
+                && account.id == alert.person;
+            return Ok((!is_own && needs(db, alert, &account)?).then_some(account.id));
         }
     }
     Ok(None)
@@ -205,4 +244,26 @@ fn from_row(row: &Row<'_>) -> Result<Alert, rusqlite::Error> {
         done: row.get("done")?,
         notified: row.get("notified")?,
     })
+}
+
+/// The active candidates, as far as the viewer knows, who cannot book in an alert's round.
+pub fn stranded(
+    db: &Connection,
+    alert: &Alert,
+    viewer: PersonId,
+    items_max: usize,
+) -> Result<Vec<PersonId>, Fault> {
+    let mut found = Vec::new();
+    let Some(id) = alert.position else { return Ok(found) };
+    let mut rounds = position::rounds(db, id)?.into_iter();
+    if let Some(round) = rounds.find(|round| alert.round.as_ref() == Some(&round.id))
+        && links::remaining(db, id, &round.interviewers)?.is_empty()
+    {
+        for (person, _) in links::orphaned(db, (id, &round), alert.at)? {
+            if found.len() < items_max && is_in_pipeline(db, (id, person), viewer)? {
+                found.push(person);
+            }
+        }
+    }
+    Ok(found)
 }

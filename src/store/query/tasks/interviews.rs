@@ -28,15 +28,8 @@ pub struct UpcomingInterview {
     pub at: Option<Time>,
     /// The viewer's role in it.
     pub part: MemberRole,
-}
-
-/// The candidates of an interview.
-pub fn candidates(db: &Connection, interview: InterviewId) -> Result<Vec<PersonId>, Fault> {
-    let mut statement = db.prepare_cached(
-        "SELECT person FROM member WHERE interview = ?1 AND part = 'candidate' ORDER BY person",
-    )?;
-    let rows = statement.query_map([interview.to_string()], |row| id(row, "person"))?;
-    Ok(rows.collect::<Result<_, _>>()?)
+    /// Whether it has yet to start.
+    pub is_ahead: bool,
 }
 
 /// The title of an interview.
@@ -83,7 +76,8 @@ pub fn upcoming(
             && schema_version::has_scorecards(db)?
             && hiring_todos::is_moot_for(db, interview, Some(viewer))?;
         if !is_moot && !position_access::hides_interview(db, interview, viewer)? {
-            found.push(UpcomingInterview { interview, at: optional_time(row, "at")?, part });
+            let (at, rank): (_, i64) = (optional_time(row, "at")?, row.get("rank")?);
+            found.push(UpcomingInterview { interview, at, part, is_ahead: rank != 0 });
         }
     }
     Ok(found)

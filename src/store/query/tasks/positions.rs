@@ -9,7 +9,7 @@ use greenroom_domain::time::Time;
 use rusqlite::{Connection, params};
 
 use crate::Fault;
-use crate::query::{id, position_access, schema_version, time};
+use crate::query::{id, position_access, position_access::owner, schema_version, time};
 
 /// An open position that a manager or admin takes part in.
 #[derive(Clone, Debug)]
@@ -20,8 +20,8 @@ pub struct OwnPosition {
     pub is_responsible: bool,
 }
 
-/// The positions that a person owns or is named in, oldest first. An admin also gets those whose
-/// owner can no longer manage them.
+/// The positions that a person owns or is named in, oldest first. They also get those in which
+/// they stand in for the owner.
 pub fn of(db: &Connection, viewer: &Person) -> Result<Vec<OwnPosition>, Fault> {
     let manages = matches!(viewer.role, Role::Manager | Role::Admin);
     if !manages || schema_version::current(db)? < APPLICATIONS {
@@ -29,22 +29,27 @@ pub fn of(db: &Connection, viewer: &Person) -> Result<Vec<OwnPosition>, Fault> {
     }
     let mut statement = db.prepare_cached(
         "SELECT body, owner = ?1 OR id IN (SELECT position FROM position_team WHERE person = ?1)
-             OR (?2 AND NOT EXISTS (
+             AS leads, NOT EXISTS (
                  SELECT 1 FROM person AS o
                  WHERE o.id = p.owner AND NOT o.disabled AND o.role IN ('manager', 'admin')
-                 AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = p.id AND person = o.id)))
-             AS leads
-         FROM position AS p WHERE closed_at IS NULL AND (leads OR instr(body, ?1) > 0)
+                 AND NOT EXISTS (SELECT 1 FROM applicant WHERE position = p.id AND person = o.id))
+             AS orphaned
+         FROM position AS p WHERE closed_at IS NULL AND (leads OR orphaned OR instr(body, ?1) > 0)
          ORDER BY created_at, id",
     )?;
-    let mut rows = statement.query(params![viewer.id.to_string(), viewer.role == Role::Admin])?;
+    let mut rows = statement.query([viewer.id.to_string()])?;
     let mut found = Vec::new();
     while let Some(row) = rows.next()? {
         let position: Position = serde_json::from_str(&row.get::<_, String>("body")?)?;
         if position_access::manages(db, viewer.id, Some(position.id))? {
-            let is_responsible =
-                row.get::<_, bool>("leads")? || position.deciders.contains(&viewer.id);
-            found.push(OwnPosition { position, is_responsible });
+            let is_responsible = row.get::<_, bool>("leads")?
+                || position.deciders.contains(&viewer.id)
+                || (row.get::<_, bool>("orphaned")?
+                    && owner::is_in_charge(db, position.id, viewer)?);
+            let mut rounds = position.rounds.iter();
+            if is_responsible || rounds.any(|round| round.interviewers.contains(&viewer.id)) {
+                found.push(OwnPosition { position, is_responsible });
+            }
         }
     }
     Ok(found)

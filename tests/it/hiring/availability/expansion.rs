@@ -13,7 +13,9 @@ use crate::durability::Rng;
 fn feed(time_zone: &str) -> CalendarFeed {
     let from = Time::parse("2027-03-22T00:00:00Z").unwrap();
     let window = Period { from, until: Time::parse("2027-03-30T00:00:00Z").unwrap() };
-    CalendarFeed { time_zone: time_zone.to_owned(), email: "ann@example.org".to_owned(), window }
+    let interviews = vec!["01970000-0000-7000-8000-00000000000d".parse().unwrap()];
+    let email = "ann@example.org".to_owned();
+    CalendarFeed { time_zone: time_zone.to_owned(), email, window, interviews }
 }
 
 fn read(time_zone: &str, components: &[impl AsRef<str>]) -> BusyTimes {
@@ -42,6 +44,8 @@ fn feeds_have_the_expected_busy_times_with_any_line_ending_and_folding() {
         for variant in [file.replace('\r', ""), file.replace('\n', ""), folded] {
             assert_eq!(feed(zone).busy_times(variant.as_bytes()).as_ref(), Ok(&busy), "{name}");
         }
+        let wide: Vec<u8> = file.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        assert_eq!(feed(zone).busy_times(&wide), Ok(busy), "{name}");
     }
 }
 
@@ -58,6 +62,14 @@ fn unreadable_events_and_unknown_zones_are_reported_and_the_rest_is_read() {
     assert_eq!(listed(&busy), expected);
     assert_eq!(busy.summary.unreadable_events, 3);
     assert_eq!(busy.summary.unknown_zones, ["Head office"]);
+}
+
+#[test]
+fn the_zone_of_the_feed_applies_to_times_without_one_but_not_to_days() {
+    let events = ["DTSTART:20270323T100000 | DTEND:20270323T110000", "DTSTART;VALUE=DATE:20270325"];
+    let file = calendar_file(&events).replace("VERSION:2.0", "X-WR-TIMEZONE:America/New_York");
+    let busy = feed("Europe/Berlin").busy_times(file.as_bytes()).unwrap();
+    assert_eq!(listed(&busy), "03-23T14:00 03-23T15:00, 03-24T23:00 03-25T23:00");
 }
 
 #[test]

@@ -1,9 +1,12 @@
 //! Connecting, refreshing and erasing a calendar, with providers on loopback.
 
+use std::io::Read;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
-use axum::http::{StatusCode, Uri};
+use axum::http::{HeaderMap, StatusCode, Uri};
+use flate2::Compression;
+use flate2::read::GzEncoder;
 use greenroom_clients::calendar::allowed_url;
 use greenroom_config::calendar::CalendarHost;
 use greenroom_domain::availability::{DAY_MS, Period};
@@ -19,13 +22,15 @@ use crate::node::Node;
 use crate::org::{Org, shared};
 
 const CALENDAR: &str = "/api/v1/me/availability/calendar";
+const HOSTS: &str = "/api/v1/admin/calendar-hosts";
 const REFRESH: &str = "/api/v1/me/availability/calendar/refresh";
 
 /// Serves one file, or 404 while that is empty. It redirects to the query, if there is one.
+/// Like Microsoft 365, it serves only browsers.
 #[derive(Clone, Default)]
 struct Provider {
     host: String,
-    file: Arc<Mutex<String>>,
+    file: Arc<Mutex<Vec<u8>>>,
     requests: Arc<AtomicUsize>,
 }
 
@@ -35,10 +40,12 @@ impl Provider {
         let host = listener.local_addr().unwrap().to_string();
         let provider = Provider { host, ..Provider::default() };
         let state = provider.clone();
-        let router = axum::Router::new().fallback(move |uri: Uri| {
+        let router = axum::Router::new().fallback(move |uri: Uri, headers: HeaderMap| {
             state.requests.fetch_add(1, Ordering::SeqCst);
             let file = state.file.lock().unwrap().clone();
+            let agent = headers["user-agent"].to_str().unwrap();
             let status = match uri.query() {
+                _ if !agent.contains("Chrome/") => StatusCode::INTERNAL_SERVER_ERROR,
                 Some(_) => StatusCode::FOUND,
                 None if file.is_empty() => StatusCode::NOT_FOUND,
                 None => StatusCode::OK,
@@ -54,8 +61,8 @@ impl Provider {
         format!("http://{}/private-key.ics", self.host)
     }
 
-    fn serve(&self, file: &str) {
-        *self.file.lock().unwrap() = file.to_owned();
+    fn serve(&self, file: &(impl AsRef<[u8]> + ?Sized)) {
+        *self.file.lock().unwrap() = file.as_ref().to_vec();
     }
 
     async fn allowed(&self) -> Org {
@@ -175,4 +182,59 @@ async fn the_leader_refreshes_an_old_calendar_by_itself() {
     let date = in_days(3);
     let busy = async || day(&org.admin, &date[..10], "busy").await;
     until("the refresh", async || (busy().await == "09:00-10:00").then_some(())).await;
+}
+
+#[tokio::test]
+async fn an_admin_allows_and_removes_a_host_without_a_restart() {
+    let provider = Provider::start().await;
+    provider.serve(&daily_meeting(10));
+    let org = Provider::start().await.allowed().await;
+    let (admin, ann) = (&org.admin.api, org.person("manager").await.api);
+    ann.put(HOURS, every_day("UTC")).await.ok(200);
+    let allow = json!({"allow": [provider.host]});
+    assert_eq!(ann.patch(HOSTS, allow.clone()).await.status, 403);
+    for host in ["*", "*.example", "*.0.1", "https://cal.example/a.ics"] {
+        let reply = admin.patch(HOSTS, json!({"allow": [provider.host, host]})).await;
+        assert_eq!(reply.wrong_fields("input.invalid"), ["allow"], "{host}");
+    }
+    let calendar = json!({"url": provider.url()});
+    assert_eq!(ann.put(CALENDAR, calendar.clone()).await.wrong_fields("input.invalid"), ["url"]);
+    admin.patch(HOSTS, allow).await.ok(200);
+    assert_eq!(ann.put(CALENDAR, calendar).await.ok(200)["allowed_hosts"][1], provider.host);
+
+    let many: Vec<String> = (0..50).map(|n| format!("{n}.example")).collect();
+    let reply = admin.patch(HOSTS, json!({"allow": many})).await;
+    assert_eq!(reply.wrong_fields("input.invalid"), ["allow"]);
+    let left = admin.patch(HOSTS, json!({"remove": [provider.host]})).await.ok(200);
+    assert_eq!(left["stored"], json!([]));
+    let status = ann.post(REFRESH, json!({})).await.ok(200);
+    assert_eq!(status["calendar"]["problem"], "host_not_allowed");
+    assert_eq!(provider.requests.load(Ordering::SeqCst), 1);
+    assert!(admin.get("/api/v1/admin/audit").await.text().contains("calendar.allow_host"));
+}
+
+fn gzip(text: &str) -> Vec<u8> {
+    let mut file = Vec::new();
+    GzEncoder::new(text.as_bytes(), Compression::fast()).read_to_end(&mut file).unwrap();
+    file
+}
+
+#[tokio::test]
+async fn large_and_compressed_feeds_are_read_up_to_a_limit() {
+    let provider = Provider::start().await;
+    let org = provider.allowed().await;
+    org.admin.api.put(HOURS, every_day("UTC")).await.ok(200);
+    let connect = async |file: &[u8]| {
+        provider.serve(file);
+        org.admin.api.put(CALENDAR, json!({"url": provider.url()})).await
+    };
+    let megabyte = format!("DESCRIPTION:{}\r\n", "agenda, ".repeat(1 << 17));
+    let large = daily_meeting(10).replace("SUMMARY", &(megabyte.repeat(40) + "SUMMARY"));
+    let small = gzip(&daily_meeting(13));
+    for (file, busy) in [(large.as_bytes(), "10:00-11:00"), (&small[..], "13:00-14:00")] {
+        connect(file).await.ok(200);
+        assert_eq!(day(&org.admin, &in_days(3)[..10], "busy").await, busy);
+    }
+    connect(&small[..small.len() - 4]).await.refused(415, "input.unsupported_type");
+    connect(&[small, gzip(&megabyte).repeat(257)].concat()).await.refused(413, "input.too_large");
 }

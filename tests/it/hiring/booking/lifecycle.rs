@@ -5,14 +5,16 @@ use std::io::{Cursor, read_to_string};
 use greenroom_domain::time::Time;
 use serde_json::json;
 
-use super::{Link, Opening, utc};
+use super::{Link, Opening, set_hours, utc};
 use crate::api::text;
 use crate::hiring::{appoint, in_days, schedule};
 use crate::org::{PASSWORD, fresh_email, shared, token_of};
 
-async fn assert_ended(link: &Link) {
+async fn assert_ended(link: &Link, reason: &str) {
     let page = link.page().await;
     assert_eq!(page["state"], "ended");
+    assert_eq!(page["ended_reason"], reason);
+    assert!(page["contact"]["email"].is_string());
     assert_eq!((&page["slots"], &page["details"]), (&json!([]), &json!(null)));
     link.book("11:00").await.refused(409, "conflict.state");
     link.post("/withdraw", json!({})).await.refused(409, "conflict.state");
@@ -53,16 +55,16 @@ async fn a_link_ends_with_a_rejection_a_manual_appointment_a_cancellation_or_the
     let link = opening.invite(json!({})).await;
     let status = opening.path("/pipeline/status");
     api.put(&status, json!({"people": [link.candidate], "status": "rejected"})).await.ok(200);
-    assert_ended(&link).await;
+    assert_ended(&link, "stopped").await;
     opening.request("", json!({"candidate": link.candidate})).await.refused(400, "input.invalid");
     api.put(&status, json!({"people": [link.candidate], "status": null})).await.ok(200);
     let id = text(&link.book("09:00").await.ok(201)["interview_id"]);
     api.post(&format!("/api/v1/interviews/{id}/cancel"), json!({})).await.ok(200);
     let second = opening.send(&link.candidate, json!({"round": "second"})).await;
-    assert_ended(&link).await;
+    assert_ended(&link, "cancelled").await;
     let link = opening.send(&link.candidate, json!({})).await;
     let manual = appoint(&opening.manager, &opening.position, &link.candidate).await;
-    assert_ended(&link).await;
+    assert_ended(&link, "scheduled").await;
     let interview = format!("/api/v1/interviews/{}", text(&manual["interview_id"]));
     for step in ["start", "finish"] {
         opening.panel[0].api.post(&format!("{interview}/{step}"), json!({})).await.ok(200);
@@ -70,10 +72,10 @@ async fn a_link_ends_with_a_rejection_a_manual_appointment_a_cancellation_or_the
     assert_eq!(second.page().await["state"], "open");
     let decline = json!({"outcome": "decline", "reason": "As seen", "anyway": "No time to wait"});
     api.post(&format!("{interview}/decision"), decline).await.ok(200);
-    assert_ended(&second).await;
+    assert_ended(&second, "stopped").await;
     let last = opening.invite(json!({})).await;
     api.post(&opening.path("/close"), json!({})).await.ok(200);
-    assert_ended(&last).await;
+    assert_ended(&last, "position_closed").await;
     opening.request("", json!({"candidate": last.candidate})).await.refused(409, "conflict.state");
 }
 
@@ -115,4 +117,30 @@ async fn a_link_moves_a_manual_appointment_and_is_exported_and_erased_with_its_c
     for link in [link, unused] {
         link.post("/slots", json!({})).await.refused(404, "not_found");
     }
+}
+
+#[tokio::test]
+async fn a_link_follows_its_rounds_panel_and_names_an_active_contact() {
+    let org = shared().await;
+    let opening = Opening::new(org, 2).await;
+    let disable = async |id: &str| {
+        let account = format!("/api/v1/people/{id}");
+        org.admin.api.patch(&account, json!({"disabled": true})).await.ok(200);
+    };
+    let link = opening.invite(json!({})).await;
+    let unused = opening.invite(json!({"round": "second"})).await;
+    let booked = opening.invite(json!({"round": "second"})).await;
+    disable(&opening.panel[0].id).await;
+    booked.book("09:00").await.ok(201);
+    let successor = org.person("interviewer").await;
+    set_hours(&successor, ("14:00", "15:00"), json!({})).await;
+    let round = json!({"id": "first", "title": "A", "minutes": 45, "interviewers": [successor.id]});
+    let plan = json!({"title": "Baker", "rounds": [round]});
+    opening.manager.api.put(&opening.path(""), plan).await.ok(200);
+    assert_eq!(link.times().await, ["14:00"]);
+    booked.reschedule("10:00").await.ok(200);
+    assert_ended(&unused, "round_removed").await;
+    assert_eq!(unused.page().await["contact"]["email"], opening.manager.email);
+    disable(&opening.manager.id).await;
+    assert_eq!(unused.page().await["contact"]["email"], org.admin.email);
 }

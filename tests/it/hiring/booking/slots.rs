@@ -15,7 +15,7 @@ async fn panel_slots_are_the_common_free_time_and_only_those_can_be_booked() {
     let first = opening.invite(json!({})).await;
     let second = opening.invite(json!({})).await;
     assert_eq!(opening.stage(&first).await, "choosing_time");
-    assert_eq!(first.times().await, ["09:15", "09:45", "10:15", "10:45", "11:15"]);
+    assert_eq!(first.times().await, ["09:15", "09:30", "10:00", "10:30", "11:00"]);
     for outside in [utc("09:00"), utc("09:22"), utc("11:30"), format!("{}T10:15:00Z", day(8))] {
         first.post("", json!({"starts_at": outside})).await.refused(409, "conflict.state");
     }
@@ -26,8 +26,16 @@ async fn panel_slots_are_the_common_free_time_and_only_those_can_be_booked() {
     first.book("11:15").await.refused(409, "conflict.state");
     assert_eq!(second.times().await, ["10:30", "11:00"]);
     second.book("10:15").await.refused(409, "conflict.state");
-    // It is still on the page that was loaded earlier, and still free.
+    // It is no slot now, but it is free and may be on a page that was loaded earlier.
     second.book("11:15").await.ok(201);
+}
+
+#[tokio::test]
+async fn slots_after_an_odd_start_are_round_in_the_zone_of_the_interviewer() {
+    let opening = Opening::new(shared().await, 1).await;
+    set_hours(&opening.panel[0], ("15:10", "17:00"), json!({"time_zone": "Asia/Kathmandu"})).await;
+    // 15:10, 15:30 and 16:00 there.
+    assert_eq!(opening.invite(json!({})).await.times().await, ["09:25", "09:45", "10:15"]);
 }
 
 #[tokio::test]
@@ -70,9 +78,11 @@ async fn a_pool_shares_the_load_and_skips_a_disabled_interviewer() {
     let panel = opening.invite(json!({})).await;
     let account = format!("/api/v1/people/{}", opening.panel[0].id);
     org.admin.api.patch(&account, json!({"disabled": true})).await.ok(200);
-    assert_eq!(pool.times().await, ["10:45", "11:15"]);
-    assert!(panel.times().await.is_empty());
-    panel.book("11:15").await.refused(409, "conflict.state");
+    assert_eq!(pool.times().await, ["10:45", "11:00"]);
+    assert_eq!(panel.times().await, ["10:45", "11:00"]);
+    let booked = opening.appointment(&panel.book("11:15").await.ok(201)).await;
+    assert_eq!(booked["lead"], opening.panel[1].id);
+    assert_eq!(booked["people"].as_array().unwrap().len(), 2);
 }
 
 #[tokio::test]

@@ -20,17 +20,17 @@ use crate::org::Org;
 use crate::privacy::files_with;
 use crate::scale::seed::edit;
 
-const CONFIRM: &str = "/api/v1/applications/confirm";
+pub(super) const CONFIRM: &str = "/api/v1/applications/confirm";
 
 /// An organisation with email, rate limits and one position.
-struct Site {
-    org: Org,
+pub(super) struct Site {
+    pub(super) org: Org,
     smtp: SmtpServer,
-    position: Value,
+    pub(super) position: Value,
 }
 
 impl Site {
-    async fn new() -> Site {
+    pub(super) async fn new() -> Site {
         let smtp = SmtpServer::open().await;
         let settings = [
             "env",
@@ -44,7 +44,7 @@ impl Site {
         Site { org, smtp, position }
     }
 
-    async fn publish(&self, page: Value) -> Reply {
+    pub(super) async fn publish(&self, page: Value) -> Reply {
         set_page(&self.org.admin.api, &self.position, page).await
     }
 
@@ -54,7 +54,7 @@ impl Site {
     }
 
     /// Requests a link, and returns its token.
-    async fn link(&self, email: &str) -> String {
+    pub(super) async fn link(&self, email: &str) -> String {
         self.start(email).await.ok(202);
         let before = format!("/apply/{}#", text(&self.position["id"]));
         let emails = self.smtp.emails_to(email);
@@ -62,7 +62,7 @@ impl Site {
         rest.split_whitespace().next().unwrap().to_owned()
     }
 
-    fn confirm(&self, token: &str, cv: &str) -> Call {
+    pub(super) fn confirm(&self, token: &str, cv: &str) -> Call {
         form(&self.org.node.api(), CONFIRM, &[("token", token)], cv)
     }
 
@@ -71,6 +71,10 @@ impl Site {
         let api = &self.org.admin.api;
         let row = items(&api.get("/api/v1/candidates").await.ok(200)).remove(0);
         [text(&row["stage"]), api.get(&page(&text(&row["person_id"]), "/cv")).await.text()]
+    }
+
+    pub(super) async fn newest_id(&self) -> String {
+        text(&self.org.admin.api.get("/api/v1/candidates").await.ok(200)["items"][0]["person_id"])
     }
 
     async fn set_status(&self, person: &str, status: Option<&str>) {
@@ -211,4 +215,42 @@ async fn every_address_gets_the_same_response_and_floods_are_limited() {
     site.confirm(&tokens[1], "Too much").send().await.refused(429, "rate.limited");
     edit(&mut site.org, use_budget(1));
     site.confirm(&tokens[1], "A day later").send().await.ok(201);
+}
+
+#[tokio::test]
+async fn used_links_stay_used_after_a_corrected_address_or_an_erasure() {
+    let mut site = Site::new().await;
+    site.publish(json!({"enabled": true})).await.ok(200);
+    let admin = site.org.admin.api.clone();
+    // The second turn shows that a new link still works.
+    for is_erased in [false, true] {
+        let tokens = [site.link("mira@example.org").await, site.link("mira@example.org").await];
+        site.confirm(&tokens[0], "Baker").send().await.ok(201);
+        let account = format!("/api/v1/people/{}", site.newest_id().await);
+        if is_erased {
+            admin.delete(&account).await.ok(204);
+        } else {
+            admin.patch(&account, json!({"email": "tolland@example.org"})).await.ok(200);
+        }
+        for token in &tokens {
+            let link = site
+                .org
+                .node
+                .api()
+                .post("/api/v1/applications/link", json!({"token": token}))
+                .await;
+            assert!(text(&link.refused(404, "not_found")["detail"]).contains("has been used"));
+            site.confirm(token, "Baker").send().await.refused(404, "not_found");
+        }
+        assert_eq!(found(&admin, "baker").await.len(), 1);
+    }
+
+    edit(&mut site.org, |db: &Connection| {
+        let sql = "UPDATE used_application_link SET issued_until = issued_until - ?1 * 86400000";
+        assert_eq!(db.execute(sql, [LINK_DAYS + 1]).unwrap(), 1);
+    });
+    site.publish(json!({"enabled": false})).await.ok(200);
+    edit(&mut site.org, |db: &Connection| {
+        assert!(!db.prepare("SELECT 1 FROM used_application_link").unwrap().exists([]).unwrap());
+    });
 }

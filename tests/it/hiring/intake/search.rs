@@ -102,3 +102,13 @@ async fn an_unfinished_index_is_completed_and_searched_across_its_segments() {
         assert_eq!(items(&reply.ok(200)).len(), count, "{words}");
     }
 }
+
+#[tokio::test]
+async fn a_snippet_is_found_at_the_end_of_a_long_line_of_ligatures() {
+    let org = Org::start().await;
+    let open = position(&org.admin, None, &[]).await;
+    let cv = format!("{}Sourdough baker", "\u{FDFA} ".repeat(4_000));
+    import(&org.admin.api, &open, ("Bo", "bo@example.org"), &cv).send().await.ok(201);
+    let rows = found(&org.admin.api, "sourdough").await;
+    assert!(rows[0].starts_with("Bo …") && rows[0].ends_with(" [Sourdough] baker"), "{rows:?}");
+}

@@ -1,4 +1,4 @@
-//! Stores the CV of a person who may have no account yet.
+//! Parses the CV of an application, and stores it for a person who may have no account yet.
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
@@ -11,17 +11,37 @@ use greenroom_domain::intake::IntakeCommand;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::Refusal;
 use greenroom_domain::text_validation::Email;
+use greenroom_formats::documents::DocumentKind;
+use greenroom_formats::documents::file_format::FileFormat;
+use greenroom_formats::documents::uploads::application_cv::{ApplicationCv, CvProblem, OpenableCv};
+use greenroom_formats::documents::uploads::run_json;
 use greenroom_http::error::ApiError;
 use greenroom_http::write::{Upload, WriteRequest};
 use greenroom_services::app::SharedApp;
 use greenroom_store::query::{self, Connection};
 
-use crate::hiring::candidate_profile::cv::text_of;
 use crate::practice::cv as files;
 
-/// Parses the file, and returns its metadata and its text.
-pub(super) async fn parse(upload: &Upload) -> Result<(NewFile, String), ApiError> {
-    let (media_type, text) = text_of(upload).await?;
+/// Who uploads a CV.
+#[derive(Clone, Copy)]
+pub(crate) enum Sender {
+    /// They would never learn that nobody could open it, so such a file is refused.
+    Candidate,
+    /// They may know a PDF's password, so any PDF is stored.
+    Staff,
+}
+
+/// Like [`parse_from`], for a file from staff.
+pub(crate) async fn parse(upload: &Upload) -> Result<(NewFile, String), ApiError> {
+    parse_from(Sender::Staff, upload).await
+}
+
+/// Parses the file, and returns its metadata and its text, which may be empty.
+pub(crate) async fn parse_from(
+    sender: Sender,
+    upload: &Upload,
+) -> Result<(NewFile, String), ApiError> {
+    let (media_type, text) = open(sender, upload).await?;
     let file = NewFile {
         id: FileId(fresh()),
         name: files::name(&upload.name, media_type),
@@ -32,8 +52,32 @@ pub(super) async fn parse(upload: &Upload) -> Result<(NewFile, String), ApiError
     Ok((file, text))
 }
 
+/// The file's media type and text.
+async fn open(sender: Sender, upload: &Upload) -> Result<(&'static str, String), ApiError> {
+    let extension = upload.name.rsplit_once('.').unwrap_or_default().1.to_lowercase();
+    let options = ApplicationCv { extension, media_type: upload.media_type.clone() };
+    let opened = run_json::<Result<OpenableCv, CvProblem>>(&options, &upload.bytes).await?;
+    let kind = DocumentKind::of(&upload.bytes);
+    match (opened, kind, sender) {
+        (Ok(Ok(OpenableCv { format, text })), ..) => {
+            let is_text = matches!(format, FileFormat::Text | FileFormat::Markdown);
+            let with_charset = files::plain_media_type(upload).ok().filter(|_| is_text);
+            Ok((with_charset.unwrap_or(format.media_type()), text))
+        }
+        // A PDF that is too complex for the parser's limits still opens in a viewer.
+        (Err(_), Some(DocumentKind::Pdf), _) | (_, Some(DocumentKind::Pdf), Sender::Staff) => {
+            Ok((FileFormat::Pdf.media_type(), String::new()))
+        }
+        (Ok(Err(CvProblem::Macros)), Some(DocumentKind::Docx), Sender::Staff) => {
+            files::read(upload).await.map(|(media_type, extracted)| (media_type, extracted.text))
+        }
+        (Ok(Err(problem)), ..) => Err(Refusal::from(problem).into()),
+        (Err(refusal), ..) => Err(refusal.into()),
+    }
+}
+
 /// Stores the file. `page` is the application page that it came through.
-pub(super) async fn store<T>(
+pub(crate) async fn store<T>(
     app: &SharedApp,
     write: &WriteRequest<T>,
     (new, upload): (&NewFile, &Upload),
@@ -55,7 +99,7 @@ pub(super) async fn store<T>(
 }
 
 /// The candidate with this address, and whether this file is the CV of their application.
-pub(super) async fn outcome(
+pub(crate) async fn outcome(
     app: &SharedApp,
     position: PositionId,
     email: Email,

@@ -1,0 +1,217 @@
+//! Handlers that show a position's active candidates, and close it with one message to them.
+
+use std::collections::BTreeSet;
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_cluster::fresh;
+use greenroom_domain::application::not_a_decider;
+use greenroom_domain::command::{Command, DecisionEmail, HiringCommand, RoundCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::limit::CANDIDATES_MAX;
+use greenroom_domain::mail::{EmailTemplate, TemplateText, TemplateValues};
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::position::Position;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::rounds::{CONCLUDED_MAX, ClosingObstacle};
+use greenroom_domain::schema_version::{PLAN_CHANGES, too_low};
+use greenroom_domain::text_validation::Email;
+use greenroom_http::auth::caller::Caller;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_services::email_content::organisation;
+use greenroom_services::notify::templates::has_address;
+use greenroom_store::Fault;
+use greenroom_store::query::pipeline_index::{PipelineFilter, PipelineGroup, PipelineView};
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::{existing, position_id};
+use crate::hiring::scheduling::cancel_upcoming;
+
+/// Placeholders in a message. Each repeats a name, so many would multiply the size of a command.
+const PLACEHOLDERS_MAX: usize = 20;
+
+/// The candidates whose applications end with the position, and what they are told.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct ClosingBody {
+    people: Vec<PersonId>,
+    /// May use `{name}`, `{position}`, `{organisation}` and `{sender}`. Null if the caller tells
+    /// them in another way.
+    // A custom deserialiser makes the field required, so that omitting it rejects nobody silently.
+    #[serde(deserialize_with = "Option::deserialize")]
+    #[schema(required)]
+    message: Option<TemplateText>,
+}
+
+/// What closing a position affects.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ClosingResponse {
+    /// Whether a mail server is configured.
+    sends_mail: bool,
+    organisation: String,
+    /// The number of upcoming interviews.
+    interviews: usize,
+    /// All active candidates, the furthest stage first.
+    items: Vec<ClosingCandidate>,
+}
+
+/// A candidate who is active, as far as the caller may know.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ClosingCandidate {
+    person_id: PersonId,
+    display_name: String,
+    /// Null if they cannot be emailed. A request with a message leaves them active.
+    #[schema(required)]
+    email: Option<Email>,
+    stage: PipelineStage,
+    /// If there is one, a request by the caller leaves them active.
+    #[schema(required)]
+    obstacle: Option<ClosingObstacle>,
+}
+
+pub(crate) async fn show(
+    State(app): State<SharedApp>,
+    caller: Caller,
+    Path(id): Path<String>,
+) -> Result<Json<ClosingResponse>, ApiError> {
+    let viewer = caller.person()?;
+    let position = existing(&app, viewer, position_id(&id)?).await?.position;
+    view(&app, position, viewer.id).await
+}
+
+/// Closes the position unless it is closed, then ends the applications in batches. Those that an
+/// interrupted request leaves are still active, so repeating it completes the work.
+pub(crate) async fn conclude(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<ClosingBody>,
+) -> Result<Reply<ClosingResponse>, ApiError> {
+    let viewer = write.caller.person()?;
+    let stored = existing(&app, viewer, position_id(&id)?).await?;
+    let position = stored.position.id;
+    let work = async || {
+        let (mut people, message) = check(&app, &write, position).await?;
+        if stored.closed_at.is_none() {
+            cancel_upcoming(&app, &write, position).await?;
+            let close = Command::Hire(Box::new(HiringCommand::Close { position }));
+            match write.prepare(&app, close).await {
+                // A colleague closed it in the meantime.
+                Err(ApiError::Refused(refusal)) if refusal.code == RefusalCode::ConflictState => {}
+                done => drop(done?),
+            }
+        }
+        let values = TemplateValues {
+            organisation: app.replica.read(organisation).await?,
+            position: stored.position.title.clone(),
+            sender: viewer.display_name.clone(),
+            ..TemplateValues::default()
+        };
+        loop {
+            let some = people.split_off(people.len().saturating_sub(CONCLUDED_MAX));
+            let message = message.clone().map(|message| (message, values.clone()));
+            let command = app.replica.read(move |db| batch(db, position, some, message)).await?;
+            if people.is_empty() {
+                return Ok(command);
+            }
+            write.prepare(&app, command).await?;
+        }
+    };
+    let done = write.run(&app, work).await?;
+    Ok(done.reply(view(&app, stored.position, viewer.id).await?))
+}
+
+/// Refuses a request before it cancels anything.
+async fn check(
+    app: &SharedApp,
+    write: &WriteRequest<ClosingBody>,
+    position: PositionId,
+) -> Result<(Vec<PersonId>, Option<TemplateText>), ApiError> {
+    let (viewer, body) = (write.caller.person()?.id, &write.body);
+    if body.people.len() > CANDIDATES_MAX {
+        return Err(Refusal::field("people", format!("at most {CANDIDATES_MAX} candidates")).into());
+    }
+    let mut message = None;
+    if let Some(TemplateText { subject, text }) = &body.message {
+        message = Some(EmailTemplate::Rejection.validate(subject, text)?);
+        if subject.matches('{').count() + text.matches('{').count() > PLACEHOLDERS_MAX {
+            let detail = format!("can have {PLACEHOLDERS_MAX} placeholders; remove some");
+            return Err(Refusal::field("text", detail).into());
+        }
+        if !app.post.sends_mail() {
+            let detail = "no mail server is configured; tell the candidates from your own email \
+                 app, or ask an admin to set up email on the Integrations page";
+            return Err(Refusal::conflict(detail).into());
+        }
+    }
+    let read = move |db: &Connection| {
+        let may_decide = query::position_access::may_decide(db, viewer, Some(position))?;
+        Ok((query::schema_version::current(db)?, may_decide))
+    };
+    let (version, may_decide) = app.replica.read(read).await?;
+    if version < PLAN_CHANGES {
+        return Err(Refusal::conflict(too_low(PLAN_CHANGES, version)).into());
+    }
+    if !may_decide {
+        return Err(not_a_decider().into());
+    }
+    Ok((Vec::from_iter(BTreeSet::from_iter(body.people.iter().copied())), message))
+}
+
+/// The command for some of the candidates. With a message, it omits those who cannot be emailed.
+fn batch(
+    db: &Connection,
+    position: PositionId,
+    mut people: Vec<PersonId>,
+    message: Option<(TemplateText, TemplateValues)>,
+) -> Result<Command, Fault> {
+    let mut emails = Vec::new();
+    if let Some((message, mut values)) = message {
+        for person in std::mem::take(&mut people) {
+            let Some((name, _)) = recipient(db, person)? else { continue };
+            values.name = name;
+            let TemplateText { subject, text } = message.fill(&values);
+            emails.push(DecisionEmail { id: fresh(), person, subject, text });
+            people.push(person);
+        }
+    }
+    Ok(RoundCommand::Conclude { position, people, emails }.into())
+}
+
+/// The name and address of a person who can be emailed.
+fn recipient(db: &Connection, person: PersonId) -> Result<Option<(String, Email)>, Fault> {
+    let account = query::person::by_id(db, person)?.filter(|one| has_address(one) && !one.disabled);
+    Ok(account.map(|one| (one.display_name, one.email)))
+}
+
+async fn view(
+    app: &SharedApp,
+    position: Position,
+    viewer: PersonId,
+) -> Result<Json<ClosingResponse>, ApiError> {
+    let (now, sends_mail) = (app.replica.now(), app.post.sends_mail());
+    let read = move |db: &Connection| {
+        let active = PipelineView::of(db, &position, viewer)?.within(Some(PipelineGroup::Active));
+        let mut items = Vec::new();
+        for stage in PipelineStage::IN_ORDER.into_iter().rev().filter(|one| !one.is_archived()) {
+            let filter = PipelineFilter { stage: Some(stage), ..PipelineFilter::default() };
+            for id in active.people(&filter, 0, CANDIDATES_MAX)? {
+                let Some(account) = query::person::by_id(db, id)? else { continue };
+                items.push(ClosingCandidate {
+                    person_id: id,
+                    display_name: account.display_name,
+                    email: recipient(db, id)?.map(|(_, email)| email),
+                    stage,
+                    obstacle: query::closing::obstacle(db, (position.id, id), stage, viewer)?,
+                });
+            }
+        }
+        let interviews = query::appointment::upcoming(db, position.id, now)?.len();
+        Ok(ClosingResponse { sends_mail, organisation: organisation(db)?, interviews, items })
+    };
+    Ok(Json(app.replica.read(read).await?))
+}

@@ -1,0 +1,117 @@
+//! Handlers that move candidates to a round, or let them skip one.
+
+use std::collections::BTreeSet;
+
+use axum::Json;
+use axum::extract::{Path, State};
+use greenroom_domain::command::{Command, RoundCommand};
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::interview::{InterviewState, MemberRole};
+use greenroom_domain::pipeline::SELECTION_MAX;
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_domain::room::RoomCommand;
+use greenroom_domain::rounds::RoundChange;
+use greenroom_http::error::ApiError;
+use greenroom_http::router::reply::Reply;
+use greenroom_http::write::WriteRequest;
+use greenroom_services::app::SharedApp;
+use greenroom_store::Fault;
+use greenroom_store::query::{self, Connection};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::pipeline::{PipelineCandidate, candidate};
+use super::{existing, position_id};
+use crate::interviews::room_commands::command;
+
+/// Candidates and a round.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct RoundChangeBody {
+    people: Vec<PersonId>,
+    /// The id of the round to move them to, or to skip.
+    round: String,
+}
+
+/// The candidates in their new places.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct RoundChangeResponse {
+    items: Vec<PipelineCandidate>,
+}
+
+pub(crate) async fn move_to(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<RoundChangeBody>,
+) -> Result<Reply<RoundChangeResponse>, ApiError> {
+    run(&app, position_id(&id)?, &write, RoundChange::MoveTo).await
+}
+
+pub(crate) async fn skip(
+    State(app): State<SharedApp>,
+    Path(id): Path<String>,
+    write: WriteRequest<RoundChangeBody>,
+) -> Result<Reply<RoundChangeResponse>, ApiError> {
+    run(&app, position_id(&id)?, &write, RoundChange::Skip).await
+}
+
+/// Each cancellation is a write of its own, so that its room is told. A repeated request completes
+/// what an interrupted one left.
+async fn run(
+    app: &SharedApp,
+    id: PositionId,
+    write: &WriteRequest<RoundChangeBody>,
+    change: RoundChange,
+) -> Result<Reply<RoundChangeResponse>, ApiError> {
+    let viewer = write.caller.person()?;
+    let position = existing(app, viewer, id).await?.position;
+    let people = Vec::from_iter(BTreeSet::from_iter(write.body.people.iter().copied()));
+    if !(1..=SELECTION_MAX).contains(&people.len()) {
+        let detail = format!("must be 1 to {SELECTION_MAX} candidates");
+        return Err(Refusal::field("people", detail).into());
+    }
+    let (viewer, round) = (viewer.id, write.body.round.clone());
+    let step = RoundCommand::Change { position: id, people: people.clone(), round, change };
+    let done = write.run(app, async || Ok(step.into())).await?;
+    for person in people.clone() {
+        for cancellation in app.replica.read(move |db| cancellations(db, id, person)).await? {
+            match write.prepare(app, cancellation).await {
+                // It ended in the meantime.
+                Err(ApiError::Refused(refusal)) if refusal.code == RefusalCode::RoomClosed => {}
+                done => drop(done?),
+            }
+        }
+    }
+    let read = move |db: &Connection| {
+        let rows = people.into_iter().map(|person| candidate(db, &position, viewer, person));
+        rows.filter_map(Result::transpose).collect::<Result<Vec<_>, Fault>>()
+    };
+    let items = app.replica.read(read).await?;
+    Ok(done.reply(Json(RoundChangeResponse { items })))
+}
+
+/// The commands that end a candidate's outdated appointments. A group goes on without them.
+fn cancellations(
+    db: &Connection,
+    position: PositionId,
+    person: PersonId,
+) -> Result<Vec<Command>, Fault> {
+    let mut commands = Vec::new();
+    let Some(found) = query::pipeline::application(db, position, person)? else {
+        return Ok(commands);
+    };
+    for one in found.interviews.iter().map(|item| &item.sitting) {
+        if matches!(one.state, InterviewState::Scheduled | InterviewState::Lobby)
+            && found.outdates(one.interview)
+            && let Some(room) = query::room::load(db, one.interview)?
+        {
+            let candidates = room.members.values().filter(|part| **part == MemberRole::Candidate);
+            let step = match candidates.count() {
+                1 => RoomCommand::Cancel {},
+                _ => RoomCommand::RemoveMember { person },
+            };
+            commands.push(command(one.interview, step));
+        }
+    }
+    Ok(commands)
+}

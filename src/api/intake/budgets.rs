@@ -1,0 +1,101 @@
+//! Shares a position's daily budgets of link emails and uploads among networks and mailboxes.
+
+use std::time::Duration;
+
+use greenroom_auth::cluster_secrets::application_link::ApplicationLink;
+use greenroom_auth::rate_limiter::ClientNetwork;
+use greenroom_auth::rate_limiter::applications::mailbox;
+use greenroom_auth::rate_limiter::daily_usage::{self, Counter};
+use greenroom_domain::availability::DAY_MS;
+use greenroom_domain::budget::{Budget, Exhausted, Usage};
+use greenroom_domain::intake::{CV_BYTES_COUNTED_MIN, DAILY_BYTES_MAX};
+use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_http::error::ApiError;
+use greenroom_services::app::App;
+use greenroom_store::query;
+use greenroom_store::query::intake::Opening;
+
+use super::link_email::{self, Sending};
+
+/// Links for one position, by network. The total protects the mail server's reputation.
+const LINKS: Budget = Budget::new(2_000, 60).with_reserve(1_000);
+
+/// Links to one mailbox. Its plain address has one share, and all its tagged addresses the other.
+const MAILBOX_LINKS: Budget = Budget::new(10, 5);
+
+/// Uploaded bytes, by network and by mailbox. A job fair behind one address can use half; after
+/// that a share holds two of the largest CVs, or forty typical ones.
+const UPLOADS: Budget =
+    Budget::new(DAILY_BYTES_MAX as u64, 10 << 20).with_reserve(DAILY_BYTES_MAX as u64 / 2);
+
+/// Emails a link within the budgets. Returns false if the mail server is unavailable.
+///
+/// A refused recipient counts as sent, because the difference would reveal which mailboxes exist.
+/// So does a mailbox over its share, which has links that still work.
+pub(super) async fn send_link(
+    app: &App,
+    from: ClientNetwork,
+    opening: Opening,
+    link: &ApplicationLink,
+) -> Result<bool, ApiError> {
+    let (now, to) = (app.replica.now(), mailbox(&link.email));
+    let of_position = [Counter::Links, Counter::LinksFrom(from)];
+    let is_tagged = link.email.as_str().contains('+');
+    let of_mailbox = [Counter::LinksTo(to), Counter::LinksToForm(to, is_tagged)];
+    let all = [of_position, of_mailbox].concat();
+    let is_admitted = daily_usage::update(&app.limiter, (link.position, now.day()), |usage| {
+        if app.limiter.is_enabled() {
+            usage.admit(LINKS, of_position[0], of_position[1])?;
+            if usage.admit(MAILBOX_LINKS, of_mailbox[0], of_mailbox[1]).is_err() {
+                return Ok(false);
+            }
+        }
+        usage.add(&all, 1);
+        Ok::<_, Exhausted>(true)
+    });
+    let retry_after = Duration::from_millis((DAY_MS - now.0.rem_euclid(DAY_MS)) as u64);
+    if !is_admitted.map_err(|why| ApiError::Limited { detail: detail(why).into(), retry_after })? {
+        return Ok(true);
+    }
+    let sending = link_email::send(app, opening, link).await?;
+    let refund: &[Counter] = match sending {
+        Sending::Accepted => &[],
+        Sending::Refused => &of_mailbox,
+        Sending::Unavailable => &all,
+    };
+    let today = (link.position, app.replica.now().day());
+    daily_usage::update(&app.limiter, today, |usage| usage.add(refund, -1));
+    Ok(sending != Sending::Unavailable)
+}
+
+/// Counts a file against its sender's shares. The command that begins the upload checks the total
+/// again, in log order.
+pub(super) async fn charge_upload(
+    app: &App,
+    from: ClientNetwork,
+    link: &ApplicationLink,
+    bytes: usize,
+) -> Result<(), ApiError> {
+    let (position, day) = (link.position, app.replica.now().day());
+    let total = app.replica.read(move |db| query::intake::bytes_on(db, position, day)).await?;
+    let amount = bytes.max(CV_BYTES_COUNTED_MIN) as u64;
+    let holders = [Counter::BytesFrom(from), Counter::BytesOf(mailbox(&link.email))];
+    daily_usage::update(&app.limiter, (position, day), |usage| {
+        let own = usage.get(holders[0]).max(usage.get(holders[1]));
+        UPLOADS.admit(Usage { total, own }, amount).map(|()| usage.add(&holders, amount as i64))
+    })
+    .map_err(|why| {
+        let field = if why == Exhausted::Share { "network" } else { "position_id" };
+        Refusal::new(RefusalCode::RateLimited, detail(why)).about(field).into()
+    })
+}
+
+fn detail(why: Exhausted) -> &'static str {
+    match why {
+        Exhausted::Share => {
+            "this position cannot take more applications from your network or address today; try \
+             from another network, or tomorrow"
+        }
+        Exhausted::Total => "this position cannot take more applications today; try again tomorrow",
+    }
+}

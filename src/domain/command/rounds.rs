@@ -1,0 +1,34 @@
+//! The commands on candidates' way through the rounds.
+
+use serde::{Deserialize, Serialize};
+
+use super::schedule::DecisionEmail;
+use crate::id::{PersonId, PositionId};
+use crate::rounds::RoundChange;
+
+/// A command on candidates' way through the rounds.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum RoundCommand {
+    /// Moves candidates to a round or past it, and ends the booking links that this outdates.
+    Change {
+        /// The position.
+        position: PositionId,
+        /// Its candidates.
+        people: Vec<PersonId>,
+        /// The round's id.
+        round: String,
+        /// What happens with the round.
+        change: RoundChange,
+    },
+    /// Rejects and emails candidates of a closed position. It ignores those who are no longer
+    /// active, so that a repeated or concurrent request sends no second email.
+    Conclude {
+        /// The position.
+        position: PositionId,
+        /// Its candidates.
+        people: Vec<PersonId>,
+        /// Empty if the manager tells them in another way.
+        emails: Vec<DecisionEmail>,
+    },
+}

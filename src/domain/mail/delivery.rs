@@ -1,0 +1,46 @@
+//! The outbox's budget, and the commands on delivery results and readers' time zones.
+
+use serde::{Deserialize, Serialize};
+use uuid::Uuid;
+
+use super::lifecycle::Attempt;
+use crate::budget::Budget;
+use crate::id::PersonId;
+
+/// Waiting emails and webhook calls, by the person who caused them. One person can queue 25,000,
+/// enough to close the largest position while the mail server is down.
+pub const OUTBOX: Budget = Budget::new(40_000, 500).with_reserve(15_000);
+
+/// A command on how emails reach their readers.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "step", rename_all = "snake_case")]
+pub enum DeliveryCommand {
+    /// Records an attempt to send an email.
+    Record {
+        /// The delivery.
+        delivery: Uuid,
+        /// The result.
+        attempt: Attempt,
+    },
+    /// Stores the time zone that a person's browser reported.
+    ReportZone {
+        /// The person.
+        person: PersonId,
+        /// Its IANA name.
+        time_zone: String,
+    },
+    /// Stores the time zone in which a candidate booked.
+    ChooseZone {
+        /// The candidate.
+        person: PersonId,
+        /// Its IANA name.
+        time_zone: String,
+    },
+}
+
+impl DeliveryCommand {
+    /// Whether it is accepted on a nearly full disk. The outbox stops until a result is recorded.
+    pub(crate) fn is_vital(&self) -> bool {
+        matches!(self, Self::Record { .. })
+    }
+}

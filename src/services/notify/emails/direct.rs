@@ -1,0 +1,77 @@
+//! Emails that bypass the outbox, because their recipient's address must not be stored.
+
+use greenroom_clients::notifications::{DeliveryError, OutgoingEmail};
+use greenroom_cluster::fresh;
+use greenroom_domain::id::PersonId;
+use greenroom_domain::interview::MemberRole;
+use greenroom_store::Fault;
+use greenroom_store::query::appointment::invitation;
+use greenroom_store::query::{self, Connection};
+
+use super::{PreparedEmail, plain};
+use crate::app::{App, SharedApp};
+use crate::email_content::{EmailContent, organisation};
+use crate::notify::templates::{has_address, invitation_data_for, notices};
+
+/// The cancellations for a candidate who is about to be erased. Their address cannot be kept in the
+/// outbox, so these emails exist only in memory, for [`send_once`].
+pub async fn before_erasure(
+    app: &SharedApp,
+    person: PersonId,
+) -> Result<Vec<PreparedEmail>, Fault> {
+    let Some(sender) = app.post.sender_address() else { return Ok(Vec::new()) };
+    let now = app.replica.now();
+    let read = move |db: &Connection| {
+        let to = query::person::by_id(db, person)?.filter(|to| !to.disabled && has_address(to));
+        let Some(to) = to else { return Ok(Vec::new()) };
+        let organisation = organisation(db)?;
+        let mut emails = Vec::new();
+        for (stored, _, part) in query::appointment::ahead(db, person, now, query::ALL)? {
+            let interview = stored.appointment.interview;
+            let sent = invitation::of(db, interview)?.remove(&person);
+            let sent = sent.filter(|_| part == MemberRole::Candidate);
+            let Some(sent) = sent.and_then(|sent| sent.cancellation(now)) else { continue };
+            let organiser = (organisation.as_str(), sender.as_str());
+            let (content, calendar) =
+                notices::cancellation_notice(db, interview, (&to, &sent), organiser, false)?;
+            let contact =
+                invitation_data_for(db, interview)?.and_then(|data| data.contact().cloned());
+            let email = plain(db, to.clone(), contact, content)?;
+            emails.push(PreparedEmail { calendar, ..email });
+        }
+        Ok(emails)
+    };
+    app.replica.read(read).await
+}
+
+/// Tries each email once, in the background.
+pub fn send_once(app: &SharedApp, emails: Vec<PreparedEmail>) {
+    let app = app.clone();
+    tokio::spawn(async move {
+        for email in emails {
+            if let Err(error) = email.send(&app, fresh()).await {
+                tracing::warn!(why = error.why, "cannot send a cancellation to an erased person");
+            }
+        }
+    });
+}
+
+/// Makes one attempt to send an email to a name and address, and stores nothing.
+pub async fn send_now(
+    app: &App,
+    to: (&str, &str),
+    content: EmailContent,
+) -> Result<Result<(), DeliveryError>, Fault> {
+    let organisation = app.replica.read(organisation).await?;
+    let email = OutgoingEmail {
+        id: fresh(),
+        by: &organisation,
+        to,
+        reply_to: None,
+        subject: &content.subject,
+        text: &content.text(),
+        html: &content.html(&organisation),
+        calendar: "",
+    };
+    Ok(app.post.send(&email).await)
+}

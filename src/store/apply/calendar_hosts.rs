@@ -1,0 +1,32 @@
+//! Stores the calendar hosts that admins allow.
+
+use greenroom_domain::availability::CALENDAR_HOSTS_MAX;
+use greenroom_domain::command::Envelope;
+use greenroom_domain::refusal::Refusal;
+use rusqlite::Connection;
+
+use super::ApplyResult;
+use crate::{audit, query};
+
+pub(super) fn change(
+    db: &Connection,
+    envelope: &Envelope,
+    allow: &[String],
+    remove: &[String],
+) -> ApplyResult<()> {
+    for host in remove {
+        if db.execute("DELETE FROM calendar_host WHERE host = ?1", [host])? > 0 {
+            audit::record(db, envelope, "calendar.remove_host", host)?;
+        }
+    }
+    for host in allow {
+        if db.execute("INSERT OR IGNORE INTO calendar_host VALUES (?1)", [host])? > 0 {
+            audit::record(db, envelope, "calendar.allow_host", host)?;
+        }
+    }
+    if query::calendar_hosts::all(db)?.len() > CALENDAR_HOSTS_MAX {
+        let detail = format!("at most {CALENDAR_HOSTS_MAX} hosts can be allowed; remove some");
+        return Err(Refusal::field("allow", detail).into());
+    }
+    Ok(())
+}

@@ -1,0 +1,110 @@
+//! Which texts each command can overwrite. The queries return the name and text of each field of
+//! person `?1` in interview `?2`.
+
+use std::collections::BTreeMap;
+
+use greenroom_domain::booking::BookingCommand;
+use greenroom_domain::command::{Command, Envelope, HiringCommand, RecruitingCommand};
+use greenroom_domain::id::{InterviewId, PersonId};
+use greenroom_domain::job_ad::JobAdCommand;
+use greenroom_domain::quote::QuoteCommand;
+use rusqlite::Connection;
+
+use crate::{Fault, query};
+
+const NOTEBOOK: &str = "WITH entry AS (
+        SELECT iif(question_id = '', 'general', question_id) AS question, text, ticks
+        FROM notebook WHERE person = ?1 AND interview = ?2)
+    SELECT 'notes/' || question, text FROM entry
+    UNION ALL SELECT 'ticks/' || question, ticks FROM entry WHERE ticks <> '[]'";
+
+const SCORECARD: &str = "WITH card AS (
+        SELECT body, private_note FROM scorecard WHERE person = ?1 AND interview = ?2)
+    SELECT 'scorecard/private_note', private_note FROM card
+    UNION ALL SELECT 'scorecard/' || key, value FROM card, json_each(body) WHERE type = 'text'
+    UNION ALL SELECT 'scorecard/ratings/' || (value ->> 'competency'), value
+    FROM card, json_each(body, '$.ratings')";
+
+const QUOTES: &str = "SELECT 'quotes/' || competency || '/' || id, parts FROM scorecard_quote
+    WHERE person = ?1 AND interview = ?2";
+
+const PAD_DRAFTS: &str = "SELECT 'code-drafts/' || base_version || '/' || late, changes
+    FROM pad_draft WHERE by = ?1 AND interview = ?2";
+
+const FEEDBACK: &str = "SELECT 'feedback', json_object('accurate', accurate, 'note', note)
+    FROM feedback WHERE person = ?1 AND interview = ?2";
+
+const REQUESTS: &str = "
+    SELECT 'adjustments/' || interview, body FROM adjustment WHERE person = ?1 AND ?2 = ?2
+    UNION ALL SELECT 'adjustment-requests/' || position, body FROM adjustment_request
+    WHERE person = ?1
+    UNION ALL SELECT 'booking-links/' || id, no_time_note FROM booking_link
+    WHERE person = ?1 AND no_time_note <> ''";
+
+const CONTEXT: &str = "SELECT 'context/cv_text', cv_text FROM context WHERE person = ?1 AND ?2 = ?2
+    UNION ALL SELECT 'context/job_description', job_description FROM context WHERE person = ?1
+    UNION ALL SELECT 'context/target_role', target_role FROM context WHERE person = ?1
+    UNION ALL SELECT 'career', body FROM career WHERE person = ?1";
+
+const JOB_ADS: &str = "SELECT 'job-ads/' || id, title FROM job_ad WHERE person = ?1 AND ?2 = ?2";
+
+const ACCOUNT: &str = "SELECT 'account/email', email FROM person WHERE id = ?1 AND ?2 = ?2
+    UNION ALL SELECT 'account/display_name', display_name FROM person WHERE id = ?1";
+
+/// One person's texts of one kind.
+pub(super) struct Record {
+    pub(super) person: String,
+    /// Empty if the texts belong to no interview.
+    pub(super) interview: String,
+    query: &'static str,
+}
+
+impl Record {
+    pub(super) fn changed_by(db: &Connection, envelope: &Envelope) -> Result<Option<Self>, Fault> {
+        let of = |person: PersonId, query| {
+            Some(Record { person: person.to_string(), interview: String::new(), query })
+        };
+        let own = |interview: InterviewId, query| {
+            Some(Record { interview: interview.to_string(), ..of(envelope.by?, query)? })
+        };
+        Ok(match &envelope.command {
+            Command::SaveNotebook(save) => own(save.interview, NOTEBOOK),
+            Command::GiveFeedback { interview, .. } => own(*interview, FEEDBACK),
+            Command::SetContext { person, .. } | Command::KeepCv { person, .. } => {
+                of(*person, CONTEXT)
+            }
+            Command::TellCareer(update) => of(update.person, CONTEXT),
+            Command::ChangePerson { person, .. } | Command::AcceptInvite { person, .. } => {
+                of(*person, ACCOUNT)
+            }
+            Command::JobAd(step) => match **step {
+                JobAdCommand::Rename { person, .. } => of(person, JOB_ADS),
+                _ => None,
+            },
+            Command::Hire(step) => match **step {
+                HiringCommand::Rate { interview, .. } => own(interview, SCORECARD),
+                HiringCommand::Visit { .. } => envelope.by.and_then(|by| of(by, REQUESTS)),
+                _ => None,
+            },
+            Command::Recruit(step) => match &**step {
+                RecruitingCommand::Quote(QuoteCommand::Remove { interview, .. }) => {
+                    own(*interview, QUOTES)
+                }
+                RecruitingCommand::PadDraft(draft) => own(draft.interview, PAD_DRAFTS),
+                RecruitingCommand::Booking(
+                    BookingCommand::Adjust { link, .. } | BookingCommand::RequestTimes { link, .. },
+                ) => query::booking::by_id(db, *link)?.and_then(|link| of(link.person, REQUESTS)),
+                _ => None,
+            },
+            _ => None,
+        })
+    }
+
+    pub(super) fn fields(&self, db: &Connection) -> Result<BTreeMap<String, String>, Fault> {
+        let fields = db
+            .prepare_cached(self.query)?
+            .query_map([&self.person, &self.interview], |row| Ok((row.get(0)?, row.get(1)?)))?
+            .collect::<Result<_, _>>()?;
+        Ok(fields)
+    }
+}

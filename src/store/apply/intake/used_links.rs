@@ -1,0 +1,49 @@
+//! Records which application links were used, for as long as they would work.
+
+use greenroom_domain::intake::{CandidateWithCv, LINK_MS, used_link};
+use greenroom_domain::limit;
+use greenroom_domain::time::Time;
+use rusqlite::{Connection, params};
+
+use crate::Fault;
+use crate::apply::ApplyResult;
+use crate::query::intake::{ApplicantState, applicant_state, careers_page, used_links};
+
+/// Expired rows that one command deletes. A command adds at most one.
+const DELETED_PER_COMMAND: i64 = 100;
+
+/// Refuses a used link, or else records its use. A stored form also uses up all earlier links.
+pub(super) fn spend(
+    db: &Connection,
+    at: Time,
+    CandidateWithCv { position, email, .. }: &CandidateWithCv,
+    issued_at: Time,
+) -> ApplyResult<()> {
+    if !careers_page::known(db)? {
+        return Ok(());
+    }
+    if used_links::is_spent(db, *position, email, issued_at)? {
+        return Err(used_link().into());
+    }
+    let is_repeat = applicant_state(db, *position, email, issued_at)? == ApplicantState::Applied;
+    let until = if is_repeat { issued_at.0 } else { issued_at.0.max(at.0) };
+    db.prepare_cached(
+        "INSERT INTO used_application_link (digest, issued_until) VALUES (?1, ?2)
+         ON CONFLICT DO UPDATE SET issued_until = max(issued_until, ?2)",
+    )?
+    .execute(params![used_links::digest(db, *position, email)?, until])?;
+    Ok(())
+}
+
+/// An upload that began just before its link expired may still arrive, so rows stay that long too.
+pub(super) fn delete_expired(db: &Connection, at: Time) -> Result<(), Fault> {
+    if careers_page::known(db)? {
+        db.prepare_cached(
+            "DELETE FROM used_application_link WHERE digest IN (
+                 SELECT digest FROM used_application_link WHERE issued_until < ?1
+                 ORDER BY issued_until, digest LIMIT ?2)",
+        )?
+        .execute([at.plus_ms(-LINK_MS - limit::UPLOAD_FORGOTTEN_MS).0, DELETED_PER_COMMAND])?;
+    }
+    Ok(())
+}

@@ -1,0 +1,73 @@
+//! The candidates who are still active when their position closes.
+
+use greenroom_domain::id::{PersonId, PositionId};
+use greenroom_domain::pipeline::PipelineStage;
+use greenroom_domain::position::Position;
+use greenroom_domain::rounds::ClosingObstacle;
+use greenroom_domain::schema_version::PLAN_CHANGES;
+use greenroom_domain::time::Time;
+use rusqlite::Connection;
+
+use super::application_history::owes_scorecard;
+use super::pipeline_index::{PipelineFilter, PipelineGroup, PipelineView};
+use super::{Fault, id, person, position_access::owner, schema_version, time};
+
+/// How long a closed position's active candidates are a task. After half a year they expect no
+/// reply, and only the position's page shows them.
+const TASK_MS: i64 = 183 * 24 * 60 * 60 * 1_000;
+
+/// A closed position that has active candidates.
+#[derive(Clone, Debug)]
+pub struct UnfinishedClosing {
+    /// The position.
+    pub position: PositionId,
+    /// Its title.
+    pub title: String,
+    /// When it was closed.
+    pub closed_at: Time,
+    /// How many are active, as far as the viewer may know.
+    pub candidates: usize,
+}
+
+/// Those that a person is in charge of, oldest first.
+pub fn unfinished(
+    db: &Connection,
+    viewer: PersonId,
+    now: Time,
+) -> Result<Vec<UnfinishedClosing>, Fault> {
+    let mut found = Vec::new();
+    if schema_version::current(db)? < PLAN_CHANGES {
+        return Ok(found);
+    }
+    let Some(account) = person::by_id(db, viewer)? else { return Ok(found) };
+    let mut statement = db.prepare_cached(
+        "SELECT id, body, closed_at FROM position WHERE closed_at > ?1 ORDER BY closed_at, id",
+    )?;
+    let mut rows = statement.query([now.plus_ms(-TASK_MS).0])?;
+    while let Some(row) = rows.next()? {
+        if !owner::is_in_charge(db, id(row, "id")?, &account)? {
+            continue;
+        }
+        let position: Position = serde_json::from_str(&row.get::<_, String>("body")?)?;
+        let active = PipelineView::of(db, &position, viewer)?.within(Some(PipelineGroup::Active));
+        let candidates = active.count(&PipelineFilter::default())?;
+        if candidates > 0 {
+            let (title, closed_at) = (position.title, time(row, "closed_at")?);
+            found.push(UnfinishedClosing { position: position.id, title, closed_at, candidates });
+        }
+    }
+    Ok(found)
+}
+
+/// What keeps a manager from ending an active application. No hidden decision affects it.
+pub fn obstacle(
+    db: &Connection,
+    application: (PositionId, PersonId),
+    stage: PipelineStage,
+    viewer: PersonId,
+) -> Result<Option<ClosingObstacle>, Fault> {
+    if stage == PipelineStage::InProgress {
+        return Ok(Some(ClosingObstacle::InInterview));
+    }
+    Ok(owes_scorecard(db, application, viewer)?.then_some(ClosingObstacle::ScorecardDue))
+}

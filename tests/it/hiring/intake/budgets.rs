@@ -1,0 +1,55 @@
+//! One visitor cannot use up a position's uploads, or the links of another person's mailbox.
+
+use greenroom_domain::intake::DAILY_BYTES_MAX;
+use serde_json::json;
+
+use super::{form, set_page};
+use crate::hiring::{mail, position};
+use crate::http::delivery::smtp_server::SmtpServer;
+use crate::node::Node;
+use crate::org::Org;
+use crate::scale::seed::edit;
+
+#[tokio::test]
+async fn each_network_and_address_has_a_share_of_links_and_uploads() {
+    let smtp = SmtpServer::open().await;
+    let settings = [
+        "env",
+        "GREENROOM_TRUSTED_PROXIES=127.0.0.0/8",
+        "GREENROOM_MAIL_HOST=127.0.0.1",
+        &format!("GREENROOM_MAIL_PORT={}", smtp.port),
+        "GREENROOM_MAIL_SECURITY=none",
+        "GREENROOM_MAIL_FROM=jobs@example.org",
+    ];
+    let mut org = Org::on(Node::start_in(&settings.map(str::to_owned), "127.0.0.1:0")).await;
+    let open = position(&org.admin, None, &[]).await;
+    set_page(&org.admin.api, &open, json!({"enabled": true})).await.ok(200);
+    edit(&mut org, |db| {
+        let sql = "UPDATE application_page SET day = unixepoch() / 86400, day_bytes = ?1";
+        db.execute(sql, [DAILY_BYTES_MAX as i64 / 2]).unwrap();
+    });
+    let visitor = |n: u8| org.node.api().with("x-forwarded-for", &format!("203.0.113.{n}"));
+    let request = async |from: u8, email: &str| {
+        let body = json!({"position_id": open["id"], "name": "Cleo", "email": email});
+        visitor(from).post("/api/v1/applications", body).await.ok(202);
+    };
+    for n in 0..6 {
+        request(1, &format!("cleo+{n}@example.org")).await;
+        request(1, &format!("gone+{n}@example.org")).await;
+    }
+    assert_eq!(smtp.emails_to("cleo+").len(), 5);
+    assert!(smtp.received().concat().contains("<gone+5@"), "refused emails do not count");
+
+    let apply = async |from: u8, email: &str| {
+        request(from, email).await;
+        let token = mail::token(&smtp.emails_to(email)[0]);
+        let fields = [("token", token.as_str())];
+        form(&visitor(from), "/api/v1/applications/confirm", &fields, "Baker").send().await
+    };
+    for n in 0..40 {
+        apply(2, &format!("p{n}@example.org")).await.ok(201);
+    }
+    let refusal = apply(2, "last@example.org").await.refused(429, "rate.limited");
+    assert!(refusal.to_string().contains("another network"), "{refusal}");
+    apply(3, "cleo@example.org").await.ok(201);
+}
