@@ -1,6 +1,6 @@
 // What can go wrong while a person applies, a dropped folder of CVs, and the search in CVs.
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before } from 'node:test';
@@ -17,10 +17,15 @@ const QUESTION = 'When could you start?';
 const DESCRIPTION = `We move freight for 400 small shops, and you keep the bookings flowing.
 
 What you will do
-- Run our Rust and Postgres services
-- Share an on-call week with five colleagues`;
+- Run our **Rust** and Postgres services
+- Share an on-call week with five colleagues
+
+Read [our handbook](https://example.org/handbook). <img src="/missing.png">`;
+const LOGO = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 9 9">
+<circle cx="4.5" cy="4.5" r="4" fill="navy"/></svg>`;
+const PHOTO = readFileSync(new URL('../fuzz/corpus/application_cv/good-photo.jpg', import.meta.url));
 const FILES = {
-  'Jonas Weber CV.txt': 'JONAS WEBER\njonas@example.org\nMoved 40 services to Kubernetes in a year.',
+  'Jonas Weber CV.txt': 'JONAS WEBER\njonas@exam\nple.org\nMoved 40 services to Kubernetes in a year.',
   'Jonas Weber cover letter.txt': 'Jonas Weber\njonas@example.org\nDear Harbour Lane',
   'more/priya.md': '# Priya Raman\nRan Kubernetes and Kafka for a payments company.',
   'more/maria.txt': `Maria Bergerdorff\n${EMAIL}`,
@@ -88,6 +93,9 @@ step("publishing keeps a closed dialog's text and a colleague's change", async (
   await positionAction(page, 'Application page');
   await button(page, 'Add a question').click();
   await page.getByRole('textbox', { name: 'Question 1' }).fill(QUESTION);
+  await page.getByLabel('Country', { exact: true }).selectOption('Portugal');
+  await page.getByLabel('Can be fully remote').check();
+  await page.getByLabel('Remote country 2').selectOption('Spain');
   await see(browser, page, 'apply-settings');
   await api('PUT', `${position}/application-page`, { enabled: false, location: 'Lisbon, hybrid' });
   await button(page, 'Publish').click();
@@ -99,6 +107,24 @@ step("publishing keeps a closed dialog's text and a colleague's change", async (
   for (const text of ['Lisbon, hybrid', 'What you will do', 'This link is incomplete']) {
     await pages.maria.getByText(text).waitFor();
   }
+});
+
+step('the careers page shows the logo and leads to the rendered description', async () => {
+  const { manager, maria } = pages;
+  await positionAction(manager, 'Application page');
+  await link(manager, 'careers page').click();
+  const logo = { name: 'logo.svg', mimeType: 'image/svg+xml', buffer: Buffer.from(LOGO) };
+  await manager.getByLabel('Upload logo').setInputFiles(logo);
+  await manager.getByLabel('Replace logo').waitFor();
+  const url = await manager.getByLabel('Link to the careers page').inputValue();
+  await manager.goto(server.url + position);
+  await maria.goto(`${url}?source=LinkedIn`);
+  await maria.locator('main img').evaluate((image) => image.decode());
+  await see(browser, maria, 'apply-careers');
+  await maria.getByRole('link', { name: 'Remote in Portugal or Spain' }).click();
+  await link(maria, 'our handbook').waitFor();
+  assert.equal(await maria.locator('li strong').textContent(), 'Rust');
+  await maria.getByText('<img src="/missing.png">').waitFor();
 });
 
 step('an application survives a typo, a reload, a wrong file and a lost network', async () => {
@@ -117,8 +143,8 @@ step('an application survives a typo, a reload, a wrong file and a lost network'
   await page.reload();
   await chooseCv(page, 'cv.pages', 'Not readable');
   await button(page, 'Send application').click();
-  await page.getByText('This file type cannot be read').waitFor();
-  await chooseCv(page, 'cv.txt', 'Eight years of Rust and Postgres.');
+  await page.getByText('export a PDF').waitFor();
+  await chooseCv(page, 'IMG_2041.jpg', PHOTO);
   await page.context().setOffline(true);
   await button(page, 'Send application').click();
   await page.getByText('Could not reach the server').waitFor();
@@ -138,6 +164,8 @@ step('every file of a dropped folder is accounted for', async () => {
   for (const type of ['dragEnter', 'dragOver', 'drop']) {
     await devtools.send('Input.dispatchDragEvent', { type, x: 700, y: 200, data });
   }
+  await page.getByText('1 ready · 3 to check').waitFor();
+  await button(page, 'Confirm Jonas Weber CV.txt').click();
   await page.getByText('2 ready · 2 to check · 1 could not be read').waitFor();
   await page.getByText('Same email address as Jonas Weber CV.txt').waitFor();
   await see(browser, page, 'apply-import');
@@ -148,6 +176,8 @@ step('every file of a dropped folder is accounted for', async () => {
   await candidateRow(page, 'Priya Raman', 'new').waitFor();
   const panel = await openCandidate(page, NAME);
   for (const text of ['In March', 'LinkedIn']) await panel.getByText(text).first().waitFor();
+  await panel.getByRole('tab', { name: 'CV' }).click();
+  await panel.getByAltText(`CV of ${NAME}`).evaluate((image) => image.decode());
 });
 
 step('a search in CVs shows the passage, and Back returns to it', async () => {

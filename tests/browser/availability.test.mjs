@@ -22,14 +22,13 @@ let page;
 before(async () => {
   await once(provider.listen(0, '127.0.0.1'), 'listening');
   host = `127.0.0.1:${provider.address().port}`;
-  server = new Server({ GREENROOM_CALENDAR_HOSTS: host });
+  server = new Server();
   await server.start();
   browser = await Browser.open(server.url);
   page = await browser.person();
   const account = { display_name: 'Amara Osei', email: 'amara@example.org', password: PASSWORD };
   const data = { token: server.setupLink().split('#').at(-1), organisation: 'Harbour', ...account };
   assert.ok((await page.request.post(`${server.url}/api/v1/setup`, { data })).ok());
-  await page.goto(`${server.url}/availability`);
 });
 
 after(async () => {
@@ -41,7 +40,17 @@ after(async () => {
 const day = (n) => page.locator('[data-date]').nth(n - 1);
 const shows = (n, text) => day(n).getByRole('listitem').filter({ hasText: text }).waitFor();
 
+test('an admin allows a calendar host by pasting an address', async () => {
+  await page.goto(`${server.url}/services`);
+  await button(page, 'Allow calendars').click();
+  await page.getByLabel('Other hosts').fill(`http://${host}/private.ics`);
+  await see(browser, page, 'calendar-hosts');
+  await button(page, 'Save').click();
+  await page.getByText(host, { exact: true }).waitFor();
+});
+
 test('the week follows the hours, time off and a connected calendar', async () => {
+  await page.goto(`${server.url}/availability`);
   await button(page, 'Save hours').click();
   await shows(1, /Free\s+0?9:00\W+17:00/);
   await Promise.all([page.waitForResponse(/week\?from/), button(page, 'Next week').click()]);

@@ -167,3 +167,20 @@ step('with a mail server, a copied link points to the emailed one', async () => 
   await button(page, 'Change your adjustment request').waitFor();
   await link(page, 'Open interview page').waitFor();
 });
+
+step('a link that has ended says what happened and whom to ask', async () => {
+  const page = pages.noor;
+  const guestLink = await link(page, 'Open interview page').getAttribute('href');
+  const [{ id }] = (await api('GET', '/positions')).items;
+  const { people } = await api('POST', `/positions/${id}/close`, {});
+  await page.reload();
+  await heading(page, 'This position is closed').waitFor();
+  await link(page, 'amara@example.org').waitFor();
+  await see(browser, page, 'booking-ended');
+  const { person_id } = people.find(({ email }) => email === 'candidate1@example.org');
+  await api('PATCH', `/people/${person_id}`, { email: 'maria@example.org' });
+  await page.reload();
+  await page.getByText(/^This link was replaced.*write to Amara Okafor at amara@/).waitFor();
+  await page.goto(`${server.url}${guestLink}`);
+  await page.getByText(/^This interview was cancelled.*write to Amara Okafor/).waitFor();
+});

@@ -211,15 +211,47 @@ step('a round gets its own kit and moves, and a newer version of the kit is adop
   const { round_kits } = await api('GET', new URL(position).pathname);
   assert.equal(Object.values(round_kits).find(({ id }) => id === 'values').version, 2);
   await steps.backToCandidates(page);
+  await steps.openView(page, 'Technical');
+  await row('Kwame Mensah', 'to_schedule').getByText('Technical', { exact: true }).waitFor();
+  await steps.chooseAction(page, 'Move to round', 'Kwame Mensah');
+  await dialog().getByLabel('Round', { exact: true }).selectOption('Round 3');
+  await button(dialog(), 'Move').click();
+  await steps.openTab(page, 'Activity');
+  await steps.panel(page).getByText(/^Moved to Round 3/).waitFor();
+  await steps.closeCandidate(page);
   await steps.openView(page, 'Round 3');
   await row('Kwame Mensah', 'to_schedule').getByText('Round 3').waitFor();
   await steps.openView(page, 'Technical');
   await row('Chidi Okafor', 'offer').getByText('Technical', { exact: true }).waitFor();
 });
 
-step('a closed position is listed as closed, and is reopened', async () => {
+step('the agenda keeps its week in the address', async () => {
+  const { items } = await api('GET', `${new URL(position).pathname}/pipeline?stage=scheduled`);
+  const first = items[0].interviews.find(({ state }) => state === 'scheduled');
+  const entry = page.locator(`[data-interview="${first.interview_id}"]`);
+  await page.goto(new URL(`/agenda?week=${first.starts_at.slice(0, 10)}`, position).href);
+  await entry.getByText(first.starts_at.slice(11, 16)).waitFor();
+  await see(browser, page, 'agenda');
+  await button(page, 'Next week').click();
+  await entry.waitFor({ state: 'detached' });
+  await page.goBack();
+  await entry.waitFor();
+  await page.goto(position);
+});
+
+step('a closed position shows its untold candidates, and is reopened', async () => {
   await steps.positionAction(page, 'Close position');
-  await button(dialog(), 'Close Senior backend engineer').click();
+  await dialog().getByText(/^Email is not set up/).waitFor();
+  await see(browser, page, 'pipeline-close');
+  await dialog().getByRole('radio', { name: 'Later' }).check();
+  await button(dialog(), 'Close position').click();
+  await button(page, 'Tell candidates').click();
+  const unrated = dialog().getByRole('listitem').filter({ hasText: 'can hide an offer' }).getByRole('checkbox');
+  assert.equal(await unrated.first().isChecked(), false);
+  for (const box of await unrated.all()) await box.check();
+  await button(dialog(), /^Archive \d+ candidates$/).click();
+  await row('Chidi Okafor', 'offer').waitFor();
+  await found(2);
   await link(page.getByRole('main'), 'Positions').click();
   await link(page, 'Closed').click();
   await link(page, 'Senior backend engineer').click();

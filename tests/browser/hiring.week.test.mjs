@@ -180,6 +180,8 @@ step('a sick interviewer is replaced, with a warning about a double booking', as
   await call('PATCH', `/people/${ids.Ann}`, { disabled: true });
   await page.goto(server.url);
   await page.getByRole('button', { name: /^Replace interviewer/ }).click();
+  await dialog.getByRole('radio', { name: /^Dora.*Busy/ }).waitFor();
+  await button(dialog, 'Edit interview').click();
   await dialog.getByLabel('Ann (account disabled)').first().uncheck();
   await dialog.getByRole('checkbox', { name: 'Dora' }).check();
   await dialog.getByLabel('Lead interviewer').selectOption({ label: 'Dora' });

@@ -103,7 +103,7 @@ test('an admin changes the purpose to hiring, and can still practise', async () 
   await link('Positions').waitFor();
   await page.goto(server.url);
   await heading('Today').waitFor();
-  assert.equal(await places(), 'Today, Positions, Candidates, Kits, Insights, Availability, Practise, Administration, Help');
+  assert.equal(await places(), 'Today, Agenda, Positions, Candidates, Kits, Insights, Availability, Practise, Administration, Help');
   assert.deepEqual(browser.trouble, []);
 });
 

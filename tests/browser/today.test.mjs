@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { Browser, resize } from './browser.mjs';
-import { button, heading, link, PASSWORD, story } from './hiring.mjs';
+import { button, heading, link, PASSWORD, see, story } from './hiring.mjs';
 import { MailServer } from './mail-server.mjs';
 import { Server } from './server.mjs';
 
@@ -173,4 +173,38 @@ step('a typed decision survives a look at another round, and replaces no newer o
   await page.getByRole('link', { name: /^Today/ }).click();
   await task('card').waitFor();
   await task('decision').waitFor({ state: 'detached' });
+});
+
+step('an interviewer declines, and the owner swaps in a colleague who is free', async () => {
+  const weekly = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
+  await call('mei', 'PUT', '/me/availability', { time_zone: 'UTC', weekly });
+  await button(page, 'Decline: Priya Raman').click();
+  await button(page, 'Decline interview').click();
+  await task('replace_interviewer').getByText('Nora Adler declined').waitFor();
+  await button(page, 'Replace interviewer: Priya Raman').click();
+  await page.getByRole('radio', { name: /^Mei Chen.*Free/, checked: true }).waitFor();
+  await see(browser, page, 'substitute');
+  await button(page, 'Replace').click();
+  await task('replace_interviewer').waitFor({ state: 'detached' });
+  assert.deepEqual((await call('mei', 'GET', '/me/today')).upcoming[0].candidates, ['Priya Raman']);
+});
+
+step('a position gets a new owner, whose work is handed over when they are disabled', async () => {
+  await call('nora', 'PATCH', `/people/${ids.ivan}`, { role: 'manager' });
+  await page.goto(server.url + position);
+  await button(page, 'Owner: Nora Adler').click();
+  await page.getByLabel('New owner').selectOption('Ivan Petrov');
+  await button(page, 'Change owner').click();
+  await button(page, 'Owner: Ivan Petrov').waitFor();
+  await page.goto(`${server.url}/people?q=ivan`);
+  await button(page, 'Actions for Ivan Petrov').click();
+  await button(page, 'Disable').click();
+  await page.getByLabel('Hand positions to').selectOption('Nora Adler');
+  await page.getByLabel('Hand rounds and interviews to').selectOption('Mei Chen');
+  await page.getByText('Free', { exact: true }).waitFor();
+  await see(browser, page, 'handover');
+  await button(page, 'Hand over and disable').click();
+  await page.getByText('Disabled', { exact: true }).waitFor();
+  const { positions, interviews } = await call('nora', 'GET', `/people/${ids.ivan}/handover`);
+  assert.deepEqual([positions, interviews], [[], []]);
 });

@@ -7,6 +7,7 @@ type Loader = () => Promise<{ default: WithId | Component<Record<string, never>>
 
 const PAGES: Record<Route['page'], Loader> = {
   account: () => import('./pages/AccountPage.svelte'),
+  agenda: () => import('./pages/Agenda.svelte'),
   agreement: () => import('./pages/AgreementPage.svelte'),
   answers: () => import('./pages/PositionAnswers.svelte'),
   availability: () => import('./pages/Availability.svelte'),
@@ -16,6 +17,8 @@ const PAGES: Record<Route['page'], Loader> = {
   calibrations: () => import('./pages/CalibrationsPage.svelte'),
   candidate: () => import('./pages/Candidate.svelte'),
   candidates: () => import('./pages/Candidates.svelte'),
+  careers: () => import('./pages/Careers.svelte'),
+  'careers-page': () => import('./pages/CareersSettings.svelte'),
   compare: () => import('./pages/Comparison.svelte'),
   data: () => import('./pages/DataPage.svelte'),
   debrief: () => import('./pages/DebriefPage.svelte'),

@@ -44,7 +44,10 @@ const PAGES = [
   'backups',
   'services',
   'book',
+  'careers',
+  'careers-page',
   'candidates',
+  'agenda',
   'availability',
   'insights',
 ] as const;

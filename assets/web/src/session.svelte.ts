@@ -2,6 +2,7 @@
 import { ApiError, onRefusals } from './api/client.ts';
 import { api } from './api/routes.ts';
 import type { Me } from './api/types.ts';
+import { reportZone } from './mail/timeZone.ts';
 import { go } from './router.svelte.ts';
 import { t } from './strings.ts';
 
@@ -26,6 +27,7 @@ export async function load(): Promise<void> {
   trouble = null;
   try {
     me = await api.me();
+    reportZone(me);
   } catch (error) {
     me = null;
     const expected =
@@ -61,7 +63,7 @@ export async function signOut(): Promise<void> {
 const OPEN = ['/signin', '/setup', '/invite', '/reset-password', '/shared', '/book'];
 
 export function isOpen(path: string): boolean {
-  return OPEN.includes(path) || path.startsWith('/apply/');
+  return OPEN.includes(path) || /^\/(apply\/|careers\/?$)/.test(path);
 }
 
 export function watch(): void {

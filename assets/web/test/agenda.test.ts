@@ -1,25 +1,20 @@
-// The time and the order in which Today lists interviews.
+// The agenda's weeks, across changes of the clock and of the year.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { InterviewState } from '../src/api/types.ts';
-import { inAgendaOrder, timeOf } from '../src/visit/agenda.ts';
+import { byDay, dateKey, mondayOf, plusDays } from '../src/agenda/week.ts';
 
-const day = (n: number): string => `2027-01-0${n}T09:00:00.000Z`;
+process.env['TZ'] = 'America/New_York';
+const NOW = new Date('2027-01-04T03:00:00Z');
 
-function live(state: InterviewState, scheduled: number | null, started: number | null = null) {
-  const [scheduled_at = null, started_at = null] = [scheduled, started].map((n) =>
-    n === null ? null : day(n),
-  );
-  return { kind: 'live' as const, state, created_at: day(1), scheduled_at, started_at };
-}
+test('a missing or impossible date gives the current local week', () => {
+  for (const key of [null, '', 'soon', '2027-02-30', '9999-12-31']) {
+    assert.equal(dateKey(mondayOf(key, NOW)), '2026-12-28');
+  }
+});
 
-test('upcoming interviews come first, soonest first, and none shows its creation time', () => {
-  const items = [
-    live('finished', 2, 3),
-    live('scheduled', 9),
-    live('cancelled', 7),
-    live('scheduled', 6),
-    live('lobby', null),
-  ];
-  assert.deepEqual(inAgendaOrder(items).map(timeOf), [null, day(6), day(9), day(7), day(3)]);
+test('a week in which the clocks go back keeps its last hour', () => {
+  const monday = mondayOf('2027-11-07', NOW);
+  assert.equal(plusDays(monday, 7).toISOString(), '2027-11-08T05:00:00.000Z');
+  const days = byDay(monday, [{ starts_at: '2027-11-08T04:30:00Z' }]);
+  assert.deepEqual(days.map(({ day }) => dateKey(day)), ['2027-11-07']);
 });

@@ -23,14 +23,54 @@ test('the owner is found in common layouts', () => {
   }
 });
 
+// The text below the name, the address of a link, and the expected address and doubt.
+const ADDRESSES = [
+  ['Email-mira@example.org', '', 'mira@example.org', null],
+  ['mail-mira@example.org', '', 'mira@example.org', 'unclear'],
+  ['0113-4960000mira@example.org', '', '0113-4960000mira@example.org', 'unclear'],
+  ['Write to me', 'mira%40example.org', 'mira@example.org', null],
+  ['Write to me', 'template@example.org', 'template@example.org', 'owner'],
+  ['mira@example.org', 'template@example.org', 'mira@example.org', null],
+  ['mira.\ntolland@example.org', 'mira.tolland@example.org', 'mira.tolland@example.org', null],
+  ['mira.\ntolland@example.org', '', 'mira.tolland@example.org', 'unclear'],
+  ['mira@example.co\nm', 'mira@example.com', 'mira@example.com', null],
+  ['mira@example.co\nm', '', 'mira@example.com', 'unclear'],
+  ['mira\ntolland@example.org', '', 'miratolland@example.org', 'unclear'],
+  ['mira@exam\nple.org', '', 'mira@example.org', 'unclear'],
+  ['www.example.org\nmira@example.org\nExperience', '', 'mira@example.org', null],
+  ['References\nBen Okoro\nben.okoro@example.org', '', 'ben.okoro@example.org', 'referee'],
+  ['References: on request\nmira@example.org', '', 'mira@example.org', null],
+  ['jobs@example.org', '', 'jobs@example.org', 'owner'],
+  ['sunny@example.org', '', 'sunny@example.org', 'name'],
+] as const;
+
+test('an address is repaired where possible, and a guess asks for a look', () => {
+  for (const [text, link, email, doubt] of ADDRESSES) {
+    const found = contactOf(`Mira Tolland\n${text}`, 'cv.pdf', [`mailto:${link}`]);
+    assert.deepEqual(
+      [found.name, found.emails[0], found.doubt],
+      ['Mira Tolland', email, doubt],
+      text,
+    );
+  }
+});
+
+test('a known heading is no name, and an unknown one asks for a look', () => {
+  const rest = '\nJörg Weiß\nsonne@example.org';
+  assert.equal(contactOf(`Persönliche Daten${rest}`, 'cv.pdf').name, 'Jörg Weiß');
+  assert.equal(contactOf(`Osobní Údaje${rest}`, 'cv.pdf').doubt, 'name');
+});
+
 test('in random text, every suggested address is in the text and a name is one line', () => {
   const pieces = ['Ada', 'ROUX', 'é', '王', '@', '.', 'x.org', ' ', '\n', '(', '|', '\0', '😀'];
   let seed = 1;
   const pick = (): string => pieces[(seed = (seed * 48271) % 0x7fffffff) % pieces.length] ?? '';
   for (let run = 0; run < 500; run += 1) {
     const text = Array.from({ length: run }, pick).join('');
-    const { name, emails } = contactOf(text, pick());
-    assert.ok(emails.every((email) => text.toLowerCase().includes(email)));
+    const { name, emails, doubt } = contactOf(text, pick());
+    const unwrapped = text.toLowerCase().replace(/\s/g, '');
+    assert.ok(emails.every((email) => unwrapped.includes(email)));
+    assert.ok(doubt !== null || text.toLowerCase().includes(emails[0] ?? ''));
     assert.doesNotMatch(name, /[\n@]/);
   }
 });

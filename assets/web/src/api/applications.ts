@@ -1,6 +1,6 @@
 // Application pages, uploaded CVs and the list of candidates.
+import { browserZone } from '../mail/timeZone.ts';
 import { ApiError, get, post, put } from './client.ts';
-import { allPages, atCursor } from './pages.ts';
 import type { Schemas } from './schemas.ts';
 import type { Page } from './types.ts';
 import { upload } from './upload.ts';
@@ -33,11 +33,11 @@ export function concerns(error: unknown, field: string): boolean {
 export const applications = {
   opening: (id: string): Promise<Opening | null> =>
     get<Opening>(`/openings/${encodeURIComponent(id)}`).catch(nullIfMissing),
-  openings: (): Promise<Page<Opening>> =>
-    allPages((cursor) => get<Page<Opening>>(atCursor('/openings', cursor))),
   start: (body: Schemas['ApplicationStartBody']): Promise<unknown> => post('/applications', body),
-  link: (token: string): Promise<ApplicationLink | null> =>
-    post<ApplicationLink>('/applications/link', { token }).catch(nullIfMissing),
+  link: (token: string): Promise<ApplicationLink | 'used' | null> =>
+    post<ApplicationLink>('/applications/link', { token }).catch((error: unknown) =>
+      concerns(error, 'used_token') ? 'used' : nullIfMissing(error),
+    ),
   confirm: (
     token: string,
     file: File,
@@ -45,7 +45,7 @@ export const applications = {
     onprogress: (share: number) => void,
   ): Promise<Schemas['ApplicationConfirmResponse']> =>
     upload(
-      '/applications/confirm',
+      `/applications/confirm?time_zone=${encodeURIComponent(browserZone())}`,
       formOf({ token, answers: JSON.stringify(answers), file }),
       onprogress,
     ),

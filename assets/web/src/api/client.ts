@@ -10,6 +10,8 @@ const RETRIES = 2;
 const RETRY_FIRST_MS = 400;
 const RETRY_MAX_MS = 4000;
 const TIMEOUT_MS = 20_000;
+// The server waits up to two minutes for a calendar provider.
+const CALENDAR_TIMEOUT_MS = 125_000;
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -124,7 +126,9 @@ async function once(
 ): Promise<unknown> {
   let response: Response;
   try {
-    response = await fetch(`/api/v1${path}`, { ...init, signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const isSlow = init.method !== 'GET' && path.startsWith('/me/availability/calendar');
+    const signal = AbortSignal.timeout(isSlow ? CALENDAR_TIMEOUT_MS : TIMEOUT_MS);
+    response = await fetch(`/api/v1${path}`, { ...init, signal });
   } catch {
     throw new ApiError({ status: 0, code: 'offline', detail: '' });
   }

@@ -14,6 +14,7 @@ export const mailApi = {
   test: (server: MailServer) => post<Schemas['ServiceTestResponse']>('/admin/mail/test', server),
   save: (server: MailServer) => put<MailSetup>('/admin/mail', server),
   remove: () => del('/admin/mail'),
+  reportZone: (zone: string) => put('/me/time-zone', { time_zone: zone }),
   templates: () => get<Schemas['EmailTemplateListResponse']>('/email-templates'),
   saveTemplate: (name: TemplateName, text: EmailText, base: EmailText) =>
     put<Template>(`/email-templates/${name}`, { ...text, base }),

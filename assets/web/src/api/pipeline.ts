@@ -10,6 +10,9 @@ export type PipelineRow = Schemas['PipelineCandidate'];
 export type PipelinePage = Schemas['PipelineResponse'];
 type StatusResult = Schemas['CandidateStatusListResponse'];
 export type Waiting = Schemas['WaitingCancellation'];
+export type Closing = Schemas['ClosingResponse'];
+export type ClosingCandidate = Schemas['ClosingCandidate'];
+export type RoundChange = 'move' | 'skip';
 export type KitUpdate = Schemas['KitUpdate'];
 
 // Query parameters. Empty ones are left out.
@@ -40,6 +43,11 @@ export const pipeline = {
   },
   setStatus: (id: Id, people: readonly Id[], status: Status | null, reason = '') =>
     put<StatusResult>(at(id, '/pipeline/status'), { people, status, reason }),
+  changeRound: (id: Id, change: RoundChange, people: readonly Id[], round: string) =>
+    post<Schemas['RoundChangeResponse']>(at(id, `/pipeline/${change}`), { people, round }),
+  closing: (id: Id) => get<Closing>(at(id, '/closing')),
+  conclude: (id: Id, people: readonly Id[], message: Schemas['TemplateText'] | null) =>
+    post<Closing>(at(id, '/closing'), { people, message }),
   exportUrl: (id: Id, query: Query) => `/api/v1${at(id, `/export?${search(query)}`)}`,
 
   inviteInterviewer: (display_name: string, email: string) =>

@@ -3,7 +3,9 @@ import { get, put } from './client.ts';
 import type { Adjustments } from './hiring.ts';
 import type { Narrow, Schemas } from './schemas.ts';
 
-export type Alert = Narrow<'AlertResponse', { adjustments: Adjustments | null }>;
+// The server lists the other two as tasks to replace an interviewer.
+type AlertKind = Exclude<Schemas['AlertKind'], 'declined' | 'vacancy'>;
+export type Alert = Narrow<'AlertResponse', { kind: AlertKind; adjustments: Adjustments | null }>;
 export type Today = Narrow<'TodayResponse', { alerts: Alert[] }>;
 export type InterviewTask = Schemas['InterviewTask'];
 export type TodayInterview = Schemas['TodayInterview'];

@@ -9,6 +9,7 @@
   import Notice from '../parts/Notice.svelte';
   import { session } from '../session.svelte.ts';
   import { pageText as s } from '../strings/applications.ts';
+  import { listingText } from '../strings/careers.ts';
   import Button from '../ui/Button.svelte';
   import Disclosure from '../ui/Disclosure.svelte';
   import Loaded from '../ui/Loaded.svelte';
@@ -78,6 +79,13 @@
         {/if}
         {#if page.enabled && !isEditing}
           <CopyField label={s.link} value={page.url + query} />
+          <p class="small soft">
+            {page.listed ? listingText.isListed : listingText.isUnlisted}
+            <a href="/careers-page">{listingText.careersPage}</a>.
+            {#if page.listed && !page.country && page.remote_countries.length === 0}
+              {listingText.needsCountry}
+            {/if}
+          </p>
           <Disclosure title={s.track}>
             <TextField
               name="source"

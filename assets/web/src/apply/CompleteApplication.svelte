@@ -67,6 +67,7 @@
     } catch (cause) {
       const refusal = fileRefusal(cause);
       if (refusal) return field?.refuse(refusal);
+      if (concerns(cause, 'network')) throw new Error(s.networkFull, { cause });
       if (concerns(cause, 'position_id')) throw new Error(s.fullToday, { cause });
       const isChanged = concerns(cause, 'answers');
       if (isChanged || (cause instanceof ApiError && cause.status === 404)) await onstale();

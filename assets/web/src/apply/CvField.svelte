@@ -6,7 +6,7 @@
   import { applyText as s, cvFileText } from '../strings/apply.ts';
   import Button from '../ui/Button.svelte';
   import DropZone from '../ui/DropZone.svelte';
-  import { CV_TYPES, fileProblem } from './cvFile.ts';
+  import { CV_TYPES, fileProblem, withinLimit } from './cvFile.ts';
 
   let { file = $bindable() }: { file: File | null } = $props();
   let problem = $state('');
@@ -15,6 +15,10 @@
   // Clears the field, and says why.
   export function refuse(reason: string): Promise<void> {
     return show(null, reason);
+  }
+  async function choose(chosen: File): Promise<void> {
+    const fitted = await withinLimit(chosen);
+    await show(fitted, fileProblem(fitted));
   }
   async function show(chosen: File | null, reason = ''): Promise<void> {
     file = reason ? null : chosen;
@@ -38,7 +42,7 @@
       label={s.addCv}
       about={cvFileText.formats}
       accept={CV_TYPES}
-      onfile={(chosen) => show(chosen, fileProblem(chosen))}
+      onfile={choose}
     />
   {/if}
   {#if problem}<p class="small" role="alert">{problem}</p>{/if}

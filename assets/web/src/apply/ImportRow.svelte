@@ -3,6 +3,7 @@
   import Check from '@lucide/svelte/icons/check';
   import { onMount } from 'svelte';
   import { importText as s } from '../strings/applications.ts';
+  import Button from '../ui/Button.svelte';
   import Checkbox from '../ui/Checkbox.svelte';
   import TextField from '../ui/TextField.svelte';
   import type { CvRow } from './cvImport.svelte.ts';
@@ -13,6 +14,20 @@
   // Any other type is downloaded, because HTML would open with the app's origin.
   let isPdf = $derived(row.file.type === 'application/pdf');
   let others = $derived(row.foundEmails.filter((email) => email !== row.mailbox));
+  let fields = $state<HTMLElement>();
+  let isDoubted = $derived(row.doubt !== null && problem === s.doubts[row.doubt]);
+
+  function confirm(): void {
+    row.doubt = null;
+    // The button disappears. A text field would open a phone's keyboard.
+    fields?.parentElement?.querySelector('a')?.focus();
+  }
+
+  // A corrected name says nothing about a doubtful address.
+  function edited({ target }: Event): void {
+    const field = row.doubt === 'name' ? 'name' : 'email';
+    if (target instanceof HTMLInputElement && target.name === field) row.doubt = null;
+  }
 
   onMount(() => {
     const type = isPdf ? row.file.type : 'application/octet-stream';
@@ -39,7 +54,7 @@
     {fileName}
   </a>
   {#if row.state === 'editing'}
-    <div class="fields">
+    <div class="fields" bind:this={fields} oninput={edited}>
       <TextField
         name="name"
         hideLabel
@@ -60,14 +75,23 @@
         bind:value={row.email}
       />
     </div>
-    {#if !problem && others.length > 0}<p class="small soft">{s.otherEmails(others)}</p>{/if}
+    {#if (!problem || isDoubted) && others.length > 0}
+      <p class="small soft">{s.otherEmails(others)}</p>
+    {/if}
   {:else if row.state !== 'unreadable'}
     <div class="fields">
       <span>{row.name}</span>
       <span class="soft">{s.states[row.state]}</span>
     </div>
   {/if}
-  {#if problem}<p class="problem small">{problem}</p>{/if}
+  {#if problem}
+    <p class="problem small">
+      {problem}
+      {#if isDoubted && !isLocked}
+        <Button aria-label={s.confirmOf(fileName)} onclick={confirm}>{s.confirm}</Button>
+      {/if}
+    </p>
+  {/if}
 </li>
 
 <style>
@@ -101,7 +125,15 @@
     gap: var(--s2);
   }
   .problem {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s2);
+    max-width: none;
     color: var(--warn);
+  }
+  .problem > :global(.button) {
+    flex: none;
   }
   @media (max-width: 40rem) {
     li {

@@ -8,11 +8,13 @@
   import FormTrouble from '../parts/FormTrouble.svelte';
   import { t } from '../strings.ts';
   import { pageText as s } from '../strings/applications.ts';
+  import { listingText } from '../strings/careers.ts';
   import Button from '../ui/Button.svelte';
   import Checkbox from '../ui/Checkbox.svelte';
   import Disclosure from '../ui/Disclosure.svelte';
   import TextField from '../ui/TextField.svelte';
   import { loadDraft, saveDraft } from './draft.ts';
+  import WorkplaceFields from './WorkplaceFields.svelte';
 
   interface Props {
     positionId: string;
@@ -27,12 +29,17 @@
   const stored = untrack(() => ({
     description: page.description,
     location: page.location,
+    country: page.country,
+    remote_countries: page.remote_countries,
+    listed: page.listed,
     privacy_notice: page.privacy_notice,
     questions: page.questions.map(({ text, required }) => ({ text, required: required ?? false })),
   }));
   type Changes = Partial<typeof stored>;
   const unsaved = JSON.parse(loadDraft(key)['changes'] ?? '{}') as Changes;
   let draft = $state({ ...structuredClone(stored), ...unsaved });
+  let isRemote = $state(untrack(() => draft.remote_countries.length > 0));
+  let hasListing = $derived(page.country_choices.length > 0);
   let latest = untrack(() => page);
   let element = $state<HTMLFormElement>();
   // Only these are sent, so that a colleague's changes to the other fields stay.
@@ -59,6 +66,8 @@
       throw new Error(s.stale);
     }
     const body = { ...changes, enabled: publishes || seen.enabled, base_revision: seen.revision };
+    // A restricted position starts unticked, and saving confirms that.
+    if (hasListing && !draft.listed && !seen.listed) body.listed = false;
     try {
       onsaved(await applications.savePage(positionId, body));
     } catch (cause) {
@@ -66,7 +75,9 @@
     }
   }
   function submit(event: SubmitEvent): void {
-    void form.submit(event, {}, () => save(event.submitter?.getAttribute('name') === 'publish'));
+    const lacksCountry = isRemote && draft.remote_countries.length === 0;
+    const checks = { remote_countries: lacksCountry ? listingText.remoteNeedsCountry : undefined };
+    void form.submit(event, checks, () => save(event.submitter?.getAttribute('name') === 'publish'));
   }
   function cancel(): void {
     saveDraft(key, {});
@@ -78,16 +89,18 @@
   <TextField
     name="description"
     label={s.description}
+    about={listingText.markdown}
     rows={6}
     error={form.errors['description']}
     bind:value={draft.description}
   />
-  <TextField
-    name="location"
-    label={s.location}
-    optional
-    error={form.errors['location']}
-    bind:value={draft.location}
+  <WorkplaceFields
+    choices={page.country_choices}
+    errors={form.errors}
+    bind:location={draft.location}
+    bind:country={draft.country}
+    bind:remoteCountries={draft.remote_countries}
+    bind:isRemote
   />
   {#each draft.questions as question, n (question)}
     <div class="question">
@@ -113,6 +126,13 @@
         <Plus />{s.addQuestion}
       </Button>
     </div>
+  {/if}
+  {#if hasListing}
+    <Checkbox
+      label={listingText.listed}
+      about={draft.listed ? '' : listingText.unlistedAbout}
+      bind:checked={draft.listed}
+    />
   {/if}
   <Disclosure title={s.privacy}>
     <TextField

@@ -15,6 +15,6 @@
       {#if opening.retention_days}{s.retention(opening.retention_days)}{/if}
       {s.rights(opening.organisation)}
     </p>
-    {#if opening.privacy_notice}<Prose text={opening.privacy_notice} />{/if}
+    {#if opening.privacy_notice_html}<Prose html={opening.privacy_notice_html} />{/if}
   </Disclosure>
 </div>

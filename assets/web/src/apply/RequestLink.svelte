@@ -1,26 +1,30 @@
 <!-- The job description, and the form that emails the link to apply. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { applications, type Opening, SOURCE_CHARS_MAX } from '../api/applications.ts';
+  import { applications, type Opening } from '../api/applications.ts';
   import { ApiError } from '../api/client.ts';
   import { address, Form, needed } from '../parts/form.svelte.ts';
   import FormTrouble from '../parts/FormTrouble.svelte';
   import Notice from '../parts/Notice.svelte';
   import { go, queryParam } from '../router.svelte.ts';
   import { applyText as s } from '../strings/apply.ts';
+  import { careersText } from '../strings/careers.ts';
   import Button from '../ui/Button.svelte';
   import TextField from '../ui/TextField.svelte';
   import { loadDraft, saveDraft } from './draft.ts';
   import PrivacyNotice from './PrivacyNotice.svelte';
   import Prose from './Prose.svelte';
   import Screen from './Screen.svelte';
+  import { sourceQuery, visitSource } from './source.ts';
+  import { workplace } from './workplace.ts';
 
   interface Props {
     opening: Opening;
-    isExpired: boolean;
+    // Why the link that opened the page does not work.
+    linkProblem: string;
     onclosed: () => Promise<void>;
   }
-  let { opening, isExpired, onclosed }: Props = $props();
+  let { opening, linkProblem, onclosed }: Props = $props();
   // A longer description pushes the form off a phone's first screen.
   const SHORT_DESCRIPTION_CHARS = 500;
   const form = new Form();
@@ -32,8 +36,7 @@
   $effect(() => saveDraft(opening.id, draft));
 
   async function request(email: string): Promise<void> {
-    const given = queryParam('source') ?? queryParam('utm_source') ?? '';
-    const source = Array.from(given).slice(0, SOURCE_CHARS_MAX).join('');
+    const source = visitSource();
     isResent = false;
     try {
       await applications.start({ position_id: opening.id, name: draft.name, email, source });
@@ -70,12 +73,12 @@
     </form>
   </Screen>
 {:else}
-  <Screen organisation={opening.organisation} title={opening.title} about={opening.location}>
-    {#if isExpired}<Notice kind="warn" text={s.expired} />{/if}
+  <Screen organisation={opening.organisation} title={opening.title} about={workplace(opening)}>
+    {#if linkProblem}<Notice kind="warn" text={linkProblem} />{/if}
     {#if opening.description.length > SHORT_DESCRIPTION_CHARS}
       <Button big onclick={() => element?.querySelector('input')?.focus()}>{s.apply}</Button>
     {/if}
-    {#if opening.description}<Prose text={opening.description} />{/if}
+    {#if opening.description_html}<Prose html={opening.description_html} title={opening.title} />{/if}
     <form
       bind:this={element}
       class="stack"
@@ -105,6 +108,7 @@
       <Button submit big variant="primary" busy={form.busy}>{s.continue}</Button>
     </form>
     <PrivacyNotice {opening} />
+    <p class="small"><a href="/careers{sourceQuery()}">{careersText.all}</a></p>
   </Screen>
 {/if}
 

@@ -5,6 +5,7 @@
 
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import Employer from './Employer.svelte';
 
   interface Props {
     organisation?: string | undefined;
@@ -24,8 +25,8 @@
 <svelte:head><title>{[title, organisation].filter(Boolean).join(' · ')}</title></svelte:head>
 
 <div class="screen stack">
+  <Employer name={organisation} />
   <div class="stack tight">
-    {#if organisation}<p class="eyebrow">{organisation}</p>{/if}
     <h1 bind:this={heading} tabindex="-1">{title}</h1>
     {#if about}<p class="soft">{about}</p>{/if}
   </div>

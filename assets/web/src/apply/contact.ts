@@ -1,22 +1,31 @@
 // Suggests whose CV a text is. A person checks the result before it is stored.
+import { emailsIn, type FoundEmail } from './contactEmails.ts';
+
+export type Doubt = 'referee' | 'unclear' | 'owner' | 'name';
 
 export interface Contact {
   name: string;
   // The most likely one first.
   emails: string[];
+  // Why a person must compare the suggestion with the file.
+  doubt: Doubt | null;
 }
 
 // A side column can come before the name.
 const NAME_LINES_MAX = 80;
 const EMAILS_MAX = 4;
 const WORD_CHARS_MAX = 300;
-const EMAIL = /[\p{L}\d_][\p{L}\d._%+'-]*@(?:[\p{L}\d-]+\.)+(?:[a-z]{2,}|[A-Z]{2,}|\p{L}{2,})/gu;
+// An address in these first lines is in the letterhead.
+const LETTERHEAD_LINES = 8;
+const SHARED_MAILBOX = /^(hr|jobs?|careers?|info|office|recruit\w*|bewerbung|(your\W?)?(name|e?mail))@/;
 const SEPARATOR = /[|•·,;:/\t–—]| - | {3}/;
-// Markdown, asides, and the badges that a job board's export appends to the name.
-const DECORATION = /[#*]|\(.*?\)|(Featured|Premium) (Resume|CV)/g;
+// Markdown, asides, nicknames, labels, and the badges that a job board appends to the name.
+const DECORATION =
+  /[#*]|\(.*?\)|["“]\p{L}+["”] |^PERSONAL INFORMATION |^I['’]m |(Featured|Premium) (Resume|CV)/gu;
 const UNSPACED = /[\p{Script=Han}\p{Script=Hangul}]/u;
 const NAME_LABEL = /^(full name|name|nom|nombre|nome|naam|姓名|氏名)\s*[:：]\s*/i;
-const DOCUMENT_WORD = /^(cv|resume|curriculum|vitae|lebenslauf|europass|of|dr|mr|ms|mrs|final|copy)$/;
+const DOCUMENT_WORD =
+  /^(cv|surname|resume|curriculum|vitae|lebenslauf|europass|of|dr|mr|ms|mrs|bsc|msc|phd|final|copy)$/;
 const PARTICLE = /^(van|von|der?|den|d[aiou]s?|del|la|le|ter|y|e|bint?[ei]?|(al|el)-?.*|d['’].+)$/;
 // Words of the headings and job titles that stand where a name could.
 const NOT_IN_A_NAME = new Set(
@@ -25,29 +34,72 @@ const NOT_IN_A_NAME = new Set(
   engineer engineering experience history information institute intern languages letter linkedin
   management manager marketing mobile nurse objective officer personal phone professional profile projects
   references road sales scan school science scientist skills software specialist street student
-  summary teacher technical technician university work`.split(/\s+/),
+  summary teacher technical technician university work
+  angaben berufserfahrung bewerbung competences coordonnees dados dane daten dati datos donnees
+  experiencia gegevens informacion informations informazioni kontakt kontaktdaten osobowe perfil
+  personales personali personliche personnelles persoonlijke pessoais profil werdegang`.split(/\s+/),
 );
 
-export function contactOf(text: string, fileName: string): Contact {
+// `links` are the file's `mailto:` URLs.
+export function contactOf(text: string, fileName: string, links: readonly string[] = []): Contact {
   const normalised = text.normalize('NFKC');
-  const words = normalised.split(/\s+/).filter((word) => word.length <= WORD_CHARS_MAX);
-  const found = words.flatMap((word) => (word.includes('@') ? (word.match(EMAIL) ?? []) : []));
-  const emails = [...new Set(found.map((email) => email.toLowerCase()))];
+  const found = emailsIn(normalised, links);
   const stem = fileName.normalize('NFKC').replace(/\.\w+$/, '');
-  const name = nameIn(normalised, [localPart(emails[0] ?? ''), stem]) || nameOfFile(stem);
-  // A referee's address can come first.
-  const isOwn = (email: string): number => Math.sign(sharedWords(name, localPart(email)));
-  return { name, emails: emails.sort((a, b) => isOwn(b) - isOwn(a)).slice(0, EMAILS_MAX) };
+  const first = found.find((email) => !email.isReferee)?.address ?? '';
+  const written = nameIn(normalised, [localPart(first), stem]);
+  const name = written.name || nameOfFile(stem);
+  // A referee's address can come first, and a template's link can outlast its text.
+  const rank = (email: FoundEmail): number =>
+    Number(isNamedAfter(name, email.address)) * 2 - Number(email.isReferee);
+  found.sort((a, b) => rank(b) - rank(a));
+  const isConfirmed = written.isLabelled || sharedWords(written.name, stem) > 0;
+  const doubt = written.hasRival ? 'name' : doubtOf(name, isConfirmed, found);
+  return { name, emails: found.slice(0, EMAILS_MAX).map((email) => email.address), doubt };
+}
+
+// A suggestion is certain only if two things in the file agree.
+function doubtOf(name: string, isConfirmed: boolean, [best, ...others]: FoundEmail[]): Doubt | null {
+  if (!best) return null;
+  if (best.isReferee) return 'referee';
+  const isPart = (other: FoundEmail): boolean => other.address.includes(best.address);
+  if (best.isUnclear || others.some(isPart)) return 'unclear';
+  if (isNamedAfter(name, best.address)) {
+    // The address that is shown may have been typed over an old link.
+    return best.line === Infinity && others.some((other) => !other.isReferee) ? 'owner' : null;
+  }
+  const isOnly = best.line < LETTERHEAD_LINES && others.every((other) => other.isReferee);
+  if (!isOnly || SHARED_MAILBOX.test(best.address)) return 'owner';
+  return isConfirmed ? null : 'name';
+}
+
+function isNamedAfter(name: string, email: string): boolean {
+  const words = name.split(/[ -]/).map(folded);
+  const forms = [...words, words.join(''), words.map((word) => word[0]).join('')];
+  const local = localPart(email);
+  const spelledOut = name.replace(/[äöü]/gi, '$&e').replaceAll('ß', 'ss');
+  return (
+    sharedWords(`${name} ${spelledOut}`, local) > 0 ||
+    words.includes(email.split(/[@.]/).at(-2) ?? '@') ||
+    [name, spelledOut].some((form) => sharedWords(form, email) > 1) ||
+    forms.some((form) => form.length > 1 && form === folded(local))
+  );
+}
+
+interface WrittenName {
+  name: string;
+  isLabelled: boolean;
+  // The first line looks like another name.
+  hasRival: boolean;
 }
 
 // The phrase that looks most like a name: near the top, and echoed by the address or the file name.
-function nameIn(text: string, hints: string[]): string {
+function nameIn(text: string, hints: string[]): WrittenName {
   const lines = text
     .split('\n')
     .map((line) => line.slice(0, WORD_CHARS_MAX).replace(DECORATION, '').trim())
     .filter(Boolean)
     .slice(0, NAME_LINES_MAX);
-  let best = { name: '', score: 0 };
+  let best = { name: '', score: 0, isLabelled: false };
   for (const [n, line] of lines.entries()) {
     const cased = n === 0 && line === line.toLowerCase() ? capitalised(line) : line;
     const phrases = cased.replace(NAME_LABEL, '').split(SEPARATOR);
@@ -61,10 +113,11 @@ function nameIn(text: string, hints: string[]): string {
     for (const name of phrases.map(asName).filter(Boolean)) {
       const echoes = hints.reduce((sum, hint) => sum + Math.min(2, sharedWords(name, hint)), 0);
       const score = echoes * 3 + Math.max(0, 7 - n * 2) + (n < 15 && NAME_LABEL.test(line) ? 8 : 0);
-      if (score > best.score) best = { name, score };
+      if (score > best.score) best = { name, score, isLabelled: NAME_LABEL.test(line) };
     }
   }
-  return best.name;
+  const top = asName(lines[0] ?? '');
+  return { ...best, hasRival: top !== '' && top !== best.name && sharedWords(top, best.name) === 0 };
 }
 
 function nameOfFile(stem: string): string {
@@ -87,7 +140,9 @@ function asName(phrase: string): string {
     !NOT_IN_A_NAME.has(folded(word)) && (!/^\p{Ll}/u.test(word) || PARTICLE.test(word));
   const hasLength = words.length >= 2 && words.length <= 6 && words.join('').length > words.length;
   if (!hasLength || !words.every(isNamePart)) return '';
-  return words.map((word) => (word === word.toUpperCase() ? capitalised(word) : word)).join(' ');
+  // LaTeX leaves accented letters in lower case.
+  const isUpper = (word: string): boolean => word === word.toUpperCase() || /^[^a-z]*[A-Z]{2}[^a-z]*$/.test(word);
+  return words.map((word) => (isUpper(word) ? capitalised(word) : word)).join(' ');
 }
 
 function capitalised(word: string): string {
@@ -108,5 +163,6 @@ function localPart(email: string): string {
 }
 
 function folded(text: string): string {
-  return text.normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '');
+  const letters = text.normalize('NFKD').toLowerCase().replace(/\P{L}/gu, '');
+  return letters.replaceAll('ł', 'l').replaceAll('ø', 'o').replaceAll('ı', 'i');
 }

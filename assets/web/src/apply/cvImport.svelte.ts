@@ -3,7 +3,7 @@ import { applications } from '../api/applications.ts';
 import { ApiError, saying } from '../api/client.ts';
 import { address } from '../parts/form.svelte.ts';
 import { importText as s } from '../strings/applications.ts';
-import { contactOf } from './contact.ts';
+import { contactOf, type Doubt } from './contact.ts';
 import { fileProblem, fileRefusal } from './cvFile.ts';
 import { FILES_MAX, isHidden } from './droppedFiles.ts';
 
@@ -20,6 +20,8 @@ export class CvRow {
   name = $state('');
   email = $state('');
   foundEmails = $state.raw<string[]>([]);
+  // Cleared when a person confirms or edits the row.
+  doubt = $state<Doubt | null>(null);
   isScan = $state(false);
   isIncluded = $state(true);
   // Why the server refused the file or the details.
@@ -69,8 +71,9 @@ export class CvImport {
     return this.each('reading', this.having('reading'), async (row) => {
       row.refusal = fileProblem(row.file) ?? '';
       if (!row.refusal) {
-        const { text } = await applications.readCv(this.positionId, row.file);
-        const { name, emails } = contactOf(text, row.file.name);
+        const { text, mail_links } = await applications.readCv(this.positionId, row.file);
+        const { name, emails, doubt } = contactOf(text, row.file.name, mail_links);
+        row.doubt = doubt;
         row.name = name;
         row.email = emails[0] ?? '';
         row.foundEmails = emails;
@@ -104,7 +107,8 @@ export class CvImport {
     if (address(row.email)) return row.isScan ? s.scan : s.noEmail;
     const owner = this.owners[row.mailbox];
     if (owner && owner !== row) return s.duplicate(owner.file.name);
-    return row.name.trim() === '' ? s.noName : '';
+    if (row.name.trim() === '') return s.noName;
+    return row.doubt ? s.doubts[row.doubt] : '';
   }
 
   private statusOf(row: CvRow): Status {

@@ -89,7 +89,7 @@
     <Button variant="primary" onclick={() => (dialog = 'connect')}>{s.connect}</Button>
   {:else if session.me?.role === 'admin'}
     <p class="soft">{s.offForAdmin}</p>
-    <Button href="/help/availability#allow-calendars">{s.allow}</Button>
+    <Button href="/services">{s.allow}</Button>
   {:else}
     <p class="soft">{s.off}</p>
   {/if}

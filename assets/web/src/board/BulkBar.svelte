@@ -50,6 +50,7 @@
       isDue: isPrimary && next.length > 0,
       menu: divided([
         steps('shortlist', 'schedule', 'email', 'write'),
+        steps('move', 'skip'),
         steps('hired', 'reinstate', 'no_show', 'withdrawn'),
         [{ label: s.export, href, download: true }],
       ]),

@@ -1,6 +1,6 @@
 <!-- A candidate's status, actions and tabs. The side panel and the candidate page both show it. -->
 <script lang="ts">
-  import type { Candidate } from '../api/candidates.ts';
+  import { type Candidate, candidates } from '../api/candidates.ts';
   import Comments from '../candidates/Comments.svelte';
   import CvDocument from '../candidates/CvDocument.svelte';
   import CvTab from '../candidates/CvTab.svelte';
@@ -102,8 +102,9 @@
       {#if shown === 'profile' && candidate.details}
         <Details {candidate} details={candidate.details} />
         <!-- Screening needs the answers and the CV together. -->
-        {#if profile.row?.stage === 'new' && candidate.cv?.text}
-          <CvDocument name={candidate.display_name} cv={candidate.cv} pdf={null} />
+        {#if profile.row?.stage === 'new' && (candidate.cv?.text || candidate.cv?.media_type.startsWith('image/'))}
+          {@const url = candidates.cvUrl(candidate)}
+          <CvDocument name={candidate.display_name} cv={candidate.cv} {url} pdf={null} />
         {/if}
       {:else if shown === 'cv'}
         <CvTab {candidate} {onsaved} />

@@ -14,16 +14,17 @@
   import Notice from '../parts/Notice.svelte';
   import PageHead from '../parts/PageHead.svelte';
   import MissingCards from '../positions/MissingCards.svelte';
-  import { goesOn } from '../positions/position.ts';
+  import PositionOwner from '../staffing/PositionOwner.svelte';
   import { answersText } from '../strings/answers.ts';
   import { boardText } from '../strings/board.ts';
+  import { closingText } from '../strings/closing.ts';
   import { positions } from '../strings/positions.ts';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
   import Badge from '../ui/Badge.svelte';
   import Button from '../ui/Button.svelte';
-  import Confirm from '../ui/Confirm.svelte';
   import { toast } from '../ui/toast.svelte.ts';
   import { divided } from './actions.ts';
+  import { param, replaceParams } from './address.ts';
   import FileDrop from './FileDrop.svelte';
   import type { CandidateList } from './list.svelte.ts';
 
@@ -64,20 +65,12 @@
   function onclose(): void {
     dialog = null;
     files = [];
+    if (param('view') === 'close') replaceParams({ view: '' });
   }
   function take(dropped: File[]): void {
     problem = '';
     files = dropped;
     dialog = files.length === 1 && SPREADSHEET.test(files[0]?.name ?? '') ? 'add' : 'cvs';
-  }
-  function retention({ candidates, retention_days: days }: Position): string {
-    if (days === null) return s.deletesByRule(candidates);
-    return s.deletesOn(candidates, date(goesOn(new Date().toISOString(), days)));
-  }
-  async function close(): Promise<void> {
-    await pipeline.close(position.id);
-    await ondone();
-    toast.show(s.closed(position.title));
   }
   async function reopen(): Promise<void> {
     busy = true;
@@ -100,6 +93,7 @@
       <Button onclick={() => (dialog = 'add')}><Plus /><span>{positions.people.add}</span></Button>
     {/if}
   </PageHead>
+  {#key position.id}<PositionOwner {position} {ondone} />{/key}
   {#if position.closed_at}
     <div class="row closed">
       <Badge>{positions.closedOn(date(position.closed_at))}</Badge>
@@ -107,6 +101,11 @@
     </div>
   {/if}
 </div>
+{#if !isOpen && position.active > 0}
+  <Notice kind="warn" text={closingText.untold(position.active)}>
+    {#if position.may_decide}<Button onclick={() => (dialog = 'close')}>{closingText.tell}</Button>{/if}
+  </Notice>
+{/if}
 {#if problem}<Notice kind="bad" text={problem} />{/if}
 {#if isOpen}<FileDrop onfiles={take} onproblem={(text) => (problem = text)} />{/if}
 
@@ -131,16 +130,9 @@
 {:else if dialog === 'scorecards'}
   <Modal open title={positions.waiting.title} {onclose}><MissingCards {position} /></Modal>
 {:else if dialog === 'close'}
-  <Confirm
-    title={s.closeTitle(position.title)}
-    text={s.closeAbout}
-    action={s.closeNamed(position.title)}
-    danger
-    run={close}
-    {onclose}
-  >
-    {#if position.candidates > 0}<p>{retention(position)}</p>{/if}
-  </Confirm>
+  <Lazy quiet load={() => import('./CloseDialog.svelte')}>
+    {#snippet children(CloseDialog)}<CloseDialog {position} {ondone} {onclose} />{/snippet}
+  </Lazy>
 {/if}
 
 <style>

@@ -67,6 +67,13 @@
         <AppointmentDialog interviewId={dialog.interview} name={dialog.name} {ondone} {onclose} />
       {/snippet}
     </Lazy>
+  {:else if dialog.kind === 'move' || dialog.kind === 'skip'}
+    {@const change = dialog.kind}
+    <Lazy quiet load={() => import('./MoveDialog.svelte')}>
+      {#snippet children(MoveDialog)}
+        <MoveDialog {position} {workflow} rows={dialog.rows} {change} {onclose} />
+      {/snippet}
+    </Lazy>
   {:else if dialog.kind === 'held'}
     <MarkHeld interview={dialog.interview} onheld={ondone} {onclose} />
   {:else if dialog.kind === 'status'}

@@ -36,7 +36,7 @@ const BUTTONS: Record<Stage, string[]> = {
   in_progress: [s.room],
   awaiting_scorecards: [s.debrief],
   awaiting_decision: [s.debrief],
-  passed: [s.debrief],
+  passed: [s.debrief, names.hired],
   on_hold: [s.debrief],
   offer: [names.hired, names.email],
   hired: [names.write],
@@ -105,6 +105,7 @@ export function actionsOf(application: Application, candidate: Candidate, edit: 
       .map((step) => ({ label: names[step], run: () => workflow.start(step, [row]) }));
   const groups = [
     [...interviewActions(application), ...steps('book', 'shortlist', 'schedule', 'log')],
+    steps('move', 'skip'),
     [...steps('email', 'write'), edit],
     steps('hired', 'offer_declined', 'reinstate', 'no_show', 'withdrawn', 'rejected'),
     recordActions(application),

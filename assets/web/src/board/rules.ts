@@ -45,11 +45,14 @@ export function allows(position: Position, row: PipelineRow, step: Step): boolea
   const schedules = position.state === 'open' && position.rounds.length > 0;
   // Without the right to decide, a decision can be neither made nor changed.
   const mayChange = position.may_decide || !DECISIONS.includes(row.status?.status ?? '');
+  const moves = schedules && position.may_decide && !isArchived(row.stage) && !isIn('in_progress');
   const allowed: Record<Step, boolean> = {
     book: schedules && (needsTime(row) || isIn('scheduled')),
     shortlist: position.state === 'open' && isIn('new'),
     schedule: schedules && mayChange && !isIn('hired'),
     log: schedules && !isArchived(row.stage),
+    move: moves && position.rounds.length > 1,
+    skip: moves && !isIn('passed', 'offer'),
     email: isIn('passed', 'on_hold', 'offer', 'rejected'),
     write: true,
     hired: position.may_decide && isIn('offer', 'passed'),

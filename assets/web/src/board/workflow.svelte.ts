@@ -6,7 +6,7 @@ import { toast } from '../ui/toast.svelte.ts';
 import { cancelledBy, idsOf, namesOf, type Step } from './rules.ts';
 
 export type Dialog =
-  | { kind: 'book' | 'schedule' | 'log' | 'email' | 'write'; rows: PipelineRow[] }
+  | { kind: 'book' | 'schedule' | 'log' | 'email' | 'write' | 'move' | 'skip'; rows: PipelineRow[] }
   | { kind: 'status'; rows: PipelineRow[]; status: Status }
   | { kind: 'uncancelled'; rows: PipelineRow[]; waiting: Waiting[] }
   | { kind: 'appointment' | 'held'; interview: string; name: string }
@@ -92,7 +92,7 @@ export class Workflow {
   }
 
   // Otherwise Shortlist in a stale tab would reinstate a candidate whom a colleague has rejected.
-  private async checkUnchanged(rows: PipelineRow[]): Promise<void> {
+  async checkUnchanged(rows: PipelineRow[]): Promise<void> {
     const current = await pipeline.rows(this.position, idsOf(rows));
     const changed = rows.filter(
       (row) => current.find((one) => one.person_id === row.person_id)?.stage !== row.stage,

@@ -1,15 +1,17 @@
-<!-- A CV as a document: a PDF in the browser's own viewer, or else its text set as a page. -->
+<!-- A CV as a document: a PDF in the browser's own viewer, its text set as a page, or a photo. -->
 <script lang="ts">
   import type { CandidateCv } from '../api/candidates.ts';
   import { cvText as s } from '../strings/cv.ts';
+  import CvPhoto from './CvPhoto.svelte';
 
   interface Props {
     name: string;
     cv: CandidateCv;
+    url: string;
     // The address of the PDF, if that is to be shown.
     pdf: string | null;
   }
-  let { name, cv, pdf }: Props = $props();
+  let { name, cv, url, pdf }: Props = $props();
   const HEADING_LENGTH_MAX = 40;
   const CAPITALS = /^\p{Lu}[\p{Lu} &]{4,}:?$/u;
   const SECTION =
@@ -33,7 +35,7 @@
     {#each lines as line, n (n)}<p class={styleOf(line.trim(), n)} dir="auto">{line}</p>{/each}
   </article>
 {:else}
-  <p class="soft">{s.noText}</p>
+  <CvPhoto {name} {cv} {url} />
 {/if}
 
 <style>

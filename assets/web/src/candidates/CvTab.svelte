@@ -69,7 +69,10 @@
     <p class="soft">{cvText.none}</p>
   {/if}
   {#if manages && (replacing || !cv)}<CvUpload replaces={cv !== null} {upload} />{/if}
-  {#if cv}<CvDocument name={candidate.display_name} {cv} pdf={hasViewer && !asText ? pdf : null} />{/if}
+  {#if cv}
+    {@const url = candidates.cvUrl(candidate)}
+    <CvDocument name={candidate.display_name} {cv} {url} pdf={hasViewer && !asText ? pdf : null} />
+  {/if}
 </div>
 {#if deleting}
   <Confirm

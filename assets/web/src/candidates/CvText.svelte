@@ -4,6 +4,7 @@
   import type { CandidateCv } from '../api/candidates.ts';
   import { dateTime } from '../formats.ts';
   import { cvText as s } from '../strings/cv.ts';
+  import CvPhoto from './CvPhoto.svelte';
 
   interface Props {
     url: string;
@@ -30,7 +31,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="text small" role="region" aria-label={s.of(name)} tabindex="0" dir="auto">{cv.text}</div>
 {:else}
-  <p class="soft">{s.noText}</p>
+  <CvPhoto {name} {cv} {url} />
 {/if}
 
 <style>

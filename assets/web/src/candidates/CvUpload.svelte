@@ -1,6 +1,7 @@
 <!-- The drop zone for a CV, with its progress and errors. -->
 <script lang="ts">
   import { ApiError, isHeld, saying } from '../api/client.ts';
+  import { CV_TYPES, withinLimit } from '../apply/cvFile.ts';
   import Notice from '../parts/Notice.svelte';
   import { cvText as s } from '../strings/cv.ts';
   import DropZone from '../ui/DropZone.svelte';
@@ -19,8 +20,9 @@
   async function send(file: File): Promise<void> {
     [busy, status, problem] = [true, s.uploading(file.name), ''];
     try {
-      if (file.size > BYTES_MAX) throw new Error(s.tooLarge);
-      await upload(file);
+      const fitted = await withinLimit(file);
+      if (fitted.size > BYTES_MAX) throw new Error(s.tooLarge);
+      await upload(fitted);
       status = s.done(file.name);
     } catch (error) {
       [status, problem] = ['', explain(error)];
@@ -41,7 +43,7 @@
   <DropZone
     label={replaces ? s.replace : s.upload}
     about={s.formats}
-    accept=".pdf,.docx,.odt,.rtf,.txt,.md,.markdown"
+    accept={CV_TYPES}
     {busy}
     onfile={send}
   />

@@ -41,6 +41,8 @@
             <p class="written" dir="auto">{email.text}</p>
           </details>
         {/if}
+      {:else if kind === 'moved_to_round' || kind === 'skipped_round'}
+        <p>{s.events[kind](s.roundOf(reason ?? '', subject ?? ''), by ?? '')}</p>
       {:else}
         <p>{s.events[kind](subject ?? '', by ?? '')}</p>
         {#if reason}<p class="written soft"><q dir="auto">{reason}</q></p>{/if}

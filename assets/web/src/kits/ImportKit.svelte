@@ -109,7 +109,7 @@
   <DropZone
     label={s.import.file}
     about={s.import.fileAbout}
-    accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.xlsx,.xls,.ods"
+    accept=".toml,.yaml,.yml,.json,.csv,.tsv,.txt,.md,.xlsx,.xls,.ods"
     {busy}
     onfile={choose}
   />

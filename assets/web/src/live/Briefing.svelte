@@ -115,6 +115,13 @@
       <div><Leave id={room.id} /></div>
     {/if}
     <Folds><LobbyChat {meeting} /></Folds>
+    {#if interviewer && ahead && details?.minutes && !isPast}
+      <Lazy quiet load={() => import('../staffing/Attendance.svelte')}>
+        {#snippet children(Attendance)}
+          <Attendance interviewId={room.id} name={candidates || room.view.title} />
+        {/snippet}
+      </Lazy>
+    {/if}
   </section>
 
   {#if interviewer}

@@ -1,7 +1,9 @@
 <!-- A position's public page. With a token after the #, it completes an application. -->
 <script lang="ts">
   import { applications } from '../api/applications.ts';
+  import { organisationApi } from '../api/organisation.ts';
   import CompleteApplication from '../apply/CompleteApplication.svelte';
+  import OpeningList from '../apply/OpeningList.svelte';
   import RequestLink from '../apply/RequestLink.svelte';
   import Screen from '../apply/Screen.svelte';
   import { router } from '../router.svelte.ts';
@@ -13,29 +15,28 @@
   let token = $derived(router.token.slice(1));
   let page = $derived(
     new Resource(async () => {
-      const link = token ? await applications.link(token) : null;
+      const found = token ? await applications.link(token) : null;
+      const link = found === 'used' ? null : found;
+      const linkProblem = found === 'used' ? s.used : token && s.expired;
       const opening = await applications.opening(link?.position_id ?? id);
-      return { link, opening, others: opening ? [] : (await applications.openings()).items };
+      const others = opening ? [] : (await organisationApi.openings()).items;
+      return { link, linkProblem, opening, others };
     }),
   );
   const reload = (): Promise<void> => page.load();
 </script>
 
 <Loaded resource={page}>
-  {#snippet children({ link, opening, others })}
+  {#snippet children({ link, linkProblem, opening, others })}
     {#if opening && link}
       <CompleteApplication {opening} {link} {token} onstale={reload} />
     {:else if opening}
-      <RequestLink {opening} isExpired={token !== ''} onclosed={reload} />
+      <RequestLink {opening} {linkProblem} onclosed={reload} />
     {:else}
-      <Screen organisation={others[0]?.organisation} title={s.closed} about={s.closedText}>
+      <Screen title={s.closed} about={s.closedText}>
         {#if others.length > 0}
           <h2>{s.others}</h2>
-          <ul class="stack">
-            {#each others as other (other.id)}
-              <li><a href="/apply/{other.id}">{other.title}</a></li>
-            {/each}
-          </ul>
+          <OpeningList openings={others} />
         {/if}
       </Screen>
     {/if}

@@ -1,6 +1,7 @@
 <!-- The page of a booking link. The token stays in the URL, because the candidate comes back. -->
 <script lang="ts">
   import { ApiError, saying } from '../api/client.ts';
+  import Employer from '../apply/Employer.svelte';
   import ActiveBooking from '../booking/ActiveBooking.svelte';
   import { bookingApi, type BookingPage } from '../booking/api.ts';
   import Notice from '../parts/Notice.svelte';
@@ -13,7 +14,7 @@
   const token = /[\w-]+/.exec(location.hash)?.[0] ?? '';
 
   let page = $state.raw<BookingPage | null>(null);
-  let isInvalid = $state(false);
+  let invalid = $state.raw<{ title: string; text: string } | null>(null);
   let problem = $state('');
   let heading = $state<HTMLElement>();
   let requests = 0;
@@ -22,10 +23,7 @@
   let interview = $derived(page?.details?.interview);
   let view = $derived(queryParam('view') ?? (interview?.has_new_offer ? 'times' : 'booking'));
   let choosing = $derived(!interview || (interview.can_reschedule && view === 'times'));
-  let closing = $derived.by(() => {
-    if (isInvalid) return s.invalid;
-    return page?.state === 'ended' || page?.state === 'withdrawn' ? s[page.state] : null;
-  });
+  let closing = $derived(invalid ?? (page?.ended_reason ? s.ended[page.ended_reason] : null));
   let title = $derived.by(() => {
     if (closing || !page) return closing?.title ?? '';
     if (!interview) return s.choose;
@@ -44,9 +42,14 @@
       if (request === requests) page = loaded;
       problem = '';
     } catch (error) {
-      isInvalid = error instanceof ApiError && error.status === 404;
-      problem = isInvalid ? '' : saying(error);
+      invalid = error instanceof ApiError && error.status === 404 ? explain(error) : null;
+      problem = invalid ? '' : saying(error);
     }
+  }
+
+  // For a genuine token that was revoked, the server says why and whom to ask.
+  function explain({ fields: [cause] }: ApiError): { title: string; text: string } {
+    return cause ? { title: s.ended.stopped.title, text: cause.detail } : s.invalid;
   }
 
   function show(wanted: 'times' | 'booking'): void {
@@ -63,13 +66,16 @@
 <svelte:document onvisibilitychange={() => !document.hidden && load()} />
 
 <div class="book">
-  {#if page}<p class="eyebrow">{page.organisation}</p>{/if}
+  <Employer name={page?.organisation} />
   {#if title}<h1 tabindex="-1" bind:this={heading}>{title}</h1>{/if}
   {#if problem}
     <Notice kind="bad" text={problem}><Button onclick={load}>{t.retry}</Button></Notice>
   {/if}
   {#if closing}
     <p class="soft">{closing.text}</p>
+    {#if page?.contact && !invalid}
+      <p>{s.ask(page.contact.name)} <a href="mailto:{page.contact.email}">{page.contact.email}</a></p>
+    {/if}
   {:else if page?.details}
     <ActiveBooking {token} {page} details={page.details} {choosing} onview={show} reload={load} />
   {:else if !problem}
@@ -84,6 +90,12 @@
     gap: var(--s3);
     max-width: 27rem;
     margin: var(--s5) auto calc(-1 * var(--s7));
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+  a {
+    display: inline-block;
   }
   /* On a phone the main button is at the bottom, under the thumb. */
   @media (max-width: 30rem) {

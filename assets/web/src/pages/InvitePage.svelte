@@ -24,6 +24,8 @@
   const room = queryParam('room');
   const form = new Form();
   let expired = $state(token === '');
+  // What happened to a guest link, and whom to ask.
+  let cause = $state<string>();
   let name = $state('');
   let password = $state('');
   let wantsAccount = $state(false);
@@ -50,6 +52,7 @@
       return found;
     } catch (error) {
       expired ||= error instanceof ApiError && error.status === 404;
+      if (error instanceof ApiError) cause = error.fields[0]?.detail;
       if (expired && room) open(room);
       throw error;
     }
@@ -67,8 +70,17 @@
 </script>
 
 {#if expired}
-  <Door title={entryText.expired} about={token ? invitation.problem : s.missing}>
+  <Door title={entryText.expired} about={token ? (cause ?? invitation.problem) : s.missing}>
     <Button big href="/signin">{t.nav.signIn}</Button>
+  </Door>
+{:else if interview?.cancellation}
+  {@const { contact_name, contact_email } = interview.cancellation}
+  <Door title={s.cancelled} about={[organisation, interview.title].filter(Boolean).join(' · ')}>
+    {#if contact_name}<p>{s.ask(contact_name)} <a href="mailto:{contact_email}">{contact_email}</a></p>{/if}
+    <form class="stack" onsubmit={(event) => form.submit(event, {}, accept)}>
+      {#if form.problem}<FormTrouble {form} />{/if}
+      <Button submit busy={form.busy}>{s.openCancelled}</Button>
+    </form>
   </Door>
 {:else}
   <Door title={isReset ? entryText.reset.title : s.title} {about}>

@@ -35,7 +35,7 @@
     }),
   );
 
-  let dialog = $state<PositionDialog>(null);
+  let dialog = $state<PositionDialog>(queryParam('view') === 'close' ? 'close' : null);
   let position = $derived(resource.value);
   let problem = $derived(resource.problem || list.problem);
   let showsSettings = $derived(queryParam('view') === 'settings');

@@ -25,6 +25,7 @@
   const OPEN = { href: '/positions', label: s.open };
   const CLOSED = { href: '/positions?state=closed', label: s.closed };
   const LINKS = [
+    { href: '/careers-page', label: s.careersPage },
     { href: '/email-templates', label: s.templates },
     { href: '/account', label: s.calendar },
   ];

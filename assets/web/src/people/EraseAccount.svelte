@@ -4,20 +4,25 @@
   import EraseDialog from '../account/EraseDialog.svelte';
   import { api } from '../api/admin.ts';
   import { ApiError, isHeld } from '../api/client.ts';
+  import { hasWork, staffing } from '../api/staffing.ts';
   import type { Person } from '../api/types.ts';
   import Notice from '../parts/Notice.svelte';
   import { admin } from '../strings/admin.ts';
+  import { staffingText } from '../strings/staffing.ts';
   import Button from '../ui/Button.svelte';
+  import { Resource } from '../ui/resource.svelte.ts';
 
   interface Props {
     person: Person;
     ondone: (person: Person) => void;
+    onhandover: () => void;
     onclose: () => void;
   }
-  let { person, ondone, onclose }: Props = $props();
+  let { person, ondone, onhandover, onclose }: Props = $props();
   const s = admin.people.erase;
   // The dialog may be closed while the request runs.
   const target = untrack(() => person);
+  const work = new Resource(() => staffing.workload(target.id));
   let held = $state(false);
 
   async function run(): Promise<void> {
@@ -46,6 +51,10 @@
   {#if held}
     <Notice kind="bad" text={s.held}>
       <Button href="/privacy">{admin.privacy.holdsTitle}</Button>
+    </Notice>
+  {:else if work.value && hasWork(work.value)}
+    <Notice text={staffingText.handover.beforeErasing}>
+      <Button onclick={onhandover}>{staffingText.handover.open}</Button>
     </Notice>
   {/if}
 </EraseDialog>

@@ -6,16 +6,18 @@
     | { kind: 'add'; role: Role }
     | { kind: 'add-list'; role: Role; text: string }
     | { kind: 'links'; people: Person[] }
-    | { kind: 'edit' | 'link' | 'new-address' | 'tokens' | 'erase'; person: Person };
+    | { kind: 'edit' | 'link' | 'new-address' | 'tokens' | 'erase' | 'handover' | 'disable'; person: Person };
 </script>
 
 <script lang="ts">
   import { tick } from 'svelte';
   import ApiTokens from '../account/ApiTokens.svelte';
+  import { api } from '../api/admin.ts';
   import AddPeople from '../parts/AddPeople.svelte';
   import Modal from '../parts/Modal.svelte';
   import { go } from '../router.svelte.ts';
   import { load, session } from '../session.svelte.ts';
+  import HandoverDialog from '../staffing/HandoverDialog.svelte';
   import { accountText } from '../strings/account.ts';
   import { admin } from '../strings/admin.ts';
   import SidePanel from '../ui/SidePanel.svelte';
@@ -57,6 +59,18 @@
     await load();
     if (person.role !== 'admin') go('/');
   }
+  function handedOver(_person: Person, result: string): void {
+    dialog = null;
+    toast.show(result);
+  }
+  async function disable({ id, display_name }: Person, result: string): Promise<void> {
+    const set = async (to: boolean): Promise<void> => onchange(await api.setDisabled(id, to));
+    await set(true);
+    dialog = null;
+    // Enabling the account would not bring the work back.
+    if (result) toast.show(`${s.disabled(display_name)} ${result}`);
+    else toast.show(s.disabled(display_name), () => set(false));
+  }
   async function erased(person: Person): Promise<void> {
     dialog = null;
     toast.show(s.erase.done(person.display_name));
@@ -82,5 +96,9 @@
     <ApiTokens owner={dialog.person.id} />
   </SidePanel>
 {:else if dialog?.kind === 'erase'}
-  <EraseAccount person={dialog.person} ondone={erased} {onclose} />
+  {@const { person } = dialog}
+  <EraseAccount {person} ondone={erased} onhandover={() => (dialog = { kind: 'handover', person })} {onclose} />
+{:else if dialog?.kind === 'handover' || dialog?.kind === 'disable'}
+  {@const disabling = dialog.kind === 'disable'}
+  <HandoverDialog person={dialog.person} {disabling} ondone={disabling ? disable : handedOver} {onclose} />
 {/if}

@@ -2,11 +2,13 @@
 <script lang="ts">
   import { api } from '../api/admin.ts';
   import { saying } from '../api/client.ts';
+  import { hasWork, staffing } from '../api/staffing.ts';
   import type { Person } from '../api/types.ts';
   import { session } from '../session.svelte.ts';
   import { t } from '../strings.ts';
   import { accountText } from '../strings/account.ts';
   import { admin } from '../strings/admin.ts';
+  import { staffingText } from '../strings/staffing.ts';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
   import Avatar from '../ui/Avatar.svelte';
   import Badge from '../ui/Badge.svelte';
@@ -33,8 +35,19 @@
     await set(disabled);
     toast.show((disabled ? s.disabled : s.enabled)(display_name), () => set(!disabled));
   }
+  async function disable(person: Person): Promise<void> {
+    if (hasWork(await staffing.workload(person.id))) onopen({ kind: 'disable', person });
+    else await setDisabled(person, true);
+  }
+  async function handOver(person: Person): Promise<void> {
+    if (hasWork(await staffing.workload(person.id))) onopen({ kind: 'handover', person });
+    else toast.show(staffingText.handover.none(person.display_name));
+  }
   function actions(person: Person): Action[] {
     const all: Action[] = [{ label: s.change, run: () => onopen({ kind: 'edit', person }) }];
+    if (person.role !== 'candidate' && person.role !== 'service') {
+      all.push({ label: staffingText.handover.open, run: () => handOver(person).catch(report) });
+    }
     if (person.id === session.me?.id) return all;
     const isEnabled = person.state !== 'disabled';
     if (isEnabled && person.role === 'service') {
@@ -43,7 +56,7 @@
       const label = person.state === 'invited' ? s.newLink : s.reset;
       all.push({ label, run: () => sendLink(person).catch(report) });
     }
-    const toggle = () => setDisabled(person, isEnabled).catch(report);
+    const toggle = () => (isEnabled ? disable(person) : setDisabled(person, false)).catch(report);
     return [
       ...all,
       { label: isEnabled ? s.disable : s.enable, divided: true, run: toggle },

@@ -13,5 +13,5 @@ export async function hasNextRound(position: string, interview: string): Promise
     row?.interviews.some(
       (one) => one.round === round && (one.interview_id === interview || one.decision !== null),
     ) ?? false;
-  return rounds.some((round) => !isDone(round.id));
+  return (row?.needed_rounds ?? rounds.map(({ id }) => id)).some((round) => !isDone(round));
 }

@@ -11,9 +11,9 @@
   import { type Service, type ServiceKind, servicesApi, type TestResult } from '../api/services.ts';
   import { services as s } from '../strings/services.ts';
   import ActionMenu, { type Action } from '../ui/ActionMenu.svelte';
-  import Badge from '../ui/Badge.svelte';
   import Button from '../ui/Button.svelte';
   import { toast } from '../ui/toast.svelte.ts';
+  import IntegrationRow from './IntegrationRow.svelte';
   import ServiceResult from './ServiceResult.svelte';
 
   interface Props {
@@ -50,67 +50,21 @@
   }
 </script>
 
-<li class="stack tight">
-  <div class="line">
-    <span class="icon"><Icon /></span>
-    <div class="text">
-      <div class="row">
-        <h2>{text.title}</h2>
-        {#if !service}<Badge>{s.off}</Badge>
-        {:else if shown && !shown.ok}<Badge tone="bad">{s.failing}</Badge>
-        {:else}<Badge tone="good">{s.on}</Badge>{/if}
-      </div>
-      <p class="small soft">
-        {service ? [service.name, service.host, detail].filter(Boolean).join(' · ') : text.off}
-      </p>
-    </div>
-    <div class="row">
-      {@render children?.()}
-      {#if service}
-        <Button {busy} aria-label={kind === 'mail' ? undefined : s.testOf(name)} onclick={test}>
-          {kind === 'mail' ? s.sendEmail : s.test}
-        </Button>
-        <ActionMenu name={s.more(name)} actions={[{ label: s.guide, href: text.guide }, ...actions]} />
-      {:else if !children}
-        <Button variant="quiet" href={text.guide} aria-label={s.guideOf(name)}>{s.guide}</Button>
-      {/if}
-    </div>
-  </div>
-  <ServiceResult {busy} result={shown} />
-</li>
-
-<style>
-  li {
-    padding-block: var(--s3);
-  }
-  li:not(:first-child) {
-    border-block-start: 1px solid var(--line);
-  }
-  .line {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: var(--s2) var(--s3);
-  }
-  .icon {
-    display: grid;
-    place-items: center;
-    width: 2.25rem;
-    height: 2.25rem;
-    border-radius: var(--round);
-    background: var(--sunken);
-    color: var(--ink-soft);
-  }
-  .text {
-    flex: 1 1 11rem;
-    overflow-wrap: anywhere;
-  }
-  h2 {
-    font-size: var(--body);
-  }
-  @media (max-width: 40rem) {
-    .icon {
-      display: none;
-    }
-  }
-</style>
+<IntegrationRow
+  {Icon}
+  title={text.title}
+  detail={service ? [service.name, service.host, detail].filter(Boolean).join(' · ') : text.off}
+  isOn={service !== undefined}
+  isFailing={shown?.ok === false}
+>
+  {@render children?.()}
+  {#if service}
+    <Button {busy} aria-label={kind === 'mail' ? undefined : s.testOf(name)} onclick={test}>
+      {kind === 'mail' ? s.sendEmail : s.test}
+    </Button>
+    <ActionMenu name={s.more(name)} actions={[{ label: s.guide, href: text.guide }, ...actions]} />
+  {:else if !children}
+    <Button variant="quiet" href={text.guide} aria-label={s.guideOf(name)}>{s.guide}</Button>
+  {/if}
+  {#snippet below()}<ServiceResult {busy} result={shown} />{/snippet}
+</IntegrationRow>

@@ -31,7 +31,7 @@
   let places = $derived(me && !me.interview ? placesOf(me) : null);
   let focused = $derived(page === 'room' || isOpen(router.path));
   // These pages carry the employer's name instead of the app's.
-  let standalone = $derived(page === 'book' || page === 'apply');
+  let standalone = $derived(page === 'book' || page === 'apply' || page === 'careers');
   let navigable = $derived(places !== null && !focused && !frame.hidden);
   let section = $derived(places && allOf(places).find(({ pages }) => pages.includes(page)));
 

@@ -2,6 +2,7 @@
 import ChartColumn from '@lucide/svelte/icons/chart-column';
 import Briefcase from '@lucide/svelte/icons/briefcase';
 import CalendarClock from '@lucide/svelte/icons/calendar-clock';
+import CalendarDays from '@lucide/svelte/icons/calendar-days';
 import CircleQuestionMark from '@lucide/svelte/icons/circle-question-mark';
 import ClipboardList from '@lucide/svelte/icons/clipboard-list';
 import Inbox from '@lucide/svelte/icons/inbox';
@@ -41,12 +42,13 @@ export interface Places {
 }
 
 export const TODAY: Place = { href: '/', label: t.nav.today, icon: Inbox, pages: ['home'] };
+const AGENDA: Place = { href: '/agenda', label: s.agenda, icon: CalendarDays, pages: ['agenda'] };
 const POSITIONS: Place = {
   href: '/positions',
   label: t.nav.positions,
   keys: ['g', 'j'],
   icon: Briefcase,
-  pages: ['positions', 'position', 'compare', 'answers', 'email-templates'],
+  pages: ['positions', 'position', 'compare', 'answers', 'careers-page', 'email-templates'],
 };
 const CANDIDATES: Place = {
   href: '/candidates',
@@ -120,7 +122,7 @@ export function placesOf(me: Me): Places {
     pages: [],
   };
   const recruiting = decides(role) ? [POSITIONS, CANDIDATES] : [];
-  const hiring = [TODAY, ...recruiting, KITS, insights(role), AVAILABILITY];
+  const hiring = [TODAY, AGENDA, ...recruiting, KITS, insights(role), AVAILABILITY];
   const support = role === 'admin' ? [ADMINISTRATION, help] : [help];
   // On a server for hiring, staff rarely practise, so one link at the bottom is enough.
   if (hires(role) && me.purpose === 'hiring') {
@@ -137,7 +139,8 @@ export function allOf({ hiring, practice, support }: Places): Place[] {
 // A phone's bottom bar has room for four places beside its menu.
 export function inBottomBar(places: Places): Place[] {
   if (places.hiring.length === 0) return places.practice;
-  return allOf(places).filter((place) => [TODAY, POSITIONS, KITS, PRACTISE].includes(place));
+  const third = places.hiring.includes(POSITIONS) ? POSITIONS : KITS;
+  return allOf(places).filter((place) => [TODAY, AGENDA, third, PRACTISE].includes(place));
 }
 
 // The value of `aria-current`. In a section with tabs, the tab is the current page.

@@ -124,7 +124,7 @@ export const admin = {
     releaseTitle: (reason: string): string => `Release “${reason}”?`,
     releaseAbout:
       'The data can then be erased permanently: by a retention rule, by the person under Your ' +
-      'data, or by an admin under People.',
+      'data, or by an admin under People. Earlier versions of notes that this hold kept are deleted.',
     released: 'Legal hold released.',
     receiptsTitle: 'Erasure receipts',
     receiptsEmpty: 'Nothing has been erased yet.',

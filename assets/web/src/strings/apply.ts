@@ -17,6 +17,7 @@ export const applyText = {
   sentAgain: 'Sent again.',
   changeEmail: 'Change email address',
   expired: 'This link is incomplete or has expired. Enter your details to get a new one.',
+  used: 'This link has already been used to apply. Enter your details only if you want to apply again.',
   complete: 'Complete your application',
   addCv: 'Add your CV',
   removeCv: (name: string): string => `Remove ${name}`,
@@ -25,6 +26,9 @@ export const applyText = {
     `This has ${whole(length)} characters. Shorten it to ${whole(max)}.`,
   questionsChanged: 'The questions have just changed. Check your answers and send them again.',
   formerAnswer: (question: string): string => `No longer asked: ${question}`,
+  networkFull:
+    'Too many applications came from your network today. Send yours from another one, such as ' +
+    'mobile data, or open your link again tomorrow.',
   fullToday: 'This position cannot take more applications today. Open your link again tomorrow.',
   send: 'Send application',
   sending: 'Sending your application',
@@ -47,7 +51,7 @@ export const applyText = {
 };
 
 export const cvFileText = {
-  formats: 'PDF, DOCX, ODT, RTF or text, up to 5 MB',
+  formats: 'PDF, Word, ODT, text or a photo, up to 5 MB',
   tooLarge: 'This file is larger than 5 MB. Save it with smaller pictures.',
-  unsupported: 'This file type cannot be read. Save it as PDF or DOCX.',
+  unsupported: 'This file type cannot be read. Export a PDF and upload that.',
 };

@@ -65,17 +65,19 @@ export const availability = {
     offer: 'Keep candidates from booking over your meetings.',
     off: 'To keep candidates from booking over your meetings, ask an admin to allow calendars.',
     offForAdmin: 'Calendars are turned off on this server.',
-    allow: 'How to allow calendars',
+    allow: 'Allow calendars',
     connect: 'Connect calendar',
     confirm: 'Connect',
     connected: 'Calendar connected.',
-    reading: 'Reading your calendar…',
+    reading: 'Reading your calendar. A large one can take a minute.',
     address: 'Private calendar address',
     privacy: 'Greenroom stores when you are busy, never titles or guests.',
     providers: [
       ['Google', 'Settings → your calendar → Secret address in iCal format'],
       ['Outlook', 'Settings → Calendar → Shared calendars → Publish a calendar → ICS'],
       ['iCloud', 'Share the calendar → Public Calendar'],
+      ['Nextcloud', 'Edit the calendar → Share link → Copy subscription link'],
+      ['Proton', 'Settings → Calendars → your calendar → Share with anyone'],
     ] as const,
     read: (when: string): string => `Last read ${when}`,
     refresh: 'Refresh',
@@ -88,7 +90,7 @@ export const availability = {
       'Its address and busy times are deleted. Candidates can then book any of your hours.',
     notAllowed: (hosts: readonly string[]): string =>
       `This server reads calendars only from ${LIST.format(hosts)}. The address is on another ` +
-      'host, or redirects to one. An admin can allow it.',
+      'host, or redirects to one. An admin can allow it under Integrations.',
     unreadable: 'The calendar could not be downloaded. Copy its address again, or try later.',
     problems: {
       invalid_address: 'Paste the whole address. It starts with https:// or webcal://.',

@@ -2,12 +2,12 @@
 import type { Stage, Status } from '../api/pipeline.ts';
 import { whole } from '../formats.ts';
 
-const many = (n: number, one: string, more: string): string => `${whole(n)} ${n === 1 ? one : more}`;
-const count = (n: number): string => many(n, 'candidate', 'candidates');
+export const many = (n: number, one: string, more: string): string => `${whole(n)} ${n === 1 ? one : more}`;
+export const count = (n: number): string => many(n, 'candidate', 'candidates');
 // One candidate's name, or how many they are.
-const who = (names: readonly string[]): string =>
+export const who = (names: readonly string[]): string =>
   names.length === 1 ? (names[0] ?? '') : count(names.length);
-const whoWas = (names: readonly string[]): string =>
+export const whoWas = (names: readonly string[]): string =>
   `${who(names)} ${names.length === 1 ? 'was' : 'were'}`;
 
 const MARKS: Record<Status, string> = {
@@ -23,6 +23,7 @@ export const boardText = {
   positions: {
     views: 'Open or closed positions',
     menu: 'More about positions',
+    careersPage: 'Careers page and logo',
     templates: 'Email templates',
     calendar: 'Your calendar link',
     restricted: 'Restricted',
@@ -50,16 +51,6 @@ export const boardText = {
     uploadCvs: 'Upload CVs',
     exportAs: { xlsx: 'Export to Excel', csv: 'Export to CSV' },
     close: 'Close position',
-    closeTitle: (title: string): string => `Close ${title}?`,
-    closeNamed: (title: string): string => `Close ${title}`,
-    closeAbout:
-      'Upcoming interviews are cancelled, and its application page and booking links stop ' +
-      'working. You can reopen it, but that does not restore the interviews.',
-    deletesOn: (n: number, day: string): string =>
-      `All data about its ${count(n)} will be deleted on ${day}.`,
-    deletesByRule: (n: number): string =>
-      `Data about its ${count(n)} follows the retention rule for live interviews.`,
-    closed: (title: string): string => `${title} was closed.`,
     reopen: 'Reopen position',
     reopened: (title: string): string => `${title} is open again.`,
     chooseInterviewers: 'Choose interviewers',
@@ -136,6 +127,8 @@ export const boardText = {
       shortlist: 'Shortlist',
       schedule: 'Schedule interview',
       log: 'Log a past interview',
+      move: 'Move to round',
+      skip: 'Skip round',
       email: 'Email the decision',
       write: 'Write an email',
       hired: 'Mark as hired',

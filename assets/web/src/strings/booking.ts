@@ -64,18 +64,36 @@ export const bookingText = {
       `You will no longer be considered for ${position}, and any upcoming interview is cancelled.`,
     note: 'Reason',
   },
-  withdrawn: {
-    title: 'Your application is withdrawn',
-    text:
-      'Thank you for letting us know. If you change your mind, ' +
-      'contact the person who sent you this link.',
-  },
   ended: {
-    title: 'This link is no longer active',
-    text:
-      'Check your most recent message from the hiring team, ' +
-      'or contact the person who sent you this link.',
+    withdrawn: { title: 'Your application is withdrawn', text: 'Thank you for letting us know.' },
+    position_closed: {
+      title: 'This position is closed',
+      text: 'Its upcoming interviews are cancelled, and no more can be booked.',
+    },
+    round_removed: {
+      title: 'This interview is no longer needed',
+      text: 'The hiring team has changed the interview process, and will tell you what comes next.',
+    },
+    round_changed: {
+      title: 'Your next step has changed',
+      text: 'You do not need to book this interview. The hiring team will tell you what comes next.',
+    },
+    scheduled: {
+      title: 'The hiring team chose a time',
+      text: 'The details are in your most recent message about this interview.',
+    },
+    held: { title: 'This interview has taken place', text: 'Thank you for your time.' },
+    cancelled: {
+      title: 'This interview was cancelled',
+      text: 'You can remove it from your calendar.',
+    },
+    replaced: { title: 'This link was replaced', text: 'Use the link in your most recent email.' },
+    stopped: {
+      title: 'This link is no longer active',
+      text: 'It no longer offers interview times. Check your latest message from the hiring team.',
+    },
   },
+  ask: (name: string): string => `If you have questions, write to ${name}:`,
   invalid: {
     title: 'This link does not work',
     text:

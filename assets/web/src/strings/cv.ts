@@ -10,7 +10,7 @@ export const cvText = {
   download: 'Download',
   upload: 'Upload CV',
   replace: 'Replace CV',
-  formats: 'PDF, DOCX, ODT, RTF or text, up to 5 MB.',
+  formats: 'PDF, Word, ODT, text or a photo, up to 5 MB.',
   tooLarge: 'This file is larger than 5 MB. Save a smaller version and upload that.',
   unsupported: 'This file type is not supported. Save the CV as PDF or DOCX and upload that.',
   held: 'The current CV is under a legal hold, so it cannot be replaced. Contact an admin.',

@@ -68,6 +68,9 @@ export const entryText = {
     accept: 'Accept invitation',
     accepting: 'Accepting…',
     enter: 'Go to the interview',
+    cancelled: 'This interview was cancelled',
+    ask: (name: string): string => `If you have questions, write to ${name}:`,
+    openCancelled: 'Open interview page',
     missing: 'This link is incomplete: the part after the # is missing. Copy the whole link.',
   },
 };

@@ -62,6 +62,10 @@ const NOT_ERASED =
   'Otherwise, an admin needs to finish the upgrade shown under System status.';
 const KIT_LIMIT = 'a limit on kits has been reached. Delete an unused kit and try again.';
 const CLOSED = 'This position is closed. Reopen it to continue hiring.';
+const NOT_MOVED =
+  'Nothing was changed: the position is closed, or a candidate is in an interview or no longer ' +
+  'active. Reload the page.';
+const NOT_UPCOMING = 'This interview has started, ended or been cancelled. Reload the page.';
 const SUBMITTED =
   'You have already submitted or declined this scorecard. Reload the page to see it.';
 const NOT_RATER =
@@ -168,6 +172,12 @@ export const BY_REQUEST: Readonly<Record<string, Readonly<Record<string, string>
     'POST /positions/*/candidates':
       'This position is closed or has reached its limit of candidates. Create a new position.',
     'POST /positions/*/interviews': CLOSED,
+    'POST /positions/*/pipeline/move': NOT_MOVED,
+    'POST /positions/*/pipeline/skip': NOT_MOVED,
+    'PUT /interviews/*/attendance': NOT_UPCOMING,
+    'GET /interviews/*/substitutes': NOT_UPCOMING,
+    'POST /interviews/*/substitutes':
+      'This interviewer was already replaced, or the interview is no longer upcoming. Reload the page.',
     'PUT /interviews/*/appointment':
       'This interview has started or ended, so it cannot be rescheduled. Schedule a new one.',
     'POST /interviews/*/members/*/link':

@@ -24,3 +24,10 @@ export const blankEmail = {
   text: 'Hello {name},\n\n\n\nKind regards,\n{sender}\n{organisation}',
   unwritten: 'Write your message.',
 };
+
+export const undeliveredText = {
+  interview: (when: string): string => `Interview: ${when}`,
+  told: 'Mark as told',
+  off: 'Email was off, so nothing was sent. Tell the interviewers too.',
+  queued: 'The mail server has not taken it yet. It stays queued, but tell them in another way.',
+};

@@ -5,6 +5,7 @@ export const navigation = {
   practice: 'Practice',
   practise: 'Practise',
   candidates: 'Candidates',
+  agenda: 'Agenda',
   availability: 'Availability',
   funnel: 'Funnel',
   insights: 'Insights',

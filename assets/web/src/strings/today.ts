@@ -1,4 +1,5 @@
 // Screen text for the Today page and for requests for adjustments.
+import type { Vacancy } from '../api/staffing.ts';
 import type { Alert, InterviewTask, WaitingGroup } from '../api/today.ts';
 
 const LIST = new Intl.ListFormat('en', { type: 'conjunction' });
@@ -32,12 +33,25 @@ export const todayText = {
   alerts: {
     adjustment: (name) => `${name} requested an adjustment`,
     bounce: (name) => `An email to ${name} was not delivered`,
+    changed: (name) => `Tell ${name} that their interview has changed`,
+    cancelled: (name) => `Tell ${name} that their interview is cancelled`,
     no_time: (name) => `None of the times works for ${name}`,
     withdrawal: (name) => `${name} withdrew`,
     calendar: () => 'Your calendar cannot be read',
     hours: () => 'Candidates cannot book you yet',
     message: (name) => `${name} sent a message`,
+    unstaffed: (name) => `${name} cannot book: no interviewer is left`,
   } satisfies Record<Alert['kind'], (name: string) => string>,
+  andOthers: (name: string, n: number): string => `${name} and ${n >= 100 ? 'at least ' : ''}${n} more`,
+  addInterviewer: 'Add an interviewer',
+  vacancies: {
+    declined: (name) => `${name} declined`,
+    disabled: (name) => `${name}’s account is disabled`,
+    ineligible: (name) => `${name} can no longer interview`,
+    erased: () => 'An interviewer’s account was erased',
+  } satisfies Record<Vacancy['reason'], (name: string) => string>,
+  closing: (n: string): string => `${candidates(n)} still active in a closed position`,
+  tellCandidates: 'Tell candidates',
   calendarAbout: 'After a day, candidates are offered no times with you',
   hoursAbout: 'A booking link needs your weekly hours',
   askAdmin: 'Ask an admin to check the address',
@@ -82,6 +96,7 @@ export const todayText = {
     choosing_time: (n) => `${candidates(n)} ${n === '1' ? 'has' : 'have'} not chosen a time`,
     offer: (n) => `${n} ${n === '1' ? 'offer' : 'offers'} without an answer`,
     on_hold: (n) => `${candidates(n)} still on hold`,
+    no_show: (n) => `${candidates(n)} missed an interview`,
   } as Partial<Record<WaitingGroup['stage'], (count: string) => string>>,
   stageActions: {
     new: 'Review applicants',
@@ -101,7 +116,7 @@ export const todayText = {
     cards_missing: (people) => `Waiting for scorecards from ${people}`,
     decision: () => 'Ready for a decision',
     contest: () => 'Reported a mistake in the transcript',
-    replace_interviewer: (people) => `Account disabled: ${people}`,
+    replace_interviewer: (people) => people,
   } satisfies Record<InterviewTask['kind'], (people: string) => string>,
   actions: {
     interview: 'Open interview',

@@ -7,11 +7,13 @@
   import MailWarning from '@lucide/svelte/icons/mail-warning';
   import MessageSquare from '@lucide/svelte/icons/message-square';
   import UserMinus from '@lucide/svelte/icons/user-minus';
+  import UserX from '@lucide/svelte/icons/user-x';
   import type { Alert } from '../api/today.ts';
+  import UndeliveredDetails from '../mail/UndeliveredDetails.svelte';
   import Notice from '../parts/Notice.svelte';
   import { decides } from '../roles.ts';
   import { session } from '../session.svelte.ts';
-  import { emailName } from '../strings/mail.ts';
+  import { emailName, undeliveredText } from '../strings/mail.ts';
   import { todayText as s } from '../strings/today.ts';
   import type { Action } from '../ui/ActionMenu.svelte';
   import AdjustmentDetails from './AdjustmentDetails.svelte';
@@ -29,11 +31,14 @@
   const ICONS = {
     adjustment: Accessibility,
     bounce: MailWarning,
+    changed: MailWarning,
+    cancelled: MailWarning,
     no_time: CalendarX,
     withdrawal: UserMinus,
     calendar: CalendarOff,
     hours: Clock,
     message: MessageSquare,
+    unstaffed: UserX,
   };
   let { kind, display_name: name } = $derived(alert);
   let candidateUrl = $derived(`/positions/${alert.position_id}?candidate=${alert.person_id}`);
@@ -46,6 +51,10 @@
     busy = false;
   }
   function bounceAction(): Action | null {
+    if (alert.queued) {
+      if (alert.is_candidate) return { label: s.openCandidate, href: candidateUrl };
+      return { label: undeliveredText.told, run: finish };
+    }
     const label = s.checkAddress;
     if (alert.is_candidate && decides(session.me?.role)) {
       return { label, run: () => onopen({ kind: 'address', alert }) };
@@ -57,24 +66,29 @@
     {
       adjustment: { label: s.adjustment.mark, run: finish },
       bounce: bounceAction(),
+      changed: { label: undeliveredText.told, run: finish },
+      cancelled: { label: undeliveredText.told, run: finish },
       no_time: { label: s.offerTimes, run: (): void => onopen({ kind: 'link', alert }) },
       withdrawal: { label: s.openCandidate, href: `${candidateUrl}&view=archived` },
       calendar: { label: s.checkCalendar, href: '/availability' },
       hours: { label: s.setHours, href: '/availability' },
       message: { label: s.reply, href: `/rooms/${alert.interview_id}` },
+      unstaffed: { label: s.addInterviewer, href: `/positions/${alert.position_id}?view=settings` },
     }[kind],
   );
   let facts = $derived.by(() => {
     if (kind === 'calendar') return [s.calendarAbout];
+    if (kind === 'unstaffed') return [alert.title, alert.round_title];
     if (kind === 'hours') return [s.hoursAbout];
-    return [alert.title, alert.event && emailName(alert.event), action ? '' : s.askAdmin];
+    const advice = action ? '' : s.askAdmin;
+    return [alert.title, alert.event && emailName(alert.event), advice];
   });
 </script>
 
 <TaskRow
   {kind}
   icon={ICONS[kind]}
-  title={s.alerts[kind](name)}
+  title={s.alerts[kind](alert.others ? s.andOthers(name, alert.others) : name)}
   href={alert.is_candidate ? candidateUrl : undefined}
   subject={name}
   {facts}
@@ -83,14 +97,16 @@
   urgent
   {busy}
   {primary}
-  ondismiss={kind === 'adjustment' ? undefined : finish}
+  ondismiss={(action && 'run' in action && action.run === finish) || kind === 'unstaffed' ? undefined : finish}
 >
   {#if kind === 'adjustment'}
     <AdjustmentDetails
       {alert}
       onreschedule={(interviewId) => onopen({ kind: 'appointment', interviewId, name })}
     />
-  {:else if alert.note && kind !== 'bounce'}
+  {:else if kind === 'bounce' || kind === 'changed' || kind === 'cancelled'}
+    <UndeliveredDetails {alert} />
+  {:else if alert.note}
     <p class:excerpt={kind === 'message'}><q dir="auto">{alert.note}</q></p>
   {/if}
   {#if problem}<Notice kind="bad" text={problem} />{/if}

@@ -8,10 +8,13 @@
   import UserX from '@lucide/svelte/icons/user-x';
   import type { InterviewTask } from '../api/today.ts';
   import { nearTime } from '../board/times.ts';
+  import { attendAgain } from '../staffing/attendance.ts';
+  import { staffingText } from '../strings/staffing.ts';
   import { todayText as s } from '../strings/today.ts';
   import type { TaskDialog } from './dialogs.ts';
   import { pathOf } from './sections.ts';
   import TaskRow from './TaskRow.svelte';
+  import { refreshToday } from './today.svelte.ts';
 
   interface Props {
     task: InterviewTask;
@@ -29,6 +32,7 @@
     replace_interviewer: UserX,
   };
   let { kind, interview } = $derived(task);
+  let interviewId = $derived(interview.interview_id);
   let name = $derived(s.people(interview.candidates) || interview.title);
   let urgent = $derived(kind === 'replace_interviewer');
   let isAhead = $derived(urgent || kind === 'interview');
@@ -36,16 +40,25 @@
     interview.at ? nearTime(interview.at) : s.untimed,
     interview.minutes ? s.minutes(interview.minutes) : '',
   ]);
+  let reasons = $derived(task.vacancies?.map((one) => s.vacancies[one.reason](one.person?.display_name ?? '')));
   let facts = $derived([
-    s.tasks[kind](s.people(task.people)),
+    s.tasks[kind](s.people(reasons ?? task.people)),
     ...(isAhead ? when : []),
     name === interview.title ? '' : interview.title,
     interview.round,
   ]);
 
   function run(): void {
-    onopen?.({ kind: 'appointment', interviewId: interview.interview_id, name });
+    const isPast = interview.at !== null && Date.parse(interview.at) + (interview.minutes ?? 0) * 60_000 < Date.now();
+    // One that was missed needs a new time too.
+    onopen?.(isPast ? { kind: 'appointment', interviewId, name } : { kind: 'substitute', interview, name });
   }
+  const { decline } = staffingText;
+  let secondary = $derived.by(() => {
+    if (interview.declined === undefined) return undefined;
+    if (interview.declined) return { label: decline.undo, run: () => attendAgain(interviewId, refreshToday) };
+    return { label: decline.open, run: () => onopen?.({ kind: 'decline', interviewId, name }) };
+  });
 </script>
 
 <TaskRow
@@ -58,5 +71,6 @@
   {urgent}
   {primary}
   {onsnooze}
-  badge={interview.has_adjustments ? s.adjustment.states.requested : undefined}
+  {secondary}
+  badge={interview.declined ? decline.badge : interview.has_adjustments ? s.adjustment.states.requested : undefined}
 />

@@ -4,6 +4,8 @@
   import Modal from '../parts/Modal.svelte';
   import AppointmentDialog from '../positions/forms/AppointmentDialog.svelte';
   import DecisionEmail from '../schedule/DecisionEmail.svelte';
+  import DeclineDialog from '../staffing/DeclineDialog.svelte';
+  import SubstituteDialog from '../staffing/SubstituteDialog.svelte';
   import { todayText as s } from '../strings/today.ts';
   import AddressDialog from './AddressDialog.svelte';
   import type { TaskDialog } from './dialogs.ts';
@@ -19,6 +21,16 @@
     interviewId={dialog.interviewId}
     name={dialog.name}
     ondone={refreshToday}
+    {onclose}
+  />
+{:else if dialog.kind === 'decline'}
+  <DeclineDialog interviewId={dialog.interviewId} name={dialog.name} {onclose} />
+{:else if dialog.kind === 'substitute'}
+  {@const { interview, name } = dialog}
+  <SubstituteDialog
+    {interview}
+    {name}
+    onedit={() => (dialog = { kind: 'appointment', interviewId: interview.interview_id, name })}
     {onclose}
   />
 {:else if dialog.alert.position_id}

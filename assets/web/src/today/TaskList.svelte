@@ -22,7 +22,8 @@
   let dialog = $state.raw<TaskDialog | null>(null);
   let { soon, understaffed, groups, finished, later } = $derived(sectionsOf(today, today.now));
   let first = $derived(
-    soon[0] ?? today.system[0] ?? today.certificate ?? today.alerts[0] ?? understaffed[0] ?? groups[0] ?? finished[0],
+    soon[0] ?? today.system[0] ?? today.certificate ?? today.alerts[0] ?? understaffed[0] ??
+      today.closings[0] ?? groups[0] ?? finished[0],
   );
 
   // A finished task takes its button, and so the focus, with it.
@@ -56,7 +57,7 @@
       <ul>
         {#each items as interview (interview.interview_id)}
           {@const task = { kind: 'interview' as const, interview, people: [] }}
-          <InterviewRow {task} primary={interview === first} />
+          <InterviewRow {task} primary={interview === first} {onopen} />
         {/each}
       </ul>
     </section>
@@ -105,10 +106,22 @@
       </ul>
     </section>
   {/if}
-  {#if groups.length > 0}
+  {#if groups.length + today.closings.length > 0}
     <section aria-label={s.sections.candidates}>
       <h2>{s.sections.candidates}</h2>
       <ul>
+        {#each today.closings as closing (closing.position_id)}
+          <TaskRow
+            kind="closing"
+            icon={Users}
+            title={s.closing(number(closing.count))}
+            subject={closing.title}
+            facts={[closing.title]}
+            action={{ label: s.tellCandidates, href: `/positions/${closing.position_id}?view=close` }}
+            since={closing.closed_at}
+            primary={closing === first}
+          />
+        {/each}
         {#each groups as group (group.position_id + group.stage)}
           {@const { stage, names, count } = group}
           {@const size = group.more ? s.over(number(count)) : number(count)}

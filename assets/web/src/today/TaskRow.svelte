@@ -18,6 +18,7 @@
     // Empty ones are left out.
     facts: readonly (string | null | undefined)[];
     action: { label: string; href: string } | { label: string; run: () => void } | null;
+    secondary?: { label: string; run: () => unknown } | undefined;
     // Names the row in the action's label, if the title does not.
     subject?: string;
     since?: string | null;
@@ -28,7 +29,7 @@
     ondismiss?: (() => void) | undefined;
     children?: Snippet;
   }
-  let { kind, icon: Icon, title, facts, action, subject, since, ...rest }: Props = $props();
+  let { kind, icon: Icon, title, facts, action, secondary, subject, since, ...rest }: Props = $props();
   let { href, badge, urgent, busy = false, primary, onsnooze, ondismiss, children } = $derived(rest);
   const MINUTE_MS = 60_000;
   const LATE_MS = 3 * 24 * 60 * MINUTE_MS;
@@ -50,6 +51,13 @@
       <span class={['age', waited >= LATE_MS ? 'badge warn' : 'small soft']}>
         <span class="hidden-text">{s.waiting}</span>
         {elapsed(since, today.now)}
+      </span>
+    {/if}
+    {#if secondary}
+      <span class="secondary">
+        <Button variant="quiet" aria-label={s.named(secondary.label, title)} onclick={secondary.run}>
+          {secondary.label}
+        </Button>
       </span>
     {/if}
     {#if action}
@@ -145,6 +153,15 @@
     .actions {
       grid-column: 2;
       margin: 0;
+    }
+    .secondary ~ :global(.button) {
+      min-width: 0;
+    }
+    .secondary ~ .hide {
+      display: none;
+    }
+    .secondary {
+      order: 1;
     }
     .age {
       order: 1;

@@ -17,7 +17,8 @@ export function sectionsOf(
   { tasks, waiting, upcoming }: Pick<Today, 'tasks' | 'waiting' | 'upcoming'>,
   now: number,
 ): Sections {
-  const isSoon = ({ at }: TodayInterview): boolean => at !== null && Date.parse(at) <= now + SOON_MS;
+  const isSoon = ({ at, declined }: TodayInterview): boolean =>
+    !declined && at !== null && Date.parse(at) <= now + SOON_MS;
   return {
     soon: upcoming.filter(isSoon),
     understaffed: tasks.filter(({ kind }) => kind === 'replace_interviewer'),

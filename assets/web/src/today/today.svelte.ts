@@ -23,10 +23,11 @@ class TodayState {
   upcoming = $derived(this.all?.upcoming ?? []);
   tasks = $derived(this.withoutSnoozed(this.all?.tasks));
   waiting = $derived(this.withoutSnoozed(this.all?.waiting));
+  closings = $derived(this.all?.closings ?? []);
   certificate = $derived(this.all?.certificate ?? null);
   system = $derived(this.all?.system ?? []);
   count = $derived(
-    this.system.length + this.alerts.length + this.tasks.length + this.waiting.length + (this.certificate ? 1 : 0),
+    [this.system, this.alerts, this.tasks, this.waiting, this.closings].flat().length + (this.certificate ? 1 : 0),
   );
   canShowMore = $derived(this.limit < ITEMS_MAX);
 

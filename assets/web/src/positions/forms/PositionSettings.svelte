@@ -110,7 +110,7 @@
           {#snippet children({ items })}
             <RoundList
               kits={kitChoices(editor.stored, items)}
-              defaultKit={editor.stored.kit_id ?? ''}
+              stored={editor.stored}
               {colleagues}
               {form}
               bind:rounds={editor.values.rounds}

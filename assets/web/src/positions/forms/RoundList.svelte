@@ -2,10 +2,12 @@
 <script lang="ts">
   import Plus from '@lucide/svelte/icons/plus';
   import { tick } from 'svelte';
+  import type { Position } from '../../api/hiring.ts';
   import { announce } from '../../parts/announce.svelte.ts';
   import type { Form } from '../../parts/form.svelte.ts';
   import Notice from '../../parts/Notice.svelte';
   import { formText } from '../../strings/positionForms.ts';
+  import { roundText } from '../../strings/roundChanges.ts';
   import ActionMenu from '../../ui/ActionMenu.svelte';
   import Button from '../../ui/Button.svelte';
   import Select from '../../ui/Select.svelte';
@@ -13,18 +15,20 @@
   import { type Colleague, newRound } from '../position.ts';
   import ChoiceGroup from './ChoiceGroup.svelte';
   import PeoplePicker from './PeoplePicker.svelte';
+  import RemovedRound from './RemovedRound.svelte';
   import type { KitChoice, RoundValues } from './settings.ts';
 
   interface Props {
     rounds: RoundValues[];
     kits: readonly KitChoice[];
-    // The id of the position's kit, or empty.
-    defaultKit: string;
+    stored: Position;
     colleagues: readonly Colleague[];
     form: Form;
   }
-  let { rounds = $bindable(), kits, defaultKit, colleagues, form }: Props = $props();
+  let { rounds = $bindable(), kits, stored, colleagues, form }: Props = $props();
   const s = formText.rounds;
+  let defaultKit = $derived(stored.kit_id ?? '');
+  let removed = $derived(stored.rounds.filter((old) => rounds.every(({ id }) => id !== old.id)));
   let list = $state<HTMLElement>();
 
   type Competencies = KitChoice['competencies'];
@@ -110,6 +114,9 @@
           <div class="menu"><ActionMenu name={s.actions(title)} actions={actionsOf(round, n)} /></div>
         {/if}
       </div>
+      {#if stored.active > 0 && stored.rounds.every(({ id }) => id !== round.id)}
+        <p class="small soft">{roundText.added}</p>
+      {/if}
       {#if competencies.length > 0}
         <ChoiceGroup
           name="rounds[{n}].competencies"
@@ -131,6 +138,7 @@
     </div>
   {/each}
 </div>
+{#each removed as round (round.id)}<RemovedRound position={stored.id} {round} />{/each}
 {#if gaps.length > 0}<Notice kind="warn" text={s.uncovered(gaps.map(({ name }) => name))} />{/if}
 <div><Button onclick={add}><Plus />{s.add}</Button></div>
 

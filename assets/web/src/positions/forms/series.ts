@@ -32,10 +32,11 @@ export function defaultsOf(round: Round, staff: readonly { id: string }[]): Omit
 }
 
 export function slotsByRound(rows: readonly PipelineRow[], rounds: Round[]): [Round, Slot[]][] {
-  const nextRound = ({ round, interview_id, interviews }: PipelineRow): Round | undefined => {
+  const nextRound = ({ round, interview_id, interviews, needed_rounds }: PipelineRow): Round | undefined => {
     const held = interviews.filter(({ state }) => state !== 'cancelled');
     const awaited = rounds.find(({ id }) => id === round && interview_id === null);
-    return awaited ?? rounds.find(({ id }) => held.every((one) => one.round !== id)) ?? rounds.at(-1);
+    const next = needed_rounds.find((id) => held.every((one) => one.round !== id));
+    return awaited ?? rounds.find(({ id }) => id === next) ?? rounds.at(-1);
   };
   const slotOf = (row: PipelineRow): Slot => ({
     id: row.person_id,
