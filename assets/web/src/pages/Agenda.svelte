@@ -15,6 +15,7 @@
   import { agendaText as s } from '../strings/agenda.ts';
   import Badge from '../ui/Badge.svelte';
   import Button from '../ui/Button.svelte';
+  import Disclosure from '../ui/Disclosure.svelte';
   import EmptyState from '../ui/EmptyState.svelte';
   import Loaded from '../ui/Loaded.svelte';
   import { PagedList } from '../ui/pagedList.svelte.ts';
@@ -82,10 +83,7 @@
       {@const today = plusDays(new Date(), 0)}
       {@const past = items.filter((one) => new Date(one.starts_at) < today)}
       {#if past.length > 0 && past.length < items.length}
-        <details>
-          <summary>{s.earlier(past.length)}</summary>
-          {@render days(past)}
-        </details>
+        <Disclosure title={s.earlier(past.length)}>{@render days(past)}</Disclosure>
         {@render days(items.slice(past.length))}
       {:else if items.length > 0}
         {@render days(items)}
@@ -109,11 +107,8 @@
     gap: var(--s1);
   }
   .weeks p {
-    flex: 1;
+    margin-inline-end: auto;
     font-weight: 600;
-  }
-  summary {
-    padding-block: var(--s2);
   }
   h2 {
     position: sticky;
