@@ -201,10 +201,13 @@ impl Replica {
         };
         let cluster = identity.cluster_id;
         let certificate = certificate_authority::certify(cluster, &authority.key, node, public)?;
+        // The state may lack this node's address, and a node without peers founds a new cluster.
+        let own = self.inner.about.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let peers = nodes
             .into_iter()
-            .filter(|peer| peer.id != node && !peer.cluster.is_empty())
+            .filter(|peer| peer.id != node && peer.id != self.node() && !peer.cluster.is_empty())
             .map(|peer| SeedPeer { node: peer.id, cluster: peer.cluster, http: peer.http })
+            .chain([SeedPeer { node: self.node(), cluster: own.address, http: own.http }])
             .collect();
         Ok(NodeAdmission { node, cluster, certificate, authority: authority.certificate, peers })
     }
@@ -349,4 +352,28 @@ fn best_successor(metrics: &openraft::RaftMetrics<super::raft_types::RaftTypes>)
             let fresh = last_contact.is_some_and(|at| at.elapsed() < Duration::from_secs(1));
             (fresh, matched.map(|log_id| log_id.index), std::cmp::Reverse(*voter))
         })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::schema_version::tests::open;
+
+    #[tokio::test]
+    async fn admission_names_the_founder_before_its_address_is_stored() {
+        let dir = tempfile::tempdir().unwrap();
+        let replica = open(dir.path()).await;
+        replica.wait_for_leadership().await.unwrap();
+        let (cluster_id, key) = (ClusterId(crate::fresh()), "a2V5".to_owned());
+        let found = Command::Found { cluster_id, signing_key: key.clone(), link_key: key };
+        replica.propose_command(Envelope::own(replica.now(), found)).await.unwrap();
+        replica.upgrade_schema_if_alone().await.unwrap();
+        let public_key = || certificate_authority::machine_key().unwrap().public;
+        replica.create_ca(cluster_id, &public_key()).await.unwrap();
+        assert_eq!(replica.read(query::node::active).await.unwrap()[0].cluster, "");
+
+        let peers = replica.admission(2, &public_key()).await.unwrap().peers;
+        let peers: Vec<_> = peers.iter().map(|peer| (peer.node, peer.cluster.as_str())).collect();
+        assert_eq!(peers, [(1, "127.0.0.1:1")]);
+    }
 }

@@ -98,6 +98,8 @@ pub(super) async fn run(replica: Replica) {
             }
             continue;
         }
+        // Subscribed first, so that an address reported meanwhile ends the pause.
+        let reported = replica.inner.addresses.changed();
         let changed_membership = match replica.linearize().await {
             Ok(()) => reconcile(&replica).await,
             Err(_) => false,
@@ -105,7 +107,7 @@ pub(super) async fn run(replica: Replica) {
         if !changed_membership {
             tokio::select! {
                 () = tokio::time::sleep(PAUSE) => {}
-                () = replica.inner.addresses.changed() => {}
+                () = reported => {}
                 changed = location.changed() => if changed.is_err() { return },
             }
         }
