@@ -6,7 +6,7 @@
 #                      [--content-model SOURCE] [--only deb,rpm,tar,bundle] [--quick] [--no-sbom]
 #
 # Without --binary it builds one (profile dist). --key, or its text in RELEASE_KEY, is an SSH key that signs the sums.
-# --model is the speech model. --content-model is a folder or name that `greenroom model install content` accepts.
+# --model is a ggml-*.bin. --content-model is a folder or name that `greenroom model install content` accepts.
 # --no-sbom leaves the SBOM and the licence notices empty, and so needs none of packaging/tools.sh. Never ship that.
 # --quick packs with little effort, for tests. Needs: dpkg-deb, rpmbuild (Debian: rpm), node, cargo, binutils.
 set -euo pipefail

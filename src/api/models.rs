@@ -9,7 +9,7 @@ pub(crate) mod status;
 use axum::Json;
 use axum::extract::{Path, State};
 use greenroom_cluster::{NodeModels, Progress};
-use greenroom_config::models::{ModelKind, PinnedModel};
+use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
 use greenroom_domain::command::AuditedAction;
 use greenroom_domain::refusal::Refusal;
 use greenroom_http::audit::record_audit;
@@ -33,7 +33,8 @@ pub(crate) struct InstallModelBody {
 /// The recommended models, and what each node has.
 pub(crate) async fn list(State(app): State<SharedApp>) -> Json<ModelList> {
     let nodes = app.replica.model_reports().await;
-    Json(ModelList { items: ModelKind::ALL.map(|kind| ModelStatus::new(kind, &nodes)).into() })
+    let items = ModelKind::ALL.map(|kind| ModelStatus::new(kind, &nodes, app.speech.language()));
+    Json(ModelList { items: items.into() })
 }
 
 /// Starts the download on the leader. The other nodes copy the model from there.
@@ -67,7 +68,7 @@ pub(crate) async fn install(
         }
     };
     // Read first: a download that fails at once would leave the response without its progress.
-    let status = ModelStatus::new(kind, &app.replica.model_reports().await);
+    let status = ModelStatus::new(kind, &app.replica.model_reports().await, app.speech.language());
     if let Some(transfer) = transfer {
         download::start(app.clone(), kind, pinned, transfer);
     }
@@ -81,7 +82,8 @@ async fn choose(
 ) -> Result<&'static PinnedModel, Refusal> {
     let Some(size) = size else {
         let memory = NodeModels::least_memory_bytes(kind, &app.replica.model_reports().await);
-        return Ok(PinnedModel::for_memory(kind, memory));
+        let deployment = Deployment { machine_bytes: memory, language: app.speech.language() };
+        return Ok(PinnedModel::recommended(kind, deployment));
     };
     let all = PinnedModel::all(kind);
     all.iter().find(|pinned| pinned.size == size).ok_or_else(|| {

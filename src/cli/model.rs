@@ -1,8 +1,10 @@
 //! `greenroom model`: installs and lists the content and speech models. It needs no running node.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use greenroom_config::models::{Installation, ModelKind, PinnedModel, SPEECH, memory_limit_bytes};
+use greenroom_config::models::{
+    Deployment, Installation, ModelKind, PinnedModel, memory_limit_bytes,
+};
 use greenroom_config::settings::Settings;
 use greenroom_inference::models::{InstallError, ModelInstallError, ModelInstaller};
 use greenroom_store::data_dir::DataDir;
@@ -21,8 +23,8 @@ pub enum ModelCommand {
         /// Kind of model
         kind: ModelKindArg,
         /// A Hugging Face name (OWNER/NAME or OWNER/NAME@REVISION), a folder, a file or a URL; for
-        /// content also `large` or `small` [default: the recommended model for this machine's
-        /// memory, at a pinned revision and checksum]
+        /// content also `large` or `small`, for speech `parakeet` or `base` [default: the model for
+        /// this machine's memory and `speech.language`, at a pinned revision and checksum]
         source: Option<String>,
         /// Expected SHA-256 of the weights file
         #[arg(long, value_name = "SUM")]
@@ -48,7 +50,7 @@ pub enum ModelKindArg {
 /// One installed model.
 #[derive(Serialize)]
 struct ListedModel {
-    kind: &'static str,
+    kind: ModelKind,
     name: String,
     sha256: String,
     path: PathBuf,
@@ -56,7 +58,7 @@ struct ListedModel {
     from: String,
     /// The subfolders of `path` with companion models.
     companions: Vec<String>,
-    /// The SOURCE of a more accurate model that this machine has the memory for.
+    /// The SOURCE of a more accurate model that suits this machine.
     #[serde(skip_serializing_if = "Option::is_none")]
     upgrade: Option<&'static str>,
 }
@@ -68,16 +70,18 @@ pub(super) async fn run(context: &GlobalOptions, command: ModelCommand) -> Resul
     }
     let settings = context.settings()?;
     match command {
-        ModelCommand::Install { kind, source, sha256 } => match kind {
-            ModelKindArg::Content => {
-                install(context, &settings, source.as_deref(), sha256.as_deref()).await
+        ModelCommand::Install { kind, source, sha256 } => {
+            let (source, sha256) = (source.as_deref(), sha256.as_deref());
+            match kind {
+                ModelKindArg::Content => install(context, &settings, source, sha256).await,
+                ModelKindArg::Speech => {
+                    let source = source
+                        .unwrap_or_else(|| default_source(ModelKind::Speech, &settings, sha256));
+                    speech::install(context, &settings, source, sha256).await
+                }
             }
-            ModelKindArg::Speech => {
-                let source = source.as_deref().unwrap_or(SPEECH.name);
-                speech::install(context, &settings, source, sha256.as_deref()).await
-            }
-        },
-        ModelCommand::List { json } => list(&settings.data_dir, json),
+        }
+        ModelCommand::List { json } => list(&settings, json),
     }
 }
 
@@ -89,7 +93,7 @@ async fn install(
 ) -> Result<(), CliError> {
     DataDir::check(&settings.data_dir)?;
     let kind = ModelKind::Content;
-    let source = source.unwrap_or_else(|| default_source(sha256));
+    let source = source.unwrap_or_else(|| default_source(kind, settings, sha256));
     let Some(source) = ModelSource::parse(source, kind, sha256)? else {
         return Err(CliError::refused(format!("{source} is not a content model")).next(
             "pass `large`, `small`, a Hugging Face model (OWNER/NAME), or a folder or URL with \
@@ -120,7 +124,7 @@ async fn install(
     if let Some(warning) = warning(&installed.0, memory_limit_bytes()) {
         output::note(&warning);
     }
-    let item = ListedModel::new(kind, installed);
+    let item = ListedModel::new(kind, installed, settings);
     output::text(&output::facts(&[
         ("model", item.name),
         ("size", output::size(item.bytes)),
@@ -130,17 +134,23 @@ async fn install(
     ]))
 }
 
-/// The pinned content model with this checksum, or else the one for this machine's memory.
-fn default_source(sha256: Option<&str>) -> &'static str {
-    if let Some(pinned) = sha256.and_then(with_weights) {
+/// The pinned model with this checksum, or else the recommended one.
+fn default_source(kind: ModelKind, settings: &Settings, sha256: Option<&str>) -> &'static str {
+    if let Some(pinned) = sha256.and_then(|sum| with_weights(kind, sum)) {
         return pinned.main.name;
     }
-    let chosen = PinnedModel::for_memory(ModelKind::Content, memory_limit_bytes());
-    if chosen != best() {
-        let (size, needed) = (best().size, gigabytes(best().machine_bytes_min()));
+    let deployment = Deployment::local(settings.speech.language.as_deref());
+    let chosen = PinnedModel::recommended(kind, deployment);
+    if chosen != best(kind) {
+        let (size, needed) = (best(kind).size, gigabytes(best(kind).machine_bytes_min()));
+        let why = if best(kind).knows(deployment.language) {
+            format!("This machine has less than the {needed} of memory that the {size} model needs")
+        } else {
+            format!("speech.language is not one of the languages that the {size} model knows")
+        };
+        let kind = kind.as_str();
         output::note(&format!(
-            "This machine has less than the {needed} of memory that the {size} model needs. To \
-             install it anyway: greenroom model install content {size}"
+            "{why}. To install it anyway: greenroom model install {kind} {size}"
         ));
     }
     chosen.main.name
@@ -148,8 +158,9 @@ fn default_source(sha256: Option<&str>) -> &'static str {
 
 /// What is wrong with an installed content model that has pinned weights.
 fn warning(model: &Installation, memory: Option<u64>) -> Option<String> {
-    let pinned = with_weights(&model.stamp.sha256).filter(|pinned| *pinned == best())?;
-    if PinnedModel::of(ModelKind::Content, model).is_none() {
+    let kind = ModelKind::Content;
+    let pinned = with_weights(kind, &model.stamp.sha256).filter(|pinned| *pinned == best(kind))?;
+    if PinnedModel::of(kind, model).is_none() {
         return Some(format!(
             "This model's companions are missing or changed, so its feedback is less accurate. \
              Install the whole folder with its subfolders, or run: greenroom model install \
@@ -166,21 +177,51 @@ fn warning(model: &Installation, memory: Option<u64>) -> Option<String> {
     })
 }
 
-/// The model to offer instead of the small or an incomplete one, but not of an operator's own.
-fn upgrade(model: &Installation, memory: Option<u64>) -> Option<&'static str> {
-    with_weights(&model.stamp.sha256)?;
-    let is_best = PinnedModel::of(ModelKind::Content, model) == Some(best());
-    (!is_best && best().fits(memory)).then_some(best().size)
+/// The model to offer instead of one that is known to be less accurate.
+fn upgrade(
+    kind: ModelKind,
+    model: &Installation,
+    deployment: Deployment<'_>,
+) -> Option<&'static str> {
+    let is_worse = match kind {
+        ModelKind::Content => {
+            with_weights(kind, &model.stamp.sha256).is_some()
+                && PinnedModel::of(kind, model) != Some(best(kind))
+        }
+        ModelKind::Speech => {
+            ["tiny", "base", "small"].iter().any(|size| model.name.starts_with(*size))
+        }
+    };
+    let recommended = PinnedModel::recommended(kind, deployment);
+    (is_worse && recommended == best(kind)).then_some(recommended.size)
 }
 
-/// The most accurate content model.
-fn best() -> &'static PinnedModel {
-    PinnedModel::for_memory(ModelKind::Content, None)
+/// What the most accurate model costs, and how to install it.
+fn offer(kind: ModelKind) -> String {
+    let model = best(kind);
+    let terms = match kind {
+        ModelKind::Content => cost(model),
+        ModelKind::Speech => format!(
+            "far fewer errors, above all with accents; 25 European languages only; {} to \
+             download, about {} of memory",
+            gigabytes(model.bytes()),
+            output::size(model.memory_bytes)
+        ),
+    };
+    let (kind, size) = (kind.as_str(), model.size);
+    format!(
+        "A more accurate {kind} model is available ({terms}): greenroom model install {kind} {size}"
+    )
 }
 
-fn with_weights(sha256: &str) -> Option<&'static PinnedModel> {
+/// The most accurate model.
+fn best(kind: ModelKind) -> &'static PinnedModel {
+    &PinnedModel::all(kind)[0]
+}
+
+fn with_weights(kind: ModelKind, sha256: &str) -> Option<&'static PinnedModel> {
     let matches = |(_, pinned): &(&str, &str)| pinned.eq_ignore_ascii_case(sha256.trim());
-    PinnedModel::all(ModelKind::Content).iter().find(|model| model.main.files.iter().any(matches))
+    PinnedModel::all(kind).iter().find(|model| model.main.files.iter().any(matches))
 }
 
 fn cost(model: &PinnedModel) -> String {
@@ -193,17 +234,17 @@ fn gigabytes(bytes: u64) -> String {
 }
 
 /// A damaged model is reported after the others were listed.
-fn list(data_dir: &Path, json: bool) -> Result<(), CliError> {
+fn list(settings: &Settings, json: bool) -> Result<(), CliError> {
     let unusable = |kind: &str, why: String| {
         CliError::refused(format!("the installed {kind} model cannot be used"))
             .why(why)
             .next(format!("greenroom model install {kind}"))
     };
     let found = ModelKind::ALL.map(|kind| {
-        let current = ModelInstaller::new(data_dir).current(kind);
+        let current = ModelInstaller::new(&settings.data_dir).current(kind);
         Ok(current
             .map_err(|why| unusable(kind.as_str(), why))?
-            .map(|model| ListedModel::new(kind, model)))
+            .map(|model| ListedModel::new(kind, model, settings)))
     });
     let items: Vec<&ListedModel> = found.iter().flatten().flatten().collect();
     if json {
@@ -213,43 +254,36 @@ fn list(data_dir: &Path, json: bool) -> Result<(), CliError> {
     } else {
         let row = |item: &&ListedModel| {
             let (size, path) = (output::size(item.bytes), item.path.display().to_string());
-            [item.kind.to_owned(), item.name.clone(), size, path]
+            [item.kind.as_str().to_owned(), item.name.clone(), size, path]
         };
         let rows: Vec<[String; 4]> = items.iter().map(row).collect();
         output::text(&output::table(["KIND", "NAME", "SIZE", "PATH"], &rows))?;
-        if let Some(size) = items.iter().find_map(|item| item.upgrade) {
-            output::note(&format!(
-                "A more accurate content model is available ({}): greenroom model install \
-                 content {size}",
-                cost(best())
-            ));
+        for item in items.iter().filter(|item| item.upgrade.is_some()) {
+            output::note(&offer(item.kind));
         }
     }
     CliError::all(found.into_iter().filter_map(Result::err).collect()).map_or(Ok(()), Err)
 }
 
 impl ListedModel {
-    fn new(kind: ModelKind, (model, path): (Installation, PathBuf)) -> ListedModel {
-        let upgrade = upgrade(&model, memory_limit_bytes());
+    fn new(
+        kind: ModelKind,
+        (model, path): (Installation, PathBuf),
+        settings: &Settings,
+    ) -> ListedModel {
+        let upgrade = upgrade(kind, &model, Deployment::local(settings.speech.language.as_deref()));
         let companions = model.companions().map(str::to_owned).collect();
         let Installation { name, stamp, bytes, from, .. } = model;
         let path = std::path::absolute(&path).unwrap_or(path);
-        ListedModel {
-            kind: kind.as_str(),
-            name,
-            sha256: stamp.sha256,
-            path,
-            bytes,
-            from,
-            companions,
-            upgrade,
-        }
+        ListedModel { kind, name, sha256: stamp.sha256, path, bytes, from, companions, upgrade }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use greenroom_config::models::{CONTENT, CONTENT_SMALL, ModelPart, ModelParts, Stamp, WEIGHTS};
+    use greenroom_config::models::{
+        CONTENT, CONTENT_SMALL, ModelPart, ModelParts, SPEECH, Stamp, WEIGHTS,
+    };
     use greenroom_domain::time::Time;
 
     use super::*;
@@ -270,7 +304,7 @@ mod tests {
     fn advice_follows_the_installed_parts_and_the_memory() {
         let [small, incomplete, own] = [CONTENT_SMALL, CONTENT, SPEECH]
             .map(|model| installed(&ModelParts::single(model.origin(""))));
-        let large = installed(&best().parts(""));
+        let large = installed(&best(ModelKind::Content).parts(""));
         for (model, gib, offer, words) in [
             (&small, 4, Some("large"), ""),
             (&small, 1, None, ""),
@@ -279,9 +313,23 @@ mod tests {
             (&large, 1, None, "content small"),
             (&own, 4, None, ""),
         ] {
-            assert_eq!(upgrade(model, Some(gib << 30)), offer);
+            let deployment = Deployment { machine_bytes: Some(gib << 30), language: None };
+            assert_eq!(upgrade(ModelKind::Content, model, deployment), offer);
             let warning = warning(model, Some(gib << 30)).unwrap_or_default();
             assert!(warning.contains(words) && warning.is_empty() == words.is_empty(), "{warning}");
+        }
+        for (name, gib, language, offer, size) in [
+            ("base.en", 4, "en", Some("parakeet"), None),
+            ("base", 2, "en", None, None),
+            ("base", 4, "ja", None, None),
+            ("large-v3", 4, "en", None, None),
+            ("parakeet-tdt-0.6b-v3", 4, "en", None, Some("parakeet")),
+        ] {
+            let model = Installation { name: name.to_owned(), ..own.clone() };
+            let deployment =
+                Deployment { machine_bytes: Some(gib << 30), language: Some(language) };
+            assert_eq!(upgrade(ModelKind::Speech, &model, deployment), offer, "{name}");
+            assert_eq!(PinnedModel::of(ModelKind::Speech, &model).map(|pinned| pinned.size), size);
         }
     }
 }

@@ -73,10 +73,7 @@ impl ModelSource {
         let page = text.strip_prefix(HUB).and_then(|rest| rest.strip_prefix('/')).unwrap_or(text);
         let (name, revision) = page.split_once('@').map_or((page, None), |(a, b)| (a, Some(b)));
         let name = name.trim_end_matches('/');
-        // Whisper has sizes of its own, of which only one is pinned.
-        let is_named = |model: &&PinnedModel| {
-            name == model.main.name || (kind == ModelKind::Content && text == model.size)
-        };
+        let is_named = |model: &&PinnedModel| name == model.main.name || text == model.size;
         if let Some(model) = PinnedModel::all(kind).iter().find(is_named)
             && revision.is_none()
         {
@@ -177,17 +174,21 @@ fn is_hub_name(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use greenroom_config::models::SPEECH;
+    use greenroom_config::models::{PARAKEET, SPEECH};
 
     use super::*;
 
     #[test]
     fn names_pages_and_urls_lead_to_the_folder_with_the_files() {
         let pinned = format!("http://hub/openai/whisper-base/resolve/{}", SPEECH.revision);
+        let parakeet = PARAKEET.origin("http://hub").from;
         for (text, expected, checksums) in [
             ("openai/whisper-base", Some(pinned.as_str()), 3),
             ("https://huggingface.co/openai/whisper-base", Some(&pinned), 3),
             ("openai/whisper-base@v2", Some("http://hub/openai/whisper-base/resolve/v2"), 0),
+            ("base", Some(&pinned), 3),
+            ("parakeet", Some(&parakeet), 3),
+            ("nvidia/parakeet-tdt-0.6b-v3", Some(&parakeet), 3),
             ("a/b", Some("http://hub/a/b/resolve/main"), 0),
             ("https://x.example/m/model.safetensors?download=true", Some("https://x.example/m"), 0),
             ("https://x.example/m/", Some("https://x.example/m"), 0),

@@ -11,7 +11,7 @@ use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 pub use memory::memory_limit_bytes;
 pub use parts::{Companion, ModelPart, ModelParts};
-pub use pinned::PinnedModel;
+pub use pinned::{Deployment, PinnedModel};
 use serde::{Deserialize, Serialize};
 
 /// What a model is for.
@@ -119,7 +119,26 @@ pub const CONTENT_SMALL: RecommendedModel = RecommendedModel {
     ],
 };
 
-/// The speech model.
+/// The most accurate speech model.
+pub const PARAKEET: RecommendedModel = RecommendedModel {
+    name: "nvidia/parakeet-tdt-0.6b-v3",
+    revision: "541d1f99c6b0c3cd0b11a95167540bb8edefd82b",
+    licence: "CC BY 4.0; by NVIDIA, and Greenroom converts its weights to int8",
+    bytes: 2_509_472_233,
+    files: [
+        ("config.json", "e747b85e1bdfd300c8b8ac63bac8dd5221f8fe9bc275b48d06c735fcd6971b6e"),
+        ("tokenizer.json", "bd321b096832a3f270bd3b2a88823957920f1a5c5ada71114a26ea729d0cbe91"),
+        (WEIGHTS, "3a2026366188c8c68598edbbff92f8d11590a08e0ae2e6775544e7b07d6a5e11"),
+    ],
+};
+
+/// The ISO 639 codes of the languages that [`PARAKEET`] transcribes.
+pub const PARAKEET_LANGUAGES: [&str; 25] = [
+    "bg", "cs", "da", "de", "el", "en", "es", "et", "fi", "fr", "hr", "hu", "it", "lt", "lv", "mt",
+    "nl", "pl", "pt", "ro", "ru", "sk", "sl", "sv", "uk",
+];
+
+/// The speech model for machines with little memory, and for other languages.
 pub const SPEECH: RecommendedModel = RecommendedModel {
     name: "openai/whisper-base",
     revision: "e37978b90ca9030d5170a5c07aadb050351a65bb",
@@ -152,7 +171,8 @@ impl ModelKind {
         }
     }
 
-    /// The model that is installed by default on a machine with enough memory.
+    /// The model that is installed by default on a machine with enough memory, if the spoken
+    /// language is unknown.
     pub const fn recommended(self) -> RecommendedModel {
         match self {
             ModelKind::Content => CONTENT,

@@ -93,7 +93,7 @@ before(async () => {
   const page = await openAs('Admin', '/operation');
   for (const [kind, name] of [
     ['content', 'large'],
-    ['speech', 'speech'],
+    ['speech', 'Whisper'],
   ]) {
     await button(page, `Install the ${name} model`).click();
     const done = page.getByText(`The ${kind} model is installed and in use.`).first();

@@ -81,8 +81,10 @@ test('five clicks lead from the setup link to speaking the first answer', async 
   await page.getByLabel('Your name').fill('Nora Adler');
   await page.getByLabel('Email').fill('nora@example.org');
   await page.getByLabel('Password', { exact: true }).fill('a quiet river at dawn');
-  await page.getByText(/answer by voice · \d+ MB/).waitFor();
-  await page.getByText('whisper-base · Licence: Apache-2.0').waitFor();
+  await page.getByText(/answer by voice · [\d.]+ [MG]B/).waitFor();
+  const { models } = await (await fetch(`${server.url}/api/v1/setup`)).json();
+  const { fits } = models[1].choices[0];
+  await page.getByText(fits ? 'CC BY 4.0; by NVIDIA' : 'whisper-base · Licence: Apache').waitFor();
   await page.getByText(/your answers · [\d.]+ [MG]B download · [\d.]+ [MG]B memory/).waitFor();
   await page.getByRole('checkbox', { name: 'Install the speech and content models' }).click();
   assert.equal(downloads.length, 0, 'the hub was contacted before the form was sent');
@@ -135,9 +137,9 @@ test('the size chosen at setup is downloaded, also on a retry, and System status
     await fresh.remove();
   });
   page = await other.person();
-  const bytesAfter = async (name) => {
+  const bytesAfter = async (name, kind = 'content') => {
     const [response] = await Promise.all([
-      page.waitForResponse('**/models/content/install'),
+      page.waitForResponse(`**/models/${kind}/install`),
       button(name).click(),
     ]);
     return (await response.json()).nodes[0].progress.total_bytes;
@@ -161,4 +163,9 @@ test('the size chosen at setup is downloaded, also on a retry, and System status
   await page.goto(`${fresh.url}/operation#models`);
   await button('Install the small model').waitFor();
   assert.ok((await bytesAfter('Install the large model')) > small);
+
+  await page.getByText('but only 25 European languages').waitFor();
+  await link('Languages, source and licence').waitFor();
+  await button('Install the Parakeet model').waitFor();
+  assert.equal(Math.round((await bytesAfter('Install the Whisper model', 'speech')) / 1e6), 293);
 });

@@ -1,4 +1,4 @@
-"""Installs the recommended models from their publishers, once, into target/models."""
+"""Installs the large content model and Whisper from their publishers, once, into target/models."""
 
 import hashlib
 import json
@@ -27,7 +27,7 @@ def installed(binary: str, kind: str) -> str:
     stamp, pins = FOLDER / f"{kind}.stamp", hashlib.sha256(PINS.read_bytes()).hexdigest()
     if stamp.exists() and stamp.read_text() == pins and (path := find()):
         return path
-    install = [*command, "install", kind, *(["large"] if kind == "content" else [])]
+    install = [*command, "install", kind, "large" if kind == "content" else "base"]
     done = subprocess.run(install, timeout=TIMEOUT_SECONDS, check=False)
     if done.returncode != 0 or not (path := find()):
         sys.exit(f"cannot install the {kind} model; check the network, or set HF_ENDPOINT")

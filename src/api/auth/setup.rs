@@ -8,7 +8,7 @@ use axum::http::HeaderMap;
 use greenroom_auth::cluster_secrets::hash_token;
 use greenroom_auth::password::check_strength;
 use greenroom_cluster::fresh;
-use greenroom_config::models::{ModelKind, PinnedModel, memory_limit_bytes};
+use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
 use greenroom_domain::command::{Command, CommandOutcome, Envelope, NewPerson};
 use greenroom_domain::id::PersonId;
 use greenroom_domain::person::Role;
@@ -83,14 +83,14 @@ pub(crate) async fn show(
 ) -> Result<Json<SetupStatusResponse>, ApiError> {
     let needed = !app.check_set_up().await?;
     let offer = |kind: ModelKind| {
-        let memory = memory_limit_bytes();
-        let model = PinnedModel::for_memory(kind, memory);
+        let deployment = Deployment::local(app.speech.language());
+        let model = PinnedModel::recommended(kind, deployment);
         OfferedModel {
             kind: kind.as_str(),
             name: model.main.name,
             licence: model.main.licence,
             bytes: model.bytes(),
-            choices: ModelChoice::all(kind, memory),
+            choices: ModelChoice::all(kind, deployment),
         }
     };
     let nodes = if needed { app.replica.model_reports().await } else { Vec::new() };

@@ -1,13 +1,13 @@
 //! The models that setup and the admin's page offer.
 
-use greenroom_config::models::{ModelKind, PinnedModel};
+use greenroom_config::models::{Deployment, ModelKind, PinnedModel};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 /// A pinned model that an admin can install.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct ModelChoice {
-    /// Its name in the install request: `large` or `small` for content, and `base` for speech.
+    /// Its name in the install request: `large` or `small`, or for speech `parakeet` or `base`.
     size: &'static str,
     /// The main model, then those that are installed with it.
     parts: Vec<LicensedModel>,
@@ -19,7 +19,7 @@ pub(crate) struct ModelChoice {
     machine_bytes_min: u64,
     /// False if a node is known to have less.
     fits: bool,
-    /// Whether it is the default: the most accurate choice that fits, or else the smallest.
+    /// Whether it is the default: the first that fits and suits `speech.language`, or the smallest.
     recommended: bool,
 }
 
@@ -31,8 +31,8 @@ struct LicensedModel {
 }
 
 impl ModelChoice {
-    /// The choices for machines with this much memory, the most accurate first.
-    pub(crate) fn all(kind: ModelKind, machine_bytes: Option<u64>) -> Vec<ModelChoice> {
+    /// The choices, the most accurate first.
+    pub(crate) fn all(kind: ModelKind, deployment: Deployment<'_>) -> Vec<ModelChoice> {
         let describe = |pinned: &PinnedModel| ModelChoice {
             size: pinned.size,
             parts: pinned
@@ -42,8 +42,8 @@ impl ModelChoice {
             bytes: pinned.bytes(),
             memory_bytes: pinned.memory_bytes,
             machine_bytes_min: pinned.machine_bytes_min(),
-            fits: pinned.fits(machine_bytes),
-            recommended: pinned == PinnedModel::for_memory(kind, machine_bytes),
+            fits: pinned.fits(deployment.machine_bytes),
+            recommended: pinned == PinnedModel::recommended(kind, deployment),
         };
         PinnedModel::all(kind).iter().map(describe).collect()
     }

@@ -1,7 +1,7 @@
 //! The responses of the model routes.
 
 use greenroom_cluster::{NoReport, NodeModels};
-use greenroom_config::models::{self, Installation, ModelKind, PinnedModel, hub};
+use greenroom_config::models::{self, Deployment, Installation, ModelKind, PinnedModel, hub};
 use greenroom_domain::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -32,7 +32,7 @@ enum ModelPurpose {
     Speech,
 }
 
-/// The model that the install route downloads by default, which depends on the nodes' memory.
+/// The model that the install route downloads by default, given the memory and `speech.language`.
 #[derive(Serialize, ToSchema)]
 struct RecommendedModel {
     name: &'static str,
@@ -105,9 +105,10 @@ struct TransferProgress {
 }
 
 impl ModelStatus {
-    pub(super) fn new(kind: ModelKind, all: &[NodeModels]) -> ModelStatus {
-        let memory = NodeModels::least_memory_bytes(kind, all);
-        let pinned = PinnedModel::for_memory(kind, memory);
+    pub(super) fn new(kind: ModelKind, all: &[NodeModels], language: Option<&str>) -> ModelStatus {
+        let machine_bytes = NodeModels::least_memory_bytes(kind, all);
+        let deployment = Deployment { machine_bytes, language };
+        let pinned = PinnedModel::recommended(kind, deployment);
         let models::RecommendedModel { name, revision, licence, .. } = pinned.main;
         let bytes = pinned.bytes();
         ModelStatus {
@@ -116,14 +117,19 @@ impl ModelStatus {
                 ModelKind::Speech => ModelPurpose::Speech,
             },
             recommended: RecommendedModel { name, revision, licence, bytes, hub: hub() },
-            choices: ModelChoice::all(kind, memory),
-            nodes: all.iter().map(|one| NodeModel::new(kind, one, all)).collect(),
+            choices: ModelChoice::all(kind, deployment),
+            nodes: all.iter().map(|one| NodeModel::new(kind, one, all, pinned)).collect(),
         }
     }
 }
 
 impl NodeModel {
-    fn new(kind: ModelKind, one: &NodeModels, all: &[NodeModels]) -> NodeModel {
+    fn new(
+        kind: ModelKind,
+        one: &NodeModels,
+        all: &[NodeModels],
+        default: &PinnedModel,
+    ) -> NodeModel {
         let bare =
             |state| NodeModel { node: one.node, state, model: None, progress: None, error: None };
         let report = match one.of(kind) {
@@ -142,7 +148,7 @@ impl NodeModel {
         };
         let error = report.failure.as_ref().or(report.damage.as_ref());
         NodeModel {
-            model: report.installed.as_ref().map(|model| InstalledModel::new(kind, model, all)),
+            model: report.installed.as_ref().map(|model| InstalledModel::new(kind, model, default)),
             progress: report.transfer.map(|transfer| TransferProgress {
                 done_bytes: transfer.done_bytes,
                 total_bytes: transfer.total_bytes,
@@ -154,9 +160,8 @@ impl NodeModel {
 }
 
 impl InstalledModel {
-    fn new(kind: ModelKind, model: &Installation, all: &[NodeModels]) -> InstalledModel {
+    fn new(kind: ModelKind, model: &Installation, default: &PinnedModel) -> InstalledModel {
         let pinned = PinnedModel::of(kind, model);
-        let default = PinnedModel::for_memory(kind, NodeModels::least_memory_bytes(kind, all));
         InstalledModel {
             name: model.name.clone(),
             sha256: model.stamp.sha256.clone(),

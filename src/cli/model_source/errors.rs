@@ -54,9 +54,9 @@ fn too_large(kind: ModelKind, bytes: u64) -> CliError {
         .next(match kind {
             ModelKind::Content => "install the recommended one: greenroom model install content",
             ModelKind::Speech => {
-                "install openai/whisper-large-v3-turbo, openai/whisper-large-v3 or this model's \
-                 ggml-*.bin file, which have 16-bit weights; or run it on a transcription server \
-                 and set speech.url"
+                "install parakeet, or 16-bit weights such as openai/whisper-large-v3-turbo, \
+                 openai/whisper-large-v3 or this model's ggml-*.bin file; or run it on a \
+                 transcription server and set speech.url"
             }
         })
 }

@@ -77,10 +77,12 @@ pub(super) const LANGUAGE: Setting = Setting {
     default: Some("en"),
     example: "",
     brief: "Spoken language, or `auto`",
-    long: "An ISO 639 code such as `en` or `de`. Speech that is clearly in another language is \
-         not transcribed, and the speaker is told. `auto` detects the language of each passage, \
-         which is slower and sometimes wrong on short ones. Languages other than English need a \
-         multilingual model; `greenroom speech status` shows whether yours is one.",
+    long: "An ISO 639 code such as `en` or `de`. Parakeet is the recommended model only if this is \
+         one of its 25 languages, and it transcribes all of them whatever is set. Whisper marks \
+         speech that is clearly in another language as `[inaudible]`, and the speaker is told. \
+         With `auto` it detects the language of each passage, which is slower and sometimes \
+         wrong on short ones. Languages other than English need a multilingual model; `greenroom \
+         speech status` shows whether yours is one.",
     set: |settings, value| {
         settings.speech.language = language(value.text()?)?;
         Ok(())

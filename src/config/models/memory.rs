@@ -1,4 +1,4 @@
-//! How much memory this process may use, which decides the default content model.
+//! How much memory this process may use, which decides the default models.
 
 use std::path::Path;
 

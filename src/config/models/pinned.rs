@@ -2,7 +2,7 @@
 
 use super::{
     CONTENT, CONTENT_SMALL, Companion, ENCODER, Installation, ModelKind, ModelPart, ModelParts,
-    RecommendedModel, SPEECH, WEIGHTS,
+    PARAKEET, PARAKEET_LANGUAGES, RecommendedModel, SPEECH, WEIGHTS, memory_limit_bytes,
 };
 
 /// A pinned model with its companions.
@@ -16,23 +16,72 @@ pub struct PinnedModel {
     pub companions: &'static [(Companion, RecommendedModel)],
     /// About how much memory they use together.
     pub memory_bytes: u64,
+    /// The memory that it must leave for everything else on the machine.
+    reserved_bytes: u64,
+    /// The only spoken languages that it is recommended for, if it has such a limit.
+    languages: Option<&'static [&'static str]>,
 }
 
-/// Memory for the rest of a node: its requests, the speech model, a parser process and the system.
+/// What decides which model is recommended.
+#[derive(Clone, Copy, Debug)]
+pub struct Deployment<'a> {
+    /// The memory of the smallest machine, if it is known.
+    pub machine_bytes: Option<u64>,
+    /// `speech.language`; `None` for automatic detection.
+    pub language: Option<&'a str>,
+}
+
+/// Memory for the rest of a node: its requests, Whisper, a parser process and the system.
 const RESERVED_MEMORY_BYTES: u64 = 1_000_000_000;
+
+const LARGE_CONTENT_MEMORY_BYTES: u64 = 1_200_000_000;
+const WHISPER_MEMORY_BYTES: u64 = 130_000_000;
 
 const CONTENT_CHOICES: [PinnedModel; 2] = [
     PinnedModel {
         size: "large",
         main: CONTENT,
         companions: &[(Companion::Encoder, ENCODER), (Companion::Contradiction, CONTENT_SMALL)],
-        memory_bytes: 1_200_000_000,
+        memory_bytes: LARGE_CONTENT_MEMORY_BYTES,
+        reserved_bytes: RESERVED_MEMORY_BYTES,
+        languages: None,
     },
-    PinnedModel { size: "small", main: CONTENT_SMALL, companions: &[], memory_bytes: 300_000_000 },
+    PinnedModel {
+        size: "small",
+        main: CONTENT_SMALL,
+        companions: &[],
+        memory_bytes: 300_000_000,
+        reserved_bytes: RESERVED_MEMORY_BYTES,
+        languages: None,
+    },
 ];
 
-const SPEECH_CHOICES: [PinnedModel; 1] =
-    [PinnedModel { size: "base", main: SPEECH, companions: &[], memory_bytes: 130_000_000 }];
+const SPEECH_CHOICES: [PinnedModel; 2] = [
+    PinnedModel {
+        size: "parakeet",
+        main: PARAKEET,
+        companions: &[],
+        memory_bytes: 750_000_000,
+        // It takes Whisper's place, beside the large content model.
+        reserved_bytes: RESERVED_MEMORY_BYTES - WHISPER_MEMORY_BYTES + LARGE_CONTENT_MEMORY_BYTES,
+        languages: Some(&PARAKEET_LANGUAGES),
+    },
+    PinnedModel {
+        size: "base",
+        main: SPEECH,
+        companions: &[],
+        memory_bytes: WHISPER_MEMORY_BYTES,
+        reserved_bytes: RESERVED_MEMORY_BYTES,
+        languages: None,
+    },
+];
+
+impl<'a> Deployment<'a> {
+    /// This machine alone.
+    pub fn local(language: Option<&'a str>) -> Deployment<'a> {
+        Deployment { machine_bytes: memory_limit_bytes(), language }
+    }
+}
 
 impl PinnedModel {
     /// The choices for a kind, the most accurate first. There is at least one.
@@ -43,10 +92,12 @@ impl PinnedModel {
         }
     }
 
-    /// The most accurate choice that fits a machine's memory, or else the smallest.
-    pub fn for_memory(kind: ModelKind, machine_bytes: Option<u64>) -> &'static PinnedModel {
+    /// The most accurate choice that suits the memory and the language, or else the smallest.
+    pub fn recommended(kind: ModelKind, deployment: Deployment<'_>) -> &'static PinnedModel {
         let all = PinnedModel::all(kind);
-        all.iter().find(|model| model.fits(machine_bytes)).unwrap_or(&all[all.len() - 1])
+        let Deployment { machine_bytes, language } = deployment;
+        let suitable = all.iter().find(|model| model.fits(machine_bytes) && model.knows(language));
+        suitable.unwrap_or(&all[all.len() - 1])
     }
 
     /// The choice that an installation is. One that lacks a companion is none.
@@ -56,19 +107,28 @@ impl PinnedModel {
                 installed.sha256_of(&part.path(WEIGHTS)) == part.origin.sha256_of(WEIGHTS)
             }
             // A speech model is converted, which changes its checksum, so its source has to tell.
-            ModelKind::Speech => installed.from.ends_with(&part.origin.from),
+            // Parakeet also keeps its name, wherever it is installed from.
+            ModelKind::Speech => {
+                installed.from.ends_with(&part.origin.from)
+                    || part.origin.name.ends_with(&format!("/{}", installed.name))
+            }
         };
         PinnedModel::all(kind).iter().find(|model| model.parts("").iter().all(is_installed))
     }
 
     /// The memory that a machine needs to run a node with it.
     pub fn machine_bytes_min(&self) -> u64 {
-        self.memory_bytes + RESERVED_MEMORY_BYTES
+        self.memory_bytes + self.reserved_bytes
     }
 
     /// Whether a machine has enough memory for it. An unknown amount counts as enough.
     pub fn fits(&self, machine_bytes: Option<u64>) -> bool {
         machine_bytes.is_none_or(|bytes| bytes >= self.machine_bytes_min())
+    }
+
+    /// Whether it suits a spoken language. `None` stands for any language.
+    pub fn knows(&self, language: Option<&str>) -> bool {
+        self.languages.is_none_or(|known| language.is_some_and(|code| known.contains(&code)))
     }
 
     /// The main model, then its companions.
@@ -126,15 +186,19 @@ mod tests {
     }
 
     #[test]
-    fn the_small_model_is_chosen_only_where_memory_is_known_to_be_short() {
-        for (memory, size) in [
-            (None, "large"),
-            (Some(3 << 30), "large"),
-            (Some(2 << 30), "small"),
-            (Some(256 << 20), "small"),
+    fn a_small_model_is_chosen_only_for_short_memory_or_another_language() {
+        for (machine_bytes, language, sizes) in [
+            (None, Some("en"), ["large", "parakeet"]),
+            (None, Some("ja"), ["large", "base"]),
+            (None, None, ["large", "base"]),
+            (Some(3 << 30), Some("de"), ["large", "parakeet"]),
+            (Some(2560 << 20), Some("en"), ["large", "base"]),
+            (Some(2 << 30), Some("en"), ["small", "base"]),
+            (Some(256 << 20), Some("en"), ["small", "base"]),
         ] {
-            assert_eq!(PinnedModel::for_memory(ModelKind::Content, memory).size, size);
-            assert_eq!(PinnedModel::for_memory(ModelKind::Speech, memory).main, SPEECH);
+            let deployment = Deployment { machine_bytes, language };
+            let chosen = ModelKind::ALL.map(|kind| PinnedModel::recommended(kind, deployment).size);
+            assert_eq!(chosen, sizes, "{deployment:?}");
         }
     }
 }

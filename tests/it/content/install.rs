@@ -7,6 +7,7 @@ use std::net::TcpListener;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
+use greenroom_config::models::SPEECH;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -108,6 +109,18 @@ fn a_refused_installation_changes_nothing() {
         assert!(hub.model(dir.path(), args, code).1.contains(cause), "{args:?}");
         assert_eq!(hub.list(dir.path()), before, "{args:?}");
     }
+    let parakeet = "/nvidia/parakeet-tdt-0.6b-v3/resolve/541d1f99";
+    let base = "/openai/whisper-base/resolve/e37978b9";
+    for (args, path, licence) in [
+        (&["install", "speech", "nvidia/parakeet-tdt-0.6b-v3"][..], parakeet, "CC BY 4.0"),
+        (&["install", "speech", "base"], base, "Apache-2.0"),
+        (&["install", "speech", "--sha256", SPEECH.files[2].1], base, "Apache-2.0"),
+    ] {
+        let (_, error) = hub.model(dir.path(), args, 1);
+        assert!(error.contains("SHA-256") && error.contains(licence), "{error}");
+        assert!(hub.requests.lock().unwrap().last().unwrap().starts_with(path), "{args:?}");
+        assert_eq!(hub.list(dir.path()), before, "{args:?}");
+    }
     let without_weights = Hub::serve(tiny::marker()[..2].to_vec());
     let (_, error) = without_weights.model(dir.path(), &["install", "content", "acme/tiny"], 1);
     assert!(error.contains("there is no file at"), "{error}");
@@ -118,7 +131,7 @@ fn another_kind_of_model_is_refused_before_its_weights_are_requested() {
     let (dir, mut files) = (tempfile::tempdir().unwrap(), tiny::marker());
     files[0].1 = br#"{"model_type": "bert"}"#.to_vec();
     let hub = Hub::serve(files);
-    for (kind, cause) in [("content", "not supported"), ("speech", "not a Whisper model")] {
+    for (kind, cause) in [("content", "not supported"), ("speech", "Whisper")] {
         assert!(hub.model(dir.path(), &["install", kind, "acme/bert"], 1).1.contains(cause));
     }
     assert_eq!(*hub.requests.lock().unwrap(), ["/acme/bert/resolve/main/config.json"; 2]);

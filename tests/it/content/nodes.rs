@@ -60,6 +60,20 @@ async fn setup_does_not_offer_a_model_that_is_installed() {
     let offered = node.api().get("/api/v1/setup").await.ok(200);
     assert_eq!(offered["models"].as_array().unwrap().len(), 1);
     assert_eq!(offered["models"][0]["kind"], "speech");
+    let parakeet = &offered["models"][0]["choices"][0];
+    assert_eq!(parakeet["size"], "parakeet");
+    assert_eq!(parakeet["recommended"], parakeet["fits"]);
+}
+
+#[tokio::test]
+async fn whisper_is_recommended_for_a_language_that_parakeet_does_not_know() {
+    let wrapper = ["env", "GREENROOM_SPEECH_LANGUAGE=ja"].map(str::to_owned);
+    let node = Node::start_in(&wrapper, "127.0.0.1:0");
+    let offered = node.api().get("/api/v1/setup").await.ok(200);
+    assert_eq!(offered["models"][SPEECH]["name"], "openai/whisper-base");
+    let org = Org::on(node).await;
+    let listed = org.admin.api.get(MODELS).await.ok(200);
+    assert_eq!(listed["items"][SPEECH]["recommended"]["name"], "openai/whisper-base");
 }
 
 #[tokio::test]
@@ -129,7 +143,7 @@ async fn a_download_shows_its_progress_and_is_not_started_twice() {
     let hub = TcpListener::bind("127.0.0.1:0").unwrap();
     let org = with_hub(&format!("http://{}", hub.local_addr().unwrap())).await;
     let (admin, button) = (&org.admin.api, format!("{MODELS}/speech/install"));
-    admin.post(&button, json!({})).await.ok(202);
+    admin.post(&button, json!({"size": "base"})).await.ok(202);
     let (mut stream, _) = hub.accept().unwrap();
     stream.peek(&mut [0]).unwrap();
     stream.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 100\r\n\r\n{    ").unwrap();
@@ -152,7 +166,7 @@ async fn a_download_shows_its_progress_and_is_not_started_twice() {
     let failed = reported(admin, SPEECH, |nodes| nodes[0]["error"].is_string()).await;
     assert!(text(&failed[0]["error"]).contains("was interrupted"), "{failed:?}");
 
-    admin.post(&button, json!({})).await.ok(202);
+    admin.post(&button, json!({"size": "base"})).await.ok(202);
     let (mut stream, _) = hub.accept().unwrap();
     stream.peek(&mut [0]).unwrap();
     stream.write_all(b"HTTP/1.1 404 Not Found\r\ncontent-length: 0\r\n\r\n").unwrap();

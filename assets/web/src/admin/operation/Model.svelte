@@ -36,9 +36,9 @@
   }
 
   function action({ size, recommended: isDefault }: ModelChoice): string {
-    if (choices.length === 1) return inUse && !inUse.size ? s.replace(kind) : s.install(kind);
     if (!inUse || inUse.size === size) return s.install(size);
-    return isDefault && inUse.size === 'small' ? s.upgrade(size) : s.switchTo(size);
+    const hasSmallest = inUse.size === choices.at(-1)?.size;
+    return isDefault && hasSmallest ? s.upgrade(size) : s.switchTo(size);
   }
 
   async function install(size: string): Promise<void> {
@@ -65,16 +65,16 @@
   {#each choices as choice (choice.size)}
     <div class="row">
       <div class="text small">
-        {#if choices.length > 1}
-          <p><strong>{s.size(choice)}.</strong> {s.sizeAbout[choice.size]}</p>
-          {#if !choice.fits && !choice.recommended}
-            <p>{s.tooLarge(bytes(choice.machine_bytes_min), nodes.length > 1)}</p>
-          {/if}
+        <p><strong>{s.size(choice)}.</strong> {s.sizeAbout[choice.size]}</p>
+        {#if !choice.fits && !choice.recommended}
+          <p>{s.tooLarge(choice.size, bytes(choice.machine_bytes_min), nodes.length > 1)}</p>
+        {:else if choice.size === 'parakeet' && !choice.recommended}
+          <p>{s.otherLanguage}</p>
         {/if}
         <p class="soft">
           {s.downloadOf(bytes(choice.bytes), hub)} · {s.memory(bytes(choice.memory_bytes))}
         </p>
-        <ModelLicences parts={choice.parts} />
+        <ModelLicences {choice} />
       </div>
       {#if isInstalled(choice.size)}
         <Badge tone="good">{s.state.installed}</Badge>

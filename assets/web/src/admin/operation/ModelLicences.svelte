@@ -3,11 +3,18 @@
   import type { ModelChoice } from '../../shared/api/models.ts';
   import { models as s } from '../strings/models.ts';
 
-  let { parts }: { parts: ModelChoice['parts'] } = $props();
-  let [main, ...companions] = $derived(parts);
+  let { choice }: { choice: ModelChoice } = $props();
+  let [main, ...companions] = $derived(choice.parts);
 </script>
 
-{#if main}<p class="soft">{s.licence(main.name, main.licence)}</p>{/if}
+{#if main}
+  <p class="soft">
+    {s.licence(main.name, main.licence)}
+    {#if choice.size === 'parakeet'}
+      · <a href="/help/models#parakeet-or-whisper" target="_blank">{s.credit}</a>
+    {/if}
+  </p>
+{/if}
 {#if companions.length > 0}
   <details class="soft">
     <summary>{s.companions}</summary>

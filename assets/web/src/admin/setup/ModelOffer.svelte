@@ -34,7 +34,7 @@
             {s.models[kind]}
             <span class="soft">· {s.cost(bytes(chosen.bytes), bytes(chosen.memory_bytes))}</span>
           </p>
-          {#if install && choices.length > 1}
+          {#if install && kind === 'content'}
             <div class="sizes">
               <Segmented
                 label={s.size}
@@ -44,11 +44,13 @@
               />
               <p class="use" id="{uid}-size">
                 {modelText.sizeAbout[chosen.size]}
-                {#if tooLarge}{modelText.tooLarge(bytes(tooLarge.machine_bytes_min), false)}{/if}
+                {#if tooLarge}
+                  {modelText.tooLarge(tooLarge.size, bytes(tooLarge.machine_bytes_min), false)}
+                {/if}
               </p>
             </div>
           {/if}
-          <ModelLicences parts={chosen.parts} />
+          <ModelLicences choice={chosen} />
         </div>
       {/if}
     {/each}

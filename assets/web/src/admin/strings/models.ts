@@ -1,6 +1,15 @@
 // Screen text about the content and speech models.
 import type { ModelChoice, ModelKind, NodeModel } from '../../shared/api/models.ts';
 
+const LABELS: Record<string, string> = {
+  large: 'Large',
+  small: 'Small',
+  parakeet: 'Parakeet',
+  base: 'Whisper',
+};
+const named = (size: string): string =>
+  `${['large', 'small'].includes(size) ? size : LABELS[size]} model`;
+
 export const models = {
   title: 'Models',
   about: 'Both are optional and run on your own server.',
@@ -10,14 +19,18 @@ export const models = {
   downloadOf: (size: string, hub: string): string => `${size} from ${hub}`,
   memory: (size: string): string => `about ${size} of memory`,
   size: ({ size, recommended }: ModelChoice): string =>
-    `${size === 'large' ? 'Large' : 'Small'}${recommended ? ' (recommended)' : ''}`,
+    `${LABELS[size]}${recommended ? ' (recommended)' : ''}`,
   sizeAbout: {
     large: 'Recognises more of the points in long, spoken answers.',
     small: 'Faster and needs less memory, but misses more points.',
+    parakeet: 'Far fewer errors, above all with accents, but only 25 European languages.',
+    base: 'Smaller and knows about 100 languages, but makes more errors.',
   } as Record<string, string>,
-  tooLarge: (needed: string, inCluster: boolean): string =>
-    `The large model needs a server with ${needed} of memory. ${inCluster ? 'A node' : 'This one'} has less.`,
+  tooLarge: (size: string, needed: string, inCluster: boolean): string =>
+    `The ${named(size)} needs a server with ${needed} of memory. ${inCluster ? 'A node' : 'This one'} has less.`,
   licence: (name: string, licence: string): string => `${name} · Licence: ${licence}`,
+  credit: 'Languages, source and licence',
+  otherLanguage: 'This server’s spoken language is not set to one of them.',
   companions: 'Other models included',
   node: (id: number): string => `Node ${id}`,
   state: {
@@ -36,10 +49,9 @@ export const models = {
   verifying: 'Verifying…',
   inUse: (name: string): string => `${name} is in use`,
   failure: (where: string, why: string): string => `${where}: ${why}.`,
-  install: (kindOrSize: string): string => `Install the ${kindOrSize} model`,
-  upgrade: (size: string): string => `Upgrade to the ${size} model`,
-  switchTo: (size: string): string => `Switch to the ${size} model`,
-  replace: (kind: ModelKind): string => `Replace with the recommended ${kind} model`,
+  install: (size: string): string => `Install the ${named(size)}`,
+  upgrade: (size: string): string => `Upgrade to the ${named(size)}`,
+  switchTo: (size: string): string => `Switch to the ${named(size)}`,
   meanwhile:
     'The current model stays in use until the new one is ready. Earlier results do not change.',
   started: (kind: ModelKind): string => `The ${kind} model is being downloaded.`,
