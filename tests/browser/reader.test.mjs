@@ -101,6 +101,7 @@ step('a transcript that is imported by keyboard fits the window, by question', a
   await missing.getByTitle(questions.at(-1).text).waitFor();
   assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), LAPTOP.height);
   assert.equal(await button(page, 'Highlight key points').count(), 0);
+  await page.getByText('Transcripts have more errors for some accents.').waitFor();
 });
 
 step('search counts and visits the matches of every section', async () => {

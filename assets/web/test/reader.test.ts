@@ -15,6 +15,7 @@ import {
   type Section,
 } from '../src/interview/reader/sections.ts';
 import type { Line } from '../src/room/fold.ts';
+import { passages } from '../src/visit/kept.ts';
 
 const time = (seq: number): string => new Date(seq * 1000).toISOString();
 function said(seq: number, by: string, text: string, more: Partial<Line> = {}): Line {
@@ -87,6 +88,21 @@ test('search crosses lines, ignores case and accents, and takes no patterns', ()
     search(sections, query).map(({ block, from, to }) => block.text.slice(from, to));
   assert.deepEqual(found(" renee's  c++"), ['Renée’s C++']);
   assert.deepEqual([...found('.*'), ...found(' ')], []);
+});
+
+test('a mark stays with its word, ends no sentence and hides no phrase', () => {
+  const sentences = ['I can[?] do it[?].', '[inaudible] Ask Ada[?] Berg[?]?', 'Yes.'];
+  const text = sentences.join(' ');
+  const sections = arranged([said(1, 'omar', text)]);
+  const [turn] = sections.flatMap(({ blocks }) => blocks);
+  assert.ok(turn);
+  const words = ({ from, to }: { from: number; to: number }): string => text.slice(from, to);
+  assert.deepEqual(sentencesOf(turn).map(words), sentences);
+  assert.deepEqual(passages(text, ''), sentences);
+  assert.equal(words(wholeWords({ turn, from: 0, to: 5 })), 'I can[?]');
+  assert.equal(words(wholeWords({ turn, from: 21, to: 23 })), '[inaudible]');
+  assert.deepEqual(search(sections, 'can do it.').map(words), ['can[?] do it[?].']);
+  assert.equal(search(sections, '[?]').length, 4);
 });
 
 test('the arrow keys select sentences, and move either end by words', () => {

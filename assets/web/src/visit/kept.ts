@@ -1,4 +1,5 @@
 // What was kept of a candidate, cut so that they can find themselves in it and point at a part of it.
+import { maskMarks } from '../lib/transcriptMarks.ts';
 import type { KeptWords } from '../api/hiring.ts';
 
 export type KeptLine = KeptWords['items'][number];
@@ -59,8 +60,9 @@ export function parts(lines: readonly KeptLine[], selected: string): Part[] {
 // What one can point at in a line: the words that were selected, then each sentence. Empty where it is a
 // single sentence: then there is nothing to choose.
 export function passages(text: string, selected: string): string[] {
-  const sentences = [...new Intl.Segmenter(undefined, { granularity: 'sentence' }).segment(text)]
-    .map(({ segment }) => segment.trim())
+  const segmenter = new Intl.Segmenter(undefined, { granularity: 'sentence' });
+  const sentences = [...segmenter.segment(maskMarks(text))]
+    .map(({ index, segment }) => text.slice(index, index + segment.length).trim())
     .filter((sentence) => sentence !== '');
   const own = selected.trim();
   const isPart = own !== '' && own !== text.trim() && text.includes(own);

@@ -51,6 +51,7 @@
       ...section.blocks.map((block) => ({ key: block.key, section, block })),
     ]),
   );
+  let hasSpeech = $derived(rows.some(({ block }) => block?.kind === 'said'));
   let next = $derived(place.neighbour(1));
   let selected = $derived(place.selected.flatMap(({ parts }) => parts));
   let matches = $derived.by(() => {
@@ -183,6 +184,7 @@
       </Turn>
     {/if}
   {/each}
+  {#if sheet && hasSpeech}<p class="accuracy small soft">{s.accuracy}</p>{/if}
   {#if next}
     {@const onclick = () => place.open([next], { focus: true })}
     <button class="next soft no-print" type="button" {onclick}>
@@ -209,6 +211,10 @@
       outline-offset: -2px;
       scroll-padding-block: var(--s7);
     }
+  }
+  .accuracy {
+    max-width: none;
+    margin-block-start: var(--s5);
   }
   .next {
     display: flex;

@@ -1,4 +1,5 @@
 // Moves a selection through a conversation by sentences and words.
+import { maskMarks } from '../../lib/transcriptMarks.ts';
 import type { TextRange } from '../rating/passage.ts';
 import type { Block } from './sections.ts';
 
@@ -11,9 +12,9 @@ const WORDS = new Intl.Segmenter(undefined, { granularity: 'word' });
 
 export function sentencesOf(turn: Block): Cursor[] {
   // Some captions have no punctuation. Their lines then count as sentences.
-  const isPunctuated = /[.!?。]/.test(turn.text);
+  const isPunctuated = /[.!?。]/.test(maskMarks(turn.text));
   const text = isPunctuated ? turn.text : turn.lines.map((line) => line.text).join('\n');
-  return [...SENTENCES.segment(text)]
+  return [...SENTENCES.segment(maskMarks(text))]
     .map(({ index, segment }) => ({
       turn,
       from: index + segment.length - segment.trimStart().length,
@@ -24,7 +25,7 @@ export function sentencesOf(turn: Block): Cursor[] {
 
 // Widens a range that starts or ends inside a word.
 export function wholeWords({ turn, from, to }: Cursor): Cursor {
-  const words = WORDS.segment(turn.text);
+  const words = WORDS.segment(maskMarks(turn.text));
   const [first, last] = [words.containing(from), words.containing(to - 1)];
   return { turn, from: first?.index ?? from, to: last ? last.index + last.segment.length : to };
 }
@@ -55,7 +56,7 @@ export function moved(
 // Each word with the punctuation that follows it.
 function wordsOf(text: string): TextRange[] {
   const words: TextRange[] = [];
-  for (const { index, segment, isWordLike } of WORDS.segment(text)) {
+  for (const { index, segment, isWordLike } of WORDS.segment(maskMarks(text))) {
     const last = words.at(-1);
     if (isWordLike) words.push({ from: index, to: index + segment.length });
     else if (last?.to === index && segment.trim() !== '') last.to += segment.length;

@@ -11,15 +11,13 @@ export function search(sections: readonly Section[], query: string): Match[] {
   const wanted = folded(query.trim()).replace(/ +/g, ' ');
   const matches: Match[] = [];
   if (wanted === '') return matches;
+  // The mark of a doubtful word does not interrupt a phrase.
+  const literals = Array.from(wanted, (char) => char.replace(/[$()*+.?[\\\]^{|}]/, '\\$&'));
+  const pattern = new RegExp(literals.join('(?:\\[\\?\\])?'), 'g');
   for (const section of sections) {
     for (const block of section.blocks) {
-      const text = folded(block.text);
-      let from = text.indexOf(wanted);
-      while (from >= 0) {
-        const to = from + wanted.length;
-        matches.push({ section, block, from, to });
-        from = text.indexOf(wanted, to);
-      }
+      for (const { index: from, 0: found } of folded(block.text).matchAll(pattern))
+        matches.push({ section, block, from, to: from + found.length });
     }
   }
   return matches;

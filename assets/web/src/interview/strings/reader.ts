@@ -48,6 +48,8 @@ export const readerText = {
   splitHow: 'To split this section, select the words where the new one starts.',
   done: { change: 'Section changed.', split: 'Section split.', join: 'Sections joined.' },
 
+  accuracy:
+    'Transcripts have more errors for some accents. [?] follows a word that may be misheard.',
   you: 'You',
   written: { answer: 'typed answer', chat: 'chat', question: 'asked in writing' },
   corrected: 'corrected',
