@@ -33,11 +33,6 @@ pub const GAP_TEXT: &str = "[inaudible]";
 /// In place of a language code: detect the language, even if the server has one configured.
 pub const ANY_LANGUAGE: &str = "auto";
 
-/// If the expected language has a lower probability, the speech is in another language. Strongly
-/// accented English gets at least 0.13, even for one second, and 0.4 for whole sentences. German,
-/// French and Spanish rarely get more than 0.1.
-const EXPECTED_LANGUAGE_MIN: f32 = 0.1;
-
 /// Shorter speech does not identify its language: "yes" and "ja" sound alike.
 pub const LANGUAGE_SECONDS_MIN: f64 = 2.0;
 
@@ -99,12 +94,6 @@ pub struct TranscribedWord {
     pub from_s: f64,
     /// End time.
     pub to_s: f64,
-}
-
-/// Whether speech of this length may be in the expected language, given that language's
-/// probability.
-fn is_expected_language(chance: f32, voiced_s: f64) -> bool {
-    voiced_s < LANGUAGE_SECONDS_MIN || chance >= EXPECTED_LANGUAGE_MIN
 }
 
 impl Passage {

@@ -7,7 +7,7 @@ use greenroom_domain::error_excerpt;
 use serde::Deserialize;
 
 use crate::speech::{
-    Passage, TranscribedWord, Transcription, TranscriptionOptions, is_expected_language,
+    LANGUAGE_SECONDS_MIN, Passage, TranscribedWord, Transcription, TranscriptionOptions,
 };
 
 /// The fields of the response that are used.
@@ -35,8 +35,9 @@ struct TimedPiece {
     end: f64,
 }
 
-/// Another language is reported above this probability.
-const FOREIGN_MIN: f32 = 0.5;
+/// Another language is reported from this probability. Strongly accented English gets up to 0.97
+/// for the speaker's first language; German, French and Spanish mostly get more than 0.98.
+const FOREIGN_MIN: f32 = 0.98;
 
 /// With more pieces per word on average, the language is written without spaces, and each piece is
 /// treated as a word.
@@ -61,13 +62,12 @@ pub(super) fn parse_transcription(
     let parsed: TranscriptionBody =
         serde_json::from_slice(answer).map_err(|_| unreadable(answer))?;
     let chances = parsed.language_probabilities.unwrap_or_default();
-    let voiced_s = passage.voiced.iter().map(|(from, to)| to - from).sum();
-    let chance = |expected: &str| chances.get(expected).copied().unwrap_or(0.0);
-    let is_foreign = |expected: &String| !is_expected_language(chance(expected), voiced_s);
-    // A monolingual model also reports probabilities, but none of them is high.
-    let other = chances.iter().find(|(_, chance)| **chance > FOREIGN_MIN);
-    if let Some((language, _)) = other
-        && options.language.as_ref().is_some_and(is_foreign)
+    let voiced_s: f64 = passage.voiced.iter().map(|(from, to)| to - from).sum();
+    // Models report Latin for slow, accented speech.
+    let certain = chances.iter().find(|(code, chance)| **chance >= FOREIGN_MIN && *code != "la");
+    if let Some((language, _)) = certain
+        && voiced_s >= LANGUAGE_SECONDS_MIN
+        && options.language.as_ref().is_some_and(|expected| expected != language)
     {
         let language = Some(language.clone());
         return Ok(Transcription { language, unclear: true, ..Transcription::default() });
@@ -273,15 +273,19 @@ mod tests {
             language: Some("en".to_owned()),
             ..TranscriptionOptions::default()
         };
-        let transcribe = |seconds: f64| {
-            let answer = r#"{"text": "Good day.", "language": "english",
-                "language_probabilities": {"en": 0.02, "de": 0.97}}"#;
+        let transcribe = |seconds: f64, code: &str, chance: f32| {
+            let answer = serde_json::json!({"text": "Good day.", "language": "english",
+                "language_probabilities": {"en": 1.0 - chance, code: chance}})
+            .to_string();
             let passage = Passage { voiced: vec![(0.0, seconds)], ..passage() };
             let transcription =
                 parse_transcription(answer.as_bytes(), &passage, options.clone()).unwrap();
             (transcription.text, transcription.language.unwrap(), transcription.unclear)
         };
-        assert_eq!(transcribe(2.5), (String::new(), "de".to_owned(), true));
-        assert_eq!(transcribe(0.5), ("Good day.".to_owned(), "en".to_owned(), false));
+        assert_eq!(transcribe(2.5, "de", 0.99), (String::new(), "de".to_owned(), true));
+        for (seconds, code, chance) in [(0.5, "de", 0.99), (2.5, "zh", 0.96), (2.5, "la", 0.99)] {
+            let kept = ("Good day.".to_owned(), "en".to_owned(), false);
+            assert_eq!(transcribe(seconds, code, chance), kept, "{code}");
+        }
     }
 }

@@ -106,6 +106,12 @@ impl Decoder {
 }
 
 impl DecoderState<'_> {
+    /// Forgets the tokens, to decode the same audio again.
+    pub(super) fn restart(&mut self) {
+        self.self_cache.fill(Default::default());
+        self.length = 0;
+    }
+
     /// The number of audio positions.
     pub(super) fn audio_length(&self) -> usize {
         self.cross_cache.first().map_or(0, |cache| cache.values.columns())

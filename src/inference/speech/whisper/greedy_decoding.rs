@@ -5,11 +5,11 @@
 
 use greenroom_insight::StopSignal;
 
-use super::decoder::{Decoder, DecoderState};
-use super::dimensions::{AUDIO_LENGTH, HeadIndex, POSITIONS_PER_SECOND};
+use super::decoder::DecoderState;
+use super::dimensions::{AUDIO_LENGTH, POSITIONS_PER_SECOND};
+use super::language::DetectedLanguage;
 use super::tokens::WhisperTokens;
 use super::vector;
-use crate::speech::is_expected_language;
 
 /// Maximum tokens generated: half the text context, as in training.
 const TOKENS_MAX: usize = 224;
@@ -55,6 +55,8 @@ const PROMPT_TOKENS_MAX: usize = 160;
 pub(super) struct DecodedText {
     /// Text tokens, with an end timestamp after each sentence.
     pub(super) tokens: Vec<usize>,
+    /// The probability of each token; 1 for a timestamp.
+    pub(super) probabilities: Vec<f32>,
     /// Cross-attention per token, one row per watched head.
     pub(super) attention_weights: Vec<f32>,
     /// The number of audio positions.
@@ -65,23 +67,23 @@ pub(super) struct DecodedText {
     pub(super) silence: f32,
     /// Decoding repeated itself or did not terminate.
     pub(super) is_loop: bool,
-    /// The token of the spoken language, for a multilingual model.
+    /// The token of the text's language, for a multilingual model.
     pub(super) language: Option<usize>,
+    /// The language that the audio sounds like.
+    pub(super) detected: Option<DetectedLanguage>,
 }
 
 /// The model and settings for decoding one passage.
+#[derive(Clone, Copy)]
 pub(super) struct GreedyDecoder<'a> {
-    pub(super) decoder: &'a Decoder,
     pub(super) tokens: &'a WhisperTokens,
     pub(super) is_multilingual: bool,
-    /// The token of the expected language, if any.
+    /// The token of the language to write in. With `None` it is detected.
     pub(super) language: Option<usize>,
-    /// Heads whose cross-attention is recorded.
-    pub(super) watched: Vec<HeadIndex>,
     /// Spans of speech, in seconds.
     pub(super) voiced: &'a [(f64, f64)],
     /// Text tokens that precede the transcript.
-    pub(super) prompt: Vec<usize>,
+    pub(super) prompt: &'a [usize],
     /// Whether to decode past a stammer instead of reporting a loop.
     pub(super) passes_stammers: bool,
 }
@@ -100,9 +102,30 @@ enum AllowedToken {
 }
 
 impl DecodedText {
-    fn push(&mut self, token: usize, attention_weights: &[f32]) {
+    fn push(&mut self, token: usize, probability: f32, attention_weights: &[f32]) {
         self.tokens.push(token);
+        self.probabilities.push(probability);
         self.attention_weights.extend(attention_weights);
+    }
+
+    fn truncate(&mut self, count: usize) {
+        self.attention_weights.truncate(self.attention_weights.len() / self.tokens.len() * count);
+        self.probabilities.truncate(count);
+        self.tokens.truncate(count);
+    }
+
+    /// Removes all but the first round of a loop at the end.
+    pub(super) fn drop_loop(&mut self, end: usize) {
+        let (places, text): (Vec<usize>, Vec<usize>) =
+            self.tokens.iter().copied().enumerate().filter(|(_, token)| *token < end).unzip();
+        let repeated = |length: usize| {
+            let count =
+                (length..text.len()).rev().take_while(|at| text[*at] == text[at - length]).count();
+            (count >= length).then_some(count)
+        };
+        if let Some(count) = (1..=text.len() / 2).filter_map(repeated).max() {
+            self.truncate(places[text.len() - count]);
+        }
     }
 
     /// Removes a last sentence that repeats the text before it. Models do this for noise.
@@ -113,23 +136,24 @@ impl DecodedText {
         let before: Vec<usize> = self.tokens[..from].iter().copied().filter(|t| *t < end).collect();
         let sentence = &self.tokens[from..=last];
         if sentence.len() >= ECHO_TOKENS_MIN && before.ends_with(sentence) {
-            self.attention_weights
-                .truncate(self.attention_weights.len() / self.tokens.len() * from);
-            self.tokens.truncate(from);
+            self.truncate(from);
         }
     }
 }
 
 impl GreedyDecoder<'_> {
-    /// Decodes the encoder's output. Returns `None` after a stop.
-    pub(super) fn write(&self, encoded: &[f32], stop: &StopSignal) -> Option<DecodedText> {
-        let mut text = self.decoder.begin(encoded, &self.watched);
+    /// Decodes the audio from its start. Returns `None` after a stop.
+    pub(super) fn write(
+        &self,
+        text: &mut DecoderState<'_>,
+        stop: &StopSignal,
+    ) -> Option<DecodedText> {
+        text.restart();
         let mut written = DecodedText { length: text.audio_length(), ..DecodedText::default() };
         let mut attention_weights = Vec::new();
-        let mut fits = self.start(&mut text, &mut written, &mut attention_weights);
+        let mut fits = self.start(text, &mut written, &mut attention_weights);
         let (end, times, most) = (self.tokens.end(), self.tokens.times(), self.tokens_max());
-        let (mut next, mut begin, mut log_probability, mut text_tokens) =
-            (AllowedToken::Begin, times, 0.0, Vec::new());
+        let (mut next, mut begin, mut text_tokens) = (AllowedToken::Begin, times, Vec::new());
         while !fits.is_empty() {
             self.forbid(next, begin, &mut fits);
             // The model cannot count repetitions, so it is made to go on with another word.
@@ -144,9 +168,9 @@ impl GreedyDecoder<'_> {
             if token == end {
                 break;
             } else if token < end {
-                log_probability += fits[token] - vector::log_sum(&fits[..=end]);
+                let probability = (fits[token] - vector::log_sum(&fits[..=end])).exp();
                 text_tokens.push(token);
-                written.push(token, &attention_weights);
+                written.push(token, probability, &attention_weights);
                 let repeats = is_loop(&text_tokens) && self.stammer(&text_tokens).is_empty();
                 written.is_loop = text_tokens.len() >= most || text.is_full() || repeats;
                 next = AllowedToken::Any;
@@ -154,7 +178,7 @@ impl GreedyDecoder<'_> {
                 begin = token;
                 next = AllowedToken::Text;
             } else {
-                written.push(token, &attention_weights);
+                written.push(token, 1.0, &attention_weights);
                 let (step, seconds) = self.voice_after(token - times);
                 if seconds < SENTENCE_SECONDS_MIN {
                     break;
@@ -176,8 +200,13 @@ impl GreedyDecoder<'_> {
             attention_weights.clear();
             fits = text.step(&more, &mut attention_weights);
         }
+        if written.is_loop {
+            written.drop_loop(end);
+        }
         written.drop_echo(end);
-        written.log_probability = log_probability / text_tokens.len().max(1) as f32;
+        let count = written.tokens.iter().filter(|token| **token < end).count().max(1);
+        written.log_probability =
+            written.probabilities.iter().map(|p| p.ln()).sum::<f32>() / count as f32;
         Some(written)
     }
 
@@ -203,9 +232,9 @@ impl GreedyDecoder<'_> {
             return fits;
         }
         attention_weights.clear();
-        let languages = self.tokens.languages();
-        let expected = self.language.map(|token| token - languages.start);
-        let language = languages.start + spoken(&fits[languages], expected, self.voiced_s());
+        written.detected = DetectedLanguage::of(&fits[self.tokens.languages()]);
+        let detected = written.detected.and_then(|detected| self.tokens.of_language(detected.code));
+        let language = self.language.or(detected).unwrap_or(self.tokens.languages().start);
         written.language = Some(language);
         text.step(&[language, self.tokens.transcribe()], attention_weights)
     }
@@ -262,21 +291,14 @@ impl GreedyDecoder<'_> {
         ((self.voiced_s() * TOKENS_PER_SECOND_MAX + TOKENS_MIN) as usize).min(TOKENS_MAX)
     }
 
-    fn voiced_s(&self) -> f64 {
+    /// The seconds of speech.
+    pub(super) fn voiced_s(&self) -> f64 {
         self.voiced.iter().map(|(from, to)| to - from).sum()
     }
 }
 
 fn best(fits: &[f32]) -> usize {
     (0..fits.len()).max_by(|a, b| fits[*a].total_cmp(&fits[*b])).unwrap_or(0)
-}
-
-/// Picks the spoken language: the expected one, unless the speech is clearly in another.
-pub(super) fn spoken(fits: &[f32], expected: Option<usize>, seconds: f64) -> usize {
-    let chance = |language: usize| (fits[language] - vector::log_sum(fits)).exp();
-    expected
-        .filter(|expected| is_expected_language(chance(*expected), seconds))
-        .unwrap_or_else(|| best(fits))
 }
 
 /// Whether the tokens end in a repeating sequence.

@@ -8,8 +8,8 @@ use super::quantization::GgmlType;
 use super::token_timestamps::align;
 use super::tokens::WhisperTokens;
 use super::{
-    ModelFileError, Passage, StopSignal, TranscriptionOptions, WhisperModel, greedy_decoding,
-    inspect, vector,
+    DecodedText, ModelFileError, Passage, StopSignal, TranscriptionOptions, WhisperModel,
+    greedy_decoding, inspect, vector, word_timestamps,
 };
 use crate::models::speech::tests::synthetic::{self, SAYS};
 
@@ -212,18 +212,57 @@ fn token_timestamps_follow_cross_attention() {
 }
 
 #[test]
-fn expected_language_is_kept_unless_another_is_certain() {
-    // Logits for probabilities of 88%, 11% and 1%.
-    let fits = [4.477_337, 2.397_895, 0.0];
-    for (language, seconds, expected) in
-        [(Some(0), 5.0, 0), (Some(1), 5.0, 1), (Some(2), 5.0, 0), (Some(2), 1.0, 2), (None, 1.0, 0)]
+fn speech_in_another_language_is_reported() {
+    let model = WhisperModel::open(file(&synthetic::german()).path()).unwrap();
+    for (expected, seconds, language, text) in
+        [(Some("en"), 3.0, "de", ""), (Some("en"), 1.0, "en", SAYS), (None, 3.0, "de", SAYS)]
     {
-        assert_eq!(
-            greedy_decoding::spoken(&fits, language, seconds),
-            expected,
-            "{language:?} for {seconds} s"
-        );
+        let options =
+            TranscriptionOptions { language: expected.map(str::to_owned), ..Default::default() };
+        let passage = Passage { voiced: vec![(0.0, seconds)], ..passage() };
+        let found = model.read(&passage, &options, &StopSignal::default());
+        assert_eq!((found.language.as_deref(), found.text.as_str()), (Some(language), text));
+        assert_eq!(found.unclear, text.is_empty());
     }
+}
+
+#[test]
+fn words_cover_their_speech_and_each_has_a_probability() {
+    let model = WhisperModel::open(file(&synthetic::model()).path()).unwrap();
+    let passage = Passage { samples: vec![0.0; 96_000], from_s: 0.0, voiced: vec![(0.0, 6.0)] };
+    let (found, probabilities) =
+        model.recognise(&passage, &Default::default(), "Kafka, Team", &StopSignal::default());
+    assert_eq!((found.text.as_str(), found.words.len()), (SAYS, probabilities.len()));
+    assert!(probabilities.iter().all(|found| (super::DOUBTFUL_BELOW..=1.0).contains(found)));
+    assert!(found.words.iter().map(|word| word.to_s - word.from_s).sum::<f64>() > 5.9);
+}
+
+#[test]
+fn word_is_not_stretched_over_skipped_speech() {
+    let mut vocabulary = vec![Box::from(&b" so"[..]); 50_257];
+    vocabulary[1] = Box::from(&b"."[..]);
+    let tokens = WhisperTokens::new(vocabulary, 51_864).unwrap();
+    let row = |from: usize| (0..500).map(move |at| f32::from((from..from + 20).contains(&at)));
+    let written = DecodedText {
+        tokens: vec![0, 1, 0],
+        probabilities: vec![0.9, 0.1, 0.4],
+        attention_weights: [0, 20, 480].into_iter().flat_map(row).collect(),
+        length: 500,
+        ..DecodedText::default()
+    };
+    let passage = Passage { voiced: vec![(0.0, 10.0)], ..passage() };
+    let words = word_timestamps::words(&tokens, &written, &passage, 0);
+    assert!(words[0].to_s < 1.5 && words[1].from_s > 8.5, "{words:?}");
+    assert!(word_timestamps::longest_gap(&words, &passage.voiced) > 7.0);
+    assert_eq!((words[0].probability, words[1].probability), (0.9, 0.4));
+}
+
+#[test]
+fn text_before_a_loop_is_kept() {
+    let tokens = vec![1, 2, 3, 4, 101, 3, 4, 102, 3, 4, 3];
+    let mut written = DecodedText { tokens, ..DecodedText::default() };
+    written.drop_loop(100);
+    assert_eq!(written.tokens, [1, 2, 3, 4, 101]);
 }
 
 #[test]

@@ -6,7 +6,26 @@ use super::dimensions::POSITIONS_PER_SECOND;
 use super::greedy_decoding::DecodedText;
 use super::token_timestamps::align;
 use super::tokens::WhisperTokens;
-use crate::speech::{Passage, TranscribedWord};
+use crate::speech::Passage;
+
+/// The most positions of a slowly spoken word: 0.8 seconds, and 0.1 for each byte. The alignment
+/// gives speech that the model skipped to a neighbouring word, which must not hide it.
+const WORD_LENGTH_MAX: usize = POSITIONS_PER_SECOND * 4 / 5;
+const BYTE_LENGTH_MAX: usize = POSITIONS_PER_SECOND / 10;
+
+/// A digit or a sign such as `%` is spoken like a word of this many letters.
+const DIGIT_BYTES: usize = 6;
+
+/// A word with its times, in seconds from the passage's start.
+#[derive(Debug)]
+pub(super) struct AlignedWord {
+    /// The word with its punctuation and any space before it.
+    pub(super) text: String,
+    pub(super) from_s: f64,
+    pub(super) to_s: f64,
+    /// The product of its tokens' probabilities, without punctuation.
+    pub(super) probability: f32,
+}
 
 /// An audio position that contains speech.
 struct VoicedPosition {
@@ -22,7 +41,7 @@ pub(super) fn words(
     written: &DecodedText,
     passage: &Passage,
     alignment_offset: isize,
-) -> Vec<TranscribedWord> {
+) -> Vec<AlignedWord> {
     let voices = voices(&passage.voiced, written.length);
     if voices.is_empty() || written.tokens.is_empty() {
         return Vec::new();
@@ -33,24 +52,60 @@ pub(super) fn words(
     let seen: Vec<usize> = voices.iter().map(seen).collect();
     let ranges = align(&written.attention_weights, written.tokens.len(), written.length, &seen);
     let mut words: Vec<(Vec<u8>, Range<usize>)> = Vec::new();
-    for (token, range) in written.tokens.iter().zip(ranges) {
+    for (at, token) in written.tokens.iter().enumerate() {
         let bytes = tokens.bytes(*token);
         match words.last_mut() {
             // A timestamp token has no text, but absorbs the pause after the last word.
             _ if bytes.is_empty() => {}
             Some((word, of)) if !begins_word(word, bytes) => {
                 word.extend(bytes);
-                of.end = range.end;
+                of.end = at + 1;
             }
-            _ => words.push((bytes.to_vec(), range)),
+            _ => words.push((bytes.to_vec(), at..at + 1)),
         }
     }
-    let words = words.into_iter().map(|(word, range)| {
-        let text = String::from_utf8_lossy(&word).trim().to_owned();
+    let is_spoken = |at: &usize| {
+        let text = str::from_utf8(tokens.bytes(written.tokens[*at]));
+        text.ok().is_none_or(|text| text.contains(char::is_alphanumeric))
+    };
+    let size = written.attention_weights.len() / written.tokens.len();
+    let words = words.into_iter().map(|(word, of)| {
+        let range = ranges[of.start].start..ranges[of.end - 1].end;
+        let spoken = of.filter(is_spoken);
+        let rows = spoken
+            .clone()
+            .flat_map(|at| written.attention_weights[at * size..][..size].chunks(written.length));
+        let attention = |voice: usize| rows.clone().map(|row| row[seen[voice]]).sum();
+        let range = strongest(range, length_max(&word), attention);
         let (from_s, to_s) = times(&voices, range, &passage.voiced);
-        TranscribedWord { text, from_s: passage.from_s + from_s, to_s: passage.from_s + to_s }
+        let probability = spoken.map(|at| written.probabilities[at]).product();
+        AlignedWord { text: String::from_utf8_lossy(&word).into_owned(), from_s, to_s, probability }
     });
-    words.filter(|word| !word.text.is_empty()).collect()
+    words.collect()
+}
+
+/// The most seconds of speech before, between or after the words.
+pub(super) fn longest_gap(words: &[AlignedWord], voiced: &[(f64, f64)]) -> f64 {
+    let starts = [0.0].into_iter().chain(words.iter().map(|word| word.to_s));
+    let ends = words.iter().map(|word| word.from_s).chain([f64::INFINITY]);
+    let speech = |(start, end)| {
+        voiced.iter().map(|(from, to)| (to.min(end) - from.max(start)).max(0.0)).sum()
+    };
+    starts.zip(ends).map(speech).fold(0.0, f64::max)
+}
+
+/// The most positions that a word can last.
+fn length_max(word: &[u8]) -> usize {
+    let bytes = |byte| if b"0123456789%$+#".contains(byte) { DIGIT_BYTES } else { 1 };
+    WORD_LENGTH_MAX + BYTE_LENGTH_MAX * word.iter().map(bytes).sum::<usize>()
+}
+
+/// The part of a range, at most `length` long, that has the most attention.
+fn strongest(range: Range<usize>, length: usize, attention: impl Fn(usize) -> f32) -> Range<usize> {
+    let weights: Vec<f32> = range.clone().map(attention).collect();
+    let sums = weights.windows(length).map(|part| part.iter().sum::<f32>());
+    let best = range.clone().zip(sums).max_by(|a, b| a.1.total_cmp(&b.1));
+    best.map_or(range, |(start, _)| start..start + length)
 }
 
 /// The voiced positions, in order.
