@@ -72,9 +72,9 @@ const SILENCE_OF_NOISE: f32 = 0.7;
 const FAULT_PENALTY: f32 = 0.5;
 
 /// This much speech without a word was skipped, and is not just a hesitation.
-const SKIPPED_SECONDS_MIN: f64 = 2.0;
+const SKIPPED_SECONDS_MIN: f64 = 3.0;
 
-/// A word with a lower probability is doubtful: about two of three such words are wrong.
+/// A word with a lower probability is doubtful: at least two of three such words are wrong.
 pub(super) const DOUBTFUL_BELOW: f32 = 0.3;
 
 /// Size of the file header: the magic number and the dimensions.
@@ -260,7 +260,9 @@ impl WhisperModel {
                 pass = retry;
             }
         }
-        let is_common = |word: &str| self.tokens.encode(word).len() == 1;
+        // Common words of other languages have a token of their own.
+        let is_common =
+            |word: &str| super::terms::is_ordinary(word) || self.tokens.encode(word).len() == 1;
         let names = PromptedTerms { prompt: terms, is_common: &is_common };
         if !terms.is_empty() && names.may_apply(&pass.words) {
             let prompt = &self.tokens.encode(&format!("{terms}."));

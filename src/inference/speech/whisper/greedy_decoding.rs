@@ -114,17 +114,19 @@ impl DecodedText {
         self.tokens.truncate(count);
     }
 
-    /// Removes all but the first round of a loop at the end.
+    /// Cuts a looping text after the first round. A loop drifts, so it starts at the first phrase
+    /// that has [`ROUNDS_MAX`] rounds, or else at the repetition that the text ends in.
     pub(super) fn drop_loop(&mut self, end: usize) {
         let (places, text): (Vec<usize>, Vec<usize>) =
             self.tokens.iter().copied().enumerate().filter(|(_, token)| *token < end).unzip();
-        let repeated = |length: usize| {
+        let repeats = |at: usize, length: usize| {
             let count =
-                (length..text.len()).rev().take_while(|at| text[*at] == text[at - length]).count();
-            (count >= length).then_some(count)
+                text[at..].iter().zip(&text[at - length..]).take_while(|(a, b)| a == b).count();
+            count >= (length * (ROUNDS_MAX - 1)).max(ECHO_TOKENS_MIN)
+                || count >= length && at + count == text.len()
         };
-        if let Some(count) = (1..=text.len() / 2).filter_map(repeated).max() {
-            self.truncate(places[text.len() - count]);
+        if let Some(at) = (1..text.len()).find(|at| (1..=*at).any(|length| repeats(*at, length))) {
+            self.truncate(places[at]);
         }
     }
 
@@ -156,6 +158,9 @@ impl GreedyDecoder<'_> {
         let (mut next, mut begin, mut text_tokens) = (AllowedToken::Begin, times, Vec::new());
         while !fits.is_empty() {
             self.forbid(next, begin, &mut fits);
+            for token in self.tokens.out_of_script(written.language) {
+                fits[*token] = f32::NEG_INFINITY;
+            }
             // The model cannot count repetitions, so it is made to go on with another word.
             self.stammer(&text_tokens).iter().for_each(|token| fits[*token] = f32::NEG_INFINITY);
             let token = best(&fits);

@@ -263,6 +263,9 @@ fn text_before_a_loop_is_kept() {
     let mut written = DecodedText { tokens, ..DecodedText::default() };
     written.drop_loop(100);
     assert_eq!(written.tokens, [1, 2, 3, 4, 101]);
+    written.tokens = [&[1], &[2, 3, 4].repeat(3)[..], &[5], &[2, 3, 4].repeat(6)].concat();
+    written.drop_loop(100);
+    assert_eq!(written.tokens, [1, 2, 3, 4]);
 }
 
 #[test]
@@ -289,7 +292,10 @@ fn special_tokens_follow_the_text_tokens() {
         for (at, word) in ["[", " (", "'s", " -", "-", "\u{266a}", " C"].into_iter().enumerate() {
             words[at] = word.as_bytes().into();
         }
+        words[8] = "何".as_bytes().into();
         let tokens = WhisperTokens::new(words, count).unwrap();
+        assert_eq!(tokens.out_of_script(tokens.of_language("en")), [8]);
+        assert!(tokens.out_of_script(tokens.of_language("zh")).is_empty());
         let found = [tokens.end(), tokens.transcribe(), tokens.silence(), tokens.times()];
         assert_eq!(found, expected);
         assert_eq!(tokens.times() + 1501, count);

@@ -25,11 +25,15 @@ const TURNS: [&[u8]; 8] = [b" -", b" '", b"--", b" --", b"---", b" ---", b" -(",
 /// The UTF-8 prefix of musical note symbols. A token can hold part of one.
 const NOTES: [u8; 2] = [0xe2, 0x99];
 
+/// The first UTF-8 bytes of Chinese, Japanese and Korean characters.
+const CJK: std::ops::RangeInclusive<u8> = 0xe3..=0xed;
+
 /// The tokens of a model.
 pub(super) struct WhisperTokens {
     words: Vec<Box<[u8]>>,
     languages: usize,
     suppressed: Vec<usize>,
+    cjk: Vec<usize>,
     /// The text tokens in the order of their bytes. It is built for the first prompt.
     sorted: OnceLock<Vec<u32>>,
 }
@@ -48,7 +52,8 @@ impl WhisperTokens {
         }
         words.truncate(end);
         let suppressed = (0..end).filter(|token| is_non_speech(&words[*token])).collect();
-        Ok(WhisperTokens { words, languages, suppressed, sorted: OnceLock::new() })
+        let cjk = (0..end).filter(|token| words[*token].iter().any(|b| CJK.contains(b))).collect();
+        Ok(WhisperTokens { words, languages, suppressed, cjk, sorted: OnceLock::new() })
     }
 
     /// End of text. Lower ids are text tokens, higher ids are special.
@@ -130,6 +135,12 @@ impl WhisperTokens {
     /// Suppressed text tokens.
     pub(super) fn suppressed(&self) -> &[usize] {
         &self.suppressed
+    }
+
+    /// Tokens that a language's text cannot have. Models write strongly accented English in
+    /// Chinese characters.
+    pub(super) fn out_of_script(&self, language: Option<usize>) -> &[usize] {
+        if language == self.of_language("en") { &self.cjk } else { &[] }
     }
 
     /// Decodes tokens to text.
