@@ -12,6 +12,7 @@ pub(crate) mod lexicon;
 mod metered_tokens;
 mod repetition;
 mod sentences;
+mod spelling;
 mod unpunctuated_speech;
 
 use std::collections::HashSet;
@@ -20,6 +21,7 @@ use std::ops::Range;
 use greenroom_domain::analysis::TimedWord;
 use lexicon::{Lexicon, PhraseList, WordClass, stem_hash};
 use metered_tokens::MeteredTokens;
+use spelling::{belongs, fold_into, is_abbreviation, is_drawn_out_sound};
 
 /// The strongest punctuation between a token and the next. Variants go from weakest to strongest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -211,6 +213,11 @@ impl Document {
         let mut chars = text.char_indices().zip(0u32..).peekable();
         let mut previous = ' ';
         while let Some(&((byte, c), point)) = chars.peek() {
+            // A transcript's mark of a doubtful word is no punctuation.
+            if c == '[' && previous == 'a' && text[byte..].starts_with("[?]") {
+                chars.nth(2);
+                continue;
+            }
             if !c.is_alphanumeric() {
                 self.note_mark(c, previous, &text[byte + c.len_utf8()..], point);
                 previous = c;
@@ -344,54 +351,6 @@ impl Document {
     }
 }
 
-/// Whether a character continues the current word or number.
-fn belongs(c: char, from_here: &str, in_number: bool) -> bool {
-    if c.is_alphanumeric() || ('\u{300}'..='\u{36f}').contains(&c) {
-        return true;
-    }
-    let next = from_here[c.len_utf8()..].chars().next();
-    match c {
-        '\'' | '’' => !in_number && next.is_some_and(char::is_alphabetic),
-        '.' | ',' => in_number && next.is_some_and(|n| n.is_ascii_digit()),
-        _ => false,
-    }
-}
-
-/// Appends a word in lower case with a straight apostrophe.
-fn fold_into(word: &str, folded: &mut String) {
-    for c in word.chars() {
-        match c {
-            '’' => folded.push('\''),
-            'A'..='Z' => folded.push(c.to_ascii_lowercase()),
-            _ if c.is_ascii() => folded.push(c),
-            _ => folded.extend(c.to_lowercase()),
-        }
-    }
-}
-
-/// Whether a word is a filler of any length, which no list could cover: "uhhhm", "errrm".
-fn is_drawn_out_sound(folded: &str) -> bool {
-    const SOUNDS: [&str; 8] = ["um", "uh", "uhm", "er", "erm", "ah", "hm", "m"];
-    let mut once = String::new();
-    for c in folded.chars().take(24) {
-        if !"uhmera".contains(c) {
-            return false;
-        }
-        if !once.ends_with(c) {
-            once.push(c);
-        }
-    }
-    folded.len() > 1 && SOUNDS.contains(&once.as_str())
-}
-
-fn is_abbreviation(folded: &str) -> bool {
-    const SHORT: [&str; 16] = [
-        "dr", "mr", "mrs", "ms", "prof", "vs", "st", "jr", "sr", "approx", "e", "g", "eg", "ie",
-        "dept", "u",
-    ];
-    SHORT.contains(&folded)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -408,6 +367,13 @@ mod tests {
         let filler = |token: &Token| token.bits.any(WordClass::FILLER);
         assert_eq!(sounds.tokens.iter().filter(|token| filler(token)).count(), 3);
         assert_eq!(words("trade-off: 40ms"), ["trade", "off", "40ms"]);
+    }
+
+    #[test]
+    fn the_mark_of_a_doubtful_word_does_not_end_a_sentence() {
+        let document = Document::read(&Lexicon::new(), "I can[?] fix it[?]. It was late.");
+        assert_eq!(document.sentences, [0..4, 4..7]);
+        assert!(document.tokens.iter().all(|token| token.after != Punctuation::Question));
     }
 
     #[test]
