@@ -27,6 +27,7 @@ use tokio::sync::Notify;
 use workers::SpeechWorkers;
 
 use crate::models::speech;
+use crate::speech::marks::Recognition;
 use crate::speech::remote::{RemoteSpeechError, RemoteTranscriber, SendTranscription};
 use crate::speech::{ANY_LANGUAGE, Passage, RATE, Transcription, TranscriptionOptions, vad};
 
@@ -157,6 +158,11 @@ impl TranscriptionScheduler {
         self.remote.is_some()
     }
 
+    /// The length of passages that suits the transcriber.
+    pub fn passage_length(&self) -> vad::PassageLength {
+        if self.is_remote() { vad::PassageLength::Short } else { vad::PassageLength::Long }
+    }
+
     /// The client for the remote server, if one is configured.
     pub fn remote(&self) -> Option<&RemoteTranscriber> {
         self.remote.as_ref()
@@ -193,9 +199,20 @@ impl TranscriptionScheduler {
         options: TranscriptionOptions,
         terms: &str,
     ) -> Result<Transcription, TranscriptionError> {
+        Ok(self.recognise(requester, passage, options, terms).await?.transcription)
+    }
+
+    /// Like [`Self::read_with_terms`], with the words that a local model doubts.
+    pub async fn recognise(
+        &self,
+        requester: Requester,
+        passage: Passage,
+        options: TranscriptionOptions,
+        terms: &str,
+    ) -> Result<Recognition, TranscriptionError> {
         if options.quick {
             let seen = self.preview(requester, passage, options).await;
-            if seen == Err(TranscriptionError::Busy) {
+            if matches!(seen, Err(TranscriptionError::Busy)) {
                 self.figures.refused.fetch_add(1, Ordering::Relaxed);
             }
             return seen;
@@ -219,7 +236,9 @@ impl TranscriptionScheduler {
         options: TranscriptionOptions,
     ) -> Result<Vec<(Passage, Transcription)>, TranscriptionError> {
         let place = self.turn(requester, true).await?;
-        let passages = self.workers.run(place, move |_, _| vad::passages(&samples)).await?;
+        let length = self.passage_length();
+        let passages =
+            self.workers.run(place, move |_, _| vad::passages_of_length(&samples, length)).await?;
         let mut options = TranscriptionOptions { quick: false, ..options };
         let mut all = Vec::with_capacity(passages.len());
         for passage in passages {
@@ -269,7 +288,7 @@ impl TranscriptionScheduler {
         requester: Requester,
         passage: Passage,
         options: TranscriptionOptions,
-    ) -> Result<Transcription, TranscriptionError> {
+    ) -> Result<Recognition, TranscriptionError> {
         // Subscribe before taking the slot, so that no notification is missed.
         let preempted = self.waits.notified();
         let place = self.places.take(requester, 1).map_err(|_| TranscriptionError::Busy)?;
@@ -285,7 +304,7 @@ impl TranscriptionScheduler {
         passage: Passage,
         mut options: TranscriptionOptions,
         terms: &str,
-    ) -> Result<Transcription, TranscriptionError> {
+    ) -> Result<Recognition, TranscriptionError> {
         let language = options.language.or_else(|| self.settings.language.clone());
         options.language = language.filter(|code| code != ANY_LANGUAGE);
         if let Some(remote) = &self.remote {
@@ -295,13 +314,13 @@ impl TranscriptionScheduler {
             }
             let transcription = remote.read(passage, options).await?;
             let is_recited = crate::speech::terms::is_recited(&transcription.text, terms);
-            return Ok(if is_recited { Transcription::default() } else { transcription });
+            return Ok(if is_recited { Recognition::default() } else { transcription.into() });
         }
         let (folder, terms) = (self.folder.clone(), terms.to_owned());
         let read = move |cache: &ModelCache,
                          stop: &StopSignal|
-              -> Result<Transcription, TranscriptionError> {
-            Ok(cache.model(&folder)?.read_with_terms(&passage, &options, &terms, stop))
+              -> Result<Recognition, TranscriptionError> {
+            Ok(cache.model(&folder)?.recognise(&passage, &options, &terms, stop))
         };
         self.workers.run(place, read).await?
     }

@@ -16,12 +16,13 @@ use serde::{Deserialize, Serialize};
 use super::disk::{MANIFEST, parse_sha256, receive, sync_folder, verify, write_manifest};
 use super::error::ModelInstallError;
 use super::lock::Lock;
-use crate::speech::whisper::{self, WhisperInfo, WhisperModel};
+use crate::speech::model::SpeechModel;
+use crate::speech::{parakeet, whisper};
 
 /// The installed model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct InstalledSpeechModel {
-    /// Its name, derived from its size: `tiny.en`, `base`.
+    /// Its name, derived from its size: `tiny.en`, `base`, `parakeet-tdt-0.6b-v3`.
     pub name: String,
     /// Whether it supports languages other than English.
     pub multilingual: bool,
@@ -71,7 +72,6 @@ struct TempModelFile(PathBuf);
 /// A model that was received and is not in use yet.
 struct StagedModel {
     file: TempModelFile,
-    about: WhisperInfo,
     bytes: u64,
     sha256: String,
     /// Last, so that the file is removed before the next installation begins.
@@ -125,10 +125,12 @@ fn stage(
     let mut head = Vec::new();
     let read = (&mut source).take(whisper::HEAD_BYTES).read_to_end(&mut head);
     read.map_err(ModelInstallError::BrokeOff)?;
-    let about = whisper::inspect_header(&head)?;
+    if !parakeet::is_converted(&head) {
+        whisper::inspect_header(&head)?;
+    }
     let file = TempModelFile(folder.join("unfinished"));
     let (bytes, sha256) = receive(head.as_slice().chain(source), &file.0, folder)?;
-    Ok(StagedModel { file, about, bytes, sha256, lock })
+    Ok(StagedModel { file, bytes, sha256, lock })
 }
 
 /// Loads a staged model whose checksum was verified, and makes it the one in use.
@@ -137,10 +139,10 @@ fn install_checked(
     staged: StagedModel,
     from: &str,
 ) -> Result<InstalledSpeechModel, ModelInstallError> {
-    let StagedModel { file: fresh, about, bytes, sha256, lock } = &staged;
-    drop(WhisperModel::open(&fresh.0)?);
+    let StagedModel { file: fresh, bytes, sha256, lock } = &staged;
+    let about = SpeechModel::check(&fresh.0)?;
     let installed = InstalledSpeechModel {
-        name: about.name.clone(),
+        name: about.name,
         multilingual: about.multilingual,
         sha256: sha256.clone(),
         bytes: *bytes,

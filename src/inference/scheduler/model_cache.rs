@@ -5,16 +5,16 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use super::TranscriptionError;
 use crate::models::speech::{self, InstalledSpeechModel};
-use crate::speech::whisper::WhisperModel;
+use crate::speech::model::SpeechModel;
 
 /// The loaded model with its file's checksum. The workers own the cache, so it is freed when the
 /// last one exits.
 #[derive(Default)]
-pub(super) struct ModelCache(Mutex<Option<(String, Arc<WhisperModel>)>>);
+pub(super) struct ModelCache(Mutex<Option<(String, Arc<SpeechModel>)>>);
 
 impl ModelCache {
     /// Returns the currently installed model, loading it if necessary.
-    pub(super) fn model(&self, folder: &Path) -> Result<Arc<WhisperModel>, TranscriptionError> {
+    pub(super) fn model(&self, folder: &Path) -> Result<Arc<SpeechModel>, TranscriptionError> {
         // Held while loading, so that a model is loaded only once.
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let installed = installed(folder)?;
@@ -27,17 +27,17 @@ impl ModelCache {
         *kept = None;
         // Retry once: an installation may replace the model between the lookup and the load.
         let (sum, model) = open(folder).or_else(|_| open(folder))?;
-        tracing::info!(model = model.name(), "loaded a speech model");
         let model = Arc::new(model);
         *kept = Some((sum, model.clone()));
         Ok(model)
     }
 }
 
-fn open(folder: &Path) -> Result<(String, WhisperModel), TranscriptionError> {
+fn open(folder: &Path) -> Result<(String, SpeechModel), TranscriptionError> {
     let installed = installed(folder)?;
-    let model = WhisperModel::open(&installed.path(folder));
+    let model = SpeechModel::open(&installed.path(folder));
     let model = model.map_err(|error| TranscriptionError::Broken(error.to_string()))?;
+    tracing::info!(model = installed.name, "loaded a speech model");
     Ok((installed.sha256, model))
 }
 

@@ -20,7 +20,7 @@ use tokio::process::Child;
 use super::audio::LEVELS_PER_SECOND;
 use super::diarization::ChannelLevels;
 use super::recording::Recording;
-use super::vad::SpeechSegmenter;
+use super::vad::{PassageLength, SpeechSegmenter};
 use super::{Passage, RATE};
 
 /// A child's CPU time. The longest recording takes a few seconds.
@@ -91,6 +91,11 @@ impl DecoderProcess {
             levels_from: 0,
             has_ended: false,
         })
+    }
+
+    /// Changes the length of its passages, which are short by default.
+    pub fn with_length(self, length: PassageLength) -> DecoderProcess {
+        DecoderProcess { segmenter: self.segmenter.with_length(length), ..self }
     }
 
     /// The length of the whole recording according to its container.

@@ -1,6 +1,6 @@
 //! Speech-to-text, on the node's own CPU or a configured server.
 //!
-//! `vad` detects speech in an audio stream and splits it into passages, `whisper` transcribes a
+//! `vad` detects speech in an audio stream and splits it into passages, `model` transcribes a
 //! passage, and `scheduler` schedules the work. This module knows nothing of rooms, requests or the
 //! state.
 //!
@@ -9,7 +9,11 @@
 pub mod audio;
 pub mod decoder_process;
 pub mod diarization;
+pub mod marks;
+mod mel;
+pub mod model;
 mod noise_guard;
+pub(crate) mod parakeet;
 pub mod recording;
 pub mod remote;
 pub mod sentences;
@@ -55,7 +59,7 @@ pub struct Passage {
 pub struct TranscriptionOptions {
     /// ISO 639-1 code. With `None`, a multilingual model detects the language.
     pub language: Option<String>,
-    /// Preview only: no word timestamps, and no retry on low confidence.
+    /// Preview only: no retry on low confidence, and no word timestamps where they cost time.
     pub quick: bool,
     /// The end of the speaker's previous text, for transcribers that take a prompt.
     pub before: String,
@@ -77,7 +81,7 @@ impl TranscriptionOptions {
 pub struct Transcription {
     /// The text; empty if there was no speech.
     pub text: String,
-    /// Each word with its timestamps; empty for a preview.
+    /// Each word with its timestamps; may be empty for a preview.
     pub words: Vec<TranscribedWord>,
     /// ISO 639-1 code of the spoken language, if known.
     pub language: Option<String>,

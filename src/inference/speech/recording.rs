@@ -8,7 +8,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use super::audio::{self, AudioError, AudioSource, CompressedAudio};
-use super::vad::SpeechSegmenter;
+use super::vad::{PassageLength, SpeechSegmenter};
 use super::{Passage, RATE};
 
 /// The longest compressed recording: a long interview.
@@ -79,6 +79,11 @@ impl Recording {
         let recording =
             Recording { samples, seconds, seconds_max: most, samples_read: 0, segmenter };
         recording.check_length().map(|()| recording)
+    }
+
+    /// Changes the length of its passages, which are short by default.
+    pub fn with_length(self, length: PassageLength) -> Recording {
+        Recording { segmenter: self.segmenter.with_length(length), ..self }
     }
 
     /// The length in seconds. It is exact once everything has been read.

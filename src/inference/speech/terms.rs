@@ -2,6 +2,7 @@
 //! them correctly.
 
 use std::collections::HashSet;
+use std::sync::LazyLock;
 
 /// The length of a prompt. Each token costs about as much as one of the transcript.
 const PROMPT_BYTES_MAX: usize = 360;
@@ -73,6 +74,15 @@ fn ranked_terms(line: &str) -> Vec<(u8, &str)> {
         starts_sentence = word.ends_with(['.', '?', '!']);
     }
     terms
+}
+
+/// Whether a word is ordinary English, which a name must never replace. Initials are not.
+pub(super) fn is_ordinary(word: &str) -> bool {
+    static WORDS: LazyLock<HashSet<&str>> = LazyLock::new(|| {
+        include_str!("../../../assets/speech/ordinary-words.txt").lines().collect()
+    });
+    word.split('\'').next() == Some("I")
+        || word.contains(char::is_lowercase) && WORDS.contains(word.to_lowercase().as_str())
 }
 
 /// Whether a text only recites terms of its prompt, as models do for sound without speech.

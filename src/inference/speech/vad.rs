@@ -52,9 +52,24 @@ const AFTER_FRAMES: usize = frames(0.3);
 /// A passage of this length is cut at the best available point.
 const PASSAGE_FRAMES_MAX: usize = frames(PASSAGE_SECONDS_MAX);
 
+/// From this length on, a long passage ends at a short pause too, before it must be cut.
+const NEARLY_FULL_FRAMES: usize = frames(20.0);
+
+/// How readily a pause ends a passage.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PassageLength {
+    /// About a sentence. A server may give no word timestamps to split its text by.
+    Short,
+    /// Several sentences. A local model needs them to adapt to an accent, and people pause more
+    /// within a sentence in a second language.
+    Long,
+}
+
 /// Splits the audio of one microphone into passages.
 pub struct SpeechSegmenter {
     from_s: f64,
+    length: PassageLength,
     resampler: Resampler,
     /// Resampled audio that does not yet fill a frame.
     rest: Vec<f32>,
@@ -82,6 +97,7 @@ impl SpeechSegmenter {
         }
         Ok(SpeechSegmenter {
             from_s,
+            length: PassageLength::Short,
             resampler: Resampler::new(sample_rate)?,
             rest: Vec::new(),
             high_pass: HighPass::new(),
@@ -94,6 +110,11 @@ impl SpeechSegmenter {
             watch: AudioMonitor::new(sample_rate),
             has_ended: false,
         })
+    }
+
+    /// Changes the length of its passages, which are short by default.
+    pub fn with_length(self, length: PassageLength) -> SpeechSegmenter {
+        SpeechSegmenter { length, ..self }
     }
 
     /// Adds a chunk of any size. Input after `end` is ignored.
@@ -206,6 +227,9 @@ impl SpeechSegmenter {
         let wanted = match spoken {
             ..SHORT_SPEECH_FRAMES => PAUSE_AFTER_SHORT_FRAMES,
             LONG_SPEECH_FRAMES.. => PAUSE_AFTER_LONG_FRAMES,
+            _ if self.length == PassageLength::Long && last.end < NEARLY_FULL_FRAMES => {
+                PAUSE_AFTER_SHORT_FRAMES
+            }
             _ => PAUSE_FRAMES,
         };
         if self.frames.len() - last.end >= wanted {
@@ -252,8 +276,13 @@ impl SpeechSegmenter {
 
 /// Splits a whole recording at `RATE` into passages, by the same rules as a stream.
 pub fn passages(samples: &[f32]) -> Vec<Passage> {
-    let mut segmenter =
-        SpeechSegmenter::new(RATE, 0.0).expect("invariant: RATE and offset 0 are valid");
+    passages_of_length(samples, PassageLength::Short)
+}
+
+pub(crate) fn passages_of_length(samples: &[f32], length: PassageLength) -> Vec<Passage> {
+    let mut segmenter = SpeechSegmenter::new(RATE, 0.0)
+        .expect("invariant: RATE and offset 0 are valid")
+        .with_length(length);
     // In chunks, to avoid a second copy of the recording.
     for second in samples.chunks(RATE as usize) {
         segmenter.take(second);

@@ -287,7 +287,7 @@ impl WhisperModel {
             && detected.is_likely(writer.voiced_s())
         {
             let other = GreedyDecoder { language, ..writer }.write(state, stop)?;
-            if detected.is_confirmed(&other, &written) {
+            if detected.is_confirmed(other.score(), written.score()) {
                 (written, is_foreign) = (other, true);
             }
         }

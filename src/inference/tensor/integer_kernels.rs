@@ -6,28 +6,29 @@
 //! The kernels use plain loops. A release build has no LTO, so iterator adapters may stay in
 //! another codegen unit; the loops are then not unrolled and take five times as long.
 
-use std::arch::x86_64::{__m256i, __m512i, _MM_HINT_T1};
+use std::arch::x86_64::{__m128i, __m256i, __m512i, _MM_HINT_T1};
 use std::ops::Range;
 
-use pulp::bytemuck::Pod;
+use pulp::bytemuck::{Pod, cast as cast_line};
 use pulp::cast;
-use pulp::x86::V3;
+use pulp::x86::{V3, V4};
 
-use super::packed::{GROUP, Line, PANEL, PackedWeights, QuantisedRows};
+use super::packed::{GROUP, Line, PANEL, PackedWeights, QuantisedRows, Weight};
 
 /// An instruction set that this processor has.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum IntegerKernel {
     Avx2(V3),
-    Avx512(Vnni),
-    Winograd(Vnni),
+    Avx512(V4),
+    Vnni(V4, Vnni),
+    Winograd(V4, Vnni),
 }
 
 /// Rows of input times the weights of some panels, to be added to `out`.
-pub(super) struct IntegerProduct<'a> {
+pub(super) struct IntegerProduct<'a, W> {
     pub(super) input: &'a QuantisedRows,
     pub(super) rows: Range<usize>,
-    pub(super) weights: &'a PackedWeights,
+    pub(super) weights: &'a PackedWeights<W>,
     /// Begins with a panel.
     pub(super) outputs: Range<usize>,
     pub(super) out: &'a mut [f32],
@@ -51,94 +52,130 @@ trait Lanes: Copy {
     fn splat(self, pair: [i16; 2]) -> Self::Vector;
     fn multiply_add(self, a: Self::Vector, b: Self::Vector, sums: Self::Vector) -> Self::Vector;
     fn add_pairs(self, a: Self::Vector, b: Self::Vector) -> Self::Vector;
-    fn prefetch(self, line: &Line);
+    fn load<W: Weight>(self, line: &Line<W>) -> Self::Vector;
+    fn prefetch<W>(self, line: &Line<W>);
 }
 
 /// A product in tiles of `ROWS` rows and `PANELS` panels, whose sums fit in the registers. A
 /// closure might not be inlined where the instruction set is enabled.
-struct Tiled<'a, L, const ROWS: usize, const PANELS: usize, const WINOGRAD: bool>(
+struct Tiled<'a, L, W, const ROWS: usize, const PANELS: usize, const WINOGRAD: bool>(
     L,
-    IntegerProduct<'a>,
+    IntegerProduct<'a, W>,
 );
 
 impl IntegerKernel {
     /// The kernels that this processor can run, the fastest first.
     pub(super) fn available() -> impl Iterator<Item = IntegerKernel> {
+        let vnni = V4::try_new().zip(Vnni::try_new());
         // Only AMD's processors have SSE4a. Intel's add and multiply on the same two ports.
-        let winograd = Vnni::try_new().filter(|_| is_x86_feature_detected!("sse4a"));
+        let winograd = vnni.filter(|_| is_x86_feature_detected!("sse4a"));
         [
-            winograd.map(Self::Winograd),
-            Vnni::try_new().map(Self::Avx512),
+            winograd.map(|(simd, vnni)| Self::Winograd(simd, vnni)),
+            vnni.map(|(simd, vnni)| Self::Vnni(simd, vnni)),
+            V4::try_new().map(Self::Avx512),
             V3::try_new().map(Self::Avx2),
         ]
         .into_iter()
         .flatten()
     }
 
-    pub(super) fn add(self, product: IntegerProduct<'_>) {
+    pub(super) fn add<W: Weight>(self, product: IntegerProduct<'_, W>) {
         match self {
-            Self::Avx2(simd) => simd.vectorize(Tiled::<_, 4, 1, false>(simd, product)),
-            Self::Avx512(simd) => simd.vectorize(Tiled::<_, 8, 2, false>(simd, product)),
-            Self::Winograd(simd) => simd.vectorize(Tiled::<_, 8, 2, true>(simd, product)),
+            // Larger tiles suit the wide layers that have 8-bit weights.
+            Self::Avx2(simd) if const { size_of::<W>() == 1 } => {
+                simd.vectorize(Tiled::<_, _, 6, 1, false>(simd, product))
+            }
+            Self::Avx512(simd) if const { size_of::<W>() == 1 } => {
+                simd.vectorize(Tiled::<_, _, 8, 3, false>(simd, product))
+            }
+            Self::Avx2(simd) => simd.vectorize(Tiled::<_, _, 4, 1, false>(simd, product)),
+            Self::Avx512(simd) => simd.vectorize(Tiled::<_, _, 8, 2, false>(simd, product)),
+            Self::Vnni(simd, vnni) => vnni.vectorize(Tiled::<_, _, 8, 2, false>(simd, product)),
+            Self::Winograd(simd, vnni) => vnni.vectorize(Tiled::<_, _, 8, 2, true>(simd, product)),
         }
     }
 }
 
-impl<L: Lanes, const ROWS: usize, const PANELS: usize, const WINOGRAD: bool> pulp::NullaryFnOnce
-    for Tiled<'_, L, ROWS, PANELS, WINOGRAD>
+impl<L: Lanes, W: Weight, const ROWS: usize, const PANELS: usize, const WINOGRAD: bool>
+    pulp::NullaryFnOnce for Tiled<'_, L, W, ROWS, PANELS, WINOGRAD>
 {
     type Output = ();
 
     #[inline(always)]
     fn call(self) {
-        let Tiled(simd, IntegerProduct { input, rows, weights, outputs, out }) = self;
-        let (width, end) = (outputs.len(), outputs.end.div_ceil(PANEL));
-        for first in (outputs.start / PANEL..end).step_by(PANELS) {
-            let mut panels = [&[][..]; PANELS];
-            for (n, panel) in panels.iter_mut().enumerate() {
-                *panel = weights.panel(first + n);
-            }
-            for top in (0..rows.len()).step_by(ROWS) {
-                let mut tile = [&[][..]; ROWS];
-                for (n, row) in tile.iter_mut().enumerate() {
-                    *row = &input.row(rows.start + top + n)[..weights.pairs];
-                }
+        let Tiled(simd, mut product) = self;
+        let (weights, count) = (product.weights, product.rows.len());
+        let panels = product.outputs.start / PANEL..product.outputs.end.div_ceil(PANEL);
+        for first in panels.step_by(PANELS) {
+            let (mut top, mut next) = (0, 0);
+            while top < count {
                 // Each of the first tiles fetches one of the next panels from main memory.
-                let next = top / ROWS;
                 let ahead =
                     weights.panel(if next < PANELS { first + PANELS + next } else { first });
-                let sums = if WINOGRAD {
-                    winograd_products(simd, tile, panels, ahead)
-                } else {
-                    dot_products(simd, tile, panels, ahead)
-                };
-                for (row, sums) in (top..rows.len()).zip(&sums) {
-                    let scale = input.scales[rows.start + row];
-                    let own = input.own_products[rows.start + row];
-                    let out = &mut out[row * width..][..width];
-                    for (n, sums) in (first..end).zip(sums) {
-                        let out = &mut out[n * PANEL - outputs.start..];
-                        let mut sums = *sums;
-                        if WINOGRAD {
-                            for (sum, other) in sums.iter_mut().zip(&weights.own_products[n]) {
-                                *sum = sum.wrapping_sub(own).wrapping_sub(*other);
-                            }
-                        }
-                        add_scaled(out, sums, scale, weights.scales[n]);
+                top += match count - top {
+                    1 => product.add_tile::<L, 1, PANELS, false>(simd, top, first, ahead),
+                    rest if rest + 1 < ROWS => {
+                        product.add_tile::<L, 2, PANELS, false>(simd, top, first, ahead)
                     }
-                }
+                    _ => product.add_tile::<L, ROWS, PANELS, WINOGRAD>(simd, top, first, ahead),
+                };
+                next += 1;
             }
         }
     }
 }
 
+impl<W: Weight> IntegerProduct<'_, W> {
+    /// Adds the products of the rows from `top` with the panels from `first`. Returns `ROWS`.
+    #[inline(always)]
+    fn add_tile<L: Lanes, const ROWS: usize, const PANELS: usize, const WINOGRAD: bool>(
+        &mut self,
+        simd: L,
+        top: usize,
+        first: usize,
+        ahead: &[Line<W>],
+    ) -> usize {
+        let IntegerProduct { input, rows, weights, outputs, out } = self;
+        let (width, end) = (outputs.len(), outputs.end.div_ceil(PANEL));
+        let mut panels = [&[][..]; PANELS];
+        for (n, panel) in panels.iter_mut().enumerate() {
+            *panel = &weights.panel(first + n)[..ahead.len()];
+        }
+        let mut tile = [&[][..]; ROWS];
+        for (n, row) in tile.iter_mut().enumerate() {
+            *row = &input.row(rows.start + top + n)[..ahead.len()];
+        }
+        let sums = if WINOGRAD {
+            winograd_products(simd, tile, panels, ahead)
+        } else {
+            dot_products(simd, tile, panels, ahead)
+        };
+        for (row, sums) in (top..rows.len()).zip(&sums) {
+            let scale = input.scales[rows.start + row];
+            let own = input.own_products[rows.start + row];
+            let out = &mut out[row * width..][..width];
+            for (n, sums) in (first..end).zip(sums) {
+                let out = &mut out[n * PANEL - outputs.start..];
+                let mut sums = *sums;
+                if WINOGRAD {
+                    for (sum, other) in sums.iter_mut().zip(&weights.own_products[n]) {
+                        *sum = sum.wrapping_sub(own).wrapping_sub(*other);
+                    }
+                }
+                add_scaled(out, sums, scale, weights.scales[n]);
+            }
+        }
+        ROWS
+    }
+}
+
 /// The kernel: the dot products of a tile's rows with the panels' outputs.
 #[inline(always)]
-fn dot_products<L: Lanes, const ROWS: usize, const PANELS: usize>(
+fn dot_products<L: Lanes, W: Weight, const ROWS: usize, const PANELS: usize>(
     simd: L,
     tile: [&[[i16; 2]]; ROWS],
-    panels: [&[Line]; PANELS],
-    ahead: &[Line],
+    panels: [&[Line<W>]; PANELS],
+    ahead: &[Line<W>],
 ) -> [[[i32; PANEL]; PANELS]; ROWS] {
     let mut sums = [[simd.splat([0; 2]); PANELS]; ROWS];
     let mut step = 0;
@@ -148,7 +185,7 @@ fn dot_products<L: Lanes, const ROWS: usize, const PANELS: usize>(
         while row < ROWS {
             let (pair, mut n) = (simd.splat(tile[row][step]), 0);
             while n < PANELS {
-                sums[row][n] = simd.multiply_add(pair, cast(panels[n][step]), sums[row][n]);
+                sums[row][n] = simd.multiply_add(pair, simd.load(&panels[n][step]), sums[row][n]);
                 n += 1;
             }
             row += 1;
@@ -162,11 +199,11 @@ fn dot_products<L: Lanes, const ROWS: usize, const PANELS: usize>(
 /// (a + y)(b + x) = ax + by + ab + xy. Zen 4 has two adders beside its two multipliers, which would
 /// otherwise be idle. Sums may wrap until they are corrected.
 #[inline(always)]
-fn winograd_products<L: Lanes, const ROWS: usize, const PANELS: usize>(
+fn winograd_products<L: Lanes, W: Weight, const ROWS: usize, const PANELS: usize>(
     simd: L,
     tile: [&[[i16; 2]]; ROWS],
-    panels: [&[Line]; PANELS],
-    ahead: &[Line],
+    panels: [&[Line<W>]; PANELS],
+    ahead: &[Line<W>],
 ) -> [[[i32; PANEL]; PANELS]; ROWS] {
     let mut sums = [[simd.splat([0; 2]); PANELS]; ROWS];
     let (ahead, mut step) = (ahead.as_chunks::<GROUP>().0, 0);
@@ -176,7 +213,7 @@ fn winograd_products<L: Lanes, const ROWS: usize, const PANELS: usize>(
         simd.prefetch(&ahead[step][1]);
         let mut weights = [[simd.splat([0; 2]); GROUP]; PANELS];
         for n in 0..PANELS {
-            weights[n] = cast(panels[n][step]);
+            weights[n] = [simd.load(&panels[n][step][0]), simd.load(&panels[n][step][1])];
         }
         let mut row = 0;
         while row < ROWS {
@@ -258,12 +295,21 @@ impl Lanes for V3 {
     }
 
     #[inline(always)]
-    fn prefetch(self, line: &Line) {
+    fn load<W: Weight>(self, line: &Line<W>) -> Self::Vector {
+        if size_of::<W>() == 2 {
+            return cast_line(*line);
+        }
+        let [low, high]: [__m128i; 2] = cast_line(*line);
+        [self.avx2._mm256_cvtepi8_epi16(low), self.avx2._mm256_cvtepi8_epi16(high)]
+    }
+
+    #[inline(always)]
+    fn prefetch<W>(self, line: &Line<W>) {
         self.sse._mm_prefetch::<_MM_HINT_T1>(line.as_ptr().cast());
     }
 }
 
-impl Lanes for Vnni {
+impl Lanes for V4 {
     type Vector = __m512i;
 
     #[inline(always)]
@@ -271,8 +317,8 @@ impl Lanes for Vnni {
         self.avx512f._mm512_set1_epi32(cast(pair))
     }
 
-    /// `pulp` has no method for `vpdpwssd`, but the compiler fuses these two into it, as long as a
-    /// loop adds to each sum only once per step.
+    /// `pulp` has no method for `vpdpwssd`, but the compiler fuses these two into it where VNNI is
+    /// enabled, as long as a loop adds to each sum only once per step.
     #[inline(always)]
     fn multiply_add(self, a: __m512i, b: __m512i, sums: __m512i) -> __m512i {
         self.avx512f._mm512_add_epi32(sums, self.avx512bw._mm512_madd_epi16(a, b))
@@ -284,7 +330,15 @@ impl Lanes for Vnni {
     }
 
     #[inline(always)]
-    fn prefetch(self, line: &Line) {
+    fn load<W: Weight>(self, line: &Line<W>) -> __m512i {
+        if size_of::<W>() == 2 {
+            return cast_line(*line);
+        }
+        self.avx512bw._mm512_cvtepi8_epi16(cast_line(*line))
+    }
+
+    #[inline(always)]
+    fn prefetch<W>(self, line: &Line<W>) {
         self.sse._mm_prefetch::<_MM_HINT_T1>(line.as_ptr().cast());
     }
 }

@@ -61,6 +61,15 @@ pub(crate) fn add_product(out: Matrix<&mut [f32]>, a: Matrix<&[f32]>, b: Factor<
     Arch::new().dispatch(Product { out, a, b, scale: 1.0, adds: true });
 }
 
+/// A copy of a matrix, with its columns as rows.
+pub(crate) fn transposed(numbers: &[f32], columns: usize) -> Vec<f32> {
+    let mut out = Vec::with_capacity(numbers.len());
+    for column in 0..columns {
+        out.extend(numbers.chunks_exact(columns).map(|row| row[column]));
+    }
+    out
+}
+
 impl<'a> Matrix<&'a [f32]> {
     pub(crate) fn transpose(self) -> Factor<'a> {
         Factor::Transposed(self)

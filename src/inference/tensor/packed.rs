@@ -1,15 +1,23 @@
-//! Weights and inputs of linear layers in 16-bit fixed point, which halves their memory.
+//! Weights and inputs of linear layers in 16-bit fixed point. Weights can also have 8 bits.
 //!
 //! Each row is scaled to a Euclidean length below √2³¹. By the Cauchy-Schwarz inequality no dot
 //! product then overflows 32 bits, and the rounding error is about that of half precision.
 
-use pulp::bytemuck::{cast_slice, cast_slice_mut};
+use std::marker::PhantomData;
+
+use pulp::bytemuck::{Pod, cast_slice, cast_slice_mut};
 
 use super::vector::{self, ROUNDING_BIAS};
 use super::weight_memory::WeightMemory;
 
+/// The type of a stored weight. The kernels widen 8-bit weights, so inputs keep their precision.
+pub(crate) trait Weight: Pod + Into<i16> {}
+
+impl Weight for i8 {}
+impl Weight for i16 {}
+
 /// Weights in the order in which the kernels read them, padded to whole panels.
-pub(super) struct PackedWeights {
+pub(super) struct PackedWeights<W> {
     /// Columns of the input, in pairs, padded to whole groups.
     pub(super) pairs: usize,
     /// For each panel of outputs, a line per pair of columns.
@@ -18,10 +26,11 @@ pub(super) struct PackedWeights {
     pub(super) scales: Vec<[f32; PANEL]>,
     /// The [`own_products`] of each output's weights, by panel.
     pub(super) own_products: Vec<[i32; PANEL]>,
+    weight: PhantomData<W>,
 }
 
-/// One cache line: two weights for each output of a panel.
-pub(super) type Line = [[i16; 2]; PANEL];
+/// Two weights for each output of a panel.
+pub(super) type Line<W> = [[W; 2]; PANEL];
 
 /// Rows in fixed point, each with its own scale.
 pub(super) struct QuantisedRows {
@@ -43,28 +52,31 @@ const VALUE_MAX: f32 = 16_380.0;
 /// Pairs of columns that the Winograd kernel reads in one step.
 pub(super) const GROUP: usize = 2;
 
-impl PackedWeights {
-    pub(super) fn new(
-        columns: usize,
-        outputs: usize,
-        allocate: fn(usize) -> WeightMemory,
-    ) -> PackedWeights {
+/// Pairs between two rows of input. Without them, rows of 4 KiB would compete for one cache set.
+const ROW_PADDING: usize = 16;
+
+impl<W: Weight> PackedWeights<W> {
+    pub(super) fn new(columns: usize, outputs: usize, allocate: fn(usize) -> WeightMemory) -> Self {
         let (pairs, panels) = (padded_pairs(columns), outputs.div_ceil(PANEL));
         PackedWeights {
             pairs,
-            lines: allocate(panels * pairs * size_of::<Line>()),
+            lines: allocate(panels * pairs * size_of::<Line<W>>()),
             scales: vec![[0.0; PANEL]; panels],
             own_products: vec![[0; PANEL]; panels],
+            weight: PhantomData,
         }
     }
 
-    /// Fills a panel with the weights of up to [`PANEL`] outputs.
-    pub(super) fn set_panel(&mut self, n: usize, rows: &QuantisedRows) {
-        let count = rows.scales.len();
-        self.scales[n][..count].copy_from_slice(&rows.scales);
-        self.own_products[n][..count].copy_from_slice(&rows.own_products);
-        let lines: &mut [Line] = cast_slice_mut(self.lines.bytes_mut());
-        let rows: [_; PANEL] = std::array::from_fn(|output| rows.row(output));
+    /// Fills a panel with the quantised weights of as many outputs as there are scales.
+    pub(super) fn fill_panel(&mut self, n: usize, rows: [&[[W; 2]]; PANEL], scales: &[f32]) {
+        self.scales[n][..scales.len()].copy_from_slice(scales);
+        for (product, row) in self.own_products[n].iter_mut().zip(rows) {
+            *product = vector::vectorised(
+                #[inline(always)]
+                || own_products(row),
+            );
+        }
+        let lines: &mut [Line<W>] = cast_slice_mut(self.lines.bytes_mut());
         for (step, line) in lines[n * self.pairs..][..self.pairs].iter_mut().enumerate() {
             for output in 0..PANEL {
                 line[output] = rows[output][step];
@@ -74,7 +86,7 @@ impl PackedWeights {
 
     /// The lines of a panel. Past the end, the last panel repeats.
     #[inline(always)]
-    pub(super) fn panel(&self, n: usize) -> &[Line] {
+    pub(super) fn panel(&self, n: usize) -> &[Line<W>] {
         &cast_slice(self.lines.bytes())[n.min(self.scales.len() - 1) * self.pairs..][..self.pairs]
     }
 
@@ -83,22 +95,31 @@ impl PackedWeights {
         let scales = self.scales[n];
         for ([even, odd], line) in out.iter_mut().zip(self.panel(n)) {
             for output in 0..PANEL {
-                even[output] = f32::from(line[output][0]) * scales[output];
-                odd[output] = f32::from(line[output][1]) * scales[output];
+                even[output] = f32::from(line[output][0].into()) * scales[output];
+                odd[output] = f32::from(line[output][1].into()) * scales[output];
             }
         }
+    }
+}
+
+impl PackedWeights<i16> {
+    /// Quantises the weights of up to [`PANEL`] outputs.
+    pub(super) fn set_panel(&mut self, n: usize, rows: &[f32], columns: usize) {
+        let rows = QuantisedRows::new(rows, columns);
+        self.fill_panel(n, std::array::from_fn(|output| rows.row(output)), &rows.scales);
     }
 }
 
 impl QuantisedRows {
     pub(super) fn new(rows: &[f32], columns: usize) -> QuantisedRows {
         let (pairs, count) = (padded_pairs(columns), rows.len() / columns);
-        let (mut numbers, mut scales) = (vec![[0; 2]; count * pairs], Vec::with_capacity(count));
+        let step = pairs + ROW_PADDING;
+        let (mut numbers, mut scales) = (vec![[0; 2]; count * step], Vec::with_capacity(count));
         let mut products = Vec::with_capacity(count);
         vector::vectorised(
             #[inline(always)]
             || {
-                for (row, out) in rows.chunks_exact(columns).zip(numbers.chunks_exact_mut(pairs)) {
+                for (row, out) in rows.chunks_exact(columns).zip(numbers.chunks_exact_mut(step)) {
                     scales.push(quantise(row, out.as_flattened_mut()));
                     products.push(own_products(out));
                 }
@@ -110,7 +131,7 @@ impl QuantisedRows {
     /// One row. Past the end, the last row repeats.
     #[inline(always)]
     pub(super) fn row(&self, n: usize) -> &[[i16; 2]] {
-        &self.numbers[n.min(self.scales.len() - 1) * self.pairs..][..self.pairs]
+        &self.numbers[n.min(self.scales.len() - 1) * (self.pairs + ROW_PADDING)..][..self.pairs]
     }
 }
 
@@ -120,11 +141,11 @@ fn padded_pairs(columns: usize) -> usize {
 
 /// The first pair of each group times the second: what the Winograd kernel adds too much.
 #[inline(always)]
-fn own_products(row: &[[i16; 2]]) -> i32 {
+fn own_products<W: Weight>(row: &[[W; 2]]) -> i32 {
     let mut sum = 0_i32;
     for [a, b] in row.as_chunks::<GROUP>().0 {
-        sum = sum.wrapping_add(i32::from(a[0]) * i32::from(b[0]));
-        sum = sum.wrapping_add(i32::from(a[1]) * i32::from(b[1]));
+        sum = sum.wrapping_add(i32::from(a[0].into()) * i32::from(b[0].into()));
+        sum = sum.wrapping_add(i32::from(a[1].into()) * i32::from(b[1].into()));
     }
     sum
 }

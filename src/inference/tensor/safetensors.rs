@@ -34,10 +34,20 @@ pub(crate) struct Safetensors {
 pub(crate) struct TensorLocation {
     pub(crate) name: String,
     pub(crate) shape: Vec<usize>,
-    /// F16, or else F32.
-    pub(crate) is_half: bool,
+    pub(crate) kind: NumberType,
     pub(crate) bytes: Range<u64>,
 }
+
+/// The type of a tensor's numbers. The discriminant is their size in bytes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NumberType {
+    I8 = 1,
+    F16 = 2,
+    F32 = 4,
+    I64 = 8,
+}
+
+pub(crate) const FLOATS: [NumberType; 2] = [NumberType::F32, NumberType::F16];
 
 #[derive(Debug, Deserialize, Serialize)]
 struct TensorEntry {
@@ -48,6 +58,25 @@ struct TensorEntry {
 
 /// The index takes about 100 bytes per tensor, and a large model has a few thousand tensors.
 const HEADER_BYTES_MAX: u64 = 4 << 20;
+
+impl NumberType {
+    fn name(self) -> &'static str {
+        match self {
+            NumberType::I8 => "I8",
+            NumberType::F16 => "F16",
+            NumberType::F32 => "F32",
+            NumberType::I64 => "I64",
+        }
+    }
+
+    /// Decodes numbers of one of the [`FLOATS`].
+    pub(crate) fn floats(self, bytes: &[u8]) -> Vec<f32> {
+        match self {
+            NumberType::F16 => bytes.as_chunks().0.iter().map(|bytes| half(*bytes)).collect(),
+            _ => bytes.as_chunks().0.iter().map(|bytes| f32::from_le_bytes(*bytes)).collect(),
+        }
+    }
+}
 
 impl SafetensorsHeader {
     /// Reads the bytes of the index, with its length, from the start of a file or download.
@@ -101,6 +130,20 @@ impl SafetensorsHeader {
         Ok(())
     }
 
+    /// Adds a tensor whose data follows that of the others.
+    pub(crate) fn push(&mut self, name: &str, kind: NumberType, shape: &[usize]) {
+        let from = self.data_bytes();
+        let bytes = shape.iter().fold(kind as u64, |all, n| all.saturating_mul(*n as u64));
+        let (dtype, shape) = (kind.name().to_owned(), shape.to_vec());
+        let data_offsets = [from, from.saturating_add(bytes)];
+        self.tensors.insert(name.to_owned(), TensorEntry { dtype, shape, data_offsets });
+    }
+
+    /// A tensor's shape, if it exists.
+    pub(crate) fn shape(&self, name: &str) -> Option<&[usize]> {
+        self.tensors.get(name).map(|entry| &entry.shape[..])
+    }
+
     /// The index with its length, as a file begins.
     pub(crate) fn to_bytes(&self) -> io::Result<Vec<u8>> {
         let json = serde_json::to_vec(&self.tensors)?;
@@ -109,43 +152,47 @@ impl SafetensorsHeader {
 
     /// Checks that a tensor exists with this shape and a supported type.
     pub(crate) fn require(&self, name: &str, shape: &[usize]) -> Result<(), String> {
-        self.locate(name, shape).map(drop)
+        self.locate(name, shape, &FLOATS).map(drop)
     }
 
     /// All tensors in the order of their data, which must follow each other without gaps.
-    pub(crate) fn in_order(&self) -> Result<Vec<TensorLocation>, String> {
+    pub(crate) fn in_order(&self, kinds: &[NumberType]) -> Result<Vec<TensorLocation>, String> {
         let mut entries: Vec<_> = self.tensors.iter().collect();
         entries.sort_by_key(|(_, entry)| entry.data_offsets);
         let (mut stored, mut end) = (Vec::new(), self.data_start);
         for (name, entry) in entries {
-            let (start, size) = self.locate(name, &entry.shape)?;
+            let (start, kind) = self.locate(name, &entry.shape, kinds)?;
             if start != end {
                 return Err(format!("{name} does not begin where the previous tensor ends"));
             }
             end = self.data_start.saturating_add(entry.data_offsets[1]);
             let (name, shape) = (name.clone(), entry.shape.clone());
-            stored.push(TensorLocation { name, shape, is_half: size == 2, bytes: start..end });
+            stored.push(TensorLocation { name, shape, kind, bytes: start..end });
         }
         Ok(stored)
     }
 
-    /// The file offset of a tensor, and the bytes per number.
-    fn locate(&self, name: &str, shape: &[usize]) -> Result<(u64, usize), String> {
+    /// The file offset of a tensor, and which of these types it has.
+    fn locate(
+        &self,
+        name: &str,
+        shape: &[usize],
+        kinds: &[NumberType],
+    ) -> Result<(u64, NumberType), String> {
         let entry = self.tensors.get(name).ok_or_else(|| format!("it has no tensor {name}"))?;
         if entry.shape != shape {
             return Err(format!("{name} has the shape {:?}, expected {shape:?}", entry.shape));
         }
-        let size = match entry.dtype.as_str() {
-            "F32" => 4,
-            "F16" => 2,
-            other => return Err(format!("{name} has the type {other}, expected F32 or F16")),
+        let Some(kind) = kinds.iter().copied().find(|kind| kind.name() == entry.dtype) else {
+            let expected = Vec::from_iter(kinds.iter().map(|kind| kind.name())).join(" or ");
+            return Err(format!("{name} has the type {}, expected {expected}", entry.dtype));
         };
         let [from, to] = entry.data_offsets;
-        let bytes = shape.iter().try_fold(size as u64, |all, n| all.checked_mul(*n as u64));
+        let bytes = shape.iter().try_fold(kind as u64, |all, n| all.checked_mul(*n as u64));
         if bytes.is_none() || to.checked_sub(from) != bytes {
             return Err(format!("the size of {name} does not match its shape"));
         }
-        Ok((self.data_start.saturating_add(from), size))
+        Ok((self.data_start.saturating_add(from), kind))
     }
 }
 
@@ -178,17 +225,35 @@ impl Safetensors {
         shape: &[usize],
         rows: Range<usize>,
     ) -> Result<Vec<f32>, String> {
-        let (start, size) = self.header.locate(name, shape)?;
+        self.read(name, shape, rows, &FLOATS).map(|(bytes, kind)| kind.floats(&bytes))
+    }
+
+    /// Some rows of an 8-bit matrix.
+    pub(crate) fn int8_rows(
+        &self,
+        name: &str,
+        shape: [usize; 2],
+        rows: Range<usize>,
+    ) -> Result<Vec<i8>, String> {
+        let (bytes, _) = self.read(name, &shape, rows, &[NumberType::I8])?;
+        Ok(bytes.into_iter().map(u8::cast_signed).collect())
+    }
+
+    fn read(
+        &self,
+        name: &str,
+        shape: &[usize],
+        rows: Range<usize>,
+        kinds: &[NumberType],
+    ) -> Result<(Vec<u8>, NumberType), String> {
+        let (start, kind) = self.header.locate(name, shape, kinds)?;
         let Some((_, rest)) = shape.split_first().filter(|(count, _)| rows.end <= **count) else {
             return Err(format!("{name} has fewer than {} rows", rows.end));
         };
-        let row_bytes = rest.iter().product::<usize>() * size;
+        let row_bytes = rest.iter().product::<usize>() * kind as usize;
         let mut bytes = vec![0; rows.len() * row_bytes];
         let read = self.file.read_exact_at(&mut bytes, start + (rows.start * row_bytes) as u64);
         read.map_err(|error| format!("{name} cannot be read: {error}"))?;
-        Ok(match size {
-            4 => bytes.as_chunks().0.iter().map(|bytes| f32::from_le_bytes(*bytes)).collect(),
-            _ => bytes.as_chunks().0.iter().map(|bytes| half(*bytes)).collect(),
-        })
+        Ok((bytes, kind))
     }
 }

@@ -90,6 +90,52 @@ pub(crate) fn gelu(numbers: &mut [f32]) {
     );
 }
 
+/// SiLU in place: x times its sigmoid.
+pub(crate) fn silu(numbers: &mut [f32]) {
+    vectorised(
+        #[inline(always)]
+        || numbers.iter_mut().for_each(|number| *number *= sigmoid(*number)),
+    );
+}
+
+/// ReLU in place.
+#[inline(always)]
+pub(crate) fn relu(numbers: &mut [f32]) {
+    for number in numbers {
+        *number = if *number > 0.0 { *number } else { 0.0 };
+    }
+}
+
+/// The logistic function. Its lower limit keeps results out of the slow subnormal range.
+#[inline(always)]
+pub(crate) fn sigmoid(x: f32) -> f32 {
+    1.0 / (1.0 + exp((-x).min(30.0)))
+}
+
+/// Adds the products of `a` and `b` to `to`, element by element.
+#[inline(always)]
+pub(crate) fn add_products(to: &mut [f32], a: &[f32], b: &[f32]) {
+    let (a, b) = (&a[..to.len()], &b[..to.len()]);
+    for n in 0..to.len() {
+        to[n] += a[n] * b[n];
+    }
+}
+
+/// Quantises a row to 8 bits and returns its scale, which is not finite if a value is not.
+pub(crate) fn quantise_int8(row: &[f32], out: &mut [i8]) -> f32 {
+    vectorised(
+        #[inline(always)]
+        || {
+            let scale = largest_magnitude(row) / f32::from(i8::MAX);
+            let steps = if scale.is_normal() { 1.0 / scale } else { 0.0 };
+            for (out, number) in out.iter_mut().zip(row) {
+                *out = (number * steps + ROUNDING_BIAS).to_bits() as i8;
+            }
+            scale
+        },
+    )
+}
+
 /// Layer normalisation: scales each row to mean 0 and variance 1, then applies `gain` and `offset`.
 pub(crate) fn norm(rows: &[f32], gain: &[f32], offset: &[f32]) -> Vec<f32> {
     layer_norm(rows, gain, offset, NORM_MIN)

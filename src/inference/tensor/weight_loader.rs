@@ -1,4 +1,4 @@
-//! Loads the layers of a BERT-style encoder. An error names the tensor that is missing or wrong.
+//! Loads the layers of a model. An error names the tensor that is missing or wrong.
 
 use std::ops::Range;
 
@@ -56,6 +56,20 @@ impl WeightLoader<'_> {
 
     pub(crate) fn tensor(&self, name: &str, shape: &[usize]) -> Result<Vec<f32>, String> {
         finite(name, self.file.tensor(name, shape)?)
+    }
+
+    /// A layer with 8-bit weights, a scale per output in `NAME.scales`, and this bias.
+    pub(crate) fn linear_int8(
+        &self,
+        name: &str,
+        shape: [usize; 2],
+        bias: Option<&str>,
+    ) -> Result<Linear<i8>, String> {
+        // This checks the shape before anything is allocated for it.
+        self.file.int8_rows(name, shape, 0..0)?;
+        let scales = self.tensor(&format!("{name}.scales"), &shape[..1])?;
+        let bias = bias.map_or(Ok(vec![0.0; shape[0]]), |name| self.tensor(name, &shape[..1]))?;
+        Linear::read_int8(shape[1], &scales, bias, |rows| self.file.int8_rows(name, shape, rows))
     }
 
     fn linear_part(

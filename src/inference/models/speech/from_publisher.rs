@@ -1,4 +1,4 @@
-//! Installs a Whisper model from the files that its publisher ships, such as `openai/whisper-base`.
+//! Installs a Parakeet or Whisper model from the files that its publisher ships.
 
 use std::io::{self, Read};
 use std::path::Path;
@@ -7,6 +7,8 @@ use greenroom_config::models::{ModelOrigin, WEIGHTS, read_json};
 use sha2::{Digest, Sha256};
 
 use super::{InstalledSpeechModel, ModelInstallError, install_checked};
+use crate::speech::parakeet::{self, Int8Converter};
+use crate::speech::whisper::ModelFileError;
 use crate::speech::whisper::convert::{GgmlConverter, WhisperConfig};
 
 /// Passes a file through and hashes it.
@@ -26,12 +28,19 @@ pub fn install_published<R: Read>(
         let bytes = open(name).and_then(read_json).map_err(ModelInstallError::BrokeOff)?;
         verify(origin, name, &Sha256::digest(&bytes)).map(|()| bytes)
     };
-    let config = WhisperConfig::parse(&json("config.json")?)?;
+    let config = json("config.json")?;
+    let whisper =
+        (!parakeet::is_config(&config)).then(|| WhisperConfig::parse(&config)).transpose()?;
     let tokenizer = json("tokenizer.json")?;
     let mut hash = Sha256::new();
     let source = open(WEIGHTS).map_err(ModelInstallError::BrokeOff)?;
-    let converted =
-        GgmlConverter::new(&config, &tokenizer, HashingReader { source, hash: &mut hash })?;
+    let source = HashingReader { source, hash: &mut hash };
+    let converted: Box<dyn Read> = match whisper {
+        Some(config) => Box::new(GgmlConverter::new(&config, &tokenizer, source)?),
+        None => Box::new(
+            Int8Converter::new(&config, &tokenizer, source).map_err(ModelFileError::Damaged)?,
+        ),
+    };
     let received = super::stage(folder, converted, None)?;
     verify(origin, WEIGHTS, &hash.finalize())?;
     install_checked(folder, received, &origin.from)

@@ -55,6 +55,14 @@ fn segment(rate: u32, pcm: &[i16], piece: usize) -> Vec<Passage> {
     std::iter::from_fn(|| segmenter.finished()).collect()
 }
 
+#[test]
+fn a_long_passage_spans_hesitations_and_ends_at_a_real_pause() {
+    let pcm = voice(RATE, 14.0, &[(0.5, 2.5), (3.75, 6.0), (7.25, 9.0), (11.5, 13.5)]);
+    let samples = Vec::from_iter(pcm.iter().map(|sample| f32::from(*sample) / 32_768.0));
+    assert_eq!(passages(&samples).len(), 4);
+    assert_eq!(passages_of_length(&samples, PassageLength::Long).len(), 2);
+}
+
 /// The audio problem after each tenth of a second, without consecutive repeats.
 fn audio_problems(pcm: &[i16]) -> Vec<Option<AudioProblem>> {
     let mut segmenter = SpeechSegmenter::new(16_000, 0.0).unwrap();

@@ -8,7 +8,8 @@ use serde::Deserialize;
 
 use super::error::ModelFileError;
 use super::ggml_file::FREQUENCIES;
-use crate::tensor::safetensors::{SafetensorsHeader, TensorLocation};
+use crate::speech::mel::mel_filters;
+use crate::tensor::safetensors::{FLOATS, NumberType, SafetensorsHeader, TensorLocation};
 
 /// The bytes of the ggml file.
 pub(crate) struct GgmlConverter<R> {
@@ -94,10 +95,12 @@ impl<R: Read> GgmlConverter<R> {
         mut source: R,
     ) -> Result<Self, ModelFileError> {
         let mut head = config.sizes();
-        head.extend(mel_filters(config.num_mel_bins.into()).flat_map(f32::to_le_bytes));
+        head.extend(
+            mel_filters(config.num_mel_bins.into(), FREQUENCIES).flat_map(f32::to_le_bytes),
+        );
         head.extend(vocabulary(tokenizer)?);
         let index = SafetensorsHeader::read_bytes(&mut source).map_err(ModelFileError::Damaged)?;
-        let stored = SafetensorsHeader::parse(&index).and_then(|header| header.in_order());
+        let stored = SafetensorsHeader::parse(&index).and_then(|header| header.in_order(&FLOATS));
         let stored = stored.map_err(ModelFileError::Damaged)?;
         let tensors = stored.into_iter().rev().map(|tensor| (tensor_header(&tensor), tensor));
         let (position, pending) = (index.len() as u64, Cursor::new(head));
@@ -132,7 +135,7 @@ impl<R: Read> Read for GgmlConverter<R> {
 fn tensor_header(tensor: &TensorLocation) -> Vec<u8> {
     let rename = |name: String, (from, to): &(&str, &str)| name.replacen(from, to, 1);
     let name = RENAMED.iter().fold(tensor.name.clone(), rename);
-    let kind = usize::from(tensor.is_half);
+    let kind = usize::from(tensor.kind == NumberType::F16);
     // ggml lists the innermost dimension first.
     let numbers = [tensor.shape.len(), name.len(), kind].into_iter();
     let numbers = numbers.chain(tensor.shape.iter().rev().copied());
@@ -161,23 +164,4 @@ fn vocabulary(tokenizer: &[u8]) -> Result<Vec<u8>, ModelFileError> {
         out.extend((bytes.len() as u32).to_le_bytes().into_iter().chain(bytes));
     }
     Ok(out)
-}
-
-/// Triangular filters of equal area on Slaney's mel scale, from 0 to 8 kHz: a row per band.
-fn mel_filters(bands: usize) -> impl Iterator<Item = f32> {
-    // The scale is linear up to 1 kHz, which is mel 15, and logarithmic above.
-    let step = 6.4_f64.ln() / 27.0;
-    let highest = 15.0 + 8.0_f64.ln() / step;
-    let edge = move |n: usize| match highest * n as f64 / (bands + 1) as f64 {
-        mel if mel < 15.0 => mel * 200.0 / 3.0,
-        mel => 1000.0 * (step * (mel - 15.0)).exp(),
-    };
-    (0..bands).flat_map(move |band| {
-        let [low, middle, high] = [band, band + 1, band + 2].map(edge);
-        (0..FREQUENCIES).map(move |bin| {
-            let hertz = 8000.0 * bin as f64 / (FREQUENCIES - 1) as f64;
-            let height = ((hertz - low) / (middle - low)).min((high - hertz) / (high - middle));
-            (height.max(0.0) * 2.0 / (high - low)) as f32
-        })
-    })
 }

@@ -6,7 +6,7 @@
 
 use std::ops::Range;
 
-use super::vector::{ROUNDING_BIAS, vectorised};
+use super::vector::{ROUNDING_BIAS, quantise_int8, vectorised};
 
 /// An 8-bit matrix with one scale per row.
 #[derive(Debug, Default)]
@@ -40,18 +40,11 @@ impl QuantisedMatrix {
 
     /// Quantises and appends rows.
     pub(super) fn push(&mut self, rows: &[f32]) {
-        vectorised(
-            #[inline(always)]
-            || {
-                for row in rows.chunks_exact(self.columns) {
-                    let scale = largest(row) / f32::from(i8::MAX);
-                    let steps = if scale > 0.0 { 1.0 / scale } else { 0.0 };
-                    self.scales.push(scale);
-                    let whole = |number: &f32| (number * steps + ROUNDING_BIAS).to_bits() as i8;
-                    self.numbers.extend(row.iter().map(whole));
-                }
-            },
-        );
+        let start = self.numbers.len();
+        self.numbers.resize(start + rows.len(), 0);
+        let outs = self.numbers[start..].chunks_exact_mut(self.columns);
+        let rows = rows.chunks_exact(self.columns).zip(outs);
+        self.scales.extend(rows.map(|(row, out)| quantise_int8(row, out)));
     }
 
     /// The number of columns.

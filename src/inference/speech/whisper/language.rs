@@ -3,7 +3,6 @@
 //! Language detection mistakes an accent for the speaker's first language: Mandarin speakers'
 //! English gets up to 0.97 for Chinese. So another language must also give the better text.
 
-use super::greedy_decoding::DecodedText;
 use super::tokens::LANGUAGES;
 use super::{LOG_PROBABILITY_MIN, vector};
 use crate::speech::LANGUAGE_SECONDS_MIN;
@@ -39,11 +38,11 @@ impl DetectedLanguage {
         voiced_s >= LANGUAGE_SECONDS_MIN && self.probability >= LIKELY
     }
 
-    /// Whether its `own` text shows that the speech is not in the expected language.
-    pub(super) fn is_confirmed(self, own: &DecodedText, expected: &DecodedText) -> bool {
-        let advantage = own.score() - expected.score();
+    /// Whether the score of its `own` text shows that the speech is not in the expected language.
+    pub(super) fn is_confirmed(self, own: f32, expected: f32) -> bool {
+        let advantage = own - expected;
         self.probability >= CERTAIN && advantage >= 0.0
-            || own.score() >= LOG_PROBABILITY_MIN && advantage >= ADVANTAGE_MIN
+            || own >= LOG_PROBABILITY_MIN && advantage >= ADVANTAGE_MIN
     }
 }
 
@@ -53,7 +52,6 @@ mod tests {
 
     #[test]
     fn another_language_must_be_likely_and_decode_better() {
-        let text = |log_probability| DecodedText { log_probability, ..DecodedText::default() };
         for (case, probability, seconds, own, expected, is_foreign) in [
             ("German", 0.99, 6.0, -0.14, -1.07, true),
             ("fluent translation", 0.9999, 6.0, -0.1, -0.2, true),
@@ -63,7 +61,7 @@ mod tests {
             ("both are guesses", 0.97, 6.0, -0.89, -1.43, false),
         ] {
             let other = DetectedLanguage { code: "de", probability };
-            let found = other.is_likely(seconds) && other.is_confirmed(&text(own), &text(expected));
+            let found = other.is_likely(seconds) && other.is_confirmed(own, expected);
             assert_eq!(found, is_foreign, "{case}");
         }
     }

@@ -1,0 +1,127 @@
+//! Finds speech that gave no words, and marks it and doubtful words in a transcript.
+
+use super::{GAP_TEXT, Passage, TranscribedWord, Transcription};
+
+/// Follows a word that may be misheard, before its punctuation.
+pub const DOUBT_MARK: &str = "[?]";
+
+/// Less speech than this between two words is a filler or a breath, which models leave out.
+const SKIPPED_SECONDS_MIN: f64 = 0.8;
+
+/// How far a word may reach beyond its timestamps.
+const WORD_MARGIN_SECONDS: f64 = 0.2;
+
+/// A transcription with the model's doubts.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Recognition {
+    /// The text and words, without marks.
+    pub transcription: Transcription,
+    /// The indices of the doubtful words, in order.
+    pub doubtful: Vec<usize>,
+}
+
+impl From<Transcription> for Recognition {
+    fn from(transcription: Transcription) -> Recognition {
+        Recognition { transcription, doubtful: Vec::new() }
+    }
+}
+
+impl Recognition {
+    /// The transcription with [`DOUBT_MARK`] after each doubtful word.
+    pub fn marked(self) -> Transcription {
+        let Recognition { mut transcription, doubtful } = self;
+        let starts = transcription.word_starts();
+        for n in doubtful.into_iter().rev() {
+            let Some(Some(start)) = starts.get(n) else { continue };
+            let word = &mut transcription.words[n].text;
+            let end = word.trim_end_matches(|c| ".,;:!?…\"”»)。、？！，".contains(c)).len();
+            if end > 0 {
+                word.insert_str(end, DOUBT_MARK);
+                transcription.text.insert_str(start + end, DOUBT_MARK);
+            }
+        }
+        transcription
+    }
+}
+
+impl Transcription {
+    /// The spans of a passage's speech that gave no words, in seconds since the stream began.
+    pub fn gaps(&self, passage: &Passage) -> Vec<(f64, f64)> {
+        if self.words.is_empty() {
+            return Vec::from_iter(self.is_gap(passage).then(|| passage.speech_span()));
+        }
+        let ends = self.words.iter().map(|word| word.to_s + WORD_MARGIN_SECONDS);
+        let starts = self.words.iter().map(|word| word.from_s - WORD_MARGIN_SECONDS);
+        let between = [0.0].into_iter().chain(ends).zip(starts.chain([f64::INFINITY]));
+        let skipped = |(after, before): (f64, f64)| {
+            let clip = |time: f64| (passage.from_s + time).max(after).min(before);
+            let spans = passage.voiced.iter().map(|(from, to)| (clip(*from), clip(*to)));
+            let spans = Vec::from_iter(spans.filter(|(from, to)| from < to));
+            let seconds: f64 = spans.iter().map(|(from, to)| to - from).sum();
+            (seconds >= SKIPPED_SECONDS_MIN).then_some((spans.first()?.0, spans.last()?.1))
+        };
+        between.filter_map(skipped).collect()
+    }
+
+    /// Adds [`GAP_TEXT`] to the text and the words, for one of its [`Self::gaps`].
+    pub fn mark_gap(&mut self, (from_s, to_s): (f64, f64)) {
+        let n = self.words.partition_point(|word| word.from_s < from_s);
+        match self.word_starts().into_iter().skip(n).flatten().next() {
+            Some(start) => self.text.insert_str(start, &format!("{GAP_TEXT} ")),
+            None => self.text = format!("{} {GAP_TEXT}", self.text).trim_start().to_owned(),
+        }
+        self.words.insert(n, TranscribedWord { text: GAP_TEXT.to_owned(), from_s, to_s });
+    }
+
+    /// Where each word begins in the text, if it is there.
+    fn word_starts(&self) -> Vec<Option<usize>> {
+        let mut searched = 0;
+        let start = |word: &TranscribedWord| {
+            let start = searched + self.text[searched..].find(&word.text)?;
+            searched = start + word.text.len();
+            Some(start)
+        };
+        self.words.iter().map(start).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn transcription(text: &str, starts: &[f64]) -> Transcription {
+        let word = |(text, from_s): (&str, &f64)| TranscribedWord {
+            text: text.to_owned(),
+            from_s: *from_s,
+            to_s: from_s + 0.5,
+        };
+        let words = text.split(' ').zip(starts).map(word).collect();
+        Transcription { text: text.to_owned(), words, ..Transcription::default() }
+    }
+
+    #[test]
+    fn skipped_speech_is_a_gap_at_any_place_and_a_pause_is_none() {
+        let passage =
+            Passage { samples: Vec::new(), from_s: 10.0, voiced: vec![(0.0, 7.0), (12.0, 16.0)] };
+        for (text, starts, expected) in [
+            ("So we won.", &[12.0, 16.4, 22.0][..], "_ So _ we won. _"),
+            ("No word times.", &[], "No word times."),
+            ("", &[], "_"),
+        ] {
+            let mut heard = transcription(text, starts);
+            heard.gaps(&passage).into_iter().for_each(|gap| heard.mark_gap(gap));
+            assert_eq!(heard.text, expected.replace('_', GAP_TEXT));
+            assert!(heard.words.is_sorted_by(|a, b| a.to_s <= b.from_s));
+            assert_eq!(heard.gaps(&passage), []);
+        }
+    }
+
+    #[test]
+    fn a_doubtful_word_is_marked_before_its_punctuation() {
+        let transcription = transcription("Zoë can, can C++?", &[0.0, 1.0, 2.0, 3.0]);
+        let marked = Recognition { transcription, doubtful: vec![0, 2, 3] }.marked();
+        assert_eq!(marked.text, "Zoë[?] can, can[?] C++[?]?");
+        assert!(marked.text.split(' ').eq(marked.words.iter().map(|word| &word.text)));
+    }
+}
