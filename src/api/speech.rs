@@ -120,7 +120,8 @@ async fn read_compressed(
         DecoderError::Refused(refusal) => ApiError::from(refusal),
         DecoderError::Process(error) => Fault::new("cannot run the audio decoder", error).into(),
     };
-    let mut decoder = DecoderProcess::start(file).await.map_err(decode_error)?;
+    let decoder = DecoderProcess::start(file).await.map_err(decode_error)?;
+    let mut decoder = decoder.with_length(app.speech.passage_length());
     let (mut parts, mut options) = (Vec::new(), TranscriptionOptions::default());
     while let Some(passage) = decoder.next_passage().await.map_err(decode_error)? {
         let times = passage.without_samples();
@@ -167,8 +168,7 @@ fn transcription(
             TranscriptionSegment { from_s, to_s, text: result.text.clone() }
         })
         .collect();
-    let gaps = parts.iter().filter(|(passage, result)| result.is_gap(passage));
-    let gaps = gaps.map(|(passage, _)| passage.speech_span());
+    let gaps = parts.iter().flat_map(|(passage, result)| result.gaps(passage));
     let gaps = gaps.map(|(from, to)| TranscriptionGap { from_s: rounded(from), to_s: rounded(to) });
     let words = spoken().flat_map(|(_, result)| &result.words);
     let words =
@@ -212,7 +212,7 @@ mod tests {
             from_s: from_s + 0.25,
             to_s: from_s + 1.000_4,
         };
-        let voiced = vec![(0.25, 1.0), (2.0, 3.5)];
+        let voiced = vec![(0.25, 1.0), (3.0, 3.5)];
         let result = Transcription {
             text: text.to_owned(),
             words: if text.is_empty() { Vec::new() } else { vec![word] },

@@ -14,8 +14,10 @@ use greenroom_inference::models::ModelInstallError;
 use greenroom_inference::models::speech::{self, InstalledSpeechModel};
 use greenroom_inference::scheduler::TranscriptionScheduler;
 use greenroom_inference::speech::audio::AudioError;
+use greenroom_inference::speech::model::{self, SpeechModel};
 use greenroom_inference::speech::recording::Recording;
-use greenroom_inference::speech::whisper::{ModelFileError, WhisperModel};
+use greenroom_inference::speech::vad::PassageLength;
+use greenroom_inference::speech::whisper::ModelFileError;
 use greenroom_inference::speech::{TranscriptionOptions, decoder_process, terms};
 use greenroom_insight::StopSignal;
 use greenroom_runtime::pool::Requester;
@@ -32,7 +34,7 @@ use super::{GlobalOptions, output, serve};
 pub enum SpeechCommand {
     /// Install a speech model into the data directory; a running node picks it up immediately
     Install {
-        /// A `ggml-*.bin` file of a Whisper model, its URL, or a Hugging Face name
+        /// A Hugging Face name, a model's folder, or a Whisper `ggml-*.bin` file or its URL
         #[arg(value_name = "FILE|URL")]
         source: String,
         /// Expected SHA-256 of the file
@@ -69,7 +71,7 @@ const TERMS_BYTES_MAX: u64 = 1 << 20;
 
 /// What `speech read` transcribes with.
 enum Transcriber {
-    Local(Box<WhisperModel>),
+    Local(SpeechModel),
     Remote(Box<TranscriptionScheduler>),
 }
 
@@ -197,15 +199,17 @@ async fn read(
         let unfit = |why: ModelFileError| {
             CliError::refused(format!("{} cannot be used", path.display())).why(why.to_string())
         };
-        WhisperModel::open(&path).map_err(unfit)
+        SpeechModel::open(&path).map_err(unfit)
     };
     let model = model.map(open).transpose()?;
     let unread = |why: AudioError| {
         CliError::refused(format!("cannot read {}", file.display())).why(why.to_string())
     };
-    let (mut recording, began) = (Recording::open(file).map_err(unread)?, Instant::now());
+    let length = if model.is_some() { PassageLength::Long } else { PassageLength::Short };
+    let mut recording = Recording::open(file).map_err(unread)?.with_length(length);
+    let began = Instant::now();
     let transcriber = match model {
-        Some(model) => Transcriber::Local(Box::new(model)),
+        Some(model) => Transcriber::Local(model),
         None => {
             let speech = serve::speech::from(settings)?;
             let folder = speech::folder(&settings.data_dir);
@@ -224,7 +228,7 @@ async fn read(
         let times = passage.without_samples();
         let heard = match &transcriber {
             Transcriber::Local(model) => {
-                model.read_with_terms(&passage, &options, terms, &StopSignal::default())
+                model.recognise(&passage, &options, terms, &StopSignal::default()).transcription
             }
             Transcriber::Remote(scheduler) => {
                 let read =
@@ -281,6 +285,13 @@ fn remarks(settings: &Settings, installed: &InstalledSpeechModel) -> Vec<&'stati
             "speech.language is not English, but this model supports only English; install one \
              without `.en` in its name.",
         );
+    } else if let Some(code) = speech.language.as_deref()
+        && !model::languages(&installed.name, installed.multilingual).contains(&code)
+    {
+        remarks.push(
+            "This model does not support the language in speech.language; Whisper has the most \
+             languages (`greenroom model install speech base`).",
+        );
     }
     remarks
 }
@@ -307,6 +318,7 @@ mod tests {
             ("speech.language = \"de\"", false, 1),
             ("speech.language = \"auto\"", false, 1),
             ("speech.language = \"de\"", true, 0),
+            ("speech.language = \"ga\"", true, 1),
             ("speech.url = \"https://voice.example.org/v1\"", false, 1),
         ] {
             let settings = Settings::of_text("g.toml", text).unwrap();

@@ -19,7 +19,7 @@ const QUESTIONS = [
 ];
 
 let isDown = false;
-let heard = { text: ANSWER, language_probabilities: { de: 0.97, en: 0.02 } };
+let heard = { text: ANSWER, language_probabilities: { de: 0.99, en: 0.01 } };
 const transcriber = createServer((incoming, response) => {
   incoming.resume().on('end', () => {
     response.writeHead(isDown ? 500 : 200).end(JSON.stringify(heard));

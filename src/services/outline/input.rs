@@ -5,6 +5,7 @@ use greenroom_domain::outline::OutlineCorrection;
 use greenroom_domain::privacy::ERASED_TEXT;
 use greenroom_domain::room::Room;
 use greenroom_domain::time::Time;
+use greenroom_inference::speech::marks::DOUBT_MARK;
 use greenroom_outline::{Exchange, GuideQuestion, Line};
 use greenroom_store::Fault;
 use greenroom_store::query::{self, Connection};
@@ -126,7 +127,11 @@ impl OutlineInput {
             self.seqs.push(line.seq);
             self.lines.push(Line {
                 by_candidate: line.by_candidate,
-                text: if line.text == ERASED_TEXT { String::new() } else { line.text.clone() },
+                text: if line.text == ERASED_TEXT {
+                    String::new()
+                } else {
+                    line.text.replace(DOUBT_MARK, "")
+                },
                 selected: open.and_then(|at| selections[at]),
             });
         }

@@ -3,8 +3,7 @@
 use greenroom_domain::id::InterviewId;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_inference::scheduler::TranscriberState;
-use greenroom_inference::speech::whisper::LANGUAGES;
-use greenroom_inference::speech::{ANY_LANGUAGE, Transcription};
+use greenroom_inference::speech::{ANY_LANGUAGE, Transcription, model};
 use greenroom_store::{Fault, query};
 
 use crate::app::App;
@@ -61,8 +60,9 @@ impl SpokenLanguage {
 pub fn supported(app: &App) -> Option<&'static [&'static str]> {
     match app.speech.state() {
         _ if app.speech.is_remote() => None,
-        TranscriberState::Ready { multilingual: true, .. } => Some(&LANGUAGES),
-        TranscriberState::Ready { .. } => Some(&["en"]),
+        TranscriberState::Ready { reader, multilingual } => {
+            Some(model::languages(&reader, multilingual))
+        }
         TranscriberState::Missing | TranscriberState::Broken(_) => None,
     }
 }

@@ -9,6 +9,7 @@
 mod audio_stream;
 mod crosstalk;
 mod health;
+mod preview;
 mod task;
 mod transcript;
 
@@ -17,6 +18,7 @@ use std::time::{Duration, Instant};
 
 use audio_stream::AudioStream;
 use bytes::Bytes;
+use greenroom_domain::interview::InterviewKind;
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::schema_version::{SPEECH, too_low};
@@ -82,6 +84,7 @@ struct StoredSpeech {
     before: String,
     /// The prompt for the speech model.
     terms: String,
+    marks_doubts: bool,
 }
 
 /// The capacity of the task's queue. The task drains it at once, unless the connection blocks it.
@@ -165,8 +168,9 @@ impl SocketSpeech {
         let Some(permit) = self.room_handle.begin(request.question_id).await else { return Ok(()) };
         let permit = permit?;
         let Some(stored) = self.stored_speech(&permit, &request).await? else { return Ok(()) };
-        let audio_stream = AudioStream::new(&request, stored.utterances)
-            .map_err(|bad| Refusal::new(RefusalCode::InputInvalid, bad.to_string()))?;
+        let audio_stream =
+            AudioStream::new(&request, stored.utterances, self.app.speech.passage_length())
+                .map_err(|bad| Refusal::new(RefusalCode::InputInvalid, bad.to_string()))?;
         self.room_handle.reply(protocol::ack(&request.id, None, None)).await;
         let SpeakingPermit { interview, person, ends, .. } = permit;
         let (app, room_handle) = (&self.app, &self.room_handle);
@@ -187,8 +191,10 @@ impl SocketSpeech {
                 handle: tokio::spawn(requester.during(speech_loop.run())),
             }
         });
-        let (audio_stream, before, terms) = (Box::new(audio_stream), stored.before, stored.terms);
-        self.send_to_task(SpeechMessage::Begin { audio_stream, ends, before, terms }).await;
+        let StoredSpeech { before, terms, marks_doubts, .. } = stored;
+        let audio_stream = Box::new(audio_stream);
+        let begin = SpeechMessage::Begin { audio_stream, ends, before, terms, marks_doubts };
+        self.send_to_task(begin).await;
         Ok(())
     }
 
@@ -207,7 +213,10 @@ impl SocketSpeech {
                 None => String::new(),
             };
             let terms = speaker_terms::of(db, interview, person)?;
-            Ok((query::schema_version::current(db)?, StoredSpeech { utterances, before, terms }))
+            let room = query::room::load(db, interview)?;
+            let marks_doubts = room.is_some_and(|room| room.plan.kind != InterviewKind::Practice);
+            let stored = StoredSpeech { utterances, before, terms, marks_doubts };
+            Ok((query::schema_version::current(db)?, stored))
         };
         match self.app.replica.read(read).await {
             Ok((level, _)) if level < SPEECH => Err(Refusal::conflict(too_low(SPEECH, level))),

@@ -11,9 +11,8 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_formats::documents::uploads::transcript;
 use greenroom_inference::speech::decoder_process::{DecoderError, DecoderProcess};
 use greenroom_inference::speech::diarization::{self, VoiceAnalyser};
-use greenroom_inference::speech::{
-    GAP_TEXT, Passage, Transcription, TranscriptionOptions, sentences,
-};
+use greenroom_inference::speech::marks::Recognition;
+use greenroom_inference::speech::{GAP_TEXT, Passage, TranscriptionOptions, sentences};
 use greenroom_runtime::pool::Requester;
 use greenroom_store::{Fault, query};
 use sha2::Digest;
@@ -117,7 +116,8 @@ async fn transcribe(
     }
     let language = SpokenLanguage::of(app, interview).await.map_err(failed)?;
     language.check()?;
-    let mut decoder = DecoderProcess::start_on_file(upload.file).await.map_err(decode_refusal)?;
+    let decoder = DecoderProcess::start_on_file(upload.file).await.map_err(decode_refusal)?;
+    let mut decoder = decoder.with_length(app.speech.passage_length());
     let analyser = Arc::<VoiceAnalyser>::default();
     let mut options =
         TranscriptionOptions { language: Some(language.code.clone()), ..Default::default() };
@@ -126,11 +126,15 @@ async fn transcribe(
     while let Some(passage) = decoder.next_passage().await.map_err(decode_refusal)? {
         let (done_s, audio_s) = (passage.from_s, decoder.length_s());
         import.phase.send_replace(ImportPhase::Transcribing { done_s, audio_s });
-        let transcription =
-            transcribe_with_retry(app, requester, &passage, &options, &terms).await?;
-        options.follow(&transcription.text);
+        let heard = transcribe_with_retry(app, requester, &passage, &options, &terms).await?;
+        options.follow(&heard.transcription.text);
+        let mut transcription = heard.marked();
         let other = language.other_in(&transcription).filter(|_| transcription.text.is_empty());
         *seconds.entry(other).or_default() += passage.seconds();
+        // The word timestamps of a server may be too rough to show skipped speech.
+        if !app.speech.is_remote() {
+            transcription.gaps(&passage).into_iter().for_each(|gap| transcription.mark_gap(gap));
+        }
         let levels = decoder.channel_levels();
         let changes = levels.source_changes(&transcription.words);
         let found = sentences::split_at(&passage, &transcription, &changes);
@@ -185,10 +189,10 @@ async fn transcribe_with_retry(
     passage: &Passage,
     options: &TranscriptionOptions,
     terms: &str,
-) -> Result<Transcription, Refusal> {
+) -> Result<Recognition, Refusal> {
     let (mut pause_ms, mut waited_ms) = (limit::SPEECH_RETRY_MS, 0);
     loop {
-        match app.speech.read_with_terms(requester, passage.clone(), options.clone(), terms).await {
+        match app.speech.recognise(requester, passage.clone(), options.clone(), terms).await {
             Err(_) if waited_ms < limit::SPEECH_RETRY_SECONDS * 1_000 => {
                 sleep(Duration::from_millis(pause_ms)).await;
                 waited_ms += pause_ms;

@@ -14,15 +14,15 @@ use crate::org::{Org, Person, shared};
 use crate::socket::Socket;
 
 /// A running interview whose candidate has opened an audio stream.
-struct Talk {
-    owner: Person,
-    live: Value,
+pub(super) struct Talk {
+    pub(super) owner: Person,
+    pub(super) live: Value,
     host: Socket,
-    guest: Socket,
+    pub(super) guest: Socket,
 }
 
 impl Talk {
-    async fn start(org: &Org, language: Option<&str>) -> Talk {
+    pub(super) async fn start(org: &Org, language: Option<&str>) -> Talk {
         let (owner, candidate) = (org.person("interviewer").await, org.person("candidate").await);
         let body =
             json!({"kind": "live", "role": "Developer for Kafka", "spoken_language": language});
@@ -52,13 +52,13 @@ impl Talk {
         transcripts(&fixtures::events(&self.owner.api, &self.live).await).len()
     }
 
-    async fn upload(&self) -> Value {
+    pub(super) async fn upload(&self) -> Value {
         let file = stereo_wav(sentence().into_iter().map(|sample| [sample; 2]));
         transcribe(&self.owner.api, &path(&self.live, "/recording"), &file).await
     }
 }
 
-async fn choose(person: &Person, live: &Value, language: &str) -> Reply {
+pub(super) async fn choose(person: &Person, live: &Value, language: &str) -> Reply {
     person.api.put(&path(live, "/spoken-language"), json!({"spoken_language": language})).await
 }
 
@@ -111,7 +111,8 @@ async fn another_language_is_reported_and_transcribed_once_it_is_chosen() {
         let mut talk = Talk::start(&org, None).await;
         speak(&mut talk.guest, &sentence()).await;
         talk.shows(json!({"code": "other_language", "heard": "de"})).await;
-        assert_eq!(talk.lines().await, 0);
+        assert_eq!(next_transcript(&mut talk.guest, "v").await["text"], "[inaudible]");
+        assert_eq!(talk.lines().await, 1);
         assert!(text(&talk.upload().await["detail"]).contains("another language (de)"));
 
         choose(&talk.owner, &talk.live, language).await.ok(200);

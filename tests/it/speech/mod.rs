@@ -7,6 +7,7 @@ mod cli;
 mod decoding;
 mod import_removal;
 mod language;
+mod parakeet;
 mod recording_import;
 mod room;
 pub(crate) mod transcript_import;

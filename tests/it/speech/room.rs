@@ -267,7 +267,9 @@ async fn wrong_language_is_reported_to_the_speaker() {
         assert!(text(&problem["advice"]).contains("Type what you want to say"), "{problem}");
         socket.wait_id("hushed", id).await;
     }
-    assert!(transcripts(&fixtures::events(&person.api, &practice).await).is_empty());
+    let events = fixtures::events(&person.api, &practice).await;
+    let stored = transcripts(&events).into_iter().map(|event| &event["data"]["text"]);
+    assert_eq!(Vec::from_iter(stored), ["[inaudible]"; 2]);
 }
 
 #[tokio::test]

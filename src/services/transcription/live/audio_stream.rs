@@ -9,9 +9,11 @@ use greenroom_domain::limit;
 use greenroom_domain::time::Time;
 use greenroom_inference::speech::Passage;
 use greenroom_inference::speech::audio::AudioError;
-use greenroom_inference::speech::vad::{AudioProblem, SpeechSegmenter};
+use greenroom_inference::speech::vad::{AudioProblem, PassageLength, SpeechSegmenter};
 use greenroom_room::protocol::ListenRequest;
 use greenroom_store::query::event::Utterance;
+
+use super::preview::PreviewWindow;
 
 /// The identity of an audio stream, shared by its passages.
 pub(super) struct StreamInfo {
@@ -40,6 +42,7 @@ pub(super) struct StreamPassage {
 pub(super) struct AudioStream {
     pub(super) info: Arc<StreamInfo>,
     sample_rate: u32,
+    length: PassageLength,
     segmenter: SpeechSegmenter,
     /// Durable passages that the client has not received yet, in order.
     stored: VecDeque<(StreamRange, Utterance)>,
@@ -49,6 +52,7 @@ pub(super) struct AudioStream {
     done_ms: u64,
     /// The stream position at the last interim transcription.
     last_interim_ms: u64,
+    pub(super) previews: PreviewWindow,
 }
 
 impl StreamInfo {
@@ -80,6 +84,7 @@ impl AudioStream {
     pub(super) fn new(
         request: &ListenRequest,
         durable: Vec<Utterance>,
+        length: PassageLength,
     ) -> Result<AudioStream, AudioError> {
         let info = Arc::new(StreamInfo {
             id: request.id.clone(),
@@ -100,11 +105,13 @@ impl AudioStream {
         Ok(AudioStream {
             info,
             sample_rate: request.sample_rate,
-            segmenter,
+            length,
+            segmenter: segmenter.with_length(length),
             stored,
             resent_samples: usize::try_from(resent_samples).unwrap_or(usize::MAX),
             done_ms: begin_ms,
             last_interim_ms: begin_ms,
+            previews: PreviewWindow::default(),
         })
     }
 
@@ -140,7 +147,9 @@ impl AudioStream {
     /// The unfinished passage, if enough audio has arrived since the last interim transcription.
     pub(super) fn unfinished(&mut self) -> Option<StreamPassage> {
         let received_ms = self.received_ms();
-        if received_ms < self.last_interim_ms + limit::SOUND_LOOK_MS {
+        if received_ms < self.last_interim_ms + limit::SOUND_LOOK_MS
+            || !self.previews.is_due(received_ms)
+        {
             return None;
         }
         self.last_interim_ms = received_ms;
@@ -153,7 +162,7 @@ impl AudioStream {
         let segments = self.end();
         // This only fails after a day of audio, when the stream accepts no more anyway.
         if let Ok(segmenter) = SpeechSegmenter::new(self.sample_rate, heard_s) {
-            self.segmenter = segmenter;
+            self.segmenter = segmenter.with_length(self.length);
         }
         segments
     }
@@ -228,7 +237,8 @@ mod tests {
             let spoken = json!({"listen": "a", "from_ms": from_ms, "to_ms": to_ms, "at": Time(0)});
             serde_json::from_value(json!({"text": "So.", "spoken": spoken})).unwrap()
         };
-        AudioStream::new(&request, durable.iter().map(utterance).collect()).unwrap()
+        AudioStream::new(&request, durable.iter().map(utterance).collect(), PassageLength::Long)
+            .unwrap()
     }
 
     fn silence(ms: u32) -> Vec<u8> {

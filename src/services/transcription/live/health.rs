@@ -60,7 +60,7 @@ impl SpeechHealth {
     pub(super) fn saved(&mut self, passage: &SavedPassage) {
         self.has_spoken = true;
         self.failing.store(false, Ordering::Relaxed);
-        if passage.text.is_empty() && passage.foreign.is_some() {
+        if passage.foreign.is_some() {
             self.other_language.clone_from(&passage.foreign);
         } else if passage.unclear {
             self.unclear_s += passage.voiced_s;
@@ -102,7 +102,7 @@ mod tests {
         let mut health = english();
         let german = Some(SpeechProblem::OtherLanguage { heard: "de".to_owned() });
         for (text, foreign, unclear, voiced_s, expected) in [
-            ("", Some("de"), true, 4.0, german.clone()),
+            ("[inaudible]", Some("de"), true, 4.0, german.clone()),
             ("Okay.", None, false, 0.5, german.clone()),
             ("", None, false, 3.0, german),
             ("Let me say it in English.", None, false, 3.0, None),

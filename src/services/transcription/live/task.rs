@@ -5,6 +5,7 @@
 //! order. Interim transcription runs only while no other work is queued.
 
 mod housekeeping;
+mod interim;
 
 use std::collections::VecDeque;
 use std::pin::Pin;
@@ -16,9 +17,10 @@ use greenroom_domain::analysis::TimedWord;
 use greenroom_domain::id::{InterviewId, PersonId, QuestionId};
 use greenroom_domain::limit;
 use greenroom_domain::refusal::{Refusal, RefusalCode};
+use greenroom_inference::speech::Transcription;
 use greenroom_room::protocol::{self, ClientFrame, ClientRequest, HeardFrame};
 use greenroom_room::send_queue::FrameTopic;
-use greenroom_room::speech_channel::{InterimText, SpeechHandle, SpeechProblem};
+use greenroom_room::speech_channel::{SpeechHandle, SpeechProblem};
 use greenroom_store::query::event::Utterance;
 use housekeeping::{SpeakerStatus, SpeechAdvice};
 use tokio::sync::{Semaphore, mpsc, oneshot};
@@ -42,6 +44,7 @@ pub(super) enum SpeechMessage {
         before: String,
         /// The prompt for the speech model.
         terms: String,
+        marks_doubts: bool,
     },
     /// Audio, and the milliseconds of buffer budget that it took.
     Sound(Bytes, u32),
@@ -72,7 +75,7 @@ struct ActivePassage {
 }
 
 enum PassageResult {
-    Looked(Option<String>),
+    Looked(Option<Transcription>),
     Written(Result<SavedPassage, PassageError>),
 }
 
@@ -96,6 +99,7 @@ pub(super) struct SpeechLoop {
     advice: Option<SpeechAdvice>,
     last_status: SpeakerStatus,
     terms: String,
+    marks_doubts: bool,
     microphones: Arc<RoomMicrophones>,
     health: SpeechHealth,
     /// The problem that the room was last told.
@@ -129,6 +133,7 @@ impl SpeechLoop {
             advice: None,
             last_status: SpeakerStatus::default(),
             terms: String::new(),
+            marks_doubts: false,
             microphones: RoomMicrophones::of(interview),
         }
     }
@@ -166,11 +171,11 @@ impl SpeechLoop {
 
     async fn hear(&mut self, message: SpeechMessage) {
         match message {
-            SpeechMessage::Begin { audio_stream, ends, before, terms } => {
+            SpeechMessage::Begin { audio_stream, ends, before, terms, marks_doubts } => {
                 self.end();
                 let Speaker { person, connection, .. } = self.speaker;
                 self.microphones.open(audio_stream.info.clone(), person, connection);
-                self.terms = terms;
+                (self.terms, self.marks_doubts) = (terms, marks_doubts);
                 self.answer_so_far = (audio_stream.info.question_id, before);
                 // The client resets its status with each new stream.
                 (self.advice, self.last_status) = (None, SpeakerStatus::default());
@@ -274,52 +279,20 @@ impl SpeechLoop {
         let (language, failing) = (self.health.language().clone(), self.health.failing.clone());
         let (app, speaker, range) = (self.app.clone(), self.speaker, segment.range.clone());
         let (terms, microphones) = (self.terms.clone(), self.microphones.clone());
-        let context = PassageContext { before: self.tail(), terms, microphones, language, failing };
+        let (before, marks_doubts) = (self.tail(), self.marks_doubts);
+        let context =
+            PassageContext { before, terms, marks_doubts, microphones, language, failing };
         let work = async move {
             PassageResult::Written(transcript::write(&app, speaker, segment, context).await)
         };
         self.active = Some(ActivePassage { range, since, is_final: true, work: Box::pin(work) });
     }
 
-    /// Starts an interim transcription of the unfinished passage, if there is enough new audio.
-    async fn transcribe_interim(&mut self) {
-        let Some(audio_stream) = &mut self.audio_stream else { return };
-        if let Some(silence) = audio_stream.silence() {
-            // Acknowledge silence, so that the client can drop it and resends less.
-            self.send_transcript(&silence, "", None, true).await;
-        } else if let Some(StreamPassage { range, passage }) = audio_stream.unfinished()
-            && self.health.language().is_supported
-            // This is probably another speaker, whose caption would be shown twice.
-            && !self.microphones.is_drowned_out(&range, passage.speech_span())
-        {
-            let (app, speaker, before) = (self.app.clone(), self.speaker, self.tail());
-            let language = self.health.language().code.clone();
-            let work = async move {
-                PassageResult::Looked(
-                    transcript::transcribe_interim(&app, speaker, passage, before, language).await,
-                )
-            };
-            let (since, work) = (Instant::now(), Box::pin(work));
-            self.active = Some(ActivePassage { range, since, is_final: false, work });
-        }
-    }
-
     async fn take(&mut self, done: PassageResult) {
-        let Some(ActivePassage { range, .. }) = self.active.take() else { return };
+        let Some(ActivePassage { range, since, .. }) = self.active.take() else { return };
         match done {
             PassageResult::Looked(None) => {}
-            PassageResult::Looked(Some(text)) => {
-                self.send_transcript(&range, &text, None, false).await;
-                let question_id = range.info.question_id;
-                let full_text = if self.answer_so_far.0 == question_id {
-                    format!("{} {text}", self.answer_so_far.1)
-                } else {
-                    text.clone()
-                };
-                self.room_handle
-                    .send_interim(InterimText { question_id, text, whole: full_text })
-                    .await;
-            }
+            PassageResult::Looked(Some(heard)) => self.show_interim(&range, heard, since).await,
             PassageResult::Written(Ok(written)) => {
                 self.health.saved(&written);
                 let SavedPassage { text, words, unclear, foreign, .. } = written;

@@ -15,9 +15,8 @@ use greenroom_domain::refusal::{Refusal, RefusalCode};
 use greenroom_domain::room::RoomCommand;
 use greenroom_domain::text_validation;
 use greenroom_inference::scheduler::TranscriptionError;
-use greenroom_inference::speech::{
-    GAP_TEXT, Passage, TranscribedWord, Transcription, TranscriptionOptions,
-};
+use greenroom_inference::speech::marks::Recognition;
+use greenroom_inference::speech::{Passage, TranscribedWord, Transcription, TranscriptionOptions};
 use greenroom_room::protocol;
 use greenroom_runtime::pool::{Requester, RequesterId};
 
@@ -41,6 +40,8 @@ pub(super) struct PassageContext {
     pub(super) before: String,
     /// The prompt for the speech model.
     pub(super) terms: String,
+    /// Whether doubtful words are marked. A practice has no reader but its speaker.
+    pub(super) marks_doubts: bool,
     pub(super) microphones: Arc<RoomMicrophones>,
     pub(super) language: SpokenLanguage,
     /// Set when an attempt fails, so that the room is told while the retries go on.
@@ -55,7 +56,7 @@ pub(super) struct SavedPassage {
     pub(super) words: Option<Vec<TimedWord>>,
     /// There was speech, but it could not be understood.
     pub(super) unclear: bool,
-    /// The language of the speech, if it was not the interview's.
+    /// The language of the speech, if it was left out for not being the interview's.
     pub(super) foreign: Option<String>,
     /// The seconds of speech, without pauses.
     pub(super) voiced_s: f64,
@@ -89,10 +90,9 @@ pub(super) async fn transcribe_interim(
     passage: Passage,
     before: String,
     language: String,
-) -> Option<String> {
+) -> Option<Transcription> {
     let options = TranscriptionOptions { language: Some(language), quick: true, before };
-    let transcription = app.speech.read(speaker.requester(), passage, options).await.ok()?;
-    valid_text(transcription.text)
+    app.speech.read(speaker.requester(), passage, options).await.ok()
 }
 
 /// Transcribes a passage and stores its text.
@@ -106,20 +106,21 @@ pub(super) async fn write(
     if !context.language.is_supported {
         return Ok(SavedPassage::default());
     }
-    let mut transcription =
-        read(app, speaker, &passage, &context).await.map_err(PassageError::Refused)?;
-    let foreign = context.language.other_in(&transcription);
+    let heard = read(app, speaker, &passage, &context).await.map_err(PassageError::Refused)?;
+    let mut transcription = if context.marks_doubts { heard.marked() } else { heard.transcription };
+    let is_empty = transcription.text.is_empty();
+    let foreign = context.language.other_in(&transcription).filter(|_| is_empty);
     let voiced_s = passage.voiced.iter().map(|(from, to)| to - from).sum();
-    let (from_s, to_s) = passage.speech_span();
-    // The local model tells unclear speech from noise; a server just returns no text.
-    let is_gap = transcription.unclear || app.speech.is_remote() && transcription.is_gap(&passage);
+    // The local model tells unclear speech from noise. A server just returns no text, and its word
+    // timestamps may be too rough to show skipped speech.
+    let has_gaps =
+        if app.speech.is_remote() { is_empty } else { !is_empty || transcription.unclear };
+    let mut gaps = if has_gaps { transcription.gaps(&passage) } else { Vec::new() };
     // Unintelligible sound while another person speaks is their voice from afar.
-    let unclear = is_gap && !context.microphones.is_drowned_out(&range, (from_s, to_s));
-    context.microphones.remove_crosstalk(&range, (from_s, to_s), &mut transcription).await;
-    if unclear && foreign.is_none() {
-        transcription.text = GAP_TEXT.to_owned();
-        transcription.words = vec![TranscribedWord { text: GAP_TEXT.to_owned(), from_s, to_s }];
-    }
+    gaps.retain(|gap| !context.microphones.is_drowned_out(&range, *gap));
+    let unclear = is_empty && !gaps.is_empty();
+    context.microphones.remove_crosstalk(&range, passage.speech_span(), &mut transcription).await;
+    gaps.into_iter().for_each(|gap| transcription.mark_gap(gap));
     let words = timed_words(&transcription.words);
     let Some(text) = valid_text(transcription.text) else {
         let text = String::new();
@@ -152,18 +153,14 @@ async fn read(
     speaker: Speaker,
     passage: &Passage,
     context: &PassageContext,
-) -> Result<Transcription, Refusal> {
+) -> Result<Recognition, Refusal> {
     let PassageContext { before, terms, language, failing, .. } = context;
     let language = Some(language.code.clone());
     let options = TranscriptionOptions { language, quick: false, before: before.clone() };
     let mut backoff = SpeechBackoff::default();
     loop {
-        let read = app.speech.read_with_terms(
-            speaker.requester(),
-            passage.clone(),
-            options.clone(),
-            terms,
-        );
+        let read =
+            app.speech.recognise(speaker.requester(), passage.clone(), options.clone(), terms);
         let unread = match read.await {
             Ok(transcription) => return Ok(transcription),
             Err(unread) => unread,
@@ -250,7 +247,7 @@ async fn propose(
 }
 
 /// Validates text for the log, because a remote transcriber can return anything.
-fn valid_text(text: String) -> Option<String> {
+pub(super) fn valid_text(text: String) -> Option<String> {
     text_validation::prose("text", text.trim(), limit::ANSWER_BYTES_MAX).ok()
 }
 
