@@ -15,6 +15,7 @@
 #   files                erasure, backup, restore and join with 20,000 CVs
 #   accuracy             the accuracy measurements, with the real models
 #   questions            the examples of the built-in questions, with the real models
+#   speech               the real Parakeet: its layers, word errors and speed beside PyTorch
 #   benchmarks           the Rust benchmarks
 #   pages                server time of the hiring pages with 20,000 candidates
 #   attempts             server time of the Questions page with 2,000 attempts
@@ -29,7 +30,7 @@ cd "$(dirname "$0")/.."
 . tests/browser/chromium.sh
 
 binary_steps=(traefik pad-network call-network call-failover technical-interview accuracy pages etcd)
-binary_steps+=(faults files attempts questions)
+binary_steps+=(faults files attempts questions speech)
 steps=(advisories benchmarks "${binary_steps[@]}")
 logs=target/nightly strict=yes
 export PATH="$PATH:$PWD/target/tools/bin"
@@ -121,6 +122,25 @@ step_questions() {
   # Greenroom would read GREENROOM_BIN as a setting.
   env -u GREENROOM_BIN python3 tests/eval/questions.py --bin "$binary" assets/questions/roles/*.toml \
     assets/kits/{hospitality,human-resources,marketing,project-manager,qa-engineer,skilled-trades}.toml
+}
+
+step_speech() {
+  local folder=$PWD/target/speech/parakeet python=target/speech/venv/bin/python
+  local data=$folder/data corpus=target/speech/corpus source file
+  unset GREENROOM_BIN
+  install_speech base
+  install_commands curl:curl
+  install_pip target/speech/venv tests/speech/requirements.txt
+  mkdir -p "$folder"
+  "$binary" --data-dir "$data" model install speech parakeet
+  source=$(node -p "require('$data/speech/model.json').from")
+  for file in {config,generation_config,processor_config,tokenizer,tokenizer_config}.json model.safetensors; do
+    curl --fail --silent --show-error --location --output "$folder/$file" "$source/$file"
+  done
+  "$python" tests/speech/parakeet_reference.py "$folder" "$corpus/austen/0870.wav"
+  PARAKEET_FOLDER=$folder cargo test --locked --workspace --lib each_layer_matches -- --nocapture
+  node tests/speech/measure.mjs "$corpus" --bin "$binary" --model "$data"/speech/*.bin --at-most 0.05
+  "$python" tests/speech/parakeet_speed.py "$binary" "$data" "$folder" "$corpus/dickens/two-cities.wav"
 }
 
 step_benchmarks() {

@@ -284,7 +284,9 @@ async fn node_transcribes_recordings_as_soon_as_a_model_is_installed() {
     let compressed = |name| std::fs::read(sample(name)).unwrap();
     assert_eq!(send(&person.api, &compressed("voice.mp4")).await.ok(200)["text"], SAYS);
     let tracks = send(&person.api, &compressed("two-tracks.mkv")).await.ok(200);
-    assert_eq!(tracks["text"], format!("{SAYS} {SAYS}"));
+    // One passage has the question on the first track and the answer on the second.
+    let time = |edge: &str| tracks["segments"][0][edge].as_f64().unwrap();
+    assert!(tracks["text"] == SAYS && time("from_s") < 0.5 && time("to_s") > 5.0, "{tracks}");
     let ac3 = send(&person.api, &compressed("ac3.mkv")).await;
     assert!(text(&ac3.refused(415, "input.unsupported_type")["detail"]).contains("AC-3"));
 }
