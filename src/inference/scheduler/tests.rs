@@ -164,8 +164,9 @@ async fn installed_model_applies_from_the_next_passage_without_downtime() {
     let second_model = speech::install(&folder, &another()[..], None, "second").unwrap();
     assert!(!first.path(&folder).exists() && second_model.path(&folder).exists());
     assert!(!Arc::ptr_eq(&old, &cache.model(&folder).unwrap()));
-    let transcription =
-        old.read(&second(), &TranscriptionOptions::default(), &StopSignal::default());
+    let transcription = old
+        .recognise(&second(), &TranscriptionOptions::default(), "", &StopSignal::default())
+        .transcription;
     assert_eq!(transcription.text, synthetic::SAYS);
     assert_eq!(read().await.unwrap().text, synthetic::SAYS);
 

@@ -59,7 +59,7 @@ fn each_layer_matches_the_reference() {
     compare(&generated(), 0.002);
     // The nightly run adds the published model, whose weights are rounded.
     if let Some(folder) = std::env::var_os("PARAKEET_FOLDER") {
-        compare(Path::new(&folder), 0.05);
+        compare(Path::new(&folder), 0.02);
     }
 }
 
