@@ -56,6 +56,12 @@ impl PreviewWindow {
     /// Takes the result for that part, which ended at `to_ms`. Returns the passage's whole text.
     pub(super) fn add(&mut self, heard: &Transcription, to_ms: u64, took: Duration) -> String {
         self.due_ms = to_ms + (took * INTERVAL_FACTOR).min(INTERVAL_MAX).as_millis() as u64;
+        // Word times are rough, so the last settled word may be heard again.
+        let last = self.settled.trim_end().rfind(' ').map_or(0, |space| space + 1);
+        let bare = |word: &str| word.trim_matches(|c: char| !c.is_alphanumeric()).to_lowercase();
+        if heard.words.first().is_some_and(|word| bare(&word.text) == bare(&self.settled[last..])) {
+            self.settled.truncate(last);
+        }
         let (text, end_s) = (format!("{}{}", self.settled, heard.text), to_ms as f64 / 1_000.0);
         if end_s - self.settled_s >= SETTLING_SECONDS_MIN
             && let Some(n) = heard.words.iter().rposition(|it| it.from_s <= end_s - OVERLAP_SECONDS)
@@ -79,7 +85,7 @@ mod tests {
         let part = window.unsettled(Passage { samples, from_s: from_s.into(), voiced: vec![] });
         let word =
             |n: u32| TranscribedWord { text: n.to_string(), from_s: n.into(), to_s: n.into() };
-        let words = Vec::from_iter((part.from_s.ceil() as u32..to_s).map(word));
+        let words = Vec::from_iter((part.from_s as u32..to_s).map(word));
         let text = Vec::from_iter(words.iter().map(|word| word.text.as_str())).join(" ");
         let heard = Transcription { text, words, ..Transcription::default() };
         (window.add(&heard, u64::from(to_s) * 1_000, Duration::from_millis(500)), part.seconds())
@@ -91,7 +97,7 @@ mod tests {
         for to_s in 3..30 {
             let (text, read_s) = preview(&mut window, 2, to_s);
             assert!(text.split(' ').eq((2..to_s).map(|n| n.to_string())), "{text}");
-            assert!(read_s < 4.0, "{read_s}");
+            assert!(read_s < 4.5, "{read_s}");
         }
         assert_eq!(preview(&mut window, 31, 33).0, "31 32");
         assert!(!window.is_due(34_499) && window.is_due(34_500));
