@@ -15,7 +15,7 @@
 #   files                erasure, backup, restore and join with 20,000 CVs
 #   accuracy             the accuracy measurements, with the real models
 #   questions            the examples of the built-in questions, with the real models
-#   speech               the real Parakeet: its layers, word errors and speed beside PyTorch
+#   speech               the real Parakeet: its layers, word errors, speed, and 45 minutes of live speech
 #   benchmarks           the Rust benchmarks
 #   pages                server time of the hiring pages with 20,000 candidates
 #   attempts             server time of the Questions page with 2,000 attempts
@@ -141,6 +141,8 @@ step_speech() {
   PARAKEET_FOLDER=$folder cargo test --locked --workspace --lib each_layer_matches -- --nocapture
   node tests/speech/measure.mjs "$corpus" --bin "$binary" --model "$data"/speech/*.bin --at-most 0.05
   "$python" tests/speech/parakeet_speed.py "$binary" "$data" "$folder" "$corpus/dickens/two-cities.wav"
+  GREENROOM_BIN=$binary node --experimental-websocket tests/speech/live.mjs "$data"/speech/*.bin 45 \
+    "$corpus/dickens/two-cities.wav" "$corpus/austen/0870.wav"
 }
 
 step_benchmarks() {

@@ -17,6 +17,7 @@ GENERATORS = {
     "tests/documents/make.sh": "writes the committed sample documents",
     "tests/eval/demo_checks.py": "writes the content checks of the demo's sample data",
     "tests/import/make.py": "writes large inputs for `greenroom import`",
+    "tests/speech/ordinary_words.py": "writes the committed list of ordinary English words",
     "tests/speech/technical_names.py": "writes synthetic recordings for measure.mjs",
 }
 # Files that a runner finds by pattern: (the runner, the text with which it does).
