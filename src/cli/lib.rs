@@ -60,7 +60,7 @@ fn version() -> &'static str {
     VERSION.get().copied().unwrap_or(env!("CARGO_PKG_VERSION"))
 }
 
-/// Interview rooms with live, explainable intelligence.
+/// A self-hosted platform for interview practice and hiring.
 #[derive(Parser)]
 #[command(name = "greenroom", version = version())]
 #[command(arg_required_else_help = true, max_term_width = 100)]

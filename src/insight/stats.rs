@@ -10,9 +10,8 @@
 //! - Severity: how far a rater is above (lenient) or below (strict) others on the same units.
 //! - Selection rates and their ratio, with exact intervals.
 //!
-//! **Invariant:** these are pure functions of the ratings. Row order does not matter, and only `+
-//!
-//! - * /` and comparisons are used, so results are byte-identical on every machine.
+//! **Invariant:** these are pure functions of the ratings. Row order does not matter, and only the
+//! four basic operations and comparisons are used, so results are byte-identical on every machine.
 
 mod bootstrap;
 mod intraclass_correlation;
